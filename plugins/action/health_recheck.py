@@ -13,7 +13,7 @@ from ..plugin_utils.actions.health_action import HealthAction
 from ..plugin_utils.actions.health_messages import TITLES, describe_problems, remedies
 from ..plugin_utils.exchange.catalogue.modern_exchange import read_installed
 from ..plugin_utils.exchange.maintenance import incomplete_recovery, obsolete_state
-from ..plugin_utils.exchange.state_files.server_record import MAINTENANCE, MISSING
+from ..plugin_utils.exchange.state_files.server_record import MAINTENANCE, UNRECOVERED
 from ..plugin_utils.formats.health import FailedHealth, unknown_health
 from ..plugin_utils.formats.results import Result
 from ..plugin_utils.hosts.errors import HostError
@@ -42,8 +42,8 @@ class ActionModule(HealthAction):
         return {"health": health, "msg": f"The health of {session.host} was read again."}
 
     def _recheck(self, session: Session, options: dict[str, Any]) -> FailedHealth | None:
-        entries = obsolete_state.judge(session).entries
-        recovery = incomplete_recovery.IncompleteRecovery.read(entries.get(MISSING))
+        entries = obsolete_state.evaluate_record(session).entries
+        recovery = incomplete_recovery.IncompleteRecovery.read(entries.get(UNRECOVERED))
         saved = recovery.before_installer or {}
         stops = [aspect for aspect in health_baseline.HOLDING_ASPECTS if options[f"{aspect}_failure"] == "stop"]
         aspects = health_baseline.aspects_to_recheck(saved, stops)

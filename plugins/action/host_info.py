@@ -65,7 +65,7 @@ class ActionModule(UpdateAction, HostAction):
         if other_is_alive:
             # That run deletes its own files.
             facts["leftovers"] = None
-        elif lock and lock.forgotten:
+        elif lock and lock.is_abandoned:
             facts["leftovers"] = facts["leftovers"] or {"entries": [], "jobs": [], "tasks": [], "told": [], "dag": ""}
         exchange: Exchange = facts["exchange"]
         for key, row in facts[task_updates.KEY].items():
@@ -148,7 +148,7 @@ def _facts_during_setup(session: Session, error: SetupAtWork, other: OtherRun | 
     message = error.message
     remedy = error.remedy
     with suppress(Unreadable):
-        maintenance = obsolete_state.judge(session).maintenance
+        maintenance = obsolete_state.evaluate_record(session).maintenance
     if other and not other["over"]:
         message = f"{other['words']}, and is installing {error.title}"
         remedy = lock_remedy(other)

@@ -14,7 +14,7 @@ from ..plugin_utils.actions.client_inventory import ClientInventoryAction
 from ..plugin_utils.actions.cmdlets import organization_shell
 from ..plugin_utils.cmdlets.result_fields import Answer
 from ..plugin_utils.cmdlets.shell import ExchangeShell
-from ..plugin_utils.exchange.maintenance.dags import read_groups
+from ..plugin_utils.exchange.maintenance.dags import read_dags
 from ..plugin_utils.exchange.servers import client_services
 from ..plugin_utils.exchange.servers.organization import read_organization
 from ..plugin_utils.formats.action_results import DagInfoResult
@@ -43,7 +43,7 @@ class ActionModule(ClientInventoryAction):
     def _read(self, shell: ExchangeShell, options: dict[str, Any]) -> dict[str, Any]:
         """Return the parts of the result. The DAGs are returned even if the routes cannot be read."""
         component_rows: dict[str, list[Answer]] = {}
-        dags = read_groups(shell, [], options["dead_members"], component_rows) if options["dags"] else {}
+        dags = read_dags(shell, [], options["dead_members"], component_rows) if options["dags"] else {}
         result: dict[str, Any] = dict(DagInfoResult(dags=dags))
         if options["routes_by"]:
             try:

@@ -15,7 +15,7 @@ from ..plugin_utils.exchange.maintenance import obsolete_state
 from ..plugin_utils.exchange.maintenance.maintenance_status import how_to_end_maintenance
 from ..plugin_utils.exchange.servers.exchange_info import read_exchange
 from ..plugin_utils.exchange.state_files import lock_file
-from ..plugin_utils.exchange.state_files.server_record import GROUP
+from ..plugin_utils.exchange.state_files.server_record import DAG_LAYOUT
 from ..plugin_utils.facts import unfinished_work
 from ..plugin_utils.formats.action_results import LockResult
 from ..plugin_utils.formats.host import HostFacts, no_facts
@@ -50,11 +50,11 @@ class ActionModule(HostAction):
 
     def _read_lock(self, session: Session, options: dict[str, Any]) -> LockResult:
         other = self.observe(session, options)["other"]
-        saved = obsolete_state.judge(session)
+        saved = obsolete_state.evaluate_record(session)
         maintenance = saved.maintenance
         message = f"{other['words']}." if other else "No other run holds the lock."
         found: HostFacts = {**no_facts(), "maintenance": maintenance, "at_work": other}
-        found["dag_note"] = saved.entries.get(GROUP)
+        found["dag_note"] = saved.entries.get(DAG_LAYOUT)
         if saved.expired_block:
             found["policy_before_block"] = saved.expired_block
         if maintenance:

@@ -36,7 +36,7 @@ class ActionModule(HostAction):
         if jobs or leftovers.tasks:
             ended_jobs.clear(session, jobs)
         # That run has ended, and has left its lock behind.
-        if locking_run and lock and lock.forgotten:
+        if locking_run and lock and lock.is_abandoned:
             lock_file.release(session, lock.lock.run)
         message = "The leftovers of interrupted runs were deleted." if session.mutated else "Nothing is left to delete."
         return {"changed": session.mutated, "due": follow_ups, "msg": message}

@@ -179,7 +179,7 @@ from ansible.vars.plugins import get_vars_from_path
 
 from ..plugin_utils.actions.folders import with_ca_file
 from ..plugin_utils.actions.kerberos import is_kerberos_chosen, load_kerberos_configuration
-from ..plugin_utils.exchange.catalogue.modern_exchange import build_of_serial, level
+from ..plugin_utils.exchange.catalogue.modern_exchange import build_of_serial, product_and_cu
 from ..plugin_utils.exchange.directory.forest import Forest
 from ..plugin_utils.files import printable
 from ..plugin_utils.formats.host import DirectoryServer
@@ -314,7 +314,7 @@ class InventoryModule(BaseInventoryPlugin, Constructable, Cacheable):
             return
         self._data.add_host(host)
         build = build_of_serial(server["serial_number"])
-        product, update = level(build)
+        product, update = product_and_cu(build)
         if product:
             server = {**server, "product": product, "build": build, "service_pack": None, "front_end": None}
         # A result that an older release has cached may lack keys.

@@ -12,7 +12,7 @@ import re
 from collections.abc import Iterator
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue import modern_exchange
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance.start_types import SERVICES
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance.start_types import SERVICES_KEY
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts import legacy_folder, run_folder
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import HostError, Refused
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.session import Session
@@ -43,10 +43,12 @@ Things = dict[str, list[str]]
 
 def refuse_unfit(session: Session) -> str:
     """Return the version of Windows. Raises Refused unless it is a Windows Server that may be tested."""
-    found = session.registry_read([_WINDOWS, _OPTIONS, modern_exchange.SETUP_KEY, r"HKU\S-1-5-19"], subkeys=[SERVICES])
+    found = session.registry_read(
+        [_WINDOWS, _OPTIONS, modern_exchange.SETUP_KEY, r"HKU\S-1-5-19"], subkeys=[SERVICES_KEY]
+    )
     # ServerNT is a server that is no domain controller, LanmanNT is one [V, MS-SAMR and RtlGetNtProductType].
     kind = (found.values[_OPTIONS] or {}).get("ProductType", ("", "unknown"))[1]
-    services, windows = found.subkeys[SERVICES], found.key(_WINDOWS)
+    services, windows = found.subkeys[SERVICES_KEY], found.key(_WINDOWS)
     remedy = "use a Windows Server 2016 or later that has no Exchange and is no domain controller"
     if kind == "LanmanNT":
         raise Refused(f"{session.host} is a domain controller", remedy=remedy)
@@ -131,7 +133,7 @@ class Footprint:
 
     def _services(self) -> Iterator[tuple[str, list[str]]]:
         for name in (DEPENDENT, NAME):
-            if self._has(rf"{SERVICES}\{name}"):
+            if self._has(rf"{SERVICES_KEY}\{name}"):
                 yield f"the service {name}", [f"sc stop {name}", f"sc delete {name}"]
 
     def _product(self) -> Iterator[tuple[str, list[str]]]:

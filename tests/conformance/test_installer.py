@@ -76,7 +76,7 @@ def test_an_installation(session: Session, account: Account, package: str) -> No
     """A job waits for msiexec, which ends with 0, and registers the product with a copy of its package."""
     assert install(session, account, package).observe().exit_code == 0
     assert is_installed(session)
-    names, packages, _patches, cached, *_others = session.run_all(setup_prerequisites.questions()["lines"])
+    names, packages, _patches, cached, *_others = session.run_all(setup_prerequisites.queries_to_prefetch()["lines"])
     titles = setup_prerequisites._values_by_code(session.host, names, "DisplayName")
     (code,) = [code for code, title in titles.items() if title == NAME]
     path = setup_prerequisites._values_by_code(session.host, packages, "LocalPackage")[code]

@@ -13,8 +13,8 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping, Sequence
 from datetime import UTC, datetime
 
-from ..exchange.servers.health_pages import PAGES, SILENT
-from ..exchange.servers.server_health import COMPONENTS, COPIES, DATABASES, WEB, Aspect, Found, compare_health
+from ..exchange.servers.health_pages import NO_ANSWER, PAGES
+from ..exchange.servers.server_health import COMPONENTS, COPIES, DATABASES, WEB, Aspect, HealthReading, compare_health
 from ..formats.state_files import SavedHealth
 from ..rolling.data_format import Step
 from ..updates.catalogue_age import is_same_patch_month
@@ -67,7 +67,7 @@ def is_current(saved: SavedHealth, now: float) -> bool:
     return is_same_patch_month(datetime.fromtimestamp(saved_at, UTC), datetime.fromtimestamp(now, UTC))
 
 
-def after_check(baseline: SavedHealth, health: Found, stops: Collection[str]) -> SavedHealth:
+def after_check(baseline: SavedHealth, health: HealthReading, stops: Collection[str]) -> SavedHealth:
     """Return what stays in the state file after a check: the earlier health of each aspect that is worse now."""
     before = baseline.get("found", {})
     worse = compare_health(before, health).since
@@ -94,10 +94,10 @@ def aspects_to_recheck(saved: SavedHealth, stops: Collection[str]) -> list[str]:
 def was_silent(saved: SavedHealth) -> bool:
     """Return whether the check has failed because no page responded. Then further silence is the same failure."""
     pages = saved.get("last", {}).get(WEB) or {}
-    return bool(pages) and all(why.startswith(SILENT) for why in pages.values())
+    return bool(pages) and all(why.startswith(NO_ANSWER) for why in pages.values())
 
 
-def lasting_problems(saved: SavedHealth, health: Found) -> dict[str, Aspect]:
+def lasting_problems(saved: SavedHealth, health: HealthReading) -> dict[str, Aspect]:
     """Return the problems that the server has had since its update, and that are not excused."""
     problems = {}
     for aspect, things in compare_health(saved.get("found", {}), health).since.items():

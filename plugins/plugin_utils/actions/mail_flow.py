@@ -147,7 +147,7 @@ def send_test_message(
             submit_message(server.address, port, recipient, mail, timeout)
         except MessageRefused as error:
             last_refusal = str(error)
-            return None if error.again and server.name not in refused_before_update else False
+            return None if error.is_temporary and server.name not in refused_before_update else False
         return True
 
     try:
@@ -169,7 +169,7 @@ def _wait_for_delivery(session: Session, server: Server, trail: Trail, timeout: 
     """Wait until the tracking logs show what became of the message."""
     try:
         result, why = session.wait(
-            trail.end, what="the test message to be delivered", timeout=timeout, interval=_SEARCH_INTERVAL
+            trail.final_result, what="the test message to be delivered", timeout=timeout, interval=_SEARCH_INTERVAL
         )
     except WaitTimeout:
         if trail.visited:

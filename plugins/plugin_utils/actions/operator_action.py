@@ -48,7 +48,7 @@ class Terminal:
         self._host = host
         self._hide = hide
         self._file = _failure_file(host)
-        self.place = shlex.quote(str(self._file)) if self._file else ""
+        self.failure_file = shlex.quote(str(self._file)) if self._file else ""
 
     def show(self, lines: Sequence[str], *, again: bool) -> None:
         """Show the lines in a frame, and ring the bell the first time."""

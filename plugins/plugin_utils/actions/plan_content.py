@@ -14,7 +14,7 @@ from typing import Any, Final, NamedTuple
 
 from ..exchange.installer.medium_hashes import digest_of_medium
 from ..exchange.installer.package import source_path
-from ..exchange.installer.package_sources import of_control_node
+from ..exchange.installer.package_sources import packages_on_control_node
 from ..files.paths import is_windows_path
 from ..formats.host import HostFacts
 from ..formats.update import Update
@@ -175,7 +175,7 @@ def _hash_package(update: Update) -> str:
     if not kind_of(update).is_cumulative_update:
         if required_hash and package["verify"] == "sha256":
             return str(required_hash)
-        if computed := next((file["sha256"] for file in of_control_node([update]).values()), None):
+        if computed := next((file["sha256"] for file in packages_on_control_node([update]).values()), None):
             return str(computed)
     # Nothing proves what is on a share, so its path counts.
     known_facts = [path.casefold() if is_windows_path(path) else "", required_hash, package["size"]]

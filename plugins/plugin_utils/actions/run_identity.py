@@ -90,7 +90,7 @@ def _is_from_earlier_boot(observed: ObservedLock) -> bool:
         uptime = float((_PROC / "uptime").read_text(encoding="ascii").partition(" ")[0])
     except (OSError, ValueError):
         return False
-    return observed.quiet > uptime
+    return observed.seconds_since_heartbeat > uptime
 
 
 def _is_later_job(own: Run, other: Run) -> bool:

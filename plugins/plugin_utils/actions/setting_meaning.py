@@ -15,7 +15,7 @@ from typing import Any
 from ansible.errors import AnsibleError
 
 from ..exchange.catalogue.load import CatalogueError
-from ..exchange.installer.package import WHOSE_PATH, missing_here
+from ..exchange.installer.package import MISSING_PACKAGE_REMEDY, missing_package_problem
 from ..files.paths import is_windows_path
 from ..gates import interfering, signed_statements
 from ..hosts.errors import Refused, sentence
@@ -176,9 +176,9 @@ class MeaningChecker:
         with suppress(Refused):
             catalogue = self._action.known_updates(options, options["updates"])
             for key in options["updates"]:
-                if problem := missing_here(catalogue[key]):
+                if problem := missing_package_problem(catalogue[key]):
                     # A plan can be made without the package. The preflight checks refuse to begin without it.
-                    self.notices.add(f"{problem}. {WHOSE_PATH}")
+                    self.notices.add(f"{problem}. {MISSING_PACKAGE_REMEDY}")
 
 
 def check_task_file(path: str, setting: str, loader: Any, custom_tasks: CustomTasks) -> None:

@@ -17,8 +17,8 @@ from ..exchange.catalogue.catalogue_file import refers_to_missing_file
 from ..exchange.catalogue.guide_file import newest_guide
 from ..exchange.catalogue.harmful import harmful
 from ..exchange.catalogue.load import CatalogueError
-from ..exchange.catalogue.modern_exchange import level, read_installed
-from ..exchange.installer.install_checks import earlier_update
+from ..exchange.catalogue.modern_exchange import product_and_cu, read_installed
+from ..exchange.installer.install_checks import expected_earlier_update
 from ..formats.update import Update
 from ..hosts.errors import Refused, sentence
 from ..hosts.session import Session
@@ -239,19 +239,19 @@ class UpdateAction(ControlAction):
         update = security.newest_for_build(product_entries, installed.build)
         if update is None:
             what, remedy = security.wrong_cu_problem(
-                product_entries or entries, installed.build, level(installed.build)[1]
+                product_entries or entries, installed.build, product_and_cu(installed.build)[1]
             )
             # In check mode, an earlier task may be about to install a cumulative update that the release is for.
             after_earlier_update = [
                 candidate
                 for candidate in entries
-                if earlier_update(session, candidate, installed.product, installed.build)
+                if expected_earlier_update(session, candidate, installed.product, installed.build)
             ]
             update = max(
                 after_earlier_update or entries,
                 key=lambda candidate: security.build_numbers(candidate["result"]["build"]),
             )
-            expected = earlier_update(session, update, installed.product, installed.build)
+            expected = expected_earlier_update(session, update, installed.product, installed.build)
             session.caller.refuse(Refused(what, remedy=remedy), expected)
         options["update"] = str(update["id"])
 

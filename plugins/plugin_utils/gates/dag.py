@@ -16,8 +16,14 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
 
 from ..dag.activation import has_no_index
-from ..dag.maintenance_checks import Objection, few_copies, member_removal_advice, missing_member_advice, no_majority
-from ..dag.remedies import VOTES, mount_databases, repair_copy
+from ..dag.maintenance_checks import (
+    Objection,
+    copy_objections,
+    member_removal_advice,
+    missing_member_advice,
+    quorum_objections,
+)
+from ..dag.remedies import RESTORE_VOTES, mount_databases, repair_copy
 from ..dag.state import HEALTHY, Dag
 from ..dag.switchover import TRANSIENT_STATES
 from ..dag.unhealthy_copies import find_unhealthy_copies
@@ -81,8 +87,10 @@ def dag_members(view: View) -> Iterator[Finding]:
             # For servers of the run, the check `in_service` reports inactive components.
             dag = group.dag.change_member(name, held={}) if name in group.hosts else group.dag
             member = dag.members[name]
-            if member.away and not member.is_lost:
-                remedy_by_problem[f"{name} is not in service: {member.away}"] = missing_member_advice(dag, name)
+            if member.why_unavailable and not member.is_lost:
+                remedy_by_problem[f"{name} is not in service: {member.why_unavailable}"] = missing_member_advice(
+                    dag, name
+                )
         dead_members = sorted(name for name, member in group.dag.members.items() if member.is_lost)
         not_in_run = sorted(set(group.dag.members) - set(group.hosts) - set(dead_members))
         if remedy_by_problem:
@@ -113,11 +121,11 @@ def dag_majority(view: View) -> Iterator[Finding]:
     """
 
     def check(group: _DagInRun, member: str) -> list[Objection]:
-        objections = no_majority(group.dag, member)
+        objections = quorum_objections(group.dag, member)
         # "majority": whether the cluster itself reports that it keeps quorum without this host.
         if not objections and len(group.dag.members) > 1 and view.hosts[group.hosts[member]]["majority"] is False:
             what = f"The cluster of {group.dag.name} reports that it would lose quorum without {member}."
-            objections = [Objection(what, VOTES, "quorum")]
+            objections = [Objection(what, RESTORE_VOTES, "quorum")]
         return objections
 
     yield from _objection_findings(
@@ -133,7 +141,7 @@ def dag_copies(view: View) -> Iterator[Finding]:
     """
 
     def check(group: _DagInRun, member: str) -> list[Objection]:
-        return few_copies(group.dag, member, view.limits.copies_left)
+        return copy_objections(group.dag, member, view.limits.copies_left)
 
     dags_to_count = []
     for group in _dags_to_update(view):
@@ -167,7 +175,7 @@ def _tolerated_problems(group: _DagInRun) -> Iterator[Finding]:
         for member, copy in database.copies.items()
         if member != database.active
         and copy.status not in (HEALTHY, *TRANSIENT_STATES)
-        and not group.dag.members[member].away
+        and not group.dag.members[member].why_unavailable
     }
     if remedy_by_problem:
         observed = f"fewer copies can take over during the update: {'; '.join(remedy_by_problem)}"
@@ -230,7 +238,7 @@ def _failure_or_warning(view: View, group: _DagInRun, observed: str, remedy: str
     """Return a failure for a DAG, or only a warning if an earlier run has begun with one of its members."""
     begun_members = {member for member, host in group.hosts.items() if view.was_begun_earlier(host)}
     if begun_members:
-        if begun_members.issuperset(member for member, state in group.dag.members.items() if state.away):
+        if begun_members.issuperset(member for member, state in group.dag.members.items() if state.why_unavailable):
             # The run returns them to service. Removing one of them from the DAG would be wrong.
             remedy = ""
         observed = f"{observed.rstrip('.')}: {_RUN_RESUMES}"

@@ -86,7 +86,7 @@ def _simulate_begin_maintenance(model: Model, step: Step, updates: Updates) -> N
     members.begin_maintenance(model, step)
     if member and not state.unfinished:
         # A member that was unavailable before the run is left like that.
-        state = replace(state, original_member=member if member.away else None, policy=member.policy)
+        state = replace(state, original_member=member if member.why_unavailable else None, policy=member.policy)
     model.change_host(host.name, product_state=replace(state, unfinished=True, offline=True))
 
 

@@ -83,7 +83,7 @@ def _serving_elsewhere(
     not_serving = {host.computer for host in hosts.values()}
     for dag in dags.values():
         site_of |= {name: member.site for name, member in dag.members.items()}
-        not_serving |= {name for name, member in dag.members.items() if member.away}
+        not_serving |= {name for name, member in dag.members.items() if member.why_unavailable}
     return {name: site for name, site in site_of.items() if name not in not_serving}
 
 

@@ -20,7 +20,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintena
     service_snapshot,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files.server_record import (
-    MISSING,
+    UNRECOVERED,
     write_entries,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import SteppedClock
@@ -131,7 +131,7 @@ def test_copies_of_a_server_that_is_in_no_group_any_more_are_not_waited_for() ->
     with estate() as lab:
         member = {"group": "DAG1", "policy": "Unrestricted", "paused": False, "active": [], "not_ready": []}
         with session_to(lab) as session:
-            write_entries(session, {MISSING: incomplete_recovery.IncompleteRecovery(member=member).plain()})
+            write_entries(session, {UNRECOVERED: incomplete_recovery.IncompleteRecovery(member=member).plain()})
         back = perform(lab, "left", timeout=60, copies_timeout=60)
         assert not back["failed"] and noted(lab) == {}, back
         assert "Test-ReplicationHealth" not in str(lab.world.journal.entries)

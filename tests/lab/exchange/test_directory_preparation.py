@@ -60,7 +60,7 @@ class Site:
         forest = Forest(uri, "exadmin@contoso.example", password, ca_file=str(self.folder / AUTHORITY))
         addresses = {name: host.address for name, host in self.lab.world.controller_hosts.items()}
         numbers = forest.preparation()
-        return {**numbers, **forest.read(numbers, addresses), "unknown": []}
+        return {**numbers, **forest.read_replication(numbers, addresses), "unknown": []}
 
     def session(self) -> WindowsSession:
         host, user = self.lab.world.hosts["ex1"], r"CONTOSO\exadmin"

@@ -24,7 +24,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installe
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.shares import (
     OpenedShare,
     open_share,
-    share_is_readable,
+    why_share_is_unreadable,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.trial import shared_files
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers.exchange_info import read_exchange
@@ -313,7 +313,7 @@ def test_a_share_is_opened_without_a_password_on_a_command_line(tmp_path: Path) 
     with opened(lab, WindowsSession) as session:
         session.run("ver", changes=False)
         with OpenedShare(session, seen, user, password):
-            assert share_is_readable(session, share, None, None) == ""
+            assert why_share_is_unreadable(session, share, None, None) == ""
         assert not host._connections
         assert not any("/user:" in call for call in calls(lab))
         attempts = len(calls(lab))
@@ -330,7 +330,7 @@ def test_a_share_is_opened_without_a_password_on_a_command_line(tmp_path: Path) 
         host.service_manager.set_at_once("winmgmt", "stopped", "command")
         host.services["winmgmt"].start_type = "disabled"
         with OpenedShare(session, seen, user, password):
-            assert share_is_readable(session, share, None, None) == ""
+            assert why_share_is_unreadable(session, share, None, None) == ""
         assert sum("/user:" in call for call in calls(lab)) == 1
         assert not host._connections
         host.services["winmgmt"].start_type = "auto"
@@ -351,7 +351,7 @@ def test_a_slow_file_server_brings_no_password_onto_a_command_line(tmp_path: Pat
     user, password = f"{lab.world.prefix}\\updshare", lab.password("updshare")
     with opened(lab, WindowsSession) as session:
         session.run("ver", changes=False)
-        assert share_is_readable(session, r"\\dc1\updates", user, password) == ""
+        assert why_share_is_unreadable(session, r"\\dc1\updates", user, password) == ""
     assert "MSFT_SmbMapping" in calls(lab)[1]
     assert not any("/user:" in call for call in calls(lab))
     lab.stop()

@@ -103,7 +103,7 @@ def test_cmdlet_results_are_parsed_into_values(shell: ExchangeShell) -> None:
         ("Texts", ["one"], "String[]", None),
         ("Texts", ["one", "two, three"], "String[]", None),
         ("When", datetime(2026, 12, 22, 3, 0, tzinfo=UTC), "DateTime", None),
-        ("Long", values.span(604_800), "TimeSpan", 604_800),
+        ("Long", values.format_time_span(604_800), "TimeSpan", 604_800),
         ("Long", "-00:00:00.0010000", "TimeSpan", -0.001),
         ("Number", 2**40, "Int64", None),
         ("Number", -3, "Int64", None),
@@ -203,7 +203,7 @@ def test_a_change_needs_no_hand_and_a_trial_changes_nothing(shell: ExchangeShell
         ),
         (
             "Set-DatabaseAvailabilityGroup",
-            {"Identity": "DAG1", "PreferenceMoveFrequency": values.span(3600)},
+            {"Identity": "DAG1", "PreferenceMoveFrequency": values.format_time_span(3600)},
             ["Identity=DAG1", "PreferenceMoveFrequency=01:00:00"],
         ),
         ("Mount-Database", {"Identity": "DB 01"}, ["Identity=DB 01"]),

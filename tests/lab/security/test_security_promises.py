@@ -18,7 +18,7 @@ from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.directory import controller, ldap_connection
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.directory.ldap_errors import DirectoryError
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.shares import share_is_readable
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.shares import why_share_is_unreadable
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts import sockets
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Unreadable
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm import session as winrm_session
@@ -173,10 +173,10 @@ def test_a_password_on_the_command_line_of_net_use_is_reported(tmp_path: Path) -
     host, account = lab.world.hosts["n1"], (r"CONTOSO\updshare", lab.password("updshare"))
     try:
         with opened(lab, WindowsSession, progress=said.append) as session:
-            assert (share_is_readable(session, r"\\dc1\updates", *account), said) == ("", [])
+            assert (why_share_is_unreadable(session, r"\\dc1\updates", *account), said) == ("", [])
             host.service_manager.set_at_once("winmgmt", "stopped", "command")
             host.services["winmgmt"].start_type = "disabled"
-            assert share_is_readable(session, r"\\dc1\updates", *account) == ""
+            assert why_share_is_unreadable(session, r"\\dc1\updates", *account) == ""
     finally:
         lab.stop()
     assert sum("/user:" in entry["call"] for entry in lab.world.journal.entries) == 1

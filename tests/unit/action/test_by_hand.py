@@ -68,7 +68,7 @@ def test_somebody_answers_beside_the_change_record(monkeypatch: pytest.MonkeyPat
     folder = tmp_path / "the record"
     folder.mkdir()
     desk = terminal(monkeypatch, folder, "n2/../x")
-    [path] = [Path(part) for part in shlex.split(desk.place)]
+    [path] = [Path(part) for part in shlex.split(desk.failure_file)]
     assert path.parent == folder
     assert desk.read_failure_report() is None
     path.write_bytes(b"it says \xe4 no\n")
@@ -84,7 +84,7 @@ def test_a_link_is_no_answer(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) ->
     private.write_text("a letter")
     folder.mkdir()
     desk = terminal(monkeypatch, folder)
-    [path] = [Path(part) for part in shlex.split(desk.place)]
+    [path] = [Path(part) for part in shlex.split(desk.failure_file)]
     path.symlink_to(private)
     assert desk.read_failure_report() is None
     desk.clear()
@@ -98,5 +98,5 @@ def test_nobody_can_answer_where_there_is_no_folder_to_write_to(
 ) -> None:
     monkeypatch.setattr(operator_action, "UNDER_AWX", under_awx)
     desk = terminal(monkeypatch, tmp_path if under_awx else tmp_path / "none")
-    assert (desk.place, desk.read_failure_report()) == ("", None)
+    assert (desk.failure_file, desk.read_failure_report()) == ("", None)
     desk.clear()

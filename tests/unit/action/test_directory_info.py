@@ -143,7 +143,7 @@ def test_incomplete_directory_data_is_reported(
     read: Any, monkeypatch: pytest.MonkeyPatch, there: bool, seen: Any, words: str
 ) -> None:
     monkeypatch.setattr(directory_info.Forest, "has_organization", lambda self: there)
-    monkeypatch.setattr(directory_info.Forest, "preparation_seen", lambda self: seen)
+    monkeypatch.setattr(directory_info.Forest, "preparation_and_unreadable_parts", lambda self: seen)
     result = read()
     assert not result["failed"] and words in result["msg"]
     assert (result["directory"]["exchange"], bool(result["directory"]["preparation"])) == (there, there)

@@ -19,7 +19,7 @@ from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.action import dag_hold, database_move, server_maintenance
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance import dag_member
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files.server_record import (
-    GROUP,
+    DAG_LAYOUT,
     write_entries,
 )
 from ansible_collections.mailops.exchange.tests.unit.action.small_estates import (
@@ -196,7 +196,7 @@ def test_a_primary_active_manager_without_a_successor_is_not_taken_offline(monke
 def test_a_dag_is_not_held_by_a_member_with_the_state_file_of_another_one() -> None:
     with lab_of(**dag()) as lab:
         with session_to(lab) as session:
-            write_entries(session, {GROUP: {"dag": "OLD", "databases": {}, "moves_home_every": 3600}})
+            write_entries(session, {DAG_LAYOUT: {"dag": "OLD", "databases": {}, "moves_home_every": 3600}})
         refused(lab, dag_hold, "belongs to DAG OLD", dag="DAG1")
 
 

@@ -18,7 +18,7 @@ from ansible_collections.mailops.exchange.lab.powershell.copies import Database
 from ansible_collections.mailops.exchange.lab.powershell.organization import Organization, Queue, Server
 from ansible_collections.mailops.exchange.plugins.action import organization_info
 from ansible_collections.mailops.exchange.plugins.plugin_utils.cmdlets import runspace_pool
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers.organization import level
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers.organization import product_and_cu
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.incoming import read_as
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.organization import OrganizationFacts
 from ansible_collections.mailops.exchange.tests.benchmarks import sizes
@@ -232,4 +232,4 @@ def test_tls_with_the_sites_own_authority(site: Site, tmp_path: Path) -> None:
     ],
 )
 def test_levels(version: str | None, known: tuple[str | None, str | None]) -> None:
-    assert level(version) == known
+    assert product_and_cu(version) == known

@@ -49,7 +49,7 @@ def test_a_run_is_gone_with_its_process() -> None:
 
 def test_a_job_of_awx_is_its_users() -> None:
     run = this_run(folder(1), {"awx_job_id": 42, "awx_user_name": "rossi", "tower_job_id": 42})
-    assert (run.user, run.job, run.whence) == ("rossi", "42", "in AWX job 42")
+    assert (run.user, run.job, run.location) == ("rossi", "42", "in AWX job 42")
 
 
 @pytest.mark.parametrize(

@@ -104,7 +104,7 @@ def test_spans_of_time(text: Any, seconds: float | None) -> None:
 
 @given(st.integers(0, 10**7))
 def test_a_span_is_read_as_it_is_written(seconds: int) -> None:
-    assert values.seconds(values.span(seconds)) == seconds
+    assert values.seconds(values.format_time_span(seconds)) == seconds
 
 
 def test_pairs_come_as_text_or_as_objects() -> None:

@@ -9,7 +9,10 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.dag.activation import activation_obstacle_reason, targets
+from ansible_collections.mailops.exchange.plugins.plugin_utils.dag.activation import (
+    activation_obstacle_reason,
+    switchover_targets,
+)
 from ansible_collections.mailops.exchange.plugins.plugin_utils.dag.maintenance_checks import keeps_majority, objections
 from ansible_collections.mailops.exchange.plugins.plugin_utils.dag.state import Dag
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.dag import DagFacts
@@ -50,7 +53,7 @@ def test_only_a_healthy_copy_may_become_active(copy: dict[str, Any], reason: str
     found = plain(2, {})
     found["databases"]["DB01"] = database("12", EX2=copy)
     assert activation_obstacle_reason(group(found), "DB01", "EX2") == reason
-    assert targets(group(found), "DB01") == ([] if reason else ["EX2"])
+    assert switchover_targets(group(found), "DB01") == ([] if reason else ["EX2"])
 
 
 @pytest.mark.parametrize(
@@ -69,7 +72,7 @@ def test_only_a_healthy_copy_may_become_active(copy: dict[str, Any], reason: str
     ],
 )
 def test_only_an_eligible_member_may_take_over_a_database(changes: dict[str, Any], fit: bool) -> None:
-    assert ("EX2" in targets(with_member("EX2", **changes), "DB02")) is fit
+    assert ("EX2" in switchover_targets(with_member("EX2", **changes), "DB02")) is fit
 
 
 def test_a_healthy_member_may_leave() -> None:

@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.cmdlets.result_fields import Answer, parse_results
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance.dags import read_groups
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance.dags import read_dags
 
 
 class Shell:
@@ -62,7 +62,7 @@ class Shell:
 
 def found(database: dict[str, Any], **active: Any) -> dict[str, Any]:
     shell: Any = Shell(database, **active)
-    read: dict[str, Any] = read_groups(shell)["DAG1"]["databases"]["Mailbox Database 1"]
+    read: dict[str, Any] = read_dags(shell)["DAG1"]["databases"]["Mailbox Database 1"]
     return read
 
 

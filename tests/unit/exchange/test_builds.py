@@ -15,7 +15,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogu
     product_of_services_version,
     products,
     service_pack_of,
-    store_difference,
+    store_version_mismatch,
     version_shown,
 )
 
@@ -126,7 +126,7 @@ def test_hotfix_names(name: str, normal: str | None) -> None:
     ],
 )
 def test_a_store_that_fits(product: str, level: int, hotfixes: list[str], version: str) -> None:
-    assert store_difference(product, level, hotfixes, version) is None
+    assert store_version_mismatch(product, level, hotfixes, version) is None
 
 
 @pytest.mark.parametrize(
@@ -142,9 +142,9 @@ def test_a_store_that_fits(product: str, level: int, hotfixes: list[str], versio
     ],
 )
 def test_a_store_that_does_not_fit(product: str, level: int, hotfixes: list[str], version: str, words: str) -> None:
-    assert words in (store_difference(product, level, hotfixes, version) or "")
+    assert words in (store_version_mismatch(product, level, hotfixes, version) or "")
 
 
 def test_an_expected_build_counts_too() -> None:
-    assert store_difference("2003", 2, [], "6.5.7638.1", 7638) is None
-    assert "build 7650 or later" in (store_difference("2003", 2, [], "6.5.7638.1", 7650) or "")
+    assert store_version_mismatch("2003", 2, [], "6.5.7638.1", 7638) is None
+    assert "build 7650 or later" in (store_version_mismatch("2003", 2, [], "6.5.7638.1", 7650) or "")

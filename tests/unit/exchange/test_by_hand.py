@@ -37,8 +37,8 @@ CALL = Call(
     task="make the tea",
     user_impact="There is no tea until this is done.",
     steps=("Boil the water.", "Pour it."),
-    given={"pot": r"C:\pot"},
-    trouble=("Where it is cold, boil it again.",),
+    paths={"pot": r"C:\pot"},
+    troubleshooting=("Where it is cold, boil it again.",),
     reaction_to_failure="serves what there was before, and stops",
     remedy="Make the tea by hand, then start again.",
 )
@@ -47,7 +47,7 @@ CALL = Call(
 class Desk:
     """Terminal that records what is displayed, and holds the operator's answer."""
 
-    place = "/srv/record/failed-mbx1.txt"
+    failure_file = "/srv/record/failed-mbx1.txt"
 
     def __init__(self) -> None:
         self.shown: list[tuple[bool, str]] = []
@@ -92,7 +92,7 @@ def test_the_call_says_all_that_somebody_at_the_server_has_to_know(session: LabS
             *CALL.trouble,
             CALL.reaction_to_failure,
             FAILED_FILE,
-            desk.place,
+            desk.failure_file,
             "60 min from now",
         ]
         assert [each for each in wanted if each not in text] == []

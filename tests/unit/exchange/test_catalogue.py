@@ -15,7 +15,7 @@ from hypothesis import strategies as st
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.builds import first_build
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import (
     CatalogueError,
-    fill,
+    fill_command_line,
     fill_folder,
     load,
     log_path,
@@ -67,7 +67,7 @@ def test_hotfixes_are_installed_quietly_and_without_a_restart() -> None:
     update = load()["exchange2003-kb912442"]
     folder = r"C:\mailops\exchange2003-kb912442"
     expected = rf'"{folder}\a b.exe" /quiet /norestart /log:"{folder}\update.log"'
-    assert fill(update["command"], update, folder + r"\a b.exe", folder) == expected
+    assert fill_command_line(update["command"], update, folder + r"\a b.exe", folder) == expected
     assert log_path(update, folder) == folder + r"\update.log"
 
 
@@ -203,7 +203,7 @@ def test_an_update_for_current_windows_is_defined_in_five_lines(tmp_path: Path) 
     )
     update = load([site_file(tmp_path, text)])["windows2019-2025-10"]
     assert (update["kind"], update["result"]) == ("windows_hotfix", {"hotfix": "KB5066586"})
-    assert fill(update["command"], update, "C:\\x.msu", "") == 'wusa.exe "C:\\x.msu" /quiet /norestart'
+    assert fill_command_line(update["command"], update, "C:\\x.msu", "") == 'wusa.exe "C:\\x.msu" /quiet /norestart'
     assert update["exit_codes"][3010]["restart"]
     exchange = {"product": None, "os": {"name": "server2019", "service_pack": 0}}
     assert applies(update, read_as(Exchange, exchange, "exchange"))

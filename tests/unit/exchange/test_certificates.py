@@ -25,9 +25,9 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers.
     AUTHENTICATION,
     Certificate,
     Uses,
+    certificate_facts,
     decode,
     read,
-    table,
     to_bytes,
     uses,
 )
@@ -111,7 +111,7 @@ def test_bytes_come_in_several_forms(form: Any) -> None:
 @pytest.mark.parametrize("raw", [None, b"", "", "System.Byte[]", "MII", 48, ["30", "82"], {"value": None}])
 def test_what_is_no_certificate_is_counted(raw: Any) -> None:
     assert read({"RawData": raw}) is None
-    rows, unread = table([{"RawData": raw}, {"RawData": made()}, {}], "EX1", Uses())
+    rows, unread = certificate_facts([{"RawData": raw}, {"RawData": made()}, {}], "EX1", Uses())
     assert ([each["subject"] for each in rows], unread) == (["CN=mail.contoso.example"], 2)
 
 
@@ -130,7 +130,7 @@ def test_a_damaged_certificate_is_read_or_counted(place: int, change: int) -> No
 
 def test_shells_that_tell_the_properties_themselves() -> None:
     told = {"Thumbprint": "78e1 " * 10, "Subject": "CN=old", "NotAfter": ENDS, "CertificateDomains": ["mail"]}
-    rows, unread = table(
+    rows, unread = certificate_facts(
         [
             {**told, "Services": "IIS, SMTP"},
             {**told, "Services": "None"},

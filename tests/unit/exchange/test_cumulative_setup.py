@@ -12,8 +12,8 @@ import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import CatalogueError, load
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.cumulative_outcome import (
+    evaluate_setup,
     has_changed_nothing,
-    judge_setup,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import no_exchange
 
@@ -67,7 +67,7 @@ def test_invalid_settings_are_reported_before_anything_starts(tmp_path: Path, te
 def verdict(code: int | None, *texts: str, build: str = "15.2.1748.10", **more: Any) -> tuple[bool, str]:
     lines = [f"[12/13/2026 22:00:{at:02}.0123] [1] {text}" for at, text in enumerate(texts)]
     after = no_exchange() | {"product": "2019", "build": build, "service_pack": 0, "unfinished_setup": ""}
-    outcome = judge_setup(load()[KEY], code, lines, after, **more)
+    outcome = evaluate_setup(load()[KEY], code, lines, after, **more)
     assert has_changed_nothing(lines) == (not texts or "prereq" in texts[-1])
     return outcome.success, " ".join(f"{each['what']} {each['remedy']}" for each in outcome.problems)
 

@@ -40,7 +40,7 @@ def look(lab: Lab) -> dict[str, Any]:
     return {
         "servers": asked.servers(),
         "storage": asked.storage(),
-        "preparation": asked.preparation_seen(),
+        "preparation": asked.preparation_and_unreadable_parts(),
         "organizations": asked.organizations(),
         "logons": [asked.logon(*account) for _each in range(4)],
         "groups": [asked.membership_of(*account) for _each in range(2)],

@@ -50,7 +50,7 @@ def entry(lab: Lab, fits: Callable[[str], bool]) -> dict[str, Any]:
 
 def test_a_site_is_the_same_to_its_servers_and_controllers(lab: Lab, forest: Forest) -> None:
     """Its name has a comma, which a distinguished name escapes. Otherwise every domain controller would count."""
-    found = forest.read(forest.preparation(), addresses(lab))
+    found = forest.read_replication(forest.preparation(), addresses(lab))
     assert found["sites"]["EX1"] == found["master"]["site"] == SITE
     assert [each["name"].partition(".")[0] for each in found["controllers"]] == ["dc1", "dc2"]
 
@@ -58,7 +58,7 @@ def test_a_site_is_the_same_to_its_servers_and_controllers(lab: Lab, forest: For
 def test_names_in_other_case_are_the_same(lab: Lab, forest: Forest) -> None:
     schema = entry(lab, lambda dn: dn.startswith("CN=Schema,"))
     schema["attributes"]["fSMORoleOwner"] = [schema["attributes"]["fSMORoleOwner"][0].upper()]
-    master = forest.read(forest.preparation(), addresses(lab))["master"]
+    master = forest.read_replication(forest.preparation(), addresses(lab))["master"]
     assert (master["name"], master["system"]) == ("dc1.contoso.example", "Windows Server 2012 R2 Standard")
 
 
@@ -68,7 +68,7 @@ def test_a_domain_controller_that_replication_has_renamed_is_none(lab: Lab, fore
     above = entry(lab, lambda dn: dn == settings["dn"].partition(",")[2])
     for kept, dn in ((settings, renamed), (above, renamed.partition(",")[2])):
         lab.world.directory.append({**kept, "dn": dn})
-    found = forest.read(forest.preparation(), addresses(lab))["controllers"]
+    found = forest.read_replication(forest.preparation(), addresses(lab))["controllers"]
     assert [each["name"].partition(".")[0] for each in found] == ["dc1", "dc2"]
 
 
@@ -161,7 +161,7 @@ def test_a_mailbox_of_exchange_that_has_lost_its_database(
 
 def test_a_domain_without_the_objects_of_exchange(lab: Lab, forest: Forest) -> None:
     lab.world.directory.remove(entry(lab, lambda dn: dn.startswith("CN=Microsoft Exchange System Objects,")))
-    numbers, unknown = forest.preparation_seen()
+    numbers, unknown = forest.preparation_and_unreadable_parts()
     assert (numbers["domain"], unknown) == (None, [])
     (found,) = forest.domains(numbers, {}, unknown)
     assert (found["exchange"], found["hardened"], found["problem"]) == (False, None, None)
@@ -179,9 +179,9 @@ def test_a_number_that_may_not_be_read_is_not_known(
     lab: Lab, forest: Forest, start: str, attribute: str, part: str
 ) -> None:
     del entry(lab, lambda dn: dn.startswith(start))["attributes"][attribute]
-    numbers, unknown = forest.preparation_seen()
+    numbers, unknown = forest.preparation_and_unreadable_parts()
     assert (numbers[part], unknown) == (None, [part])
-    (own, *others) = forest.read(numbers, addresses(lab), (), unknown)["controllers"]
+    (own, *others) = forest.read_replication(numbers, addresses(lab), (), unknown)["controllers"]
     for each in (own, *others):
         assert each["numbers"] is None and f"may not read {attribute}" in each["problem"]
 

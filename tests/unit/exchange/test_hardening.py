@@ -11,7 +11,7 @@ import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.directory.hardening import (
-    denies,
+    has_hardening_entries,
     is_hardened,
     requires_hardening,
 )
@@ -60,7 +60,7 @@ def test_the_updates_since_may_2022() -> None:
 def test_what_a_domain_shows(
     schema: int | None, organization: int | None, number: int | None, home: bool, denied: bool | None, expected: object
 ) -> None:
-    found = is_hardened({"schema": schema, "organization": organization}, number, home=home, denied=denied)
+    found = is_hardened({"schema": schema, "organization": organization}, number, is_root=home, has_entries=denied)
     assert found is expected
 
 
@@ -81,7 +81,7 @@ def rule(attribute: UUID, kind: int = 6, mask: int = 0x20, of: UUID = COMPUTER, 
 
 def test_what_its_permissions_say() -> None:
     simple = bytes([0, 0, 20, 0]) + (0x20).to_bytes(4, "little") + bytes([1, 1, 0, 0, 0, 0, 0, 5, 11, 0, 0, 0])
-    assert denies(descriptor(simple, rule(CERTIFICATE), rule(MANAGER)))
+    assert has_hardening_entries(descriptor(simple, rule(CERTIFICATE), rule(MANAGER)))
     for entries in (
         [],
         [simple, rule(CERTIFICATE)],
@@ -90,7 +90,7 @@ def test_what_its_permissions_say() -> None:
         [rule(CERTIFICATE), rule(MANAGER, of=MANAGER)],
         [rule(CERTIFICATE), rule(MANAGER, flags=1)],
     ):
-        assert not denies(descriptor(*entries))
+        assert not has_hardening_entries(descriptor(*entries))
     # Truncated, or without any permissions
-    assert not denies(descriptor(rule(CERTIFICATE), rule(MANAGER))[:60])
-    assert not denies(bytes(20))
+    assert not has_hardening_entries(descriptor(rule(CERTIFICATE), rule(MANAGER))[:60])
+    assert not has_hardening_entries(bytes(20))

@@ -66,7 +66,7 @@ def test_state_files_of_earlier_setups_keep_nobody_from_the_next_one(monkeypatch
             host.files.write(f"{folder}\\{name}", b"<Objs/>")
         delete = host.files.delete
         monkeypatch.setattr(host.files, "delete", lambda path, *more: "held" in path or delete(path, *more))
-        service_snapshot.forget_setups(session)
+        service_snapshot.delete_setup_state_files(session)
         assert [name for name in names if host.files.exists(f"{folder}\\{name}")] == names[2:]
         (line,) = told
         assert line.endswith(": ServiceState-held.xml")

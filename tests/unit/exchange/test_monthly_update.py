@@ -21,7 +21,7 @@ import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue import builds, security_updates
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue import load as catalogue
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.modern_exchange import level
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.modern_exchange import product_and_cu
 from ansible_collections.mailops.exchange.plugins.plugin_utils.files import yaml_text
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.update_keys import update_keys
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.security import build_numbers, is_release
@@ -120,7 +120,11 @@ def test_the_last_release_is_the_newest_and_can_be_planned(name: str) -> None:
     for key in keys:
         build = known[key]["result"]["build"]
         old, host = f"{build.rpartition('.')[0]}.0", server("ex1", "mailbox")
-        host["exchange"] |= {"product": level(old)[0], "build": old, "cumulative_update": level(old)[1]}
+        host["exchange"] |= {
+            "product": product_and_cu(old)[0],
+            "build": old,
+            "cumulative_update": product_and_cu(old)[1],
+        }
         steps = make_plan({"hosts": {"ex1": host}}, newest)["steps"]
         assert [step["object"] for step in steps if step["step"] == "install_update"] == [key]
         assert security_updates.newest_for(old) == {"name": name, "build": build}

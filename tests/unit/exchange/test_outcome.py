@@ -15,10 +15,10 @@ from hypothesis import strategies as st
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.outcome import (
+    evaluate_installation,
     exit_code_text,
     files_in_use,
     has_update,
-    judge,
     log_problems,
     relevant_phrases,
 )
@@ -52,43 +52,43 @@ def what(problems: list[dict[str, str]]) -> str:
 
 @pytest.mark.parametrize(("code", "restart"), [(0, False), (3010, True), (1641, True)])
 def test_success(code: int, restart: bool) -> None:
-    outcome = judge(SP2, code, [], OLD, host())
+    outcome = evaluate_installation(SP2, code, [], OLD, host())
     assert (outcome.success, outcome.restart_required, outcome.problems) == (True, restart, [])
 
 
 def test_an_update_for_current_windows_is_detected_after_the_restart() -> None:
     """Before the restart only the pending restart is visible. Without a pending restart the update must be there."""
     update = {**load()["windows2003-kb831464"], "package": {"file": "windows10.0-kb831464-x64.msu"}, "restart": "asked"}
-    outcome = judge(update, 3010, [], host(), host(restart=True))
+    outcome = evaluate_installation(update, 3010, [], host(), host(restart=True))
     assert (outcome.success, outcome.restart_required) == (True, True)
-    assert not judge(update, 3010, [], host(), host()).success
-    assert judge(update, 0, [], host(), host(hotfixes=("KB831464",))).success
+    assert not evaluate_installation(update, 3010, [], host(), host()).success
+    assert evaluate_installation(update, 0, [], host(), host(hotfixes=("KB831464",))).success
 
 
 @pytest.mark.parametrize("code", [0x800F0838, 0x800F0838 - 2**32])
 def test_a_missing_checkpoint_update_is_explained(tmp_path: Path, code: int) -> None:
     entry = {"title": "June", "kb": "KB5060842", "applies": {"os": ["server2025"]}, "package": {"path": "june.msu"}}
     (tmp_path / "site.yml").write_text(json.dumps({"june": entry}), encoding="utf-8")
-    outcome = judge(load([str(tmp_path / "site.yml")])["june"], code, [], host(), host())
+    outcome = evaluate_installation(load([str(tmp_path / "site.yml")])["june"], code, [], host(), host())
     assert not outcome.success and "0x800F0838" in what(outcome.problems).upper().replace("0X", "0x")
     assert "checkpoint" in what(outcome.problems) and "KB5043080" in outcome.problems[0]["remedy"]
 
 
 def test_a_code_of_success_without_the_version_is_no_success() -> None:
-    outcome = judge(SP2, 3010, [], OLD, OLD)
+    outcome = evaluate_installation(SP2, 3010, [], OLD, OLD)
     assert not outcome.success
     assert not outcome.restart_required
     assert "does not show service pack 2" in what(outcome.problems)
 
 
 def test_a_code_of_failure_with_the_version_is_no_success() -> None:
-    outcome = judge(SP2, 1603, [], OLD, host())
+    outcome = evaluate_installation(SP2, 1603, [], OLD, host())
     assert not outcome.success
     assert "although the exit code means failure" in what(outcome.problems)
 
 
 def test_a_failure_names_code_and_version() -> None:
-    outcome = judge(SP2, 1603, [ERROR], OLD, OLD)
+    outcome = evaluate_installation(SP2, 1603, [ERROR], OLD, OLD)
     text = what(outcome.problems)
     assert "1603" in text
     assert "0XC0070424" in text
@@ -96,32 +96,34 @@ def test_a_failure_names_code_and_version() -> None:
 
 
 def test_a_failure_says_where_the_log_is() -> None:
-    remedies = " ".join(problem["remedy"] for problem in judge(HOTFIX, 1603, [], OLD, OLD, r"C:\x\update.log").problems)
+    remedies = " ".join(
+        problem["remedy"] for problem in evaluate_installation(HOTFIX, 1603, [], OLD, OLD, r"C:\x\update.log").problems
+    )
     assert r"C:\x\update.log" in remedies
 
 
 @pytest.mark.parametrize("code", [-1056736444, 3238230852, 4711])
 def test_an_unknown_code_is_no_success(code: int) -> None:
-    assert "meaning is unknown" in what(judge(SP2, code, [], OLD, host()).problems)
+    assert "meaning is unknown" in what(evaluate_installation(SP2, code, [], OLD, host()).problems)
 
 
 def test_a_file_in_use_is_reported_even_if_all_else_succeeded() -> None:
     line = "1.234: FileInUse:: Added to FileList: C:\\Exchsrvr\\bin\\store.exe"
-    outcome = judge(HOTFIX, 0, [line, IGNORE], OLD, host(hotfixes=("KB912442",)))
+    outcome = evaluate_installation(HOTFIX, 0, [line, IGNORE], OLD, host(hotfixes=("KB912442",)))
     assert not outcome.success
     assert "C:\\Exchsrvr\\bin\\store.exe" in what(outcome.problems)
 
 
 def test_without_an_exit_code_new_pending_files_ask_for_the_restart() -> None:
-    assert judge(SP2, None, [], OLD, host(restart=True)).restart_required
-    assert not judge(SP2, None, [], host(1, 7226, restart=True), host(restart=True)).restart_required
-    assert not judge(SP2, 0, [], OLD, host(restart=True)).restart_required
+    assert evaluate_installation(SP2, None, [], OLD, host(restart=True)).restart_required
+    assert not evaluate_installation(SP2, None, [], host(1, 7226, restart=True), host(restart=True)).restart_required
+    assert not evaluate_installation(SP2, 0, [], OLD, host(restart=True)).restart_required
 
 
 def test_an_update_that_always_needs_a_restart() -> None:
     update = load()["windows2003-kb831464"]
     after = {**OLD, "hotfixes": ["KB831464"]}
-    assert judge(update, 0, [], OLD, after).restart_required
+    assert evaluate_installation(update, 0, [], OLD, after).restart_required
 
 
 @pytest.mark.parametrize(
@@ -169,7 +171,7 @@ def test_a_file_in_use_is_never_taken_back(before: list[str], after: list[str], 
 def test_an_installation_is_not_successful_while_the_host_shows_the_old_version(
     code: int | None, log: list[str]
 ) -> None:
-    outcome = judge(SP2, code, log, OLD, OLD)
+    outcome = evaluate_installation(SP2, code, log, OLD, OLD)
     assert not outcome.success
     assert outcome.problems
 
@@ -180,7 +182,7 @@ def test_an_installation_is_not_successful_while_the_host_shows_the_old_version(
     reached=st.booleans(),
 )
 def test_success_and_problems_exclude_each_other(code: int | None, log: list[str], reached: bool) -> None:
-    outcome = judge(SP2, code, log, OLD, host() if reached else OLD)
+    outcome = evaluate_installation(SP2, code, log, OLD, host() if reached else OLD)
     assert outcome.success is not bool(outcome.problems)
     if outcome.success:
         assert reached
@@ -198,21 +200,23 @@ def test_every_phrase_that_is_judged_is_looked_for() -> None:
     [("asked", 0, False), ("asked", 3010, True), ("always", 0, True), ("never", 3010, False), ("never", 0, False)],
 )
 def test_the_rule_of_the_update_says_when_a_restart_follows(rule: str, code: int, restart: bool) -> None:
-    outcome = judge({**HOTFIX, "restart": rule}, code, [], host(), host(hotfixes=("KB912442",)))
+    outcome = evaluate_installation({**HOTFIX, "restart": rule}, code, [], host(), host(hotfixes=("KB912442",)))
     assert (outcome.success, outcome.restart_required) == (True, restart)
 
 
 @pytest.mark.parametrize("code", [0, 3010, None])
 def test_a_file_in_use_is_never_success(code: int | None) -> None:
     lines = ["FileInUse:: Added to FileList: store.exe", "FileInUse:: Added to FileList: store.exe", IGNORE]
-    outcome = judge(HOTFIX, code, lines, host(), host(hotfixes=("KB912442",)))
+    outcome = evaluate_installation(HOTFIX, code, lines, host(), host(hotfixes=("KB912442",)))
     assert not outcome.success
     assert what(outcome.problems).count("store.exe") == 1
     assert files_in_use(HOTFIX, lines) == ["store.exe"]
 
 
 def test_a_hotfix_whose_log_says_that_it_did_not_complete() -> None:
-    outcome = judge(HOTFIX, 0, ["KB912442 installation did not complete."], host(), host(hotfixes=("KB912442",)))
+    outcome = evaluate_installation(
+        HOTFIX, 0, ["KB912442 installation did not complete."], host(), host(hotfixes=("KB912442",))
+    )
     assert not outcome.success
     assert "did not complete" in what(outcome.problems)
 
@@ -221,7 +225,7 @@ def test_a_hotfix_of_windows_is_seen_by_its_number() -> None:
     fix = load()["windows2003-kb831464"]
     assert not has_update(fix, host())
     assert has_update(fix, host(hotfixes=("KB831464",)))
-    outcome = judge(fix, 0, [], host(), host(hotfixes=("KB831464",)))
+    outcome = evaluate_installation(fix, 0, [], host(), host(hotfixes=("KB831464",)))
     assert (outcome.success, outcome.restart_required) == (True, True)
 
 

@@ -13,7 +13,7 @@ import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.package import (
-    missing_here,
+    missing_package_problem,
     observe,
     source_path,
     stage,
@@ -176,7 +176,7 @@ def test_a_missing_package_setting_is_refused() -> None:
 
 def test_a_missing_package_is_reported_as_a_path_on_the_control_node(tmp_path: Path) -> None:
     def told(path: str | None) -> str:
-        return missing_here(
+        return missing_package_problem(
             complete_update({"id": "exchange2003-sp2", "package": {"path": path, "file": "E3SP2ENG.EXE"}})
         )
 

@@ -16,8 +16,8 @@ import pytest
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.package_sources import (
     NAME_KEY,
     SHARES_KEY,
-    of_control_node,
-    shared_here,
+    packages_on_control_node,
+    packages_on_own_shares,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.models import RegistryReading, RegistryValues
 from ansible_collections.mailops.exchange.tests.unit.rolling.complete import complete_update
@@ -45,7 +45,9 @@ def seen(
         NAME_KEY: {"ComputerName": ("REG_SZ", "FILES")},
         SHARES_KEY: {"Updates": ("REG_MULTI_SZ", ["CSCFlags=0", "Path=D:\\Site\\updates", "Type=0"])},
     }
-    found = shared_here(cast("Any", session), [update(path, **changes)], RegistryReading(values), hashes=hashes)
+    found = packages_on_own_shares(
+        cast("Any", session), [update(path, **changes)], RegistryReading(values), hashes=hashes
+    )
     assert set(asked) <= {"D:\\Site\\updates\\E3SP2ENG.EXE", "D:\\Site\\updates\\sp2\\E3SP2ENG.EXE"}
     return found
 
@@ -94,7 +96,9 @@ def test_a_file_of_the_control_node(tmp_path: Path) -> None:
     file = tmp_path / "E3SP2ENG.EXE"
     file.write_bytes(b"abcde")
     there, gone = str(file), str(tmp_path / "Gone.EXE")
-    found = of_control_node([update(there), update(gone), update(f"{tmp_path}/"), update("\\\\dc1\\updates\\x.exe")])
+    found = packages_on_control_node(
+        [update(there), update(gone), update(f"{tmp_path}/"), update("\\\\dc1\\updates\\x.exe")]
+    )
     right = {"size": 5, "sha256": hashlib.sha256(b"abcde").hexdigest()}
     assert found == {there.casefold(): right, gone.casefold(): {"size": None, "sha256": None}}
 
@@ -119,5 +123,5 @@ def test_a_medium_that_everybody_can_change(tmp_path: Path, name: str, mode: int
         each.chmod(0o755)
     (tmp_path / name).chmod(mode)
     cumulative = {**update(str(setup), file=None, size=None), "kind": "cumulative_update"}
-    (found,) = of_control_node([cumulative]).values()
+    (found,) = packages_on_control_node([cumulative]).values()
     assert found.get("open") == (str(tmp_path / said) if said else None)

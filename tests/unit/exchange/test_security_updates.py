@@ -10,11 +10,15 @@ from pathlib import Path
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import CatalogueError, fill, load
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.modern_exchange import level
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import (
+    CatalogueError,
+    fill_command_line,
+    load,
+)
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.modern_exchange import product_and_cu
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.security_updates import (
     builtin_entries,
-    is_left_behind,
+    gets_no_more_updates,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Refused
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.update_keys import update_keys
@@ -41,7 +45,7 @@ def test_every_package_is_one_of_a_cumulative_update_that_is_known() -> None:
     assert len(builtin_entries()) > 100
     for key in builtin_entries():
         entry = updates[key]
-        product, name = level(entry["result"]["build"])
+        product, name = product_and_cu(entry["result"]["build"])
         assert key.startswith(f"exchange{product}-{str(name).lower()}-")
         assert (entry["product"], entry["restart"]) == (product, "always")
         assert entry["title"].startswith(("Security update of ", "Hotfix update of "))
@@ -70,7 +74,9 @@ def test_the_newest_cumulative_update_is_never_left_behind(tmp_path: Path) -> No
     """Its first security update may be newer than the table, or the last release may be only for its predecessor."""
     next_month = load([site(tmp_path, NEXT_MONTH)])
     assert "exchangese-cu1-2026-12-su" in update_keys("exchange-newest-su", next_month)
-    found = {build: is_left_behind(build) for build in ("15.2.1258.12", "15.2.1748.55", "15.2.2956.6", "15.2.3311.5")}
+    found = {
+        build: gets_no_more_updates(build) for build in ("15.2.1258.12", "15.2.1748.55", "15.2.2956.6", "15.2.3311.5")
+    }
     assert found == {"15.2.1258.12": True, "15.2.1748.55": False, "15.2.2956.6": False, "15.2.3311.5": False}
 
 
@@ -109,7 +115,7 @@ def test_a_site_adds_next_month_in_five_lines(tmp_path: Path) -> None:
     entry = updates["exchangese-rtm-kb5140001"]
     assert entry["title"] == "Security update of January 2027 for Exchange SE RTM"
     assert (entry["product"], entry["kind"]) == ("se", "hotfix")
-    assert fill(entry["command"], entry, r"C:\a b.exe", "") == r'"C:\a b.exe" /passive'
+    assert fill_command_line(entry["command"], entry, r"C:\a b.exe", "") == r'"C:\a b.exe" /passive'
     assert entry["id"] in update_keys("exchange-newest-su", updates)
     assert update_keys("exchange-2027-01-su", updates) == [entry["id"]]
 
@@ -118,7 +124,7 @@ def test_a_site_gives_the_package_of_one_that_is_known(tmp_path: Path) -> None:
     text = r"exchange2019-cu15-kb5128896: {package: {path: 'D:\su.msp', sha256: " + "cd" * 32 + "}}"
     entry = load([site(tmp_path, text)])["exchange2019-cu15-kb5128896"]
     expected = r'msiexec.exe /p "D:\su.msp" /qn /norestart /l*v "C:\Windows\mailops\one\update.log"'
-    assert fill(entry["command"], entry, r"D:\su.msp", r"C:\Windows\mailops\one") == expected
+    assert fill_command_line(entry["command"], entry, r"D:\su.msp", r"C:\Windows\mailops\one") == expected
     assert entry["release"] == "exchange-2026-10-su"
 
 

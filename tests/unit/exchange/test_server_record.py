@@ -12,11 +12,11 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files.server_record import (
-    GROUP,
+    DAG_LAYOUT,
     MAINTENANCE,
-    MISSING,
     OTHER_SERVICES,
     SERVICES,
+    UNRECOVERED,
     read_record,
     removal_of,
     select_entries,
@@ -55,14 +55,14 @@ def begun() -> tuple[Modern, Any]:
 
 def test_state_files_of_an_earlier_release_are_read_as_entries() -> None:
     found = read_record(begun()[0])
-    assert {*found} == {MAINTENANCE, SERVICES, OTHER_SERVICES, MISSING, GROUP}
-    assert found[MAINTENANCE]["offline"] and found[GROUP]["dag"] == "DAG1"
+    assert {*found} == {MAINTENANCE, SERVICES, OTHER_SERVICES, UNRECOVERED, DAG_LAYOUT}
+    assert found[MAINTENANCE]["offline"] and found[DAG_LAYOUT]["dag"] == "DAG1"
 
 
 @pytest.mark.parametrize("last", [False, True], ids=["change", "end"])
 def test_a_killed_run_leaves_the_old_or_the_new_entries(*, last: bool) -> None:
     """Also between two of the files that the first change replaces."""
-    changes = dict.fromkeys(read_record(begun()[0])) if last else {MAINTENANCE: None, GROUP: {"dag": "DAG2"}}
+    changes = dict.fromkeys(read_record(begun()[0])) if last else {MAINTENANCE: None, DAG_LAYOUT: {"dag": "DAG2"}}
     killed = 0
     while True:
         session, files = begun()
@@ -82,7 +82,7 @@ def test_a_killed_run_leaves_the_old_or_the_new_entries(*, last: bool) -> None:
     assert files.listdir(FOLDER) == ([] if last else ["server.json"])
 
 
-@pytest.mark.parametrize("entry", [{GROUP: {"databases": {}}}, {MAINTENANCE: {"member": {"group": "DAG1"}}}])
+@pytest.mark.parametrize("entry", [{DAG_LAYOUT: {"databases": {}}}, {MAINTENANCE: {"member": {"group": "DAG1"}}}])
 def test_a_field_without_a_safe_default_is_named_if_it_is_missing(entry: dict[str, Any]) -> None:
     session, files = begun()
     files.write(rf"{FOLDER}\server.json", json.dumps({"format": 2, **entry}).encode())
@@ -100,12 +100,12 @@ def test_a_record_that_this_release_does_not_understand_stops_the_run(text: str)
 
 def test_an_entry_of_a_newer_release_is_neither_selected_nor_lost() -> None:
     session, files = begun()
-    entries = {GROUP: {"dag": "DAG1"}, MISSING: {"services": ["W3SVC"]}, "newer": {"since": 1}}
+    entries = {DAG_LAYOUT: {"dag": "DAG1"}, UNRECOVERED: {"services": ["W3SVC"]}, "newer": {"since": 1}}
     files.write(rf"{FOLDER}\server.json", json.dumps({"format": 2, **entries}).encode())
-    selected = select_entries(session, read_record(session), {GROUP, SERVICES})
-    assert selected == {GROUP: {"dag": "DAG1"}}
+    selected = select_entries(session, read_record(session), {DAG_LAYOUT, SERVICES})
+    assert selected == {DAG_LAYOUT: {"dag": "DAG1"}}
     write_entries(session, removal_of(selected))
-    assert read_record(session) == {MISSING: {"services": ["W3SVC"]}, "newer": {"since": 1}}
+    assert read_record(session) == {UNRECOVERED: {"services": ["W3SVC"]}, "newer": {"since": 1}}
 
 
 def test_an_entry_is_not_completed_when_it_is_read() -> None:

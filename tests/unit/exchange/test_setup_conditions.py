@@ -112,4 +112,4 @@ def test_who_may_write_to_the_event_log(rights: str, closed: bool) -> None:
 )
 def test_who_is_asked(key: str, build: str, due: bool) -> None:
     """Only servers that still get a cumulative or a security update are checked."""
-    assert setup_prerequisites.are_due(updates(key), {**SERVER, "build": build}) is due
+    assert setup_prerequisites.are_needed(updates(key), {**SERVER, "build": build}) is due

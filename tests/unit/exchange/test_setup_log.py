@@ -16,8 +16,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installe
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.setup_troubles import (
     _troubles,
     explain,
+    next_attempt_advice,
     phrases,
-    way_on,
 )
 from ansible_collections.mailops.exchange.tests.unit.exchange.setup_logs import DISABLED, HEAD, INSTALLING, log
 
@@ -67,12 +67,18 @@ def test_a_setup_that_broke_off() -> None:
         "step": "BridgeheadRoleSetterComponent___115c1108",
     }
     assert [each["id"] for each in explain(run)] == ["services_disabled"]
-    assert "resumes where it failed" in way_on(run)
+    assert "resumes where it failed" in next_attempt_advice(run)
 
 
 def test_only_the_last_run_counts() -> None:
     run = read(HEAD, INSTALLING, DISABLED, HEAD, INSTALLING, SUCCESS)
-    assert (run.result, run.exit_code, run.errors, explain(run), way_on(run)) == ("succeeded", 0, [], [], "")
+    assert (run.result, run.exit_code, run.errors, explain(run), next_attempt_advice(run)) == (
+        "succeeded",
+        0,
+        [],
+        [],
+        "",
+    )
 
 
 def test_prerequisites_that_do_not_hold() -> None:
@@ -80,13 +86,13 @@ def test_prerequisites_that_do_not_hold() -> None:
     run = read(HEAD, PREREQUISITES)
     assert (run.result, run.rules) == ("prerequisites", ["ProcessNeedsToBeClosedOnUpgrade"])
     assert [each["id"] for each in explain(run)] == ["open_files", "restart_pending"]
-    assert "changed nothing" in way_on(run)
+    assert "changed nothing" in next_attempt_advice(run)
 
 
 def test_a_setup_that_runs() -> None:
     run = read(HEAD, INSTALLING)
     assert (run.result, run.at, run.exit_code, explain(run)) == ("unfinished", "Bridgehead Role Setter", None, [])
-    assert "If ExSetup.exe is no longer running" in way_on(run)
+    assert "If ExSetup.exe is no longer running" in next_attempt_advice(run)
 
 
 def test_the_graphical_setup_ends_with_0_after_an_error() -> None:
@@ -221,7 +227,7 @@ GRAPHICAL = HEAD.replace("'Upgrade'", "'Install'")
     ],
 )
 def test_the_way_on_is_one_that_leads_on(parts: tuple[str, ...], way: str) -> None:
-    assert way in way_on(read(*parts))
+    assert way in next_attempt_advice(read(*parts))
 
 
 @pytest.mark.parametrize(
@@ -253,7 +259,7 @@ def test_preparing_the_directory() -> None:
     given = HEAD.replace("Name='mode', Value='Upgrade'", "Name='preparead', Value=''")
     run = read(given, "[ERROR] The user has insufficient access rights.", "CurrentResult setupbase.maincore:396: 1")
     assert (run.task, [each["id"] for each in explain(run)]) == ("preparead", ["directory_rights"])
-    assert "same preparation" in way_on(run)
+    assert "same preparation" in next_attempt_advice(run)
 
 
 HYBRID = (
@@ -315,4 +321,4 @@ def test_a_piece_of_a_log_says_the_same_with_fewer_lines(first: int, last: int, 
     )
     assert [getattr(whole or SetupRun(), name) for name in said] == [getattr(part or SetupRun(), name) for name in said]
     assert explain(whole or SetupRun()) == explain(part or SetupRun())
-    assert way_on(whole or SetupRun()) == way_on(part or SetupRun())
+    assert next_attempt_advice(whole or SetupRun()) == next_attempt_advice(part or SetupRun())

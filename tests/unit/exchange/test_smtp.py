@@ -61,4 +61,4 @@ def test_a_connection_that_ends_is_for_the_moment(monkeypatch: pytest.MonkeyPatc
         monkeypatch.setattr(smtp, "connect", lambda *address, line=line: line)
         with pytest.raises(MessageRefused) as refused:
             submit_message("192.0.2.9", 25, "a@contoso.example", None)
-        assert refused.value.again
+        assert refused.value.is_temporary

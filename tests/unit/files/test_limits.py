@@ -244,7 +244,7 @@ class Server:
     [
         f'"other": {nested(100_000)}',
         f'"other": {nested(500)}',
-        f'"other": {{"a": "{"x" * json_files.LARGEST}"}}',
+        f'"other": {{"a": "{"x" * json_files.MAX_CHARACTERS}"}}',
         '"maintenance": {"member": 5}',
         '"maintenance": {"member": {"active": 5}}',
         '"maintenance": {"components": {"HubTransport": 5}}',
@@ -263,11 +263,13 @@ def test_a_state_file_that_no_run_has_written_is_refused(entries: str) -> None:
 def test_the_manual_has_each_limit() -> None:
     page = (Path(__file__).parents[3] / "docs/security.md").read_text(encoding="utf-8")
     table = page.partition("## File size limits")[2].partition("\n## ")[0]
-    sizes = [each.size for each in vars(limits).values() if isinstance(each, limits.Limit)] + [json_files.LARGEST]
+    sizes = [each.size for each in vars(limits).values() if isinstance(each, limits.Limit)] + [
+        json_files.MAX_CHARACTERS
+    ]
     of_lab = [each for each in vars(lab_limits).values() if isinstance(each, lab_limits.Limit)]
     sizes += [each.megabytes * limits.MB for each in of_lab]
     numbers = [limits.JSON_PARTS, limits.YAML_PARTS, media.MOST_FILES, *(each.parts for each in of_lab)]
     wanted = [f" {size // limits.GB} GB" if size >= limits.GB else f" {size // limits.MB} MB" for size in sizes]
     wanted += [f"{number:,}" for number in numbers]
-    wanted += [f"{levels} levels" for levels in (limits.DEPTH, json_files.DEPTH, lab_limits.LEVELS)]
+    wanted += [f"{levels} levels" for levels in (limits.DEPTH, json_files.MAX_DEPTH, lab_limits.LEVELS)]
     assert [each for each in wanted if each not in table] == []

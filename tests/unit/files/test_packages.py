@@ -17,7 +17,9 @@ import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import CatalogueError, load
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.medium_hashes import digest_of_medium
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.package_sources import of_control_node
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.package_sources import (
+    packages_on_control_node,
+)
 from ansible_collections.mailops.exchange.plugins.plugin_utils.files import media, package_inspection, signatures
 from ansible_collections.mailops.exchange.plugins.plugin_utils.files.installer_packages import open_package
 from ansible_collections.mailops.exchange.plugins.plugin_utils.files.limits import GB
@@ -219,7 +221,7 @@ def test_a_pipe_is_no_package(folder: Path) -> None:
     with pytest.raises(CatalogueError, match="it is a pipe or a device"):
         load([str(folder)])
     update = load()[NEW]
-    (found,) = of_control_node([{**update, "package": {**update["package"], "path": str(pipe)}}]).values()
+    (found,) = packages_on_control_node([{**update, "package": {**update["package"], "path": str(pipe)}}]).values()
     assert "it is a pipe or a device" in found["problem"]
 
 

@@ -202,7 +202,7 @@ def test_an_ended_job_blocks_nothing_after_the_update(lab: Lab) -> None:
     files = lab.world.hosts["n1"].files
     with session(lab) as found:
         assert Job(found, found.run_path(JOB), f"mailops-{JOB}").wait(600, "the setup").exit_code == 0
-        put_legacy_folder_away(found, judged=False)
+        put_legacy_folder_away(found, update_has_ended=False)
         assert files.exists(ROOT), "somebody has to see how it has ended"
         put_legacy_folder_away(found)
     assert not files.exists(ROOT)

@@ -8,7 +8,7 @@ from __future__ import annotations
 from typing import Any
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.modern_exchange import level
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.modern_exchange import product_and_cu
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.update_keys import update_keys
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.updates import with_required
 from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
@@ -21,7 +21,13 @@ OLD = "15.2.1748.24"
 def server(name: str, role: str = "edge", **more: Any) -> dict[str, Any]:
     exchange = {
         **{"installed": True, "computer_name": name.upper(), "product": "2019", "service_pack": 0, "build": OLD},
-        **{"cumulative_update": level(OLD)[1], "hotfixes": [], "clustered": False, "role": role, "domain": None},
+        **{
+            "cumulative_update": product_and_cu(OLD)[1],
+            "hotfixes": [],
+            "clustered": False,
+            "role": role,
+            "domain": None,
+        },
         "os": {"name": "server2022", "service_pack": 0},
     }
     return {"exchange": exchange, "packages": {}, "installations": {}, "note": None, "maintenance": None, **more}

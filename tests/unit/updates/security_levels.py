@@ -7,11 +7,11 @@ from __future__ import annotations
 
 from typing import Any
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.modern_exchange import level
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.modern_exchange import product_and_cu
 
 
 def server(build: str, name: str = "EX1", **more: Any) -> dict[str, Any]:
-    product, update = level(build)
+    product, update = product_and_cu(build)
     exchange = {
         "installed": True,
         "computer_name": name,

@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.cumulative_updates import new
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.cumulative_updates import new_entry
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Refused
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan import NoPlan
@@ -29,7 +29,7 @@ from ansible_collections.mailops.exchange.tests.unit.rolling.complete import mak
 from ansible_collections.mailops.exchange.tests.unit.updates.installed_builds import server
 
 KNOWN = load()
-CU2 = {**KNOWN["exchangese-rtm"], **new("15.2.3311.5", "CU2"), "id": "exchangese-cu2", "kb": None}
+CU2 = {**KNOWN["exchangese-rtm"], **new_entry("15.2.3311.5", "CU2"), "id": "exchangese-cu2", "kb": None}
 CU2["choices"] = dict.fromkeys(CU2["choices"], False)
 
 

@@ -18,8 +18,8 @@ from typing import Any
 from ...exchange.catalogue.modern_exchange import EDGE, TOOLS, describe_version
 from ...exchange.directory.controller import Directory
 from ...exchange.directory.forest import Forest
-from ...exchange.installer.package import WHOSE_PATH, missing_here
-from ...exchange.installer.shares import share_is_readable
+from ...exchange.installer.package import MISSING_PACKAGE_REMEDY, missing_package_problem
+from ...exchange.installer.shares import why_share_is_unreadable
 from ...exchange.servers.cmdlet_rights import missing_cmdlets
 from ...formats.host import AccountTrial, Drive, Exchange, OtherRun
 from ...formats.update import Update
@@ -266,7 +266,7 @@ def check_package_share(session: Session, share: str | None, user: str | None, p
     if not share:
         return Finding("share", title, "skipped", "no package share is configured")
     try:
-        problem = share_is_readable(session, share, user, password)
+        problem = why_share_is_unreadable(session, share, user, password)
     except ReadOnlyViolation:
         return Finding("share", title, "skipped", "check mode does not connect to the share")
     if problem:
@@ -281,8 +281,8 @@ def check_packages(updates: Sequence[Update]) -> Finding | None:
     if not paths:
         return None
     title = "Catalogue"
-    if problem := next(filter(None, map(missing_here, updates)), ""):
-        return Finding("catalogue", title, "failed", problem, WHOSE_PATH)
+    if problem := next(filter(None, map(missing_package_problem, updates)), ""):
+        return Finding("catalogue", title, "failed", problem, MISSING_PACKAGE_REMEDY)
     if missing := [key for key, path in paths.items() if not path]:
         without_package = [update for update in updates if update["id"] in missing]
         by_job = any(update["command"] for update in without_package)

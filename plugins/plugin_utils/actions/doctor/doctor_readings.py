@@ -165,7 +165,7 @@ def check_exchange(shell: ExchangeShell, exchange: Exchange) -> Finding:
         readings.read("the states of the databases", read_copies)
     if not dag:
         return readings.finding("the server's objects")
-    readings.read(f"the DAG {dag}", lambda: dags.read_groups(shell, [dag]), is_needed=True)
+    readings.read(f"the DAG {dag}", lambda: dags.read_dags(shell, [dag]), is_needed=True)
     readings.read("the health of replication", read_replication)
     if missing := readings.read("the account's permissions", lambda: missing_cmdlets(shell, name, dag)):
         detail = "; ".join([f"the account is not allowed to run {', '.join(missing)}", *readings.problems])
@@ -179,7 +179,7 @@ def check_directory(directory: Forest) -> Finding:
     readings = _Readings("directory_readings")
     readings.read("the databases", directory.storage)
     readings.read("the organization", directory.organizations)
-    readings.read("the versions of the schema", directory.preparation_seen)
+    readings.read("the versions of the schema", directory.preparation_and_unreadable_parts)
     readings.read("the domains", directory.domain_names)
     return readings.finding("Exchange's objects")
 

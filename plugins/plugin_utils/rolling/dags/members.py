@@ -10,7 +10,7 @@ from collections.abc import Collection, Mapping
 from dataclasses import replace
 from typing import Any
 
-from ...dag.activation import targets
+from ...dag.activation import switchover_targets
 from ...dag.maintenance_checks import objections
 from ...dag.state import BLOCKED, HEALTHY, Dag, Member
 from ...formats.estate import Estate
@@ -84,7 +84,7 @@ def with_failback_copies_ready(dag: Dag, hosts: Mapping[str, Host], original: Ma
         had_turn = host.state_file and (
             host.is_updated or not INSTALLER_STARTED_PHASES.isdisjoint(host.installation_phases.values())
         )
-        if had_turn and host.dag == dag.name and host.node and not dag.members[host.node].away:
+        if had_turn and host.dag == dag.name and host.node and not dag.members[host.node].why_unavailable:
             failing_back = [
                 name
                 for name, database in dag.databases_in_use.items()
@@ -146,7 +146,9 @@ def replicated_databases_on(dag: Dag, member: str) -> list[str]:
 def move_database(model: Model, step: Step, updates: Updates) -> None:
     """Activate another copy of a database."""
     dag = model.dags[str(step["cluster"])]
-    allowed_targets = targets(dag, step["object"], model.original_places[dag.name]["databases"].get(step["object"]))
+    allowed_targets = switchover_targets(
+        dag, step["object"], model.original_places[dag.name]["databases"].get(step["object"])
+    )
     require(
         step["node"] in allowed_targets,
         step,

@@ -44,7 +44,7 @@ def describe_standby_use(rules: PlacementRules, stages: Sequence[Stage]) -> list
     databases: dict[tuple[str, str], list[str]] = {}
     switchovers = [move for stage in stages for move in stage.moves]
     for database, target in switchovers:
-        why = activation_block_reason(dag, database, target, named=target == rules.found.get(database))
+        why = activation_block_reason(dag, database, target, is_named_target=target == rules.found.get(database))
         if not why and is_at_database_limit(dag.change_member(target, exceeds_preferred=False), target):
             why = "that exceeds its MaximumPreferredActiveDatabases"
         if why:
@@ -87,10 +87,13 @@ def _restrictions_of_member(member: Member, *, standby: bool) -> Iterator[str]:
         yield "activates databases from its own site only. The plan respects that, and keeps the setting."
     if member.move_now:
         yield "has DatabaseCopyActivationDisabledAndMoveNow set. It gets no databases, and keeps the setting."
-    if standby and member.most != member.max_active:
-        yield f"prefers at most {member.most} active databases. The plan exceeds that only if there is no other way."
-    elif member.most is not None:
-        yield f"limited to {member.most} active databases. The plan never exceeds that."
+    if standby and member.database_limit != member.max_active:
+        yield (
+            f"prefers at most {member.database_limit} active databases. "
+            "The plan exceeds that only if there is no other way."
+        )
+    elif member.database_limit is not None:
+        yield f"limited to {member.database_limit} active databases. The plan never exceeds that."
 
 
 def _restrictions_of_copy(copy: Copy, *, standby: bool) -> Iterator[str]:

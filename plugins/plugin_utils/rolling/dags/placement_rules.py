@@ -52,9 +52,9 @@ class PlacementRules:
         self.targets = {name: {member: self._from(name, member) for member in moving[name].copies} for name in moving}
         """Database -> member on which it is active -> members to which it may move from there, the best one first."""
         self.room = {
-            name: member.most - sum(1 for each in dag.active_on(name) if each not in moving)
+            name: member.database_limit - sum(1 for each in dag.active_on(name) if each not in moving)
             for name, member in dag.members.items()
-            if member.most is not None
+            if member.database_limit is not None
         }
         """Member -> how many of these databases it may have. Members without a limit are missing."""
 
@@ -65,7 +65,8 @@ class PlacementRules:
             other
             for other in there.databases[database].by_preference
             if other != member
-            and activation_obstacle_reason(there, database, other, named=other == self.found.get(database)) is None
+            and activation_obstacle_reason(there, database, other, is_named_target=other == self.found.get(database))
+            is None
         ]
 
     def has_room(self, member: str, active: int) -> bool:

@@ -42,7 +42,7 @@ class Together:
         can_place: Callable[[Round], bool],
     ) -> None:
         self._dag, self._one_serves, self._can_place = dag, one_serves, can_place
-        members = sorted((member.votes, name) for name, member in dag.members.items() if not member.away)
+        members = sorted((member.votes, name) for name, member in dag.members.items() if not member.why_unavailable)
         names = [name for unused, name in members]
         self.most = max((size for size in range(2, len(names)) if keeps_majority(dag, *names[:size])), default=1)
         """Largest number of members that may be away, as far as it depends only on their number."""

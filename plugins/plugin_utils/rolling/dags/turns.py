@@ -17,7 +17,7 @@ from ...dag.activation import activation_obstacle_reason
 from ...dag.maintenance_checks import copies_without, objections
 from ...dag.names import quote
 from ...dag.remedies import USE_STANDBY, raise_database_limit
-from ...dag.standby import no_client_access
+from ...dag.standby import client_access_objections
 from ...dag.state import Dag
 from ...formats.rules import Name
 from ...updates.problems import NoPlan, Problems, problem
@@ -58,7 +58,7 @@ def members_serving(model: Model, name: str) -> list[str]:
     return [
         member
         for member, state in model.dags[name].members.items()
-        if not state.away or (member in hosts and hosts[member].has_unfinished_state)
+        if not state.why_unavailable or (member in hosts and hosts[member].has_unfinished_state)
     ]
 
 
@@ -78,7 +78,7 @@ def check_dag(draft: Draft, name: str, problems: Problems) -> None:
         if (
             database in dag.databases
             and member in dag.databases[database].copies
-            and not activation_obstacle_reason(dag, database, member, named=True)
+            and not activation_obstacle_reason(dag, database, member, is_named_target=True)
         ):
             dag = dag.move(database, member)
     for member in dag.members:
@@ -87,7 +87,7 @@ def check_dag(draft: Draft, name: str, problems: Problems) -> None:
         if needs_turn(host):
             for obstacle in objections(dag, member, draft.options.copies_left):
                 problems.add(name, *obstacle)
-            for obstacle in no_client_access(dag, member, str(host.level.build)):
+            for obstacle in client_access_objections(dag, member, str(host.level.build)):
                 problems.add(name, *obstacle)
 
 
@@ -144,7 +144,7 @@ def dag_turns(draft: Draft, name: str) -> list[Turn]:
         return turns
     waiting = [member for member, host in sorted(members.items()) if needs_turn(host) or member in interrupted_together]
     # Members that are already out of service, or out of their load-balanced pool.
-    already_out = [member for member in waiting if draft.model.dags[name].members[member].away]
+    already_out = [member for member in waiting if draft.model.dags[name].members[member].why_unavailable]
     already_out += [member for member in waiting if members[member].rotation in ("out", "draining")]
     rules = PlacementRules(_with_all_members_back(draft, name), draft.model.original_places[name]["databases"])
     homes = rules.homes(_preferred_members(draft, name), waiting)
@@ -179,8 +179,8 @@ def dag_turns(draft: Draft, name: str) -> list[Turn]:
             if not (at_maximum and rules.dag.standby_copies):
                 raise _refuse_stuck_database(name, rules, error) from error
             # Each round lifts the limit of one more member, so this ends.
-            rules = PlacementRules(rules.dag.beyond_preferred(at_maximum[:1]), rules.found)
-            draft.model.dags[name] = draft.model.dags[name].beyond_preferred(at_maximum[:1])
+            rules = PlacementRules(rules.dag.with_preferred_limit_lifted(at_maximum[:1]), rules.found)
+            draft.model.dags[name] = draft.model.dags[name].with_preferred_limit_lifted(at_maximum[:1])
     draft.notices += describe_standby_use(rules, stages)
     draft.failback_moves[name] = failback.moves
     remaining_copies: dict[str, list[str]] = {}
@@ -330,7 +330,7 @@ def finish_dag(draft: Draft, name: str) -> tuple[str, list[Step]]:
 def _at_preferred_maximum(rules: PlacementRules, error: NoWay) -> list[str]:
     """Return the targets of a database that would have more room without their MaximumPreferredActiveDatabases."""
     members = (rules.dag.members[name] for name in rules.targets[error.database][error.member])
-    return [member.name for member in members if member.most != member.max_active]
+    return [member.name for member in members if member.database_limit != member.max_active]
 
 
 def _refuse_stuck_database(name: str, rules: PlacementRules, error: NoWay) -> NoPlan:

@@ -65,10 +65,10 @@ def check_witnesses(initial: Model, turns: dict[str, Turn]) -> None:
         for member in dag.members.values():
             member_turn = turns.get(host_of_member.get(member.name, ""))
             returns_earlier = member_turn is not None and member_turn["wave"] < witness_turn["wave"]
-            if member.away and not _is_dispensable(dag, member) and not returns_earlier:
+            if member.why_unavailable and not _is_dispensable(dag, member) and not returns_earlier:
                 what = (
                     f"{witness} is the witness server of {name}, and must not be updated while a member is out of "
-                    f"service: {member.name}, because {member.away}."
+                    f"service: {member.name}, because {member.why_unavailable}."
                 )
                 remedy = (
                     f"{missing_member_advice(dag, member.name)} Or exclude {witness} from this run (--limit "
@@ -86,4 +86,4 @@ def _is_dispensable(dag: Dag, member: Member) -> bool:
 
 
 def _is_unavailable_member(model: Model, host: Host) -> bool:
-    return host.dag is not None and model.dags[host.dag].members[str(host.node)].away is not None
+    return host.dag is not None and model.dags[host.dag].members[str(host.node)].why_unavailable is not None

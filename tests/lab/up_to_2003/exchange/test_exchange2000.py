@@ -15,14 +15,14 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogu
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer import package
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.install import install
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.outcome import (
+    evaluate_installation,
     has_update,
-    judge,
     shows_installation,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance import nlb
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers.exchange_info import read_exchange
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers.service_startup import (
-    read_started,
+    read_after_startup,
     starting_services,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import CommandFailed, Refused, WaitTimeout
@@ -64,10 +64,10 @@ def test_all_three_parts_of_the_suite_count(host: dict[str, Any], before_restart
 
 def test_the_suites_pack_is_judged_by_exchange_and_asks_for_its_restart() -> None:
     before, after = suite_host(1, 2, 0), suite_host(3, 2, 0)
-    outcome = judge(load()[SUITE], 3010, [], before, after)
+    outcome = evaluate_installation(load()[SUITE], 3010, [], before, after)
     assert (outcome.success, outcome.restart_required) == (True, True)
-    assert judge(load()[SUITE], 0, [], before, after).restart_required
-    assert not judge(load()[SUITE], 3010, [], before, before).success
+    assert evaluate_installation(load()[SUITE], 0, [], before, after).restart_required
+    assert not evaluate_installation(load()[SUITE], 3010, [], before, before).success
 
 
 def test_the_suite_before_and_after_its_pack() -> None:
@@ -144,7 +144,7 @@ def test_a_store_that_upgrades_its_databases_is_waited_for() -> None:
         # Setup has succeeded, but the store is still starting.
         assert found["service_pack"] == 3
         assert starting_services(found["services"]) == ["MSExchangeIS"]
-        started = read_started(session, 14400, found)
+        started = read_after_startup(session, 14400, found)
     assert started["services"]["MSExchangeIS"]["state"] == "running"
     assert said[0] == "mbx1: MSExchangeIS: starting; the store may be upgrading its databases"
     assert any("waiting for MSExchangeIS to start: " in line and "of at most 4 h" in line for line in said)
@@ -155,7 +155,7 @@ def test_its_time_is_not_endless() -> None:
     with lab_of({"mbx1": {"database_minutes": 600}}) as lab, opened(lab, "mbx1") as session:
         assert Setup(lab).install("mbx1", SP3) == 0
         with pytest.raises(WaitTimeout) as raised:
-            read_started(session, 600)
+            read_after_startup(session, 600)
     assert "mailops_exchange_database_timeout" in raised.value.remedy
     assert "Let it finish" in raised.value.remedy
 
@@ -163,7 +163,7 @@ def test_its_time_is_not_endless() -> None:
 def test_there_is_no_wait_if_no_service_is_starting() -> None:
     said: list[str] = []
     with lab_of({"mbx1": {}}) as lab, opened(lab, "mbx1", said) as session:
-        assert read_started(session, 600)["services"]["MSExchangeIS"]["state"] == "running"
+        assert read_after_startup(session, 600)["services"]["MSExchangeIS"]["state"] == "running"
     assert said == []
 
 

@@ -18,7 +18,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogu
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.package import stage
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.shares import (
     open_share,
-    share_is_readable,
+    why_share_is_unreadable,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.trial import shared_files
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import CommandFailed, Refused
@@ -74,7 +74,7 @@ def test_a_package_comes_without_the_shares_password(lab: Lab, data: bytes, monk
     monkeypatch.setattr(Wire, "send", noted)
     with opened(lab) as session:
         folder = session.run_path(update["id"])
-        assert share_is_readable(session, SHARE, user, password) == ""
+        assert why_share_is_unreadable(session, SHARE, user, password) == ""
         assert shared_files(session, [update], user, password)[update["package"]["path"].casefold()]["size"] == len(
             data
         )

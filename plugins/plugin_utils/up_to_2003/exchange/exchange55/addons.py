@@ -17,10 +17,17 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from typing import Any
 
-from ....exchange.catalogue.load import fill, fill_folder
-from ....exchange.installer.install_checks import CONFLICTING, package_copied
+from ....exchange.catalogue.load import fill_command_line, fill_folder
+from ....exchange.installer.install_checks import CONFLICTING_PROGRAMS, expected_package
 from ....exchange.installer.operator_call import Call, OperatorOptions, stop_if_call_only, wait_for_operator
-from ....exchange.installer.setup_job import DEFAULT_REMEDY, ENDED, IDLE, Limit, SetupJob, check_account
+from ....exchange.installer.setup_job import (
+    DEFAULT_REMEDY,
+    ENDED_PHASES,
+    UNSTARTED_PHASES,
+    Limit,
+    SetupJob,
+    check_account,
+)
 from ....formats.results import SetupOutcome
 from ....formats.update import Update
 from ....hosts.caller import Expected
@@ -170,8 +177,8 @@ class _AddonUpgrade:
     def resume_or_refuse(self) -> JobState:
         """Return the state of the setup's job. Raise Refused if it would have to start beside another installer."""
         state = self.setup_job.resume()
-        if state.phase in IDLE and (
-            running_installers := running_on(self.session, [*CONFLICTING, *self.update["processes"]])
+        if state.phase in UNSTARTED_PHASES and (
+            running_installers := running_on(self.session, [*CONFLICTING_PROGRAMS, *self.update["processes"]])
         ):
             raise Refused(
                 f"{self.addon_data['title']} Setup was not started: {', '.join(running_installers)} is running on "
@@ -185,7 +192,7 @@ class _AddonUpgrade:
     ) -> tuple[int | None, list[dict[str, str]]]:
         """Run the add-on's setup, and return its exit code (None if an operator ran it) and the problems."""
         setup = f"{self.folder}\\{self.addon_data['setup']}"
-        if state.phase in IDLE:
+        if state.phase in UNSTARTED_PHASES:
             command_line = None
             if method != "operator":
                 title = str(self.addon_data["title"])
@@ -207,7 +214,7 @@ class _AddonUpgrade:
             computer=session.host,
             task=f"run the setup of {title}",
             steps=(f"Log on to {session.host} as a local administrator.", f"Run {setup}."),
-            given={"program": setup},
+            paths={"program": setup},
             reaction_to_failure=f"leaves {title} as it is, and stops",
             remedy=f"Run {setup} on the host manually (or set mailops_exchange_addons: leave).",
         )
@@ -265,7 +272,7 @@ class _AddonUpgrade:
         """Delete the job after a success. After a failure mark it as reported, so that the next run begins again."""
         if not problems:
             clear(self.session, self.name)
-        elif self.setup_job.job.observe().phase in ENDED:
+        elif self.setup_job.job.observe().phase in ENDED_PHASES:
             self.setup_job.report(f"exit code {exit_code}")
 
     def _start(self, job: SetupJob, line: str) -> JobState:
@@ -274,7 +281,7 @@ class _AddonUpgrade:
         return job.start([line.replace("%", "%%")], self.account, self.password, rights=_REQUIRED_RIGHTS)
 
     def _wait_for_end(self, job: SetupJob, state: JobState) -> JobState:
-        self.job_is_running = state.phase not in ENDED
+        self.job_is_running = state.phase not in ENDED_PHASES
         state = job.wait(state, self.limit)
         self.job_is_running = False
         return state
@@ -285,19 +292,19 @@ class _AddonUpgrade:
             self.session, self.setup_job.path("unpack"), f"mailops-unpack-{self.name}", "the unpacking"
         )
         state = unpack_job.job.observe()
-        if state.phase in IDLE:
+        if state.phase in UNSTARTED_PHASES:
             if self.session.file_size(file) is not None:
                 return
             package = self.package() if callable(self.package) else self.package
             if not self.source_given and self.update["extract"] and package is not None:
                 folder = self.session.run_path(self.update["id"])
-                state = self._start(unpack_job, fill(self.update["extract"], self.update, package, folder))
+                state = self._start(unpack_job, fill_command_line(self.update["extract"], self.update, package, folder))
         if state.phase != "none":
             self._wait_for_end(unpack_job, state)
             unpack_job.forget()
         # Only the package is missing if nothing was unpacked.
         only_package_is_missing = state.phase == "none" and not self.source_given and self.update["extract"]
-        self._require_file(file, package_copied(self.session, self.update) if only_package_is_missing else None)
+        self._require_file(file, expected_package(self.session, self.update) if only_package_is_missing else None)
 
     def _require_file(self, file: str, expected: Expected | None = None) -> None:
         if self.session.file_size(file) is None:

@@ -18,7 +18,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ....exchange.installer.setup_job import IDLE, Limit, SetupJob, check_account
+from ....exchange.installer.setup_job import UNSTARTED_PHASES, Limit, SetupJob, check_account
 from ....exchange.servers.exchange_info import SETUP_KEY, WINDOWS_KEY, read_version_facts
 from ....exchange.state_files.json_files import path_of, remove_json, write_json
 from ....formats.host import Exchange
@@ -149,7 +149,7 @@ def run(
         # If an earlier run had stopped waiting, and the optimizer has ended since, evaluate it. Any other reported job
         # is replaced.
         state = setup_job.resume()
-    if state.phase in IDLE:
+    if state.phase in UNSTARTED_PHASES:
         # An interrupted run may have left services stopped. All of them have to run when the optimizer starts [I].
         services55.restore(session, service_timeout)
         state = _start_job(setup_job, state_file, answer_lines, account, password, service_timeout)

@@ -16,8 +16,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from fnmatch import fnmatchcase
 
-from ....exchange.maintenance.interfering_services import ACTIVE
-from ....exchange.maintenance.restore_services import NOT_DONE, after_putting_back, put_back_each
+from ....exchange.maintenance.interfering_services import ACTIVE_STATES
+from ....exchange.maintenance.restore_services import SERVICE_ERRORS, restore_after_error, restore_each
 from ....exchange.state_files.json_files import path_of, remove_json, write_json
 from ....formats.results import RestoredServices, ServiceChanges
 from ....formats.state_files import SavedService
@@ -112,8 +112,8 @@ def stop(session: Session, timeout: float) -> ServiceChanges:
                 session.progress(f"stopping {name}")
                 session.stop_service(name, timeout)
         _stop_core(session)
-    except NOT_DONE as error:
-        raise after_putting_back(
+    except SERVICE_ERRORS as error:
+        raise restore_after_error(
             error,
             lambda: restore(session, timeout),
             "was stopped",
@@ -163,7 +163,7 @@ def start_again(
         for name in in_start_order(services)
         if saved[name]["state"] != "stopped" and services[name].state != "running"
     ]
-    put_back_each(
+    restore_each(
         session,
         to_start,
         start,
@@ -248,7 +248,7 @@ def _wait_for_installers(session: Session, timeout: float) -> None:
 
 
 def _running_services(session: Session, names: Iterable[str]) -> list[str]:
-    return [name for name, service in session.services(list(names)).items() if service.state in ACTIVE]
+    return [name for name, service in session.services(list(names)).items() if service.state in ACTIVE_STATES]
 
 
 def _is_core(name: str) -> bool:
@@ -256,4 +256,4 @@ def _is_core(name: str) -> bool:
 
 
 def _running_or_stopped(service: Service) -> str:
-    return "running" if service.state in ACTIVE else "stopped"
+    return "running" if service.state in ACTIVE_STATES else "stopped"

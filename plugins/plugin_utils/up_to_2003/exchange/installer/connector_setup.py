@@ -13,10 +13,17 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from functools import partial
 
-from ....exchange.catalogue.load import fill, fill_folder
-from ....exchange.installer.install_checks import CONFLICTING, package_copied
+from ....exchange.catalogue.load import fill_command_line, fill_folder
+from ....exchange.installer.install_checks import CONFLICTING_PROGRAMS, expected_package
 from ....exchange.installer.operator_call import Call, OperatorOptions, stop_if_call_only, wait_for_operator
-from ....exchange.installer.setup_job import DEFAULT_REMEDY, ENDED, IDLE, Limit, SetupJob, check_account
+from ....exchange.installer.setup_job import (
+    DEFAULT_REMEDY,
+    ENDED_PHASES,
+    UNSTARTED_PHASES,
+    Limit,
+    SetupJob,
+    check_account,
+)
 from ....exchange.installer.shares import OpenedShare
 from ....exchange.state_files.json_files import read_json, remove_json, write_json
 from ....formats.host import Connector
@@ -104,7 +111,7 @@ def upgrade(
         )
     setup_job = _setup_job(session)
     state = setup_job.resume()
-    if state.phase in IDLE and not has_version(before["version"], update):
+    if state.phase in UNSTARTED_PHASES and not has_version(before["version"], update):
         folder = source or rf"{session.run_path(update['id'])}\files\{connector_data()['package_folder']}"
         _check_may_start(session, update, before, maps_confirmed=maps_confirmed)
         if read_json(session, STATE_FILE) is None:
@@ -123,7 +130,7 @@ def upgrade(
             session.progress(f"starting {_SETUP_NAME} from {update['title']} as {account}")
             state = setup_job.start(lines, account, password, rights=_REQUIRED_RIGHTS)
     stop_if_call_only(operator_options)
-    if state.phase not in IDLE:
+    if state.phase not in UNSTARTED_PHASES:
         state = setup_job.wait(state, limit)
     # After an interrupted run the upgrade may already be finished.
     return _evaluate_setup(setup_job, updates, update, before, state, shipped, maps, limit)
@@ -156,7 +163,7 @@ def _check_may_start(session: Session, update: Update, connector: Connector, *, 
             f" ({', '.join(customised_files)}), and no customized replacements are specified",
             remedy=_CUSTOM_MAPS_REMEDY,
         )
-    running_installers = running_on(session, (*CONFLICTING, *update["processes"]))
+    running_installers = running_on(session, (*CONFLICTING_PROGRAMS, *update["processes"]))
     if running_installers:
         raise Refused(
             f"Active Directory Connector Setup was not started: {', '.join(running_installers)} is running on "
@@ -246,8 +253,8 @@ def _command_lines(
                 " use the operator method.",
             )
             # Always ends the task. A user's task in check mode does not fail, but reports the expected state.
-            session.caller.stop(error, package_copied(session, update) if update["extract"] else None)
-        lines.append(fill(update["extract"], update, package, session.run_path(update["id"])))
+            session.caller.stop(error, expected_package(session, update) if update["extract"] else None)
+        lines.append(fill_command_line(update["extract"], update, package, session.run_path(update["id"])))
     lines += [
         command("copy", Raw("/y"), Raw("/b"), quote(path), quote(f"{folder}\\{name}")) for name, path in staged.items()
     ]
@@ -284,7 +291,7 @@ def _run_by_operator(
         computer=session.host,
         task="run Active Directory Connector Setup",
         steps=steps,
-        given={"folder": folder} if unpacked else {},
+        paths={"folder": folder} if unpacked else {},
         reaction_to_failure="leaves the connector as it is, and stops",
         remedy=f"Run the connector's Setup from {update['title']} on the host manually.",
     )
@@ -327,7 +334,7 @@ def _evaluate_setup(
     if not has_version(version, update):
         what = f"adc.exe is version {version or '(not known)'}, but {update['title']} contains a later one"
         problems.append({"what": what, "remedy": DEFAULT_REMEDY})
-    if problems and state.phase in ENDED:
+    if problems and state.phase in ENDED_PHASES:
         setup_job.report(f"exit code {state.exit_code}")
     return _result(
         changed=True, before=before, after=after, problems=problems, exit_code=state.exit_code, restart=restart

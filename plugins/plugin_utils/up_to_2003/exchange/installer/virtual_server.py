@@ -21,7 +21,7 @@ from ....exchange.directory.entries import has_service_pack
 from ....exchange.directory.ldap_errors import DirectoryError
 from ....exchange.installer.operator_call import Call, OperatorOptions, wait_for_operator
 from ....exchange.installer.outcome import has_update
-from ....exchange.installer.setup_job import ENDED, Limit, SetupJob, check_account
+from ....exchange.installer.setup_job import ENDED_PHASES, Limit, SetupJob, check_account
 from ....exchange.installer.virtual_server_troubles import Signs, attach, known_words, recent_events, recognise
 from ....exchange.servers.exchange_info import read_version_facts
 from ....formats.host import DirectoryServer, Exchange
@@ -318,7 +318,7 @@ def _run_custom_command(
     folder_name = folder.rpartition("\\")[2]
     setup_job = SetupJob(session, folder, f"mailops-{update['id']}-{folder_name}", f"the upgrade of {network_name}")
     state = setup_job.job.observe()
-    if state.phase in ENDED:
+    if state.phase in ENDED_PHASES:
         # The job has ended, but the directory shows no upgrade. An earlier run has already reported this attempt.
         setup_job.forget()
         state = setup_job.job.observe()
@@ -430,7 +430,7 @@ def _operator_call(group: str, network_name: str, node: str, update: Update, cal
             'Choose "Upgrade Exchange Virtual Server" and wait for it to finish.',
             f"Do not bring anything online: {who_does} that when the directory shows {update['title']}.",
         ),
-        trouble=(
+        troubleshooting=(
             f'If the entry "Upgrade Exchange Virtual Server" is missing, {node} was evicted from the cluster and'
             f" added again. Report the failure (see below), then {_REINSTALL}",
             "Error c1037b44 means that it reached a node without the service pack: Cluster Administrator was opened on"
