@@ -161,7 +161,7 @@ def _fits_product(row: _Row) -> bool:
 
 
 def _known_cu(row: _Row) -> str | None:
-    """Return the CU that a row names, or None if it is newer than the table, as ``level`` does for a build."""
+    """Return the CU that a row names, or None if it is newer than the table, like ``product_and_cu``."""
     return row.cu if (row.product, row.cu) in _cus_in_table() else None
 
 

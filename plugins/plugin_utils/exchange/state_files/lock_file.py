@@ -284,27 +284,27 @@ class Heartbeat:
         self._sent_at_uptime = _uptime()
         self._previous_silence = 0.0
 
-    def __call__(self, *, long_work: bool | None = None) -> None:
+    def __call__(self, *, lasts: bool | None = None) -> None:
         """Send a heartbeat if one is due. Called at each check during a wait.
 
-        ``long_work``: True before long work without checks, and False after it.
+        ``lasts``: True before long work without checks, and False after it.
         """
         session = self._session
         now = self._session.clock.now()
         uptime = _uptime()
         # The clock stands still while a laptop sleeps.
-        if max(now - self._sent_at, uptime - self._sent_at_uptime) < HEARTBEAT_INTERVAL and long_work is None:
+        if max(now - self._sent_at, uptime - self._sent_at_uptime) < HEARTBEAT_INTERVAL and lasts is None:
             return
         self._sent_at = now
         self._sent_at_uptime = uptime
         had_mutated = session.mutated
         # The custom tasks for which the run may be silent can include tasks of this collection.
         silent = None
-        if long_work is not None:
-            silent = LONG_WORK_TIMEOUT if long_work else self._previous_silence
+        if lasts is not None:
+            silent = LONG_WORK_TIMEOUT if lasts else self._previous_silence
         try:
             previous_silence = update_heartbeat(session, self._run, silent)
-            if long_work:
+            if lasts:
                 self._previous_silence = previous_silence
         except LockLost:
             raise
