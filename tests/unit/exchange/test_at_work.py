@@ -31,7 +31,7 @@ def test_signs_of_life_leave_it_to_the_run_how_long_it_may_be_silent(allowed: fl
         return seen.lock.silent
 
     assert silent() == allowed
-    signs(long_work=True)
+    signs(lasts=True)
     assert silent() == LONG_WORK_TIMEOUT
-    signs(long_work=False)
+    signs(lasts=False)
     assert silent() == allowed

@@ -89,7 +89,7 @@ def test_the_call_says_all_that_somebody_at_the_server_has_to_know(session: LabS
             CALL.task,
             CALL.user_impact,
             *CALL.steps,
-            *CALL.trouble,
+            *CALL.troubleshooting,
             CALL.reaction_to_failure,
             FAILED_FILE,
             desk.failure_file,
