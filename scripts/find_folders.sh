@@ -28,7 +28,7 @@ saved_folders() {
   while IFS= read -r folder; do
     [ -d "$folder" ] || continue
     own_folder "$folder" ||
-      echo "$folder is not upgraded: it or its venv belongs to another account. If you trust it: make install FOLDER=..." >&2
+      echo "$folder is not upgraded: it or its venv belongs to another account, or venv is a link. If you trust it: make install FOLDER=..." >&2
   done <"$list" | awk '!seen[$0]++'
 }
 

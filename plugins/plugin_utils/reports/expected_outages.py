@@ -31,7 +31,7 @@ class Affected(TypedDict):
     """Their sum, which is added last."""
 
 
-class OutageEvent(Period):
+class OutageEvent(Period):  # pylint: disable=inherit-non-class
     """One outage, or several at the same time, in words."""
 
     words: str

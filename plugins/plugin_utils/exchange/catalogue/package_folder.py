@@ -425,14 +425,18 @@ def recognise(file: Path, labels: Iterable[str], known: Mapping[str, Mapping[str
     builds_in_name = [] if metadata_suffices else builds_in(name)
     builds = [
         *signed_builds,
-        *(build for build in builds_in_name if all(_is_later_build(build, other) for other in signed_update_builds)),
+        *(
+            build
+            for build in builds_in_name
+            if all(_is_later_build(build, than=other) for other in signed_update_builds)
+        ),
     ]
     for build in filter(keys_by_build.__contains__, builds):
         # A newer package also names the build on which it is based, and the catalogue may have that one.
         article = known[keys_by_build[build]].get("kb")
         if article in articles:
             return keys_by_build[build], {}
-        if not any(_is_later_build(other, build) for other in builds):
+        if not any(_is_later_build(other, than=build) for other in builds):
             if build not in signed_builds and articles:
                 _check_article(file, build, articles[0], known)
                 if article:
@@ -490,7 +494,7 @@ def _new_update(
     if article and (is_only_in_name or (key in known and not is_rerelease)):
         _check_article(file, build, article, known)
     builtin_builds = (entry["result"]["build"] for entry in security_updates.builtin_entries().values())
-    if is_only_in_name and (later_builds := [other for other in builtin_builds if _is_later_build(other, build)]):
+    if is_only_in_name and (later_builds := [other for other in builtin_builds if _is_later_build(other, than=build)]):
         raise _contradiction(
             file, f"build {build}", f"that is not newer than the catalogue ({max(later_builds, key=build_numbers)})"
         )
@@ -519,9 +523,9 @@ def _contradiction(file: Path, claim: str, fact: str) -> PackageError:
     )
 
 
-def _is_later_build(build: str, other: str) -> bool:
+def _is_later_build(build: str, *, than: str) -> bool:
     """Return whether a build is a later one of the same cumulative update."""
-    return build_numbers(build)[:3] == build_numbers(other)[:3] and build_numbers(build) > build_numbers(other)
+    return build_numbers(build)[:3] == build_numbers(than)[:3] and build_numbers(build) > build_numbers(than)
 
 
 def recognise_windows(

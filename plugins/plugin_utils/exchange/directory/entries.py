@@ -156,7 +156,7 @@ def _dns_name(addresses: Iterable[str]) -> str | None:
 
 
 def describe_databases(entries: Iterable[Mapping[str, list[str]]]) -> dict[str, list[dict[str, str]]]:
-    """Return the databases as ``Directory.databases`` does, from their entries."""
+    """Return the databases as ``Directory.storage`` does, from their entries."""
     databases: dict[str, list[dict[str, str]]] = {}
     for attributes in entries:
         entry = Entry("msExchMDB", attributes)

@@ -67,7 +67,7 @@ class _Part(TypedDict):
     steps: list[_StepRow]
 
 
-class _ShownOutage(RecordedOutage):
+class _ShownOutage(RecordedOutage):  # pylint: disable=inconsistent-mro
     seconds: float
     took: str
 

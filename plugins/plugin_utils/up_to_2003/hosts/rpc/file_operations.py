@@ -35,7 +35,7 @@ _MAX_FAILURES = 5
 
 
 @contextmanager
-def _as_command_failure(what: str) -> Iterator[None]:
+def _as_command_failure() -> Iterator[None]:
     """Convert an SMB error into the CommandFailed of the operation."""
     try:
         yield
@@ -50,7 +50,7 @@ def _successor(path: str) -> str:
 def content(session: ConnectedSession, path: str) -> bytes | None:
     """Return the bytes of a file, or of its ``.whole`` successor, or None if neither exists."""
 
-    with _as_command_failure(f"reading {path}"):
+    with _as_command_failure():
         data = bytes_of(session, path)
         return data if data is not None else bytes_of(session, _successor(path))
 
@@ -96,7 +96,7 @@ def write(session: ConnectedSession, path: str, text: Sequence[str]) -> None:
         files.delete(path)
         files.rename(whole, path)
 
-    with _as_command_failure(f"writing {path}"):
+    with _as_command_failure():
         session.alter(f"write {path}", replace)
 
 
@@ -120,7 +120,7 @@ def write_new(session: ConnectedSession, path: str, text: Sequence[str]) -> bool
             files.delete(temporary)
             return False
 
-    with _as_command_failure(f"writing {path}"):
+    with _as_command_failure():
         return session.alter(f"write {path}", create)
 
 
@@ -131,7 +131,7 @@ def delete(session: ConnectedSession, path: str) -> None:
         for name in (f"{path}.tmp", _successor(path), path):
             link.files.delete(name)
 
-    with _as_command_failure(f"deleting {path}"):
+    with _as_command_failure():
         session.alter(f"delete {path}", remove)
 
 
@@ -148,13 +148,13 @@ def make_dir(session: ConnectedSession, path: str) -> None:
         for count in range(existing_depth + 1, len(parts) + 1):
             link.files.make_dir("\\".join(parts[:count]))
 
-    with _as_command_failure(f"creating the folder {path}"):
+    with _as_command_failure():
         session.alter(f"make folder {path}", make)
 
 
 def size(session: ConnectedSession, path: str) -> int | None:
     """Return the size of a file in bytes, or None if there is no such file."""
-    with _as_command_failure(f"checking {path}"):
+    with _as_command_failure():
         listed = entry(session, path)
     return None if listed is None or listed.is_dir else listed.size
 
@@ -218,7 +218,7 @@ def move(session: ConnectedSession, path: str, to: str) -> None:
         if not link.files.rename(path, to):
             raise CommandFailed(f"there is no file {path} on {session.host}")
 
-    with _as_command_failure(f"renaming {path} to {to}"):
+    with _as_command_failure():
         session.alter(f"rename {path} to {to}", rename)
 
 
@@ -274,7 +274,7 @@ def get(session: ConnectedSession, remote: str, local: str) -> None:
         target = Path(local).open("wb")  # noqa: SIM115  # closed by the block below
     except OSError as error:
         raise Refused(f"the file {local} on the control node cannot be written: {error.strerror or error}") from None
-    with target, _as_command_failure(f"reading {remote}"):
+    with target, _as_command_failure():
 
         def receive(link: Link, report: Callable[[int, int], None]) -> None:
             with link.files.open_file(remote) as handle:
