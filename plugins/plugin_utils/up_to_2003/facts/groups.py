@@ -13,7 +13,8 @@ from ..cluster.state_reader import read_cluster
 def observed_group(session: Session, name: str, *, resources: bool = False) -> ObservedState:
     """Return owner and state of a cluster group, and the states of its resources, in the format of a step."""
     state = read_cluster(session)
-    group = state.groups[state.find_group(name) or name]
+    name = state.find_group(name) or name
+    group = state.groups[name]
     observed: ObservedState = {"owner": group.owner, "state": group.state}
     if resources:
         observed["resources"] = {key: resource.state for key, resource in state.resources_of(name).items()}

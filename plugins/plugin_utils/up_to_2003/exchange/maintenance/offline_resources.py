@@ -19,7 +19,9 @@ def left_offline(session: Session, group: str) -> list[str]:
     state_file = None
     with suppress(Unreadable):
         state_file = read_state_file(session)
-    return list(state_file.get("offline", {}).get(group, [])) if state_file else []
+    offline_by_group = state_file.get("offline", {}) if state_file else {}
+    # A task may write the group's name in another case than the cluster does.
+    return next((list(names) for name, names in offline_by_group.items() if name.lower() == group.lower()), [])
 
 
 def effective_group_state(session: Session, state: ClusterState, group: str) -> str:
