@@ -8,13 +8,16 @@ Hosts are updated one after the other, and only the actions write files.
 
 from __future__ import annotations
 
+from collections.abc import Callable
+from contextlib import nullcontext
 from pathlib import Path
 from typing import Any
 
 import yaml
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete, load_estate
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
+from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, bench
+from ansible_collections.mailops.exchange.tests.lab.driven.moments import Moment, fault_at
 from ansible_collections.mailops.exchange.tests.lab.support import Run
 
 
@@ -25,14 +28,20 @@ def rehearse(
     faults: list[dict[str, Any]] | None = None,
     check: bool = False,
     arguments: list[str] | None = None,
+    at: Callable[[Bench], Moment] | None = None,
+    do: str = "kill",
 ) -> Run:
-    """Rehearse an estate like ``support.rehearse``, and again if the run was killed. ``arguments``: extra variables."""
+    """Rehearse an estate like ``support.rehearse``, and again if the run was killed.
+
+    ``arguments``: extra variables. ``at``: a function of ``moments``, for the moment at which the fault ``do`` strikes.
+    """
     read = {**load_estate(estate), "speed": 0} if isinstance(estate, Path) else complete(estate)
     given = [{"times": 1, **fault} for fault in faults or []]
     out = folder / ("check" if check else "run")
     out.mkdir(parents=True, exist_ok=True)
     with bench(read, out, faults=given, extra=_extra(arguments or [])) as lab:
-        run = lab.run(check=check)
+        with fault_at(lab, at(lab), do) if at else nullcontext():
+            run = lab.run(check=check)
         if run.killed:
             run = lab.run()
         lab.settle()

@@ -13,6 +13,8 @@ from typing import Any
 
 import pytest
 
+from ansible_collections.mailops.exchange.tests.lab.driven import as_rehearsed
+from ansible_collections.mailops.exchange.tests.lab.driven.moments import at_command, during_setup
 from ansible_collections.mailops.exchange.tests.lab.support import ESTATES, LIMIT, ROOT, Run, merge, rehearse, serving
 
 pytestmark = pytest.mark.rehearsals(16)
@@ -155,9 +157,17 @@ def test_when_one_cannot_leave_nobody_is_updated_and_the_others_join_again(tmp_p
     assert "because fe2 cannot be taken out of it" in what["fe1"]
 
 
-@pytest.mark.parametrize("call", [85, 110, 150, 200])
-def test_a_run_that_was_killed_is_finished_by_the_next(tmp_path: Path, call: int) -> None:
-    run = rehearse(tmp_path, web(), faults=[{"controller": "run", "on": f"call {call}", "do": "kill"}])
+MOMENTS = {
+    "copying the package": at_command("fe2", "copy /z"),
+    "leaving the pool": at_command("fe2", "wlbs drainstop"),
+    "during setup": during_setup,
+    "joining the pool": at_command("fe1", "wlbs start"),
+}
+
+
+@pytest.mark.parametrize("moment", MOMENTS)
+def test_a_run_that_was_killed_is_finished_by_the_next(tmp_path: Path, moment: str) -> None:
+    run = as_rehearsed.rehearse(tmp_path, web(), at=MOMENTS[moment], do="kill")
     assert run.status == 0, run.output[-3000:]
     assert (run.record["outcome"], run.referee["violations"]) == ("done", [])
     assert run.referee["installations"] == {"fe1": 1, "fe2": 1, "mbx1": 1}

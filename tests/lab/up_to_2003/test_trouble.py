@@ -11,8 +11,8 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.tests.lab.driven.as_rehearsed import rehearse
+from ansible_collections.mailops.exchange.tests.lab.driven.moments import at_command, during_setup
 from ansible_collections.mailops.exchange.tests.lab.support import Run, two_nodes
-from ansible_collections.mailops.exchange.tests.lab.support import rehearse as by_ansible
 
 pytestmark = pytest.mark.rehearsals(8)
 
@@ -22,11 +22,23 @@ def installations(run: Run) -> dict[str, int]:
     return dict(run.referee["installations"])
 
 
+#: Moments in the update of the passive node, which comes first.
+MOMENTS = {
+    "locking": at_command("n2", r"roll\run.json."),
+    "copying the package": at_command("n2", "copy /z"),
+    "stopping the Cluster service": at_command("n2", 'sc stop "ClusSvc"'),
+    "starting the installer": at_command("n2", "schtasks /run"),
+    "during setup": during_setup,
+    "moving the virtual server": at_command("n2", 'cluster group "EVS1" /moveto'),
+    "bringing it online": at_command("n2", 'cluster group "EVS1" /on'),
+}
+
+
 @pytest.mark.rehearsals(100)
-@pytest.mark.parametrize("call", [12, 37, 55, 71, 90, 113, 140])
-def test_a_run_that_is_killed_and_started_again_ends_as_if_nothing_had_happened(tmp_path: Path, call: int) -> None:
+@pytest.mark.parametrize("moment", MOMENTS)
+def test_a_run_that_is_killed_and_started_again_ends_as_if_nothing_had_happened(tmp_path: Path, moment: str) -> None:
     estate = two_nodes(hosts={"n2": {"setup": {"exit_code": 3010}}})
-    run = by_ansible(tmp_path, estate, faults=[{"controller": "run", "on": f"call {call}", "do": "kill"}])
+    run = rehearse(tmp_path, estate, at=MOMENTS[moment], do="kill")
     assert run.status == 0, run.output[-3000:]
     assert run.referee["violations"] == []
     assert installations(run) == {"n1": 1, "n2": 1}
@@ -38,9 +50,9 @@ def test_a_run_that_is_killed_and_started_again_ends_as_if_nothing_had_happened(
 
 
 @pytest.mark.parametrize("do", ["drop", "refuse"])
-@pytest.mark.parametrize("call", [15, 24, 33, 42])
-def test_a_connection_that_breaks_never_starts_an_installer_twice(tmp_path: Path, do: str, call: int) -> None:
-    run = rehearse(tmp_path, two_nodes(), faults=[{"host": "n2", "on": f"call {call}", "do": do}])
+@pytest.mark.parametrize("moment", ["locking", "copying the package", "starting the installer", "during setup"])
+def test_a_connection_that_breaks_never_starts_an_installer_twice(tmp_path: Path, do: str, moment: str) -> None:
+    run = rehearse(tmp_path, two_nodes(), at=MOMENTS[moment], do=do)
     assert run.status in (0, 2), run.output[-3000:]
     assert run.referee["violations"] == []
     assert all(count == 1 for count in installations(run).values())
