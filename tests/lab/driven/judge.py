@@ -10,6 +10,7 @@ from typing import Any
 
 from ansible_collections.mailops.exchange.tests.lab.driven.estates import Case
 from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, Ended, bench
+from ansible_collections.mailops.exchange.tests.lab.driven.moments import fault_at
 from ansible_collections.mailops.exchange.tests.lab.step_order import predictable_part
 
 #: A run may be interrupted once. The next one must succeed.
@@ -44,9 +45,7 @@ def try_estate(case: Case, estate: dict[str, Any], folder: Path, *, imitated: bo
             require(not sent, "check mode sent what changes a host:", *sent)
             # Check mode has waited until everything was finished that a killed run had started.
             open_before = _outages(lab)
-            if not attempt and case.cut:
-                _arm(lab, case.cut)
-            run = lab.run()
+            run = _run_with_fault(lab, case.cut) if case.cut and not attempt else lab.run()
             lab.world.faults.faults.clear()
             first = first or ("killed" if run.killed else run.outcome)
             lab.settle()
@@ -61,7 +60,7 @@ def try_estate(case: Case, estate: dict[str, Any], folder: Path, *, imitated: bo
                 )
                 require(run.record["problems"] == check.record["problems"], "other problems", *_problems(run, check))
                 # After a kill the next run needs no help. After some mishaps an operator has to repair something first.
-                helped = bool(case.cut and "fault" in case.cut)
+                helped = bool(case.cut and ("fault" in case.cut or "do" in case.cut))
                 require(helped or closed or not attempt, "refused after a run that was killed:", *_problems(run))
                 return "refused"
             require(check.outcome == "planned", f"check mode ended as {check.outcome}", *_problems(check))
@@ -78,8 +77,11 @@ def try_estate(case: Case, estate: dict[str, Any], folder: Path, *, imitated: bo
         raise AssertionError("the last attempt either ends or raises")
 
 
-def _arm(lab: Bench, cut: dict[str, Any]) -> None:
-    """Load the fault that interrupts the next run."""
+def _run_with_fault(lab: Bench, cut: dict[str, Any]) -> Ended:
+    """Run ``apply`` with the fault that interrupts it. ``at`` names a moment for a kill, or for the fault ``do``."""
+    if "at" in cut:
+        with fault_at(lab, cut["at"](lab), cut.get("do", "kill")):
+            return lab.run()
     if "kill" in cut:
         fault = {"controller": "run", "on": f"call {len(lab.world.journal.entries) + cut['kill']}", "do": "kill"}
     else:
@@ -87,6 +89,7 @@ def _arm(lab: Bench, cut: dict[str, Any]) -> None:
         if "lost" in fault:
             fault["on"] = f"call {lab.world.journal.count(fault['host']) + fault.pop('lost')}"
     lab.world.faults.load([{"times": 1, **fault}])
+    return lab.run()
 
 
 def _problems(*runs: Ended) -> list[str]:

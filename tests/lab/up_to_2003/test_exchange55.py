@@ -20,6 +20,7 @@ from ansible_collections.mailops.exchange.tests.lab.driven.as_rehearsed import r
 from ansible_collections.mailops.exchange.tests.lab.driven.estates import Case
 from ansible_collections.mailops.exchange.tests.lab.driven.judge import try_case, try_estate
 from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Ended, bench
+from ansible_collections.mailops.exchange.tests.lab.driven.moments import at_command, during_setup
 from ansible_collections.mailops.exchange.tests.lab.support import ESTATES, Run, merge
 
 pytestmark = pytest.mark.rehearsals(18)
@@ -183,6 +184,14 @@ def test_killed_at_any_moment_the_next_run_ends_it(tmp_path: Path, calls: dict[s
     assert tried(tmp_path, server(), {"kill": calls[moment]}) in ("killed", "done")
 
 
-@pytest.mark.parametrize("number", [150, 200, 250, 300])
-def test_a_hotfix_killed_at_any_call_is_installed_once(tmp_path: Path, number: int) -> None:
-    assert tried(tmp_path, fixed(), {"kill": number}) in ("killed", "done")
+HOTFIX_MOMENTS = {
+    "copying the package": at_command("mbx1", ".part"),
+    "starting the installer": at_command("mbx1", f"StartService mailops-{FIX}"),
+    "during setup": during_setup,
+    "removing the installer's service": at_command("mbx1", f"DeleteService mailops-{FIX}"),
+}
+
+
+@pytest.mark.parametrize("moment", HOTFIX_MOMENTS)
+def test_a_hotfix_killed_at_any_moment_is_installed_once(tmp_path: Path, moment: str) -> None:
+    assert tried(tmp_path, fixed(), {"at": HOTFIX_MOMENTS[moment]}) == "killed"

@@ -19,6 +19,7 @@ from ansible_collections.mailops.exchange.tests.lab.driven.as_rehearsed import r
 from ansible_collections.mailops.exchange.tests.lab.driven.estates import Case
 from ansible_collections.mailops.exchange.tests.lab.driven.judge import try_estate
 from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, Ended, bench
+from ansible_collections.mailops.exchange.tests.lab.driven.moments import at_command, during_setup
 from ansible_collections.mailops.exchange.tests.lab.support import ESTATES
 from ansible_collections.mailops.exchange.tests.unit.up_to_2003.exchange.support55 import end, on_host
 
@@ -202,14 +203,24 @@ def test_an_installer_that_hangs_on_the_owner_is_left_and_said_to_keep_mail_offl
         assert (report["violations"], report["installations"]) == ([], {"n1": 1})
 
 
-@pytest.mark.parametrize("kill", [150, 400, 650, 900, 1200])
+MOMENTS = {
+    "locking": at_command("n1", "run.json"),
+    "copying the package": at_command("n2", ".part"),
+    "starting the first installer": at_command("n1", "StartService mailops-exchange55"),
+    "during the first setup": during_setup,
+    "starting the second installer": at_command("n2", "StartService mailops-exchange55"),
+}
+
+
+@pytest.mark.parametrize("moment", MOMENTS)
 @pytest.mark.parametrize("name", [PACK, HOTFIX])
-def test_a_run_that_is_killed_is_gone_on_with(tmp_path: Path, name: str, kill: int) -> None:
-    assert tried(tmp_path, name, "de", {"kill": kill}) == "killed"
+def test_a_run_that_is_killed_is_gone_on_with(tmp_path: Path, name: str, moment: str) -> None:
+    assert tried(tmp_path, name, "de", {"at": MOMENTS[moment]}) == "killed"
 
 
 @pytest.mark.parametrize("do", ["drop", "refuse"])
-@pytest.mark.parametrize(("name", "host", "lost"), [(PACK, "n1", 120), (PACK, "n2", 260), (HOTFIX, "n1", 260)])
-def test_a_connection_that_breaks(tmp_path: Path, name: str, host: str, lost: int, do: str) -> None:
-    cut = {"fault": {"host": host, "lost": lost, "do": do}}
-    assert tried(tmp_path, name, "it", cut) in ("done", "stopped")
+@pytest.mark.parametrize(
+    ("name", "moment"), [(PACK, "locking"), (PACK, "copying the package"), (HOTFIX, "starting the first installer")]
+)
+def test_a_connection_that_breaks(tmp_path: Path, name: str, moment: str, do: str) -> None:
+    assert tried(tmp_path, name, "it", {"at": MOMENTS[moment], "do": do}) in ("done", "stopped")
