@@ -86,7 +86,9 @@ def booted(root: Path, readable: Path, cache: Path, environment: Mapping[str, st
     cache.mkdir(exist_ok=True)
     os.chown(cache, ACCOUNT_ID, ACCOUNT_ID)
     _make_file_system(root, environment)
-    folders = {Path("/usr"), ROOT, Path(sys.prefix), Path(sys.base_prefix), readable}
+    installation = {ROOT, Path(sys.prefix), Path(sys.base_prefix)}
+    _show_to_services(root, installation)
+    folders = {Path("/usr"), *installation, readable}
     command = ["systemd-nspawn", "--quiet", "--register=no", "--keep-unit", "--console=pipe", "--resolv-conf=off"]
     command += [f"--machine=timer-{secrets.token_hex(4)}", f"--directory={root}", "--link-journal=no"]
     command += [f"--bind-ro={folder}" for folder in sorted(folders)]
@@ -107,6 +109,15 @@ def booted(root: Path, readable: Path, cache: Path, environment: Mapping[str, st
         finally:
             # The end of its first process ends all others.
             os.kill(init or nspawn.pid, signal.SIGKILL)
+
+
+def _show_to_services(root: Path, folders: set[Path]) -> None:
+    """Let the timer's services read these folders, which stand in for an installation, also if they are in /tmp."""
+    drop_in = root / "etc/systemd/system.control/mailops-.service.d/installation.conf"
+    drop_in.parent.mkdir(parents=True)
+    hidden = [folder for folder in sorted(folders) if any(map(folder.is_relative_to, ("/tmp", "/var/tmp")))]
+    lines = ["[Service]", *(f'BindReadOnlyPaths="{folder}"' for folder in hidden)]
+    drop_in.write_text("\n".join(lines) + "\n", encoding="utf-8")
 
 
 def _init_of(nspawn: subprocess.Popen[bytes]) -> int:
