@@ -218,6 +218,13 @@ ROWS = {
         SINGLE,
         let_configuration_manager_begin_on_a_held_server,
         {"left": Command("maintenance", ["ex2"], {"maintenance": "left"})},
+        intended=[
+            Intended(
+                "1.4.0",
+                "The run waits for that installer. 1.4.0 has returned the server to service while it was installing.",
+                {"left: rule 19 broken on ex2": None},
+            )
+        ],
     ),
     "an_antivirus_does_not_start_again": Row(
         single(services={"SNMP": "running"}),
