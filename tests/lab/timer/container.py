@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import fcntl
 import os
 import secrets
 import shutil
@@ -96,7 +97,7 @@ def booted(root: Path, readable: Path, cache: Path, environment: Mapping[str, st
     command += ["--boot", "--", "--unit=basic.target"]
     # With the old control groups, systemd in a container does not learn that a service's last process has ended.
     unified = {**os.environ, "SYSTEMD_NSPAWN_UNIFIED_HIERARCHY": "1"}
-    with subprocess.Popen(command, stdin=subprocess.DEVNULL, env=unified) as nspawn:
+    with _only_container(), subprocess.Popen(command, stdin=subprocess.DEVNULL, env=unified) as nspawn:
         init = 0
         try:
             wait_until(lambda: _init_of(nspawn), "systemd")
@@ -109,6 +110,22 @@ def booted(root: Path, readable: Path, cache: Path, environment: Mapping[str, st
         finally:
             # The end of its first process ends all others.
             os.kill(init or nspawn.pid, signal.SIGKILL)
+
+
+@contextmanager
+def _only_container() -> Iterator[None]:
+    """Wait for the containers of other workers. All share a control group, and would kill each other's services."""
+    with Path("/run/mailops-exchange-tests.lock").open("w", encoding="utf-8") as lock:
+
+        def is_acquired() -> bool:
+            try:
+                fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
+            except BlockingIOError:
+                return False
+            return True
+
+        wait_until(is_acquired, "the end of another container")
+        yield
 
 
 def _show_to_services(root: Path, folders: set[Path]) -> None:
