@@ -1041,3 +1041,224 @@ releases:
     fragments:
       - 1.4.0.yml
     release_date: '2026-12-29'
+  1.5.0:
+    changes:
+      bugfixes:
+        - A DAG member that a run has blocked for activation is reported, and ``apply``
+          unblocks it, also after more than three weeks.
+        - A rerun resumes a DAG member that a run could not bring back into its cluster,
+          and is no longer refused for that pause.
+        - A server that goes down during a run is reported as unreachable, and its
+          dismounted databases as ``NO MAIL``.
+        - A stopped Exchange 5.5 server, a node out of its cluster, a paused DAG member
+          and a server whose transport service is stopped are reported as out of service.
+          If a run has left one so, ``apply`` returns it to service or fails, instead
+          of waiting for its window.
+        - An interrupted Edge Transport server that takes mail again is no longer
+          reported as out of service.
+        - In a clone by Git for Windows, ``make`` and the playbooks say that its symbolic
+          links are lost, and how to clone it again.
+        - apply - a run that starts before its window no longer fails because a colleague
+          has a server in maintenance mode. It says so, and waits.
+        - apply - a server stays in service if a fault of its partners has made it
+          the last one for a client protocol or for incoming mail. ``preflight`` warns
+          of that, and ``ready`` fails. To accept the outage, override the new check
+          ``client_cover``.
+        - apply - a server whose health pages the update has broken stays out of its
+          load balancer's pool, if another member is in it. Repair it and rerun, or
+          run ``maintenance=left``.
+        - apply - the change record says how many of a database's switchovers were
+          not measured, and the terminal no longer announces a switchover that the
+          DAG has already made.
+        - apply - the setup of another product that is open but installs nothing,
+          for example at its last page, no longer stops the update.
+        - apply - while an updated server still fails the health check ``web``, ``databases``,
+          ``copies`` or ``components``, a rerun no longer begins the same update on
+          a further server, and ``ready`` fails (preflight check ``earlier_health``).
+          Repair the server, or set that health check to ``continue``.
+        - apply, maintenance - an installation by Windows Installer is also recognized
+          by the file ``inprogressinstallinfo.ipi``, so that the run waits for an
+          update that Configuration Manager installs.
+        - apply, maintenance - if a DAG member has died with the active databases,
+          the last lines advise bringing it back first. They also have Microsoft's
+          command to mount the other copy, with the amount of log files that this
+          loses, or point to Microsoft's procedure for a lost quorum.
+        - apply, maintenance - if the installer of another product does not end within
+          ten minutes, a server whose Exchange services are running returns to service
+          with a warning. It is not restarted.
+        - catalogue - a row that cannot be understood no longer keeps the file from
+          being written. It is named, and ``verify`` reports the servers that it may
+          concern as not known (``unclear_row``).
+        - catalogue - the limit of 15 minutes includes headers and redirects, the
+          body of a redirect is not read, and no redirect may lead from https to http.
+        - catalogue - the playbook copes with more mistakes in Microsoft's documents.
+          These are a date before Patch Tuesday, two cumulative updates with swapped
+          builds, a Windows build with two dots, and a hotpatch with the build of
+          the month's update.
+        - cluster_resource - if the group's name is written in another case than in
+          the cluster, check mode lists its resources, and those that were offline
+          before the run stay offline.
+        - confirm - a KB number may have a blank, and the refusal of an unknown update
+          no longer lists the whole catalogue.
+        - doctor, preflight - if WMI does not report the result of the trial scheduled
+          task, ``schtasks`` is asked. A result that cannot be read is no longer blamed
+          on the setup account.
+        - locks - after a restart of the control node, a rerun by the same account
+          takes over the locks of the dead run at once. Wherever the lock of a run
+          stops another one, the option to take over is printed.
+        - locks - servers that the inventory has by IP address or alias are told apart
+          by their computer names. ``maintenance=left`` for one server no longer releases
+          the lock of another, a run with ``--limit`` locks the excluded members,
+          and printed cmdlets name the computer.
+        - packages - the title of a security update no longer ends with "newer than
+          the catalogue".
+        - plan - the user impact includes client protocols that no other server serves,
+          and the change record has their outages (``clients``).
+        - preflight - the check ``setup_running`` names every installer for which
+          ``apply`` would wait, and fails while Windows Installer applies a patch.
+        - roles - a setting in the ``vars`` of your play or of ``start_run`` that
+          would be ignored or half used is refused before a server leaves service.
+          Move it into the inventory.
+        - roles - an ``order`` that differs from the plan's, or ``delegate_to`` on
+          the role, is refused before your ``pre_tasks`` run, and the message names
+          that keyword.
+        - roles - if the update of a server fails in your own play, a role such as
+          ``exchange_dag`` ends the run and fails, so that your ``rescue`` and ``always``
+          run. No further batch begins, and ``finish_run`` fails with the reason.
+        - start_run - tags that select only some of ``start_run``, your play and ``finish_run``
+          are refused, and so is an inventory without Exchange servers if the playbook
+          has no other plays. Both could end with exit code 0.
+        - terminal callback - with ``--diff``, each change is shown under its server
+          and its step.
+        - timer - a mail is sent again after a temporary error of the relay, and the
+          service waits for a ``sendmail`` that delivers in the background.
+        - timer - the ``ready`` of the service plans for the window of the timer's
+          next update instead of the next weekly one, and its subject has that date.
+          Typed commands name the timer's date.
+        - timer - the answer "no" no longer overrides the check ``backup_system_state``.
+          A rerun of the playbook removes such an override, so you then have to confirm
+          the backup before each window, or give a reason.
+        - timer - the service trusts the CA in ``SSL_CERT_FILE`` or ``SSL_CERT_DIR``,
+          as the test mail does.
+        - update_install - a configuration file that is gone after a cumulative update
+          is reported with the path of its copy, and ``logon.aspx`` and ``Antimalware.xml``
+          are saved and compared, too.
+        - update_install - the advice for exit code 1603 says where the cause is in
+          the logs, an internal error of Windows Installer is quoted, and its other
+          usual exit codes have a remedy.
+        - verify, apply - a server whose Exchange services are disabled is not patched,
+          and fails the run at its end. If it is retired, override the check ``services_enabled``
+          for it.
+      minor_changes:
+        - Module options with cryptic names have plain aliases, such as ``redirect_to``
+          for ``hand_to`` and ``warn_only`` for ``tell_only`` in ``server_maintenance``.
+          ``ansible-doc`` lists them. The old names keep working.
+        - The last lines name stopped services, offline virtual servers and dismounted
+          databases for which no run is responsible, with the commands that bring
+          them back. ``record.json`` has the new keys ``no_mail``, ``server_lacks``
+          and ``dismounted``.
+        - Without the callback ``change_record``, the last task of a failed update
+          or of ``verify`` says who has no mail, who is out of service, and the next
+          step.
+        - awx - there is a job template for ``ready``, and ``awx_setup_delay`` launches
+          the monthly workflow one week later.
+        - confirm - ``-e backup=system_state`` stores the confirmation of a backup,
+          and ``ready`` prints that command.
+        - doctor - it makes each kind of reading that ``apply`` relies on, including
+          the objects of the DAG, and fails if an answer that an update needs cannot
+          be read. The module ``connection_doctor`` has the new option ``web_port``.
+        - doctor, ready - the suggested next commands follow the manual's one path,
+          which is ``begin``, ``doctor``, ``ready``, ``apply`` and ``verify``. ``preflight``,
+          ``plan`` and ``dress_rehearsal`` are optional.
+        - make help - the targets are shown in groups.
+        - make install - Kerberos is compiled without optimization, in less than half
+          the time.
+        - make test - it is quicker, and always includes Exchange 5.5 to 2003. The
+          new target ``long-tests`` has whole playbooks and long searches.
+        - manual - ``first-real-server.md`` is now part of ``first-update.md``, ``existing-inventory.md``
+          of ``inventory.md``, and ``verify.md`` and ``current-builds.md`` of ``every-month.md``.
+          ``speed.md`` is in ``docs/development``.
+        - manual - new pages show how to remove an update and keep it off, and how
+          to install the prerequisites of a cumulative update. ``docs/untested.md``
+          lists what is not tested.
+        - preflight, doctor - the advice for a full drive names the log folders of
+          IIS and Exchange.
+        - reinstall - the new playbook installs the same security update again on
+          the servers that ``--limit`` names, which is Microsoft's first cure for
+          a broken OWA or ECP. The next step after a failed web check names it.
+        - roles - ``ansible-doc -t role`` shows the playbook of each role, and the
+          settings that matter for it.
+        - roles - in your own play, the procedure is no longer shown as skipped before
+          it runs.
+        - server_maintenance - warns if the server is the last working one for a client
+          protocol or for incoming mail.
+        - start_run - a server that an interrupted run has left in maintenance mode
+          returns to service before your play begins, also if that play has no tasks
+          before the role.
+        - timer - ``timer_delay=yes`` updates one week later each month.
+        - timer - after a rerun of the playbook, the service has its own ``/tmp``
+          and ``/var/tmp``, and writes no core dumps.
+        - timer - each answer is checked when it is given, and asked for again if
+          it is wrong. Lines can be edited, and answers such as ``Sat 10pm``, ``+6
+          hours`` or an address with a display name are understood.
+        - timer - the mail of ``verify`` has the builds and ``patches.html``, and
+          says which updates "patched" is about.
+        - timer - the playbook can be tried in ``make practice``.
+      release_summary: 'A run keeps the last working server for a client protocol
+        in service, and keeps an update that has damaged one server off the others.
+
+        In your own play, a role fails like any other, so ``rescue`` and ``always``
+        run. The timer''s mails have the date of its next update,
+
+        and it can update one week later. The new playbook ``reinstall`` installs
+        a security update again. The manual has one first path:
+
+        ``begin``, ``doctor``, ``ready``, ``apply`` and ``verify``.
+
+
+        This release has no breaking changes. It finishes an update that 1.4.0 has
+        begun, and approved plans stay approved. Some runs that
+
+        would have harmed users, or have reported a false result, now stop: ``docs/upgrading.md``
+        lists each with the way past it.
+
+        **If you have a timer, rerun the playbook** ``timer``.
+
+
+        It has not yet updated a real Windows or Exchange server.
+
+        '
+      security_fixes:
+        - locks - a text in a server's lock file could become a template on the control
+          node if an operator copied the advised option to take over. Values in printed
+          commands and settings now stay text. A run's lock expires after four hours
+          without activity, whatever its file says.
+        - make install - it no longer runs the Python of a saved folder that belongs
+          to another account, but names that folder and leaves it alone. ``FOLDER=...``
+          still upgrades it.
+        - timer - a proxy's password with a character such as ``#`` no longer gets
+          into the unit or a mail. Mails also leave out the lines that Ansible quotes
+          from a broken YAML file, which may have a password.
+        - timer - the vault's password file is added to ``.gitignore``. Rerun the
+          playbook in a folder of release 1.4.0, which also warns if Git already has
+          that file.
+    fragments:
+      - advice-after-failures.yml
+      - client-cover.yml
+      - doctor-readings.yml
+      - failed-health-checks.yml
+      - group-spelling.yml
+      - installation.yml
+      - locks-and-dead-partner.yml
+      - manual.yml
+      - option-aliases.yml
+      - other-installers.yml
+      - reinstall.yml
+      - release-summary.yml
+      - role-in-own-play.yml
+      - security-update-guide.yml
+      - server-names.yml
+      - server-states.yml
+      - timer.yml
+      - untimed-switchovers.yml
+    release_date: '2026-12-29'
