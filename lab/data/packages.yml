@@ -102,6 +102,9 @@ packages:
   exchangese-rtm-kb5128895:
     {<<: *su, file: ExchangeSubscriptionEdition-KB5128895-x64-en.exe, product: se, hotfix: KB5128895,
      build: 15.2.2562.56}
+  # The build: [V, the vendor's CVE records]. They name no article.
+  exchangese-rtm-2026-12-su:
+    {<<: *su, file: exchangese-rtm-2026-12-su.msp, product: se, hotfix: exchangese-rtm-2026-12-su, build: 15.2.2562.58}
   # Cumulative updates, unpacked on the share. Builds: [V, the vendor's table]; license: whether the switch for it says
   # what becomes of diagnostic data [V since the cumulative updates of September 2021].
   exchange2013-cu23: &cu
@@ -123,6 +126,8 @@ releases:
     - exchange2019-cu14-kb5128897
     - exchange2019-cu15-kb5128896
     - exchangese-rtm-kb5128895
+# These count among the newest updates, too. Their release has no entry above, because estates give its name to their own packages.
+newest: [exchangese-rtm-2026-12-su]
 # How the name of a package tells its language [R].
 languages:
   - {en: ENGLISH, de: GERMAN, it: ITALIAN}

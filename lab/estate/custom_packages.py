@@ -42,7 +42,7 @@ def releases_of(estate: Estate) -> dict[str, list[str]]:
             keys += [] if key in keys else [key]
     # The newest updates are those for which the site has packages.
     own = [key for key in estate.get("packages") or {} if key not in (estate.get("prerequisites") or ())]
-    newest = own or [key for keys in found.values() for key in keys]
+    newest = own or [key for keys in found.values() for key in keys] + table("packages")["newest"]
     return found | dict.fromkeys(NEWEST, newest)
 
 
