@@ -48,8 +48,7 @@
       ansible.builtin.import_role: {name: mailops.exchange.preflight, rolespec_validate: false}
       vars:
         preflight_only_judges: true
-        # `stated` would confirm nothing for the run in the window.
-        preflight_suggests_stated: false
+        preflight_asks_if_ready: true
     - name: Make the plan, and tell whether everything is ready
       ansible.builtin.import_role: {name: mailops.exchange.exchange_roll, tasks_from: ready, rolespec_validate: false}
 

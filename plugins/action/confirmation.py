@@ -27,6 +27,7 @@ from ..plugin_utils.readiness.stored_confirmations import (
 from ..plugin_utils.reports.folder import lock_folder
 from ..plugin_utils.settings.statement_text import EXPIRING_CHECKS, is_placeholder
 from ..plugin_utils.settings.update_keys import article_number, is_newest, split_names, update_keys
+from ..plugin_utils.wording.lists import join_with
 from ..plugin_utils.wording.wrapping import DEFAULT_WIDTH, wrap_text
 
 _DEFAULT_TEXT = "Read the release notes."
@@ -76,7 +77,7 @@ class ActionModule(UpdateAction):
         return {"changed": changed, "msg": " ".join(lines)}
 
     def _store(self, confirmations: list[Statement]) -> tuple[bool, list[str]]:
-        """Return whether any of them is new, and a sentence for each. Raises Refused."""
+        """Return whether any of them is new, and the sentences that say so. Raises Refused."""
         path = find_file()
         try:
             with lock_folder(path.parent):
@@ -89,11 +90,15 @@ class ActionModule(UpdateAction):
                 f"{path} cannot be written: {error.strerror or error}", remedy="Use the account that runs the updates."
             ) from None
         outcome_if_new = "would be stored" if self._task.check_mode else "is now stored"
-        lines = []
+        subjects_by_outcome: dict[str, list[str]] = {}
         for confirmation in confirmations:
             outcome = outcome_if_new if confirmation in new else "was already stored"
             subject = confirmation.updates[0] if confirmation.updates else confirmation.gate
-            lines.append(f"The confirmation of {subject} by {confirmation.who} {outcome} in {path}.")
+            subjects_by_outcome.setdefault(outcome, []).append(subject)
+        lines = [
+            f"The confirmation of {join_with('and', subjects)} by {confirmations[0].who} {outcome} in {path}."
+            for outcome, subjects in subjects_by_outcome.items()
+        ]
         return bool(new), lines
 
 

@@ -216,6 +216,12 @@ DOCUMENTATION:
       type: bool
       default: true
       version_added: 1.1.0
+    failures_follow:
+      description:
+        - Whether the last lines of the change record list every failed check. The terminal then shows them only there.
+      type: bool
+      default: false
+      version_added: 1.6.0
     suggest_stated:
       description:
         - Whether the terminal suggests the variable C(stated) for missing confirmations.

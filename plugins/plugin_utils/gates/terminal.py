@@ -40,14 +40,15 @@ def table(rows: Sequence[CheckResult], verdict: str, width: int = WIDTH, *, pass
 
 
 def brief(
-    rows: Sequence[CheckResult], verdict: str, width: int = WIDTH, *, listed: bool = True
+    rows: Sequence[CheckResult], verdict: str, width: int = WIDTH, *, listed: bool = True, failures_follow: bool = False
 ) -> list[tuple[str, list[str]]]:
     """Return the parts that need attention: warnings, failures, and the verdict, which counts the other results.
 
-    ``listed``: False for the verdict alone.
+    ``listed``: False for the verdict alone. ``failures_follow``: the last lines list the failures without an override.
     """
     width = max(width, 80)
-    findings = _findings(rows, (WARNING, FAILED) if listed else (), width)
+    shown = [row for row in rows if not (failures_follow and _result_label(row) == FAILED)]
+    findings = _findings(shown, (WARNING, FAILED) if listed else (), width)
     verdict_lines = textwrap.wrap(
         f"{_verdict_sentence(rows, verdict, advice=listed)} Add -v to list all checks.", width
     )

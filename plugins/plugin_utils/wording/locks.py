@@ -8,4 +8,4 @@ from __future__ import annotations
 
 def describe_takeover(servers: str, user: str, since: str) -> str:
     """Return that a run replaces an obsolete lock."""
-    return f"an earlier run has ended and left its lock on {servers} ({user}, {since}): this run takes over"
+    return f"the run that locked {servers} has ended ({user}, {since}): this run takes over"

@@ -63,7 +63,9 @@
     host_options: "{{ ansible_play_hosts_all | mailops.exchange.of_hosts(hostvars, 'preflight_own_options', {}) }}"
     languages: "{{ preflight_languages }}"
     show_problems: "{{ preflight_show_problems | default(true) }}"
-    suggest_stated: "{{ preflight_suggests_stated | default(true) }}"
+    failures_follow: "{{ preflight_asks_if_ready | default(false) }}"
+    # `stated` would confirm nothing for the run in the window.
+    suggest_stated: "{{ not preflight_asks_if_ready | default(false) }}"
     may_wait: "{{ preflight_waits | default(false) }}"
     before_window: "{{ exchange_roll_before_window | default(false) }}"
     refuse: false

@@ -14,7 +14,7 @@ import pytest
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.timer.timer_dates import timer_date_notice
 from ansible_collections.mailops.exchange.plugins.plugin_utils.readiness.stored_confirmations import FILE
-from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.last_lines.summary import summary
+from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.last_lines.summary import MOST_PROBLEMS, summary
 from ansible_collections.mailops.exchange.plugins.plugin_utils.timer.run_folder import VARIABLE
 from ansible_collections.mailops.exchange.plugins.plugin_utils.timer.schedule import format_moment, make_schedule
 from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
@@ -158,3 +158,19 @@ def test_only_the_timers_service_plans_for_the_timers_date(tmp_path, monkeypatch
         assert format_moment(monthly.next_after(now)) in timer_date_notice(start, "+6h")
         monkeypatch.setenv(VARIABLE, str(tmp_path / "run"))
         assert lab.run("ready", extra=window).record["readiness"]["opens"] == monthly.next_after(now).isoformat()
+
+
+def test_the_lab_has_the_newest_package_for_an_estate_that_describes_none(tmp_path):
+    hosts = {"ex1": {"product": "se", "windows_updates": []}}
+    with bench(complete({"speed": 0, "update": NEWEST, "hosts": hosts}), tmp_path) as lab:
+        assert to_do(lab.run("ready")) == ([], [], [])
+        assert lab.run().outcome == "done"
+        assert lab.world.hosts["ex1"].exchange_build == "15.2.2562.58"
+
+
+def test_the_last_lines_have_every_problem(tmp_path):
+    offers = [offer(f"KB990020{number}", 201 + number) for number in range(4)]
+    with bench(complete(estate(200, *offers)), tmp_path) as lab:
+        run = lab.run("ready")
+    assert len(run.record["problems"]) > MOST_PROBLEMS
+    assert all(problem["what"] in last_lines(run) for problem in run.record["problems"])

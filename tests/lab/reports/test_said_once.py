@@ -25,3 +25,13 @@ def test_the_plan_is_shown_once_and_verify_has_none(tmp_path, monkeypatch):
     assert "Restart ex1" not in pilot.output.split("instead of in the next step")[1]
     assert verify.status == 2 and "patches.html" in verify.output
     assert "Wave" not in verify.output and "FAILED" not in verify.output
+
+
+def test_ready_tells_each_problem_once(tmp_path, monkeypatch):
+    monkeypatch.setenv("ANSIBLE_STDOUT_CALLBACK", "mailops.exchange.terminal")
+    estate = {"update": SU, "speed": 0, "hosts": {"ex1": SERVER}, "operator": {"read_release_notes": False}}
+    with serving(tmp_path, estate) as lab:
+        run = lab.play("ready")
+    text = " ".join(run.output.split()).lower()
+    assert run.status == 2
+    assert text.count("nobody has confirmed") == text.count("not ready") == text.count("exchange.confirm") == 1

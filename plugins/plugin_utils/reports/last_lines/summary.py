@@ -31,7 +31,7 @@ from .failure import problem_lines
 _MOST_LINES = 12
 """More standalone servers with outages than this share a line. More outages of one database are counted."""
 MOST_PROBLEMS = 5
-"""Further problems are counted."""
+"""Further problems are counted, except by the playbook ``ready``, whose answer they are."""
 _USER_DOWNTIME_KEYS = frozenset({"missed_from", "missed_to"})
 
 
@@ -62,7 +62,8 @@ def summary(record: ChangeRecord, path: str, outlook: Sequence[str] = ()) -> lis
         lines += status_lines
     # One wrong password is one problem, however many servers refuse it.
     also_refused = record.get("logon_refused", [])[1:]
-    lines += _problem_lines([problem for problem in record["problems"] if problem["host"] not in also_refused])
+    problems = [problem for problem in record["problems"] if problem["host"] not in also_refused]
+    lines += _problem_lines(problems, len(problems) if "readiness" in record else MOST_PROBLEMS)
     if record["check_mode"]:
         lines += _missing_packages(record)
         if not record["verdicts"]:
@@ -87,7 +88,7 @@ def _status_lines(status: EstateStatus) -> list[str]:
     return [f"  {lines[0]}", *(f"  - {line}" for line in lines[1:])] if lines else []
 
 
-def _problem_lines(problems: Sequence[Mapping[str, str]]) -> list[str]:
+def _problem_lines(problems: Sequence[Mapping[str, str]], most: int) -> list[str]:
     """Return the causes of a stop. Servers with the same problem share its lines."""
     hosts_by_problem: dict[tuple[str, str, str], list[str]] = {}
     for problem in problems:
@@ -101,8 +102,8 @@ def _problem_lines(problems: Sequence[Mapping[str, str]]) -> list[str]:
         {"host": summarise_names([name for name in names if name]), "what": text, "remedy": remedy, "rule": rule}
         for (text, remedy, rule), names in hosts_by_problem.items()
     ]
-    lines = ["  Problems:", *problem_lines(merged[:MOST_PROBLEMS])] if merged else []
-    if further := merged[MOST_PROBLEMS:]:
+    lines = ["  Problems:", *problem_lines(merged[:most])] if merged else []
+    if further := merged[most:]:
         lines.append(f"  - The record has {format_count(len(further), 'further problem')}.")
     return lines
 
@@ -232,11 +233,17 @@ def _measured_outage_lines(record: ChangeRecord) -> list[str]:
             text = _describe_outages(virtual_server["outages"], "offline", "STILL OFFLINE")
             lines.append(f"  {name}: {text or 'never offline'}")
     dismounted = (record["standing"] or {}).get("dismounted") or ()
+    never_offline = []
     for name, database in record["databases"].items():
         # The status says which databases are not mounted. Since when is unknown if no step has caused it.
         if database["outages"] or (record["steps"] and name.rpartition("/")[2] not in dismounted):
             parts = (_describe_database_outages(database["outages"]), describe_untimed_switchovers(database))
-            lines.append(f"  {name}: {'; '.join(filter(None, parts)) or 'never offline'}")
+            if any(parts):
+                lines.append(f"  {name}: {'; '.join(filter(None, parts))}")
+            else:
+                never_offline.append(name)
+    if never_offline:
+        lines.append(f"  {', '.join(never_offline)}: never offline")
     return lines
 
 

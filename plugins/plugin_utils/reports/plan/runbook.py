@@ -61,7 +61,7 @@ def runbook_sections(
     *,
     steps: bool = True,
 ) -> list[tuple[str, str]]:
-    """Return the same text in pieces, each with its host. Without ``steps``, a server has a line for each update."""
+    """Return the same text in pieces, each with its host. Without ``steps``, only a server's updates are listed."""
     if plan["changes"]:
         keys = ", ".join(headline_updates(plan["update"], planned_hosts_by_update(plan)))
         lines = _without_host([f"{plan['title']} ({keys})" if keys else plan["title"], f"Plan {plan['digest']}"])
@@ -80,7 +80,7 @@ def runbook_sections(
 def brief_runbook(plan: Plan, schedule: Schedule, known_notes: Collection[str]) -> list[str]:
     """Return what a run tells nowhere else: it announces each wave with its user impact, and ends with its tasks."""
     text = _PlanText(plan, schedule, detailed=False)
-    lines = [plan["title"], f"Plan {plan['digest']}"]
+    lines = [f"Plan {plan['digest']}"]
     if plan.get("left_out"):
         lines.append(_describe_excluded(plan))
     known = {statement for note in known_notes for statement in _per_server(note)}
@@ -147,6 +147,7 @@ class _PlanText:
         self.schedule = schedule
         self.detailed = detailed
         self.clock = Clock(schedule)
+        self.has_one_update = len({step["object"] for step in plan["steps"] if step["step"] == "install_update"}) == 1
         self.shown_reasons: set[tuple[str, str]] = set()
 
     def lines(self) -> list[Line]:
@@ -238,6 +239,9 @@ class _PlanText:
         membership = describe_membership(turn, self.plan["databases"])
         label = f"{host} ({membership})" if membership else host
         installations = [step["words"] for step in turn_steps(turn) if step["step"] == "install_update"]
+        if installations and self.has_one_update and not self.detailed and not turn["left"]:
+            # The title has the update, and the wave's heading has the server.
+            return []
         headlines = installations if installations and not self.detailed else [turn["reason"]]
         texts = [f"  {label}: {headline}" for headline in headlines]
         texts += [f"    - {group['group']} stays on the node. {group['reason']}" for group in turn["left"]]
