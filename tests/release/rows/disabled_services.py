@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from ansible_collections.mailops.exchange.tests.lab.guards.situations import SERVER, SU
-from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, USUAL, Intended, Row
+from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, USUAL, Row
 
 COMMANDS = {"verify": USUAL["verify"], **APPLY}
 RETIRED = {"mailops_exchange_overrides": [{"gate": "services_enabled", "hosts": ["ex2"], "reason": "It is retired."}]}
@@ -21,13 +21,6 @@ ROWS = {
     "exchange_is_switched_off": Row(
         with_disabled("MSExchangeIS", "MSExchangeTransport"),
         commands=COMMANDS,
-        intended=[
-            Intended(
-                "1.4.0",
-                "A server whose Exchange is disabled is not patched, and fails a run at its end.",
-                {"verify: exit": 2, "verify: verdicts": {"ex2": "missing"}, "apply: exit": 2},
-            )
-        ],
     ),
     "a_server_is_retired": Row(
         with_disabled("MSExchangeIS", "MSExchangeTransport"), commands=COMMANDS, settings=RETIRED

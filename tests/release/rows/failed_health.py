@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench
-from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, USUAL, Command, Intended, Row
+from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, USUAL, Command, Row
 
 BREAKS = {"protocols": {"owa": 500}}
 SERVER = {"product": "se"}
@@ -20,7 +20,6 @@ TWO_DAGS = {
         "B": {"members": ["b1", "b2"], "databases": {"DBB": {"copies": ["b2", "b1"]}}},
     },
 }
-HELD = "The update that has broken one server begins on no other one."
 
 
 def stop_after_the_first_server(lab: Bench) -> None:
@@ -38,26 +37,11 @@ ROWS = {
         {"update": "exchange-2026-10-su", "hosts": {"ex1": {**SERVER, **BREAKS}, "ex2": SERVER}},
         stop_after_the_first_server,
         {"ready": USUAL["ready"], **APPLY},
-        intended=[
-            Intended(
-                "1.4.0",
-                HELD,
-                {
-                    "ready: exit": 2,
-                    "ready: failed checks": ["earlier_health"],
-                    "apply: digest": None,
-                    "apply: failed checks": ["earlier_health"],
-                    "apply: installations": 0,
-                    "apply: rule 21 broken on ex2": None,
-                },
-            )
-        ],
     ),
     "setup_has_broken_off_in_another_dag": Row(
         TWO_DAGS,
         break_a1_and_let_setup_break_off_on_b1,
         {"apply": Command("apply", limit=["a1", "b1", "b2"])},
         faults=[{"host": "b1", "on": "install", "do": "exit", "at": "mailbox"}],
-        intended=[Intended("1.4.0", f"{HELD} Setup is finished on b1, and b2 waits.", {"apply: installations": 1})],
     ),
 }

@@ -21,7 +21,7 @@ from ansible_collections.mailops.exchange.tests.lab.guards.situations import (
     SU,
     interrupt,
 )
-from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, USUAL, WAITS, Command, Intended, Row
+from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, USUAL, Command, Intended, Row
 
 PATCHED = {**SERVER, "build": "15.2.2562.56"}
 WEEK = 7 * 86400.0
@@ -129,32 +129,18 @@ NO_IMAP = {"components": {"ImapProxy": {"HealthAPI": "Inactive"}}}
 IN_POOL = {**SERVER, "load_balanced": "web", "balancer": "nlb"}
 TOOLS = {"product": "se", "role": "tools"}
 STOPPED_AGENT = {"services": {"SNMP": {"state": "stopped", "start_type": "auto"}}}
-WAITS_FOR_A_COLLEAGUE = Intended(
-    "1.4.0",
-    "No run has to return the server, so the run says so and waits, as 1.3.0 did.",
-    {"early apply: exit": WAITS},
-)
 
 ROWS = {
     "nothing_special": Row(pair(PATCHED)),
     "a_hold_and_a_restart_of_the_control_node": Row(
         SINGLE, hold_and_restart_the_control_node, {"verify": USUAL["verify"], **APPLY}
     ),
-    "a_colleague_holds_a_server": Row(SINGLE, hold, EARLY_APPLY, intended=[WAITS_FOR_A_COLLEAGUE]),
-    "a_node_is_paused_for_other_work": Row(
-        PAIR, pause_a_node_a_week_after_a_manual_return, AFTER_THE_UPDATE, intended=[WAITS_FOR_A_COLLEAGUE]
-    ),
+    "a_colleague_holds_a_server": Row(SINGLE, hold, EARLY_APPLY),
+    "a_node_is_paused_for_other_work": Row(PAIR, pause_a_node_a_week_after_a_manual_return, AFTER_THE_UPDATE),
     "an_interrupted_2003_cluster_on_monday": older(
         "2003 cluster",
         arrange=kill_and_let_the_installer_end,
         commands=EARLY_APPLY,
-        intended=[
-            Intended(
-                "1.4.0",
-                "A run has left the node out of its cluster, so the run fails with the command that returns it.",
-                {"early apply: exit": 2, "early apply: called out of service": ["n2"]},
-            )
-        ],
     ),
     "a_backup_is_due": older("2003 server", arrange=update, commands=AFTER_THE_UPDATE),
     "an_agent_is_stopped": Row(single(**PATCHED, **STOPPED_AGENT)),
@@ -206,25 +192,11 @@ ROWS = {
         SINGLE,
         open_a_setup,
         APPLY,
-        intended=[
-            Intended(
-                "1.4.0",
-                "It installs nothing. 1.3.0 has updated such a server.",
-                {"apply: exit": 0, "apply: installations": 1},
-            )
-        ],
     ),
     "configuration_manager_has_begun": Row(
         SINGLE,
         let_configuration_manager_begin_on_a_held_server,
         {"left": Command("maintenance", ["ex2"], {"maintenance": "left"})},
-        intended=[
-            Intended(
-                "1.4.0",
-                "The run waits for that installer. 1.4.0 has returned the server to service while it was installing.",
-                {"left: rule 19 broken on ex2": None},
-            )
-        ],
     ),
     "an_antivirus_does_not_start_again": Row(
         single(services={"SNMP": "running"}),

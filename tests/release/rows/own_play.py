@@ -10,14 +10,14 @@ from typing import Any
 
 import yaml
 
-from ansible_collections.mailops.exchange.tests.release.comparison import Command, Intended, Row
+from ansible_collections.mailops.exchange.tests.release.comparison import Command, Row
 
 OCTOBER = "exchange-2026-10-su"
 ESTATE = {"update": OCTOBER, "hosts": {"ex1": {"product": "2019", "setup": {"minutes": 2}}}}
 PLAYBOOK = Path("site.yml")
 
 
-def row(on_import: dict[str, Any], in_play: dict[str, Any], *intended: Intended) -> Row:
+def row(on_import: dict[str, Any], in_play: dict[str, Any]) -> Row:
     """Return a run of the README's three parts, with these variables."""
     role = {"roles": ["mailops.exchange.exchange_mailbox_server"], "serial": 1, "gather_facts": False}
     plays = [
@@ -29,7 +29,6 @@ def row(on_import: dict[str, Any], in_play: dict[str, Any], *intended: Intended)
         ESTATE,
         lambda lab: PLAYBOOK.write_text(yaml.safe_dump(plays), encoding="utf-8"),
         commands={"own": Command(PLAYBOOK)},
-        intended=intended,
     )
 
 
@@ -41,6 +40,5 @@ ROWS = {
     "window_in_the_play": row(
         {},
         {"mailops_exchange_stop_after": "2020-01-01 00:00"},
-        Intended("1.4.0", "The window was ignored.", {"own: exit": 2, "own: installations": 0}),
     ),
 }

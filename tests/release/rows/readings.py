@@ -9,7 +9,7 @@ from ansible_collections.mailops.exchange.lab.windows import installer_service
 from ansible_collections.mailops.exchange.lab.windows.environment import SYSTEM
 from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench
 from ansible_collections.mailops.exchange.tests.lab.guards.situations import PAIR, SINGLE
-from ansible_collections.mailops.exchange.tests.release.comparison import Command, Intended, Row
+from ansible_collections.mailops.exchange.tests.release.comparison import Command, Row
 
 PREFLIGHT = {"preflight": Command("preflight")}
 DOCTOR = {"doctor": Command("doctor", limit=["ex2"])}
@@ -33,19 +33,11 @@ ROWS = {
         SINGLE,
         start_a_patch,
         commands=PREFLIGHT,
-        intended=[
-            Intended(
-                "1.4.0",
-                "Preflight passed, and apply then failed for it.",
-                {"preflight: exit": 2, "preflight: failed checks": ["setup_running"]},
-            )
-        ],
     ),
     "the_doctor_on_a_member_in_maintenance_mode": Row(PAIR, hold, commands=DOCTOR),
     "the_doctor_on_a_dag_that_cannot_be_read": Row(
         PAIR,
         commands=DOCTOR,
         faults=[{"host": "ex2", "on": "answer Get-MailboxDatabaseCopyStatus Status", "do": "missing", "times": 99}],
-        intended=[Intended("1.4.0", "It said ready, and every later command failed.", {"doctor: exit": 2})],
     ),
 }
