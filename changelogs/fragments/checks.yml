@@ -5,6 +5,7 @@ minor_changes:
   - preflight - checks and guards warn if processes, start types, cluster nodes, running backups or a partner's components could not be read.
 bugfixes:
   - client_cover - the requester ``HealthApi`` of real servers is recognized, and a health page that answers 401 or 403 is no fault.
+  - in_service - the check fails if it cannot read the components of a server, or who has put it into maintenance mode.
   - backup_databases - the check no longer passes if the databases cannot be read. ``organization_info`` then returns null for them.
   - apply - a DAG or database that cannot be read no longer stops a run that does not depend on it.
   - apply - a component that is inactive on purpose, such as ``RecoveryActionsEnabled``, no longer counts as maintenance mode.

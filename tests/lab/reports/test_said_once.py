@@ -19,6 +19,7 @@ def test_the_plan_is_shown_once_and_verify_has_none(tmp_path, monkeypatch):
         pilot = lab.play("apply", "--limit", "ex1")
         verify = lab.play("verify")
     assert "To arrange" in first and "To arrange" not in second + pilot.output + verify.output
+    assert first.count("  ex1: Install") == 2, "with several updates, the plan says which server gets which"
     assert "only a check" in second and "only a check" not in pilot.output
     assert pilot.status == 0 and f"Plan {pilot.record['digest']}" in pilot.output
     assert pilot.output.count("User impact") == pilot.output.count("HealthChecker.ps1") == 1

@@ -118,11 +118,11 @@ def test_a_switchover_without_the_run_is_in_no_total(plan: dict[str, Any]) -> No
     assert "always available" not in page and "at least" not in render(recorded(plan))
 
 
-def test_the_short_plan_has_a_line_for_each_server(plan: dict[str, Any]) -> None:
+def test_the_short_plan_of_one_update_has_a_line_for_each_wave(plan: dict[str, Any]) -> None:
     text = "\n".join(text for unused, text in runbook_sections(plan, width=200, steps=False))
-    for step in plan["steps"]:
-        assert (step["words"] in text) is (step["step"] == "install_update")
-    assert "User impact" in text and "Wave 3 of 3" in text and "plan.html" in text
+    assert not [step for step in plan["steps"] if step["words"] in text]
+    assert all(f"Wave {number} of 3: {host} " in text for number, (host,) in enumerate(plan["waves"], 1))
+    assert "User impact" in text and "plan.html" in text
 
 
 def test_many_databases_are_shown_together() -> None:
