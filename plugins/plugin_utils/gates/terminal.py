@@ -49,9 +49,10 @@ def brief(
     width = max(width, 80)
     shown = [row for row in rows if not (failures_follow and _result_label(row) == FAILED)]
     findings = _findings(shown, (WARNING, FAILED) if listed else (), width)
-    verdict_lines = textwrap.wrap(
-        f"{_verdict_sentence(rows, verdict, advice=listed)} Add -v to list all checks.", width
-    )
+    sentences = [_verdict_sentence(rows, verdict, advice=listed), "Add -v to list all checks."]
+    if len(shown) < len(rows):
+        sentences.insert(1, "The last lines say what has failed.")
+    verdict_lines = textwrap.wrap(" ".join(sentences), width)
     return [*findings, ("", ["", *verdict_lines] if findings else verdict_lines)]
 
 

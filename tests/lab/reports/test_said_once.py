@@ -36,3 +36,13 @@ def test_ready_tells_each_problem_once(tmp_path, monkeypatch):
     text = " ".join(run.output.split()).lower()
     assert run.status == 2
     assert text.count("nobody has confirmed") == text.count("not ready") == text.count("exchange.confirm") == 1
+
+
+def test_a_plan_with_a_limit_is_recognized_by_the_next_process(tmp_path, monkeypatch):
+    """Ansible's filter difference returns the order of a set, which differs from process to process."""
+    hosts = {f"ex{number}": SERVER for number in range(1, 6)}
+    with serving(tmp_path, {"update": SU, "speed": 0, "hosts": hosts}) as lab:
+        for seed in ("1", "2"):
+            monkeypatch.setenv("PYTHONHASHSEED", seed)
+            output = lab.play("ready", "--limit", "ex1").output
+    assert "Unchanged since" in output

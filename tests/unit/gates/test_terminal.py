@@ -105,3 +105,14 @@ def test_no_line_is_longer_than_the_terminal(found: list[dict[str, Any]], width:
 @pytest.mark.parametrize("width", [80, 110, 120])
 def test_an_empty_estate(width: int) -> None:
     assert table([], "passed", width)[-1].startswith("The preflight checks passed")
+
+
+def test_the_last_lines_take_over_a_failure_but_no_override() -> None:
+    given = estate()
+    for name in ("n1", "n2"):
+        given["hosts"][name]["facts"]["drift"] = 900.0
+    failed, overridden = (row for row in judged(given)["gates"] if row["result"] == "failed")
+    overridden["overridden"] = "The clock is set tonight."
+    parts = brief([failed, overridden], "failed", failures_follow=True)
+    assert [host for host, _lines in parts] == ["n2", ""]
+    assert "The last lines say what has failed." in " ".join(parts[-1][1])
