@@ -244,7 +244,7 @@ def _add_step(todo: Todo, turn: Turn, step: Step) -> None:
         name = "move_offline_group"
     elif name == "optimize" and _precedes(step, _steps_named(turn, "start_exchange", "verify_host", "optimize")):
         name = "resume_optimize"
-    by_name = cast("dict[str, Any]", steps)
+    by_name = cast(dict[str, Any], steps)
     by_name[name] = [*by_name.get(name, ()), step] if repeats else step
 
 
