@@ -71,7 +71,8 @@ def test_the_first_update_prints_little_and_leads_from_command_to_command(tmp_pa
         lead_to_lab(folder, theirs)
         inventory = folder / "inventory.yml"
         inventory.write_text(inventory.read_text(encoding="utf-8").replace("exchange-newest-su", UPDATE), "utf-8")
-        play("doctor", result="DOCTOR  0 of 5 servers ready", then="doctor", status=2)
+        # A missing package that needs a paid contract is only a warning.
+        play("doctor", result="DOCTOR  3 of 5 servers ready", then="doctor", status=2)
         # The packages are on the lab's share.
         settings = yaml.safe_load((folder / "group_vars/exchange_servers.yml").read_text(encoding="utf-8"))
         settings |= {name: value for name, value in theirs["vars"].items() if "catalogue" in name or "share" in name}

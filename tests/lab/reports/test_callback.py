@@ -268,14 +268,15 @@ def test_a_run_that_is_ended_says_stopped(site: Path, how: signal.Signals) -> No
         said = process.communicate(timeout=60)[0]
     found = record(site)
     assert (found["outcome"], found["ended"]) == ("stopped", None)
-    assert found["next_step"] == "To continue, rerun the same command."
+    # The first step has taken n2 out of its cluster.
+    assert found["next_step"] == "To return n2 to service, rerun the same command (this also updates n1)."
     # Whether it was Ctrl-C or AWX that stopped the run, its output explains how to continue.
     last = said.partition("CHANGE RECORD")[2]
     if how is signal.SIGKILL:
         assert not last
     else:
         assert f"Interrupted in step {second['index'] + 1}: {second['words']}." in last
-        assert "To continue, rerun:\n  ansible playbook -i n1,n2, -e ... play.json" in last.replace(
+        assert "rerun (this also updates n1):\n  ansible playbook -i n1,n2, -e ... play.json" in last.replace(
             "__main__.py", "ansible"
         )
 
