@@ -749,3 +749,160 @@ releases:
       - timer.yml
       - untimed-switchovers.yml
     release_date: '2026-12-29'
+  1.6.0:
+    changes:
+      bugfixes:
+        - A server that is stopped on purpose no longer hides the next step.
+        - Beside an approved digest, the next step has the approved servers, a return
+          to service alone, or a new plan.
+        - In AWX, the next step names a template and the answers to its survey, and
+          no option that AWX would drop.
+        - With Kerberos, a network outage during a wait no longer counts as a refused
+          password, which left the server out of service.
+        - adc_upgrade - a second run reports no change.
+        - apply - a DAG or database that cannot be read no longer stops a run that
+          does not depend on it.
+        - apply - a component that is inactive on purpose, such as ``RecoveryActionsEnabled``,
+          no longer counts as maintenance mode.
+        - apply - a failback that Exchange suppresses after three moves in an hour
+          is a follow-up task, if the database is mounted.
+        - apply - requesters, services, databases, DAGs and cluster groups are recognized
+          in any letter case.
+        - apply - transport that a killed run has left stopped at the end of maintenance
+          mode is started by the next run, however late that is.
+        - apply - with ``-e mailops_exchange_start_after=``, the end of the maintenance
+          window keeps the time zone of the inventory's start.
+        - apply, reinstall, maintenance - refuse ``-check``, an exclusion such as
+          ``--limit '!EX1'`` that leaves ex1 in the run, and ``-e start_after`` or
+          ``stop_after`` without their prefix. Ansible ignores these, so servers were
+          updated against the operator's intent.
+        - backup_databases - the check no longer passes if the databases cannot be
+          read. ``organization_info`` then returns null for them.
+        - change record - a server with Exchange 2003 or earlier that runs again after
+          a failed Setup is not called unavailable.
+        - client_cover - a partner is no cover if it is declared dead, or if the Windows
+          service of a protocol is stopped. A server outside the run that cannot be
+          read no longer hides the fault of another partner.
+        - client_cover - the requester ``HealthApi`` of real servers is recognized,
+          and a health page that answers 401 or 403 is no fault.
+        - cluster_group - an empty ``node`` without ``state`` is refused. It took
+          the group offline.
+        - cluster_group, cluster_owners, cluster_resource, host_restart - a host that
+          does not respond is reported as unreachable at once, unless it may be restarting.
+        - database_move - an empty list of moves changes nothing, and no longer fails.
+        - doctor - no longer fails for the package of a security update that needs
+          a paid contract.
+        - host_restart - all nodes of a cluster with Exchange 2003 or earlier are
+          no longer restarted together while a virtual server is online.
+        - in_service - the check fails if it cannot read the components of a server,
+          or who has put it into maintenance mode.
+        - lab - a playbook in ``ARGS`` is refused. It ran after ``apply``, found no
+          server to update, and passed.
+        - lab - an estate with ``exchange-newest-su`` and no package of its own gets
+          the security update of December 2026.
+        - own playbooks - ``mailops_exchange_update`` on the import of ``start_run``
+          works again, as in 1.4.0.
+        - own playbooks - after a rescued failure, a later play for the remaining
+          servers no longer begins.
+        - own playbooks - custom tasks that notify no handler no longer run the handlers
+          of your play in the middle of the update.
+        - own playbooks - the last lines name a rescued task of yours that has kept
+          a server from its update.
+        - plan - the rollback of a security update is ``reinstall`` or its removal.
+          The advised restore of the databases would lose mail.
+        - ready - fails if ``apply`` would be refused because of a server that ``--limit``
+          excludes.
+        - reinstall - if its installer fails after an interruption, the playbook that
+          returns the server fails, too.
+        - reinstall - the event of the first installation does not prove the second,
+          and a page that still fails is a follow-up task.
+        - reinstall - the next step keeps the limit. It used to be an ``apply`` of
+          all servers.
+        - verify - a server whose Front End Transport is disabled on purpose is in
+          service. If only that service has stopped, and a partner accepts the mail,
+          there is no ``NO MAIL``.
+      minor_changes:
+        - A refused logon is reported as that. ``record.json`` has the new keys ``logon_refused``
+          and ``updated_together``.
+        - New installations get pyspnego 0.12.2 or later, because earlier releases
+          fail with Kerberos if the domain spells the account in another letter case.
+          They are still accepted.
+        - The next step names only the servers that have to return to service, and
+          says which further servers it updates.
+        - apply - before it waits for its window, it reports the failing pages of
+          a server that it has returned, and puts a repaired server back into its
+          pool.
+        - apply, reinstall - with ``mailops_exchange_ask``, they ask at a terminal
+          before they change anything. ``begin`` turns it on in new inventories.
+        - awx - administrators get the template ``reinstall``. It and ``server_maintenance``
+          can ignore the maintenance window.
+        - change record - a rollout in stages has one record, which includes the pilot's
+          update, outages and follow-up tasks.
+        - change record - the last lines and the new key ``half_updated`` say where
+          a virtual server of a half-updated cluster must stay.
+        - cluster_group, cluster_owners, cluster_info, virtual_server - a node can
+          be specified by its FQDN.
+        - exchange_info, cluster_info, directory_info - ``expect`` takes a build as
+          ``7226``, ``7226.6`` or ``6.5.7226.6``.
+        - lab - ``lab/estates/sites`` has five usual sites for ``make practice``.
+          Hosts have the keys ``denied_pages`` and ``switched_off``.
+        - lab - ``make rehearse PLAYBOOK=site.yml`` rehearses a playbook of your own.
+          An installed collection has ``--playbook``.
+        - modules - more settings count in your own tasks if you have set them, such
+          as ``mailops_exchange_upgrade_command``, ``mailops_exchange_shell``, ``mailops_exchange_web_port``
+          and ``mailops_exchange_verify_package``. The task wins.
+        - plan, apply - a follow-up task names the newest supplied security update
+          that a server without the paid updates lacks.
+        - preflight - checks and guards warn if processes, start types, cluster nodes,
+          running backups or a partner's components could not be read.
+        - preflight - since Exchange 2013, a recent incremental or differential backup
+          of a database counts if Exchange has recorded an earlier full one. ``organization_info``
+          returns their times.
+        - ready - one ``confirm`` command has all missing confirmations that would
+          last until the maintenance window.
+        - ready, apply - warn if the ticket of ``kinit`` ends before the update does.
+          An expired ticket is named as the cause.
+        - ready, apply, verify - the terminal does not repeat a plan that you have
+          just seen. ``ready`` lists its problems once, in its last lines. ``verify``
+          shows no plan, and names ``patches.html``.
+        - timer - the questions tell the backup of the system state from that of the
+          databases. ``timer_override_databases=yes`` extends the override to the
+          databases. A stored answer stays as it is.
+      release_summary: 'A run does no more than it was asked to. ``apply`` can ask
+        before it changes anything, and refuses slips that Ansible ignores, such as
+
+        ``-check``. The suggested next command stays within your limit and your approval.
+        A rollout in stages has one change record.
+
+        ``make rehearse PLAYBOOK=site.yml`` tries a playbook of your own. The guides
+        are half as long, and troubleshooting begins with symptoms.
+
+
+        This release has no breaking changes. It finishes an update that 1.5.0 has
+        begun, and approved plans stay approved. Some runs that
+
+        would have harmed users, or have reported a false result, now stop: the entries
+        below list them.
+
+        **If you use AWX, or the modules in your own tasks, see** ``docs/upgrading.md``.
+
+
+        It has not yet updated a real Windows or Exchange server.
+
+        '
+      security_fixes:
+        - make install - installs ansible-core 2.21.6 (2.19.15 on Python 3.11) and
+          pyspnego 0.13.0, which have security fixes.
+        - make install - without ``FOLDER``, it no longer starts the Python in a folder
+          that everybody may write.
+    fragments:
+      - advice.yml
+      - asking.yml
+      - checks.yml
+      - modules.yml
+      - own-play.yml
+      - record.yml
+      - rehearse-and-failback.yml
+      - release-summary.yml
+      - usual-sites.yml
+    release_date: '2026-12-30'
