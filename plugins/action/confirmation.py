@@ -79,9 +79,10 @@ class ActionModule(UpdateAction):
     def _store(self, confirmations: list[Statement]) -> tuple[bool, list[str]]:
         """Return whether any of them is new, and the sentences that say so. Raises Refused."""
         path = find_file()
+        warnings: list[str] = []
         try:
             with lock_folder(path.parent):
-                stored = read_confirmations(path)
+                stored = read_confirmations(path, warnings)
                 new = [confirmation for confirmation in confirmations if not is_among(confirmation, stored)]
                 if new and not self._task.check_mode:
                     write_confirmations(path, with_new(stored, new))
@@ -99,7 +100,7 @@ class ActionModule(UpdateAction):
             f"The confirmation of {join_with('and', subjects)} by {confirmations[0].who} {outcome} in {path}."
             for outcome, subjects in subjects_by_outcome.items()
         ]
-        return bool(new), lines
+        return bool(new), [*warnings, *lines]
 
 
 def _typed_text(typed: Mapping[str, Any], name: str) -> str:

@@ -12,7 +12,7 @@ from ansible import context
 
 from ..files import atomic_files, limits
 from ..files.paths import exists
-from ..files.text import decode
+from ..files.text import SAVE_AS_UTF8, code_page_problem, decode
 from ..gates.signed_statements import Statement
 from ..hosts.errors import Refused
 from ..readiness.stored_confirmations import FILE, as_text, parse
@@ -30,8 +30,11 @@ def find_file() -> Path:
     return next((place for place in places if place not in sources), Path()) / FILE
 
 
-def read_confirmations(path: Path) -> list[Statement]:
-    """Return the stored confirmations. Raises Refused if the file is damaged, or may be another user's."""
+def read_confirmations(path: Path, warnings: list[str]) -> list[Statement]:
+    """Return the stored confirmations. Raises Refused if the file is damaged, or may be another user's.
+
+    A legacy code page only adds to ``warnings``, because a letter in a name must not stop an update.
+    """
     try:
         content, is_ours = atomic_files.read(path, limits.TEXT)
     except FileNotFoundError:
@@ -45,8 +48,11 @@ def read_confirmations(path: Path) -> list[Statement]:
             f"{path} belongs to another user, or others can change it",
             remedy="Use the account that runs the updates. Only that account may own the file, and write to it.",
         )
+    text = decode(content)
+    if problem := code_page_problem(path, text):
+        warnings.append(f"{problem}. Such characters are read as blanks: check the names. {SAVE_AS_UTF8}")
     try:
-        return parse(decode(content))
+        return parse(text)
     except ValueError as error:
         raise Refused(f"{path} is damaged: {error}", remedy="Repair it, or delete it and confirm again.") from None
 
@@ -57,7 +63,7 @@ def usable_confirmations(warnings: list[str]) -> list[Statement]:
     It raises no error, because a server's return to service must not depend on this file.
     """
     try:
-        return read_confirmations(find_file())
+        return read_confirmations(find_file(), warnings)
     except Refused as error:
         warnings.append(f"No stored confirmation counts, because {error.message}. {error.remedy}")
         return []

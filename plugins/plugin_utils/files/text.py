@@ -34,11 +34,22 @@ _DOS_END_OF_FILE = "\x1a"
 def read_text(path: str | Path) -> str:
     """Return the text of a file. Raises OSError, and Refused with the line if its code page is unknown."""
     text = decode(limits.read(path))
-    match = UNDECODED_BYTE.search(text)
-    if match:
-        line = text.count("\n", 0, match.start()) + 1
-        raise Refused(f"{path}, line {line}: {describe_undecoded_byte(match[0])}", remedy=SAVE_AS_UTF8)
+    if problem := code_page_problem(path, text):
+        raise Refused(problem, remedy=SAVE_AS_UTF8)
     return text
+
+
+def code_page_problem(path: str | Path, text: str) -> str:
+    """Return where the decoded text of a file has its first byte that is not UTF-8, or an empty text."""
+    match = UNDECODED_BYTE.search(text)
+    if not match:
+        return ""
+    return f"{path}, line {line_of(match)}: {describe_undecoded_byte(match[0])}"
+
+
+def line_of(match: re.Match[str]) -> int:
+    """Return the number of the line in which a match begins."""
+    return match.string.count("\n", 0, match.start()) + 1
 
 
 def encoding_of(data: bytes) -> tuple[str, int]:
@@ -67,9 +78,17 @@ def describe_undecoded_byte(character: str) -> str:
     likely_character = bytes([byte]).decode("cp1252", "replace")
     return (
         f"this is not UTF-8, but an unspecified legacy code page: {likely_character} (the byte {byte:02X}) may mean "
-        "another "
-        "character"
+        "another character"
     )
 
 
-__all__ = ["SAVE_AS_UTF8", "UNDECODED_BYTE", "decode", "describe_undecoded_byte", "encoding_of", "read_text"]
+__all__ = [
+    "SAVE_AS_UTF8",
+    "UNDECODED_BYTE",
+    "code_page_problem",
+    "decode",
+    "describe_undecoded_byte",
+    "encoding_of",
+    "line_of",
+    "read_text",
+]

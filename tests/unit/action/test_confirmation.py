@@ -95,6 +95,23 @@ def test_a_bad_file_is_not_replaced_and_only_warns_a_run(confirm, tmp_path, text
     assert usable_confirmations(warnings) == [] and words in warnings[0]
 
 
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16"])
+def test_a_file_that_notepad_has_saved_keeps_its_names(confirm, tmp_path, encoding):
+    confirm(who="J. Müller")
+    (tmp_path / FILE).write_text((tmp_path / FILE).read_text("utf-8"), encoding)
+    warnings = []
+    assert [entry.who for entry in usable_confirmations(warnings)] == ["J. Müller"] and not warnings
+
+
+def test_a_file_in_a_legacy_code_page_counts_with_a_warning(confirm, tmp_path):
+    confirm(who="J. Müller")
+    (tmp_path / FILE).write_text((tmp_path / FILE).read_text("utf-8"), "cp1252")
+    warnings = []
+    assert [entry.updates for entry in usable_confirmations(warnings)] == [(KB,)]
+    assert f"{FILE}, line 5: this is not UTF-8" in warnings[0]
+    assert warnings[0] in confirm()["msg"]
+
+
 def test_the_file_is_next_to_a_folder_of_inventories_and_not_in_it(confirm, tmp_path, monkeypatch):
     (tmp_path / "site/inventory").mkdir(parents=True)
     monkeypatch.setattr(context, "CLIARGS", {"inventory": ["site/inventory"]})
