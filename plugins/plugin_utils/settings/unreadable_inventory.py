@@ -12,12 +12,14 @@ from collections.abc import Iterable, Sequence
 from pathlib import Path
 
 from ..files import limits
-from ..files.text import SAVE_AS_UTF8, decode
+from ..files.text import SAVE_AS_UTF8, decode, line_of
 from ..files.yaml_text import YamlMistake, parse
 from .suggestions import nearest
 
 _DEFAULT_INVENTORY = "/etc/ansible/hosts"
 _TAB_INDENT = re.compile(r"^ *\t\s*\S", re.MULTILINE)
+# Web pages and word processors put these into the indentation, or after the colon of a key.
+_NO_BREAK_SPACE = re.compile(r"^ *(?:[\w.-]+:)?\u00a0", re.MULTILINE)
 _ANSIBLE_TAGS = re.compile(r"!(unsafe|vault)\b")
 
 
@@ -62,7 +64,7 @@ def explain_empty_group(group: str, groups: Iterable[str], sources: Iterable[str
     if (folder / "ansible.cfg").is_file() and (reason := why_configuration_is_ignored(folder)):
         return f"{reason[0].upper()}{reason[1:]}. {USE_HOME_FOLDER}"
     for source in map(Path, sources):
-        is_yaml_file = source.is_file() and source.suffix in (".yml", ".yaml", ".json")
+        is_yaml_file = source.is_file() and source.suffix.lower() in (".yml", ".yaml", ".json")
         if is_yaml_file and (problem := _why_unreadable(source)):
             return problem
     similar_group = nearest(group, sorted(set(groups) - {group, "all", "ungrouped"}))
@@ -81,8 +83,13 @@ def _why_unreadable(path: Path) -> str:
     if b"\0" in data:
         return f"{path} is written in UTF-16, which Ansible does not read. {SAVE_AS_UTF8}"
     if tab := _TAB_INDENT.search(text):
-        line = text.count("\n", 0, tab.start()) + 1
-        return f"{path}, line {line}, is indented with a tab, which Ansible does not read: use spaces."
+        return f"{path}, line {line_of(tab)}, is indented with a tab, which Ansible does not read: use spaces."
+    if space := _NO_BREAK_SPACE.search(text):
+        return f"{path}, line {line_of(space)}, has a no-break space, which Ansible does not read: use spaces."
+    if not text.strip():
+        return f"{path} is empty."
+    if not path.suffix.islower():
+        return f"Ansible expects the extension of {path} in lower case: rename it to {path.stem}{path.suffix.lower()}."
     try:
         parse(without_ansible_tags(text))
     except YamlMistake as error:

@@ -21,6 +21,10 @@ INVENTORY = f"{GROUP}:\n  hosts:\n    ex1: {{ansible_host: 192.0.2.1}}\n"
     ("data", "groups", "hint"),
     [
         (INVENTORY.replace("    ex1", "\tex1").encode(), ["all"], "line 3, is indented with a tab"),
+        (INVENTORY.replace("    ex1", "\u00a0 \u00a0 ex1").encode(), ["all"], "line 3, has a no-break space"),
+        (INVENTORY.replace("ex1: ", "ex1:\u00a0").encode(), ["all"], "line 3, has a no-break space"),
+        (f"# Site:\u00a0Paris\n{INVENTORY}".encode(), ["all"], ""),
+        (b"\r\n", ["all"], "is empty"),
         (INVENTORY.encode("utf-16"), ["all"], "UTF-16, which Ansible does not read. Save the file as UTF-8"),
         (INVENTORY.replace("}}", "").replace("}", "").encode(), ["all"], "line "),
         (f"{INVENTORY}  vars: {{a: 2026-13-01}}\n".encode(), ["all"], "line 4: 2026-13-01 is not a date"),
@@ -51,3 +55,9 @@ def test_a_configuration_in_an_open_folder_is_named(tmp_path: Path, monkeypatch:
     assert inventory_hint(GROUP, ["all"]) == ""
     tmp_path.chmod(0o777)
     assert "Ansible ignores the ansible.cfg in it" in inventory_hint(GROUP, ["all"])
+
+
+def test_an_extension_in_capitals_is_named(tmp_path, monkeypatch):
+    (tmp_path / "inventory.YML").write_text(INVENTORY)
+    monkeypatch.setattr(context, "CLIARGS", ImmutableDict(inventory=[str(tmp_path / "inventory.YML")]))
+    assert "rename it to inventory.yml" in inventory_hint(GROUP, ["all"])
