@@ -33,11 +33,17 @@ class YamlMistake(Exception):
         self.line = line
 
 
-def text_of(content: bytes) -> str:
-    """Return the text of a file with ordinary blanks. Raises Slip if the file does not show its encoding."""
+def encoding_of(content: bytes) -> str:
+    """Return the encoding that the first bytes of a file show, or else UTF-8."""
     encoding = next((name for start, name in SIGNATURES.items() if content.startswith(start)), "utf-8")
     if encoding == "utf-8" and b"\x00" in content[:2]:
-        encoding = "utf-16-le" if content[1:2] == b"\x00" else "utf-16-be"
+        return "utf-16-le" if content[1:2] == b"\x00" else "utf-16-be"
+    return encoding
+
+
+def text_of(content: bytes) -> str:
+    """Return the text of a file with ordinary blanks. Raises YamlMistake if the file does not show its encoding."""
+    encoding = encoding_of(content)
     if encoding == "utf-8":
         content = b"\n".join(_readable(number, line) for number, line in enumerate(content.split(b"\n"), 1))
     text = content.decode(encoding, "replace")
@@ -47,7 +53,7 @@ def text_of(content: bytes) -> str:
 
 
 def _readable(number: int, line: bytes) -> bytes:
-    """Return a line if it is UTF-8. A comment in an old code page is dropped, any other such line raises Slip."""
+    """Return a line if it is UTF-8. A comment in an old code page is dropped, any other line raises YamlMistake."""
     try:
         line.decode("utf-8")
     except UnicodeDecodeError as error:
@@ -58,7 +64,7 @@ def _readable(number: int, line: bytes) -> bytes:
 
 
 def _without_tabs(text: str) -> str:
-    """Return the text with its tabs expanded. Raises Slip if the structure depends on the width of a tab."""
+    """Return the text with its tabs expanded. Raises YamlMistake if the structure depends on the width of a tab."""
     if "\t" not in text:
         return text
     readings: dict[str, str] = {}

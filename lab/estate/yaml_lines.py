@@ -217,6 +217,8 @@ def _explain(error: ValidationError) -> Iterator[tuple[Place, str]]:
         texts = [value for value in limit if isinstance(value, str)]
         near = did_you_mean(str(found), texts)
         yield place, f"found {shown(found)}, expected {one_of(texts)}{near}"
+    elif rule == "anyOf":
+        yield place, f"found {shown(found)}, expected {' or '.join(map(_describe_choice, limit))}"
     elif rule in ("pattern", "minLength", "maxLength"):
         yield _entry(error, place), f"found {shown(found)}, expected {described or error.message}"
     elif rule in ("minItems", "minProperties"):
@@ -231,6 +233,14 @@ def _explain(error: ValidationError) -> Iterator[tuple[Place, str]]:
         yield place, f"found {shown(found) if rule == 'maximum' else len(found)}, expected at most {limit}"
     else:
         yield place, error.message
+
+
+def _describe_choice(schema: dict[str, Any]) -> str:
+    """Return one alternative of a schema in words: a fixed word, or a type with its minimum."""
+    if "const" in schema:
+        return str(schema["const"])
+    kind = TYPE_WORDS[schema["type"]]
+    return f"{kind} of at least {schema['minimum']}" if "minimum" in schema else kind
 
 
 def _entry(error: ValidationError, place: Place) -> Place:

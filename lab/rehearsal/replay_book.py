@@ -15,6 +15,7 @@ import yaml
 
 from ..errors import EstateError
 from ..estate import file_limits
+from ..estate.yaml_cleanup import encoding_of
 
 Entry = dict[str, Any]
 
@@ -165,7 +166,8 @@ def read(path: Path) -> Book:
     """Read a capture from a file. Raises EstateError."""
     loader: Any = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
     try:
-        text = file_limits.read_bytes(path, file_limits.CAPTURE).decode("utf-8")
+        content = file_limits.read_bytes(path, file_limits.CAPTURE)
+        text = content.decode(encoding_of(content))
         # The loader that is written in C crashes on deep nesting. Its parser alone does not.
         file_limits.measure(text, loader, file_limits.CAPTURE)
         return Book(yaml.load(text, loader))

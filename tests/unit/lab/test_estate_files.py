@@ -240,6 +240,7 @@ MISTAKES = [
     ("hosts: {}", "my.yml:1: hosts: is empty; expected at least one entry"),
     ("speed: 1\n", "my.yml:1: hosts is missing; expected it here"),
     ("- a\n", "my.yml:1: found a list, expected a mapping"),
+    ("weather: CALM\nhosts: {a: }", 'found "CALM", expected a whole number or calm'),
     ("hosts:\n  a: {prodct: '2003'}", "my.yml:2: hosts.a.prodct: is unknown; expected one of"),
     ("hosts:\n  a: {prodct: '2003'}", "(did you mean product?)"),
     ("hosts:\n  a: {product: '2010'}", 'my.yml:2: hosts.a.product: found "2010", expected one of 5.5, 2000, 2003'),

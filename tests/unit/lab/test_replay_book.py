@@ -8,7 +8,7 @@ from __future__ import annotations
 import pytest
 
 from ansible_collections.mailops.exchange.lab.rehearsal import replay_console
-from ansible_collections.mailops.exchange.lab.rehearsal.replay_book import Book
+from ansible_collections.mailops.exchange.lab.rehearsal.replay_book import Book, read
 
 BESIDE, INSIDE = "C:\\mailops", "C:\\Windows\\mailops"
 READ = 'if exist "{0}\\roll\\a.json" (type "{0}\\roll\\a.json") else (echo M000000000000absent)'
@@ -105,3 +105,10 @@ def test_packages_that_the_site_had() -> None:
 def test_a_capture_of_an_earlier_release_lacks_the_size_of_volumes() -> None:
     found = book({"wmi": "SELECT DeviceID, FreeSpace FROM Win32_Volume", "namespace": "root/cimv2", "instances": []})
     assert found.wmi("ex1", "root/cimv2", "SELECT DeviceID, FreeSpace, Capacity FROM Win32_Volume", {}) is not None
+
+
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "utf-16-le"])
+def test_a_capture_that_was_saved_on_windows_is_read(tmp_path, encoding):
+    file = tmp_path / "site.capture"
+    file.write_text("capture: 1\r\nanswers:\r\n- {server: ex1, program: ver, output: [1\u00a0024 Größe]}\r\n", encoding)
+    assert said(read(file), "ver") == "1\u00a0024 Größe"
