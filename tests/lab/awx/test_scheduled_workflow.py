@@ -110,7 +110,7 @@ def test_three_months_by_the_schedule(tmp_path: Path, installed: Path, monkeypat
         release("KB5999901", "Exchange Server Subscription Edition", build=job.NEW)
         gap = launch()
         assert (list(gap), gap.asked, gap.notifications) == (list(second), False, [(WORKFLOW, "error")])
-        last = words(gap["verify"].page).partition("FAILED")[2]
+        last = words(gap["verify"].page).partition("CHANGE RECORD")[2]
         assert "Search.aspx?q=KB5999901" in last and "launch the workflow" in last
         assert "apply" not in gap["verify"].page and "ex1 may lack updates" in words(gap["plan"].page)
 
