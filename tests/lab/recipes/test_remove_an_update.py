@@ -62,6 +62,9 @@ def test_the_removed_updates_stay_off_until_the_settings_are_taken_back(tmp_path
         assert lab.run(extra=settings).outcome == "refused"
 
         for name in MEMBERS:
+            # Exchange suppresses the fourth move of a database within an hour.
+            with lab.world.clock.lock:
+                lab.world.clock.sleep(3600)
             entered = run_command(lab, enter.replace("ex1", name), settings)
             assert (entered.status, lab.world.referee.witness.state(name)) == (0, "out_of_service"), problems(entered)
             uninstall_and_restart(lab, name)
@@ -78,3 +81,13 @@ def test_the_removed_updates_stay_off_until_the_settings_are_taken_back(tmp_path
         planned = {step["object"] for step in lab.run("plan").plan["steps"] if step["step"] == "install_update"}
         assert len(planned) == len(MONTH), planned
         assert lab.world.referee.report()["violations"] == []
+
+
+def test_a_suppressed_switchover_leaves_the_server_in_service_and_says_to_wait(tmp_path: Path) -> None:
+    enter = commands(PAGE)[0]
+    suppressed = {"dag": "DAG1", "on": "move DB01", "do": "suppressed", "times": 2}
+    with bench(estate(), tmp_path, faults=[suppressed], extra=QUICK) as lab:
+        stopped = run_command(lab, enter, {})
+        assert (stopped.status, unavailable(lab)) == (2, [])
+        assert "DB01 -SkipMoveSuppressionChecks" in str(stopped.record["problems"]).replace("'", "")
+        assert run_command(lab, enter, {}).status == 0

@@ -57,6 +57,7 @@ from .database_moves import (
     innermost_reason,
     repair_copy_command,
     repair_index_command,
+    suppression_remedy,
     suspended_copy_message,
 )
 
@@ -365,28 +366,33 @@ class Membership:
             verb = "is" if len(still_active) == 1 else "are"
             self.session.progress(f"{', '.join(still_active)} {verb} still active, and will be switched over")
             refusal = ""
+            remedy = ""
             # One by one, because moving all at once would include the dismounted ones.
             for name in still_active:
                 attempts[name] += 1
                 skipped_checks = {"SkipClientExperienceChecks": True} if name in with_poor_index else {}
+                standby: dict[str, Any] = {}
                 try:
+                    standby = self._standby_parameters(name)
                     self.shell.change(
                         "Move-ActiveMailboxDatabase",
                         Identity=name,
                         MoveComment=MOVE_COMMENT,
                         **skipped_checks,
-                        **self._standby_parameters(name),
+                        **standby,
                     )
                 except CmdletFailed as error:
                     # No other switchover begins until this one has succeeded.
                     refusal = innermost_reason(error)
+                    remedy = suppression_remedy(error, name, standby.get("ActivateOnServer", ""))
                     break
             still_active = dags.active_replicated_databases(self.shell, self.name)
             if stuck := [name for name in still_active if attempts[name] >= _SWITCHOVER_ATTEMPTS]:
                 cause = f": {refusal}" if refusal else ""
                 raise CommandFailed(
                     f"{', '.join(stuck)} did not switch over from {self.name}{cause}",
-                    remedy=f"check which other copy can take over: Get-MailboxDatabaseCopyStatus {quote(stuck[0])}",
+                    remedy=remedy
+                    or f"check which other copy can take over: Get-MailboxDatabaseCopyStatus {quote(stuck[0])}",
                 )
             if still_active:
                 self.session.clock.sleep(_RETRY_SECONDS)

@@ -268,13 +268,22 @@ def innermost_reason(error: CmdletFailed) -> str:
     return innermost.partition(" [Database:")[0].strip()
 
 
+def suppression_remedy(error: CmdletFailed, database: str, target: str = "") -> str:
+    """Return what to do if Exchange has suppressed a move, or else "". Without ``target``, Exchange chooses it."""
+    if _MOVE_SUPPRESSED not in error.reason:
+        return ""
+    command = f"Move-ActiveMailboxDatabase {quote(database)}"
+    if target:
+        command += f" -ActivateOnServer {quote(target)}"
+    return f"wait an hour, or move it now with {command} -SkipMoveSuppressionChecks (Exchange 2016 and later)"
+
+
 def move_refused_error(error: CmdletFailed, what: str, database: str, target: str) -> CommandFailed:
     """Return the error for a move that Exchange has not made, with a remedy for its cause."""
-    if _MOVE_SUPPRESSED in error.reason:
+    if remedy := suppression_remedy(error, database, target):
         return MoveSuppressed(
             f"{what}: it was moved too often recently, so Exchange is suppressing moves for a while",
-            remedy=f"wait an hour, or move it now with Move-ActiveMailboxDatabase {quote(database)} "
-            f"-ActivateOnServer {quote(target)} -SkipMoveSuppressionChecks (Exchange 2016 and later)",
+            remedy=remedy,
         )
     return CommandFailed(
         f"{what}: {innermost_reason(error)}",
