@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import json
+from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
 import pytest
@@ -14,8 +15,6 @@ from ansible_collections.mailops.exchange.tests.lab.support import rehearse, ser
 
 pytestmark = pytest.mark.rehearsals(8)
 
-SOON = "{{ '%Y-%m-%dT%H:%M:%S+00:00' | strftime(now().timestamp() + 3, utc=true) }}"
-"""A time that is always three seconds away, however slow the machine is."""
 PLACES = ("run", "wave", "turn", "installation")
 
 
@@ -91,8 +90,9 @@ def test_after_the_window_nothing_new_begins_and_the_approval_holds_until_the_en
         late = lab.play("apply", "-e", approved, "-e", "mailops_exchange_stop_after=2026-01-01T04:00", record="run")
         assert (late.status, late.record["outcome"], late.steps) == (2, "refused", []), late.output[-2000:]
         assert any("n1" in problem["what"] and "window" in problem["what"] for problem in late.record["problems"])
-        begin = {"mailops_exchange_start_after": SOON}
+        opens = datetime.now(UTC).replace(microsecond=0) + timedelta(seconds=45)
+        begin = {"mailops_exchange_start_after": opens.isoformat()}
         done = lab.play("apply", "-e", approved, "-e", json.dumps(begin), record="run")
         assert (done.status, done.record["outcome"]) == (0, "done"), done.output[-3000:]
-        waits, reads = (done.output.index(text) for text in ("The run waits until then", "Read the domain controllers"))
-        assert waits < reads
+        # A server gets its file in this folder with its first change. The record has only simulated times.
+        assert (tmp_path / "lab/run/changed-hosts").stat().st_mtime >= opens.timestamp()
