@@ -228,7 +228,7 @@ due:
     - Follow-up tasks for the change record.
     - With O(state=entered), these are the backups that were running at the time.
     - With O(state=left), these are the Exchange files in which Setup overwrote custom settings, if no run was active
-      when Setup finished.
+      when Setup finished, copies that were suspended meanwhile, and failbacks that Exchange has suppressed.
   returned: when there are such problems
   type: list
   elements: str

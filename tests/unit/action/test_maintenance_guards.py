@@ -182,6 +182,18 @@ def test_a_member_whose_database_does_not_move_is_not_taken_offline(monkeypatch:
         assert (database(lab).server, server(lab).offline) == ("EX1", False)
 
 
+@pytest.mark.parametrize(("fault", "fails"), [("suppressed", False), ("fail", True)])
+def test_only_a_suppressed_failback_is_a_follow_up_task(fault: str, fails: bool) -> None:
+    with lab_of(**dag()) as lab:
+        assert not perform(lab, server_maintenance, state="entered").get("failed")
+        (organization,) = lab.organizations.values()
+        organization.dag_of(server(lab)).trouble = lambda name: fault
+        result = perform(lab, server_maintenance, state="left")
+        assert bool(result.get("failed")) == fails, result
+        assert ("To fail it back, wait an hour" in str(result.get("due"))) != fails
+        assert (database(lab).server, server(lab).offline) == ("EX2", False)
+
+
 def test_a_primary_active_manager_without_a_successor_is_not_taken_offline(monkeypatch: pytest.MonkeyPatch) -> None:
     estate = dag()
     estate["dags"]["DAG1"]["databases"] = {"DB01": {"copies": ["ex2", "ex1"]}}

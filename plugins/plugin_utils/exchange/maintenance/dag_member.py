@@ -104,8 +104,8 @@ class Membership:
     """How many copies of each database have to remain on other members. Set by ``check``."""
     _dead_members: Sequence[str] = ()
     """Other members that will not return. Set by ``check``."""
-    suspended_copy_messages: list[str] = field(default_factory=list)
-    """Messages on copies here that were suspended during the member's maintenance. Set by ``wait_until_healthy``."""
+    follow_ups: list[str] = field(default_factory=list)
+    """Suspended copies that ``wait_until_healthy`` has found, and then failbacks that Exchange has suppressed."""
 
     _must_stay: list[str] = field(default_factory=list)
     """Members that must not leave while this one is in maintenance mode. Set by ``check``."""
@@ -483,7 +483,7 @@ class Membership:
     def wait_until_healthy(self, saved: SavedMember, seconds: float) -> None:
         """Wait until the copies have caught up and replication works. Raises CommandFailed with what is unhealthy.
 
-        Copies that were suspended in the meantime are not waited for (see ``suspended_copy_messages``). Nor are copies
+        Copies that were suspended in the meantime are not waited for (see ``follow_ups``). Nor are copies
         and content indexes that have failed for good, once everything else is healthy.
         """
         # Each of these two is problem -> its repair command, or "" if none is known.
@@ -547,7 +547,13 @@ class Membership:
         for database in saved.get("active") or ():
             # A state file without the key ``indexed`` counts every index as complete.
             had_complete_index = saved.get("indexed") is None or database in saved["indexed"]
-            moves.move(database, self.name, indexed=had_complete_index)
+            try:
+                moves.move(database, self.name, indexed=had_complete_index)
+            except CommandFailed as error:
+                task = moves.postponed_failback(database, error)
+                if not task:
+                    raise
+                self.follow_ups.append(task)
 
     def _find_problems(self, saved: SavedMember) -> tuple[dict[str, str], dict[str, str]]:
         """Return problems that may end by themselves, and permanent ones, each with its repair command if known."""
@@ -561,7 +567,7 @@ class Membership:
         indexed = saved.get("indexed") or ()
         own_copies = dags.copies(self.shell, server=self.name)
         rows = [row for row in own_copies if not is_among(row["DatabaseName"], not_waited_for)]
-        self.suspended_copy_messages = [f"{message}." for row in rows if (message := suspended_copy_message(row))]
+        self.follow_ups = [f"{message}." for row in rows if (message := suspended_copy_message(row))]
         temporary: dict[str, str] = {}
         permanent = {database.problem: "" for database in self._activate_stranded(rows, lagged)}
         for row in rows:

@@ -210,6 +210,13 @@ class Moves:
             else:
                 return
 
+    def postponed_failback(self, database: str, error: Exception) -> str:
+        """Return the follow-up task if Exchange has suppressed the failback of a mounted database, or else ""."""
+        if not isinstance(error, MoveSuppressed) or not self.is_mounted(database):
+            return ""
+        self.session.progress(error.message)
+        return f"{error.message}. It is mounted on {self.active_server(database)}. To fail it back, {error.remedy}."
+
 
 def _is_copy_of(row: Answer, database: str) -> bool:
     return str(row["DatabaseName"]).casefold() == database.casefold()
