@@ -764,7 +764,7 @@ releases:
           does not depend on it.
         - apply - a component that is inactive on purpose, such as ``RecoveryActionsEnabled``,
           no longer counts as maintenance mode.
-        - apply - a failback that Exchange suppresses after three moves in an hour
+        - apply, maintenance - a failback that Exchange suppresses after three moves in an hour
           is a follow-up task, if the database is mounted.
         - apply - requesters, services, databases, DAGs and cluster groups are recognized
           in any letter case.
@@ -789,6 +789,8 @@ releases:
           the group offline.
         - cluster_group, cluster_owners, cluster_resource, host_restart - a host that
           does not respond is reported as unreachable at once, unless it may be restarting.
+        - confirm - a file of confirmations in a legacy code page gets a warning.
+          Letters in its names were dropped in silence.
         - database_move - an empty list of moves changes nothing, and no longer fails.
         - doctor - no longer fails for the package of a security update that needs
           a paid contract.
@@ -800,6 +802,8 @@ releases:
           server to update, and passed.
         - lab - an estate with ``exchange-newest-su`` and no package of its own gets
           the security update of December 2026.
+        - maintenance - if Exchange suppresses a switchover, the remedy is to wait,
+          or a command that skips this limit.
         - own playbooks - ``mailops_exchange_update`` on the import of ``start_run``
           works again, as in 1.4.0.
         - own playbooks - after a rescued failure, a later play for the remaining
