@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from functools import cache
 from pathlib import Path
 
-import yaml
+from ..formats.tables import read_table
 
 _FILE = Path(__file__).with_name("data") / "words.yml"
 
@@ -34,7 +34,7 @@ class Words:
 @cache
 def words() -> Words:
     """Return the lists of data/words.yml."""
-    table = yaml.load(_FILE.read_text(encoding="utf-8"), Loader=getattr(yaml, "CSafeLoader", yaml.SafeLoader))
+    table = read_table(_FILE)
     lists = {name: " ".join(table[name]).casefold().split() for name in ("words", "states", "naming")}
     phrases = sorted((re.escape(phrase) for phrase in table["phrases"]), key=len, reverse=True)
     return Words(

@@ -119,7 +119,7 @@ def read_host(
     """
     exchange = retry(lambda: read_exchange(session))
     facts: HostFacts = {**no_facts(), "exchange": exchange, **read_updates(session, exchange, request.updates, None)}
-    is_modern = _is_modern(exchange)
+    is_modern = security.is_modern(exchange)
     saved = obsolete_state.evaluate_record(session) if is_modern else obsolete_state.EvaluatedRecord({})
     facts["maintenance"] = saved.maintenance
     if request.reinstalls:
@@ -161,11 +161,6 @@ def read_host(
         )
         facts["leftovers"]["dag"] = saved.obsolete.get(DAG_LAYOUT, {}).get("dag", "")
     return facts, lock
-
-
-def _is_modern(exchange: Exchange) -> bool:
-    """Return whether the host has Exchange 2013 or later."""
-    return bool(security.build_numbers(exchange["build"]))
 
 
 def _updates_without_package(
@@ -257,7 +252,7 @@ def _read_remaining_facts(
 ) -> tuple[HostFacts, lock_file.ObservedLock | None, ended_jobs.EndedJobs | None]:
     """Return all facts, the lock and the ended jobs. This part is read after the cluster has come to rest."""
     exchange = so_far["exchange"]
-    is_modern = _is_modern(exchange)
+    is_modern = security.is_modern(exchange)
     legacy = legacy_for_host(session)
     _ask_ahead(session, so_far, request)
     verdict_keys = [] if request.with_preflight else _registry_keys_of_verdict(exchange, request)
@@ -308,7 +303,7 @@ def _ask_ahead(session: Session, facts: HostFacts, request: HostRequest) -> None
     exchange = facts["exchange"]
     state_files = (backups_due.STATE_FILE, lock_file.STATE_FILE, pending_hooks.STATE_FILE)
     commands = [json_files.read_command(session, name) for name in state_files]
-    if _is_modern(exchange):
+    if security.is_modern(exchange):
         commands += server_record.commands_to_prefetch(session, OTHER_SERVICES, UNRECOVERED)
         commands += ended_jobs.commands_to_prefetch(session)
     else:
@@ -326,7 +321,7 @@ def _ask_ahead(session: Session, facts: HostFacts, request: HostRequest) -> None
             of_setup = setup_prerequisites.queries_to_prefetch()
             commands += of_setup["lines"]
             keys += of_setup["values"]
-        if _is_modern(exchange):
+        if security.is_modern(exchange):
             commands += [drives.QUEUE_PATH_COMMAND, running_installers.in_progress_command(session)]
             keys.append(running_installers.IN_PROGRESS_KEY)
         if exchange["role"] == EDGE:
@@ -360,7 +355,7 @@ def _add_preflight_facts(
 def _may_be_manually_offline(facts: HostFacts) -> bool:
     """Return whether a server has components that an operator can set offline, and no run has done that."""
     exchange = facts["exchange"]
-    has_components = _is_modern(exchange) and exchange["role"] not in (EDGE, TOOLS)
+    has_components = security.is_modern(exchange) and exchange["role"] not in (EDGE, TOOLS)
     return has_components and not is_in_maintenance(facts)
 
 
@@ -372,7 +367,7 @@ def _has_paused_node(facts: HostFacts) -> bool:
 
 def _registry_keys_of_verdict(exchange: Exchange, request: HostRequest) -> list[str]:
     """Return the registry keys that the verdict on a server needs, if no preflight checks are run."""
-    if not _is_modern(exchange):
+    if not security.is_modern(exchange):
         return []
     return [RPC_KEY, AUTOMATIC_UPDATES_KEY, UPDATE_SOURCES_KEY] if request.wants_newest else [RPC_KEY]
 

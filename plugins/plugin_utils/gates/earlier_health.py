@@ -12,6 +12,7 @@ from ..formats.health import FailedHealth
 from ..formats.update import Update
 from ..updates import security
 from ..updates.kinds import kind_of
+from ..updates.missing_releases import release_name
 from ..wording.lists import join_names
 from .model import FAILED, PASSED, WARNING, Finding, View
 
@@ -65,14 +66,14 @@ def _is_new_for(update: Update, build: object) -> bool:
 
 def _waiting_hosts(view: View, health: FailedHealth) -> list[str]:
     """Return the other servers that are to get an update of the unhealthy one, and have not begun it."""
-    suspects = {_release(update) for update in view.updates if _was_installed(update, health)}
+    suspects = {release_name(update) for update in view.updates if _was_installed(update, health)}
     return [
         host
         for host in view.hosts_to_update
         if host != health["host"]
         and view.is_modern(host)
         and not _has_begun(view, host)
-        and any(_release(update) in suspects for update in view.chain(host))
+        and any(release_name(update) in suspects for update in view.chain(host))
     ]
 
 
@@ -86,8 +87,3 @@ def _was_installed(update: Update, health: FailedHealth) -> bool:
     if health["updates"]:
         return update["id"] in health["updates"] and not kind_of(update).only_restarts
     return kind_of(update).is_shown_by_build and security.is_for_same_cu(update, health["build"])
-
-
-def _release(update: Update) -> str:
-    """Return a name that the packages of one security update share, whatever cumulative update they are for."""
-    return str(update["release"] or update["id"])

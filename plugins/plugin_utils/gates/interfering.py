@@ -16,9 +16,8 @@ from functools import cache
 from pathlib import Path
 from typing import Literal, TypedDict
 
-import yaml
-
 from ..formats.host import InterferingService, ServiceFacts
+from ..formats.tables import read_table
 from ..hosts.errors import Refused
 
 ACTIVE_STATES = frozenset({"running", "start_pending", "continue_pending", "pause_pending", "paused"})
@@ -58,8 +57,7 @@ _PatternKey = Literal["name", "display", "image"]
 @cache
 def interference_table() -> _Table:
     """Return the table of interfering services and programs (data/interfering.yml)."""
-    with Path(__file__).with_name("data").joinpath("interfering.yml").open(encoding="utf-8") as file:
-        table: _Table = yaml.load(file, Loader=getattr(yaml, "CSafeLoader", yaml.SafeLoader))
+    table: _Table = read_table(Path(__file__).with_name("data").joinpath("interfering.yml"))
     return table
 
 

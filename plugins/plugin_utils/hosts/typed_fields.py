@@ -27,8 +27,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from pathlib import Path
 from typing import Any, ClassVar, TypeVar
 
-import yaml
-
+from ..formats.tables import read_table
 from .errors import Unreadable
 
 T = TypeVar("T")
@@ -51,8 +50,7 @@ class NotKnown(Unreadable):
 
 def table(file: Path) -> dict[str, dict[str, str]]:
     """Return a table of fields: source -> field -> kind."""
-    with file.open(encoding="utf-8") as opened:
-        sources = yaml.load(opened, Loader=getattr(yaml, "CSafeLoader", yaml.SafeLoader))
+    sources = read_table(file)
     return {source: rows or {} for source, rows in sources.items()}
 
 

@@ -10,8 +10,9 @@ from typing import Any
 
 from ..formats.dag import DagFacts
 from ..formats.host import DirectoryServer, HostFacts
+from ..updates.security import is_modern
 from ..updates.server_state import ServerState, has_no_failover_partner
-from ..updates.serving import FRONT_END_TRANSPORT, is_modern, virtual_servers_without_mail
+from ..updates.serving import FRONT_END_TRANSPORT, virtual_servers_without_mail
 from ..wording.names import ByName
 from ..wording.servers import Server, short
 from .data_format import EstateStatus

@@ -91,7 +91,6 @@ class Timeline(TypedDict):
 
     width: float
     height: float
-    gutter: float
     left: float
     right: float
     top: float
@@ -146,7 +145,6 @@ def draw_timeline(record: Activity, *, relative: bool = False) -> Timeline | Non
     return {
         "width": WIDTH,
         "height": y + 30,
-        "gutter": GUTTER,
         "left": GUTTER,
         "right": WIDTH - RIGHT_MARGIN,
         "top": TOP_MARGIN - 4,

@@ -10,8 +10,7 @@ from functools import cache
 from pathlib import Path
 from typing import Any, NotRequired, TypedDict, Unpack
 
-import yaml
-
+from ..formats.tables import read_table
 from .data_format import Step, StepDetails
 
 PHASES = ("prepare", "leave", "free", "update", "bring_over", "after", "join", "finish")
@@ -41,10 +40,7 @@ class StepDefinition(TypedDict):
 @cache
 def step_definitions() -> dict[str, StepDefinition]:
     """Return the closed list: name of a step -> its fields, which the head of the file explains."""
-    loaded: dict[str, StepDefinition] = yaml.load(
-        (Path(__file__).parent / "data" / "steps.yml").read_text(encoding="utf-8"),
-        Loader=getattr(yaml, "CSafeLoader", yaml.SafeLoader),
-    )
+    loaded: dict[str, StepDefinition] = read_table(Path(__file__).parent / "data" / "steps.yml")
     return loaded
 
 

@@ -10,8 +10,8 @@ from typing import Any, TypedDict
 
 from ..formats.host import DirectoryServer, Exchange, HostFacts, no_exchange
 from ..updates.saved_progress import is_in_maintenance, saved_progress
+from ..updates.security import is_modern
 from ..updates.server_state import CAUSES, ServerState, is_out_of_service, lock_remedy, server_state
-from ..updates.serving import is_modern
 
 
 class Summary(TypedDict):

@@ -13,13 +13,12 @@ from typing import Any
 from ..formats.checks import CheckResult
 from ..formats.dag import DagFacts
 from ..formats.directory import AccountLogon, DirectoryFacts
-from ..formats.host import DirectoryServer, Exchange, HostFacts, PreflightFacts
+from ..formats.host import DirectoryServer, HostFacts, PreflightFacts
 from ..formats.incoming import read_as
 from ..formats.organization import OrganizationFacts
 from ..formats.update import Update
 from ..gates.model import preflight_facts
 from ..updates.problems import why_not_read
-from ..updates.security import build_numbers
 
 EstatePart = dict[str, Any]
 """An estate of the lab, or a part of one, as it is written to the file."""
@@ -138,14 +137,9 @@ def unused_name(name: str, taken: Iterable[str]) -> str:
     return candidate
 
 
-def is_modern(exchange: Exchange) -> bool:
-    """Return whether a server has Exchange 2013 or later, whose builds have four parts."""
-    return bool(build_numbers(exchange["build"]))
-
-
 def hours(value: object) -> float | None:
     """Return an age in the form of the estate, to a tenth of an hour, or None."""
     return round(float(str(value)), 1) if value is not None else None
 
 
-__all__ = ["EstateNames", "EstatePart", "ObservedServers", "hours", "is_modern", "unused_name", "valid_computer_name"]
+__all__ = ["EstateNames", "EstatePart", "ObservedServers", "hours", "unused_name", "valid_computer_name"]

@@ -18,8 +18,9 @@ from ..formats.organization import MailboxDatabase, OrganizationServer
 from ..gates.authentication import SERVER_AUTHENTICATION
 from ..gates.model import preflight_facts, read_data
 from ..updates.procedures import PROCEDURES
+from ..updates.security import is_modern
 from . import machines
-from .observed_servers import EstateNames, EstatePart, ObservedServers, hours, is_modern
+from .observed_servers import EstateNames, EstatePart, ObservedServers, hours
 
 YEAR_HOURS = 8760.0
 _HOTFIX = re.compile(r"(KB|Q)[0-9]{6,7}")

@@ -11,7 +11,7 @@ from functools import cache
 from pathlib import Path
 from typing import Any
 
-import yaml
+from ..formats.tables import read_table
 
 PREFIX = "mailops_exchange_"
 _ROLES_FOLDER = Path(__file__).parents[3] / "roles"
@@ -47,8 +47,7 @@ def settings() -> dict[str, Setting]:
 @cache
 def options_of(role: str) -> dict[str, Setting]:
     """Return the variables in the argument specs of a role, by their names."""
-    with (_ROLES_FOLDER / role / "meta" / "argument_specs.yml").open(encoding="utf-8") as file:
-        content = yaml.load(file, Loader=getattr(yaml, "CSafeLoader", yaml.SafeLoader))
+    content = read_table(_ROLES_FOLDER / role / "meta" / "argument_specs.yml")
     return _read_options(content["argument_specs"]["main"]["options"], "")
 
 

@@ -15,6 +15,7 @@ from collections.abc import Iterable, Sequence
 from functools import lru_cache
 from typing import Final
 
+from ..formats.host import Exchange
 from ..formats.update import Update
 
 MODERN_PRODUCTS = ("2013", "2016", "2019", "se")
@@ -62,6 +63,11 @@ def build_numbers(build: object) -> tuple[int, ...]:
     """Return a build of four parts as numbers: ``15.2.1748.55`` -> (15, 2, 1748, 55), or () for anything else."""
     numbers = version_tuple(build)
     return numbers if len(numbers) == 4 else ()
+
+
+def is_modern(exchange: Exchange) -> bool:
+    """Return whether a server has Exchange 2013 or later. Only their builds have four numbers."""
+    return bool(build_numbers(exchange["build"]))
 
 
 def is_release(name: str) -> bool:

@@ -16,6 +16,7 @@ from ..formats.host import Exchange, HostFacts
 from ..wording.commands import windows_name
 from ..wording.names import ByName, is_among
 from .saved_progress import is_in_maintenance
+from .security import is_modern
 
 CLUSTER_SERVICE = "ClusSvc"
 FRONT_END_TRANSPORT = "MSExchangeFrontEndTransport"
@@ -98,11 +99,6 @@ def find_service_faults(facts: HostFacts) -> ServiceFaults:
         node_is_paused=any(name.upper() == own_name and state == "paused" for name, state in nodes.items()),
         virtual_servers=tuple(name for name, owner in offline.items() if owner.upper() == own_name),
     )
-
-
-def is_modern(exchange: Exchange) -> bool:
-    """Return whether a server has Exchange 2013 or later, whose builds are texts of four parts."""
-    return isinstance(exchange["build"], str)
 
 
 def disabled_services(exchange: Exchange) -> list[str]:

@@ -13,8 +13,7 @@ from functools import cache
 from pathlib import Path
 from typing import Any
 
-import yaml
-
+from ...formats.tables import read_table
 from ...hosts.errors import Refused
 from ...updates.security import version_tuple
 
@@ -76,8 +75,7 @@ DATA = Path(__file__).parents[1] / "data"
 @cache
 def load_data(name: str) -> Any:
     """Return a data file of this package. It is read only once, so callers must not change it."""
-    with (DATA / name).open(encoding="utf-8") as file:
-        return yaml.load(file, Loader=getattr(yaml, "CSafeLoader", yaml.SafeLoader))
+    return read_table(DATA / name)
 
 
 @cache

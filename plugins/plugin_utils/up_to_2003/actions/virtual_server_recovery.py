@@ -18,6 +18,7 @@ from ...hosts.errors import CommandFailed, HostError, Refused
 from ...hosts.session import Session
 from ..cluster import operations
 from ..cluster.model import Group
+from ..cluster.service import seconds_left
 from ..cluster.state_reader import read_cluster, require_group
 from ..exchange.installer.virtual_server import ServerDirectory
 from ..exchange.maintenance.offline_resources import effective_group_state, left_offline
@@ -42,7 +43,7 @@ def restore_virtual_server(
     tried_nodes: list[str] = []
     try:
         while True:
-            state = read_cluster(session, settle=_seconds_left(session, started, timeout), restoring=True)
+            state = read_cluster(session, settle=seconds_left(session, started, timeout), restoring=True)
             name = require_group(session, state, group)
             current = state.groups[name]
             after: ObjectState = {"owner": current.owner, "state": effective_group_state(session, state, name)}
@@ -54,11 +55,11 @@ def restore_virtual_server(
             try:
                 if target.casefold() != current.owner.casefold():
                     session.progress(f"moving {name} to {target}, which supports its version")
-                    move = operations.move_group(session, name, target, _seconds_left(session, started, timeout))
+                    move = operations.move_group(session, name, target, seconds_left(session, started, timeout))
                     events += move["events"]
                 offline_before = left_offline(session, name)
                 change = operations.bring_online(
-                    session, name, _seconds_left(session, started, timeout), leave_offline=offline_before
+                    session, name, seconds_left(session, started, timeout), leave_offline=offline_before
                 )
             except CommandFailed as error:
                 # An operator may have upgraded it just now. Then another node is suitable.
@@ -136,7 +137,3 @@ def _directory_entry(directory: ServerDirectory | None, network_name: str | None
             remedy="Configure the directory (address, user, password), or bring the virtual server online manually",
         )
     return directory.servers().get(network_name.upper())
-
-
-def _seconds_left(session: Session, started: float, timeout: float) -> float:
-    return max(timeout - (session.clock.now() - started), 0.0)

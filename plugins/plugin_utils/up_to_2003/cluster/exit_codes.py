@@ -11,8 +11,7 @@ from dataclasses import dataclass
 from functools import cache
 from pathlib import Path
 
-import yaml
-
+from ...formats.tables import read_table
 from ...hosts.errors import CommandFailed
 from ...hosts.session import Output
 
@@ -32,8 +31,7 @@ class ExitCode:
 
 @cache
 def _load_exit_codes() -> dict[int, ExitCode]:
-    with Path(__file__).with_name("data").joinpath("errors.yml").open(encoding="utf-8") as file:
-        table = yaml.load(file, Loader=getattr(yaml, "CSafeLoader", yaml.SafeLoader))
+    table = read_table(Path(__file__).with_name("data").joinpath("errors.yml"))
     return {number: ExitCode(number, **entry) for number, entry in table.items()}
 
 

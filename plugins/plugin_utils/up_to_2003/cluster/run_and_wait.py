@@ -9,7 +9,6 @@ from __future__ import annotations
 import math
 from collections.abc import Callable, Hashable
 from dataclasses import dataclass
-from typing import TypeVar
 
 from ...hosts.console.commands import switch
 from ...hosts.errors import CommandFailed, ConnectionLost, NotAnswering, Unreachable, WaitTimeout
@@ -17,8 +16,6 @@ from ...hosts.session import Output, Session
 from ...hosts.wait import ProgressReporter
 from .exit_codes import command_error, explain_code
 from .state_reader import InconsistentReading
-
-T = TypeVar("T")
 
 GRACE_SECONDS = 105.0
 """Seconds that cluster.exe may take beyond its own wait before the run stops waiting for it."""

@@ -12,7 +12,7 @@ from dataclasses import dataclass, field
 from functools import cache
 from pathlib import Path
 
-import yaml
+from ...formats.tables import read_table
 
 UNKNOWN = "unknown"
 
@@ -31,8 +31,7 @@ def strip_suffix(word: str) -> str:
 def states_by_word(kind: str) -> Mapping[str, str]:
     """Return the state for each word of a ``node``, ``group`` or ``resource``, without words that have two meanings."""
     meanings: dict[str, set[str]] = {}
-    with Path(__file__).with_name("data").joinpath("words.yml").open(encoding="utf-8") as file:
-        languages = yaml.load(file, Loader=getattr(yaml, "CSafeLoader", yaml.SafeLoader))
+    languages = read_table(Path(__file__).with_name("data").joinpath("words.yml"))
     for language in languages.values():
         for state, words in language[kind].items():
             for word in words:
