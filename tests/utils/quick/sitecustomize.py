@@ -30,11 +30,15 @@ from last_release import hide_later_releases
 
 ANSIBLE = "AnsibleEnvironment"
 _expression: ContextVar[str | None] = ContextVar("_expression", default=None)
+_filters: dict[tuple[str, str], Any] = {}
+_codes: dict[tuple[bytes, bytes], CodeType] = {}
 
 
 def kept(what: bytes, source: str | bytes, make: Callable[[], CodeType]) -> CodeType:
     """Return the result of ``make``, or the cached one if the same text was compiled before."""
     text = source.encode("utf-8", "surrogatepass") if isinstance(source, str) else source
+    if (what, text) in _codes:
+        return _codes[what, text]
     digest = sha256(b"\0".join((MAGIC_NUMBER, what, text))).hexdigest()
     file = Path(sys.pycache_prefix or "", "collections", digest)
     try:
@@ -45,6 +49,7 @@ def kept(what: bytes, source: str | bytes, make: Callable[[], CodeType]) -> Code
         new = file.with_name(f"{digest}.{os.getpid()}")
         new.write_bytes(marshal.dumps(code))
         new.replace(file)
+    _codes[what, text] = code
     return code
 
 
@@ -136,13 +141,20 @@ def tagged_texts(module: ModuleType) -> None:
 
 
 def filters(module: ModuleType) -> None:
-    """Look for each filter of the collection once. Ansible loads all files with filters again for each use."""
+    """Look for each filter once in a process. Ansible loads all files with filters again for each use.
+
+    Each task has a new environment, so a cache in the environment would be empty most of the time.
+    """
     intercept: Any = vars(module)["JinjaPluginIntercept"]
     find = intercept.__getitem__
 
     def once(self: Any, name: str) -> Any:
-        self._wrapped_funcs[name] = found = find(self, name)
-        return found
+        if name in self._wrapped_funcs:
+            return self._wrapped_funcs[name]
+        key = self._plugin_loader.type, name
+        if key not in _filters:
+            _filters[key] = find(self, name)
+        return _filters[key]
 
     intercept.__getitem__ = once
 
