@@ -8,7 +8,7 @@ from __future__ import annotations
 from typing import Any
 
 from ansible_collections.mailops.exchange.tests.lab.guards.situations import PAIR, SERVER
-from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, USUAL, Intended, Row
+from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, USUAL, Row
 
 COMMANDS = {"ready": USUAL["ready"], **APPLY}
 
@@ -20,16 +20,6 @@ def without_outlook(requester: str) -> dict[str, Any]:
 
 
 ROWS = {
-    "outlook_is_offline_on_the_partner": Row(
-        without_outlook("HealthAPI"),
-        commands=COMMANDS,
-        intended=[
-            Intended(
-                "1.5.0",
-                "No server would take Outlook's connections during the update. 1.5.0 missed HealthApi.",
-                {"ready: exit": 2, "apply: exit": 2, "apply: installations": 0, "apply: rule 21 broken on ex2": None},
-            )
-        ],
-    ),
+    "outlook_is_offline_on_the_partner": Row(without_outlook("HealthAPI"), commands=COMMANDS),
     "the_site_has_sidelined_outlook_there": Row(without_outlook("Sidelined"), commands=COMMANDS),
 }

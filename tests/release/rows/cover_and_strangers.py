@@ -10,7 +10,7 @@ from typing import Any
 from ansible_collections.mailops.exchange.tests.lab.driven.administrator import server
 from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench
 from ansible_collections.mailops.exchange.tests.lab.guards.situations import PAIR, SERVER, SINGLE, SU, interrupt
-from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, USUAL, Command, Intended, Row
+from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, USUAL, Command, Row
 
 PATCHED = {**SERVER, "build": "15.2.2562.56"}
 FRONT_END = "MSExchangeFrontEndTransport"
@@ -48,72 +48,41 @@ def let_the_pages_fail_already(lab: Bench) -> None:
     server(lab, "ex1").web._found = "15.2.2562.17"
 
 
-def changed(reason: str, answers: dict[str, Any]) -> list[Intended]:
-    return [Intended("1.5.0", reason, answers)]
-
-
 WITH_A_LEFTOVER = two({"protocols": {"owa": 500}}, old=PATCHED)
-NO_OWA = changed("No server would serve Outlook on the web during the update.", {"ready: exit": 2})
 
 ROWS = {
-    "a_service_is_stopped_on_the_partner": Row(
-        two({}),
-        stop_front_end,
-        APPLY,
-        intended=changed("No server would accept mail during the update.", {"apply: installations": 0}),
-    ),
+    "a_service_is_stopped_on_the_partner": Row(two({}), stop_front_end, APPLY),
     "setup_has_left_the_partners_services_disabled": Row(
-        two({"start_types": dict.fromkeys((FRONT_END, "MSExchangeServiceHost"), "disabled")}),
-        commands=APPLY,
-        intended=changed("No server would accept mail during the update.", {"apply: installations": 0}),
+        two({"start_types": dict.fromkeys((FRONT_END, "MSExchangeServiceHost"), "disabled")}), commands=APPLY
     ),
     "the_third_server_is_dead": Row(
-        WITH_A_LEFTOVER,
-        let_the_pages_fail_already,
-        READY_FOR_TWO,
-        {"mailops_exchange_dead_members": ["old"]},
-        intended=NO_OWA,
+        WITH_A_LEFTOVER, let_the_pages_fail_already, READY_FOR_TWO, {"mailops_exchange_dead_members": ["old"]}
     ),
     "the_third_server_cannot_be_read": Row(
         WITH_A_LEFTOVER,
         let_the_pages_fail_already,
         READY_FOR_TWO,
         faults=[{"host": "old", "on": "answer Get-ServerComponentState", "do": "refused", "times": 99}],
-        intended=NO_OWA,
     ),
     "a_healthy_third_server_is_outside_the_limit": Row(WITH_A_LEFTOVER, let_the_pages_fail_already, READY_FOR_TWO),
     "the_databases_cannot_be_read": Row(
         {**SINGLE, "backups": {"databases": None}},
         commands={"preflight": Command("preflight")},
         faults=[{"host": "ex2", "on": "answer Get-MailboxDatabase", "do": "refused", "times": 99}],
-        intended=changed(
-            "A database without any backup would be updated.",
-            {"preflight: exit": 2, "preflight: failed checks": ["backup_databases"]},
-        ),
     ),
     "no_component_is_listed": Row(
         SINGLE,
         commands={"preflight": Command("preflight")},
         faults=[{"host": "ex2", "on": "answer Get-ServerComponentState", "do": "missing", "times": 99}],
-        intended=changed(
-            "The run would begin, and then stop at this server, which may be in somebody's maintenance mode.",
-            {"preflight: exit": 2, "preflight: failed checks": ["in_service"]},
-        ),
     ),
     "the_admin_center_is_restricted_on_the_partner": Row(
-        two({"protocols": {"ecp": 403}}),
-        let_the_pages_fail_already,
-        READY,
-        intended=changed("Only the control node is refused.", {"ready: exit": 0}),
+        two({"protocols": {"ecp": 403}}), let_the_pages_fail_already, READY
     ),
     "a_page_is_missing_since_the_update": Row(
         two(IN_POOL, ex2={**SERVER, **IN_POOL, "protocols": {"owa": 404}}), commands=APPLY
     ),
     "another_dag_cannot_be_read": Row(
-        beside_an_old_dag("fs1"),
-        commands={"preflight": Command("preflight", ["ex1", "ex2"])},
-        faults=OLD_DAG_FAILS,
-        intended=changed("The run does not touch it.", {"preflight: exit": 0, "preflight: failed checks": []}),
+        beside_an_old_dag("fs1"), commands={"preflight": Command("preflight", ["ex1", "ex2"])}, faults=OLD_DAG_FAILS
     ),
     "a_server_of_the_run_is_its_witness": Row(
         beside_an_old_dag("ex2"), commands={"preflight": Command("preflight", ["ex1", "ex2"])}, faults=OLD_DAG_FAILS

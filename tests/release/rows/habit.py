@@ -21,7 +21,7 @@ from ansible_collections.mailops.exchange.tests.lab.guards.situations import (
     SU,
     interrupt,
 )
-from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, USUAL, Command, Intended, Row
+from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, USUAL, Command, Row
 
 PATCHED = {**SERVER, "build": "15.2.2562.56"}
 WEEK = 7 * 86400.0
@@ -163,15 +163,7 @@ ROWS = {
     ),
     "imap_on_one_member": Row({**PAIR, "hosts": {"ex1": {**SERVER, **IMAP}, "ex2": {**SERVER, **NO_IMAP}}}),
     "a_component_is_inactive_on_the_first_member": Row(
-        pair(SERVER, components={"OwaProxy": {"HealthAPI": "Inactive"}}),
-        commands={"ready": USUAL["ready"]},
-        intended=[
-            Intended(
-                "1.5.0",
-                "The update of ex1 would leave no server for Outlook on the web. The digest stays.",
-                {"ready: exit": 2},
-            )
-        ],
+        pair(SERVER, components={"OwaProxy": {"HealthAPI": "Inactive"}}), commands={"ready": USUAL["ready"]}
     ),
     "a_pilot": Row(
         PAIR,

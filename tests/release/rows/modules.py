@@ -12,7 +12,7 @@ import yaml
 
 from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench
 from ansible_collections.mailops.exchange.tests.lab.own_tasks import CLUSTER, DAG, task
-from ansible_collections.mailops.exchange.tests.release.comparison import Command, Intended, Row
+from ansible_collections.mailops.exchange.tests.release.comparison import Command, Row
 
 PLAYBOOK = Path("site.yml")
 SP2 = "exchange2003-sp2"
@@ -20,13 +20,13 @@ SERVER = {"update": SP2, "hosts": {"mbx1": {}}}
 MAY_RESTART = task("host_restart", reason="Maintenance", only_check=True)
 
 
-def row(estate: dict[str, Any], hosts: str, tasks: list[dict[str, Any]], *intended: Intended, **settings: Any) -> Row:
+def row(estate: dict[str, Any], hosts: str, tasks: list[dict[str, Any]], **settings: Any) -> Row:
     def write_files(lab: Bench) -> None:
         PLAYBOOK.write_text(yaml.safe_dump([{"hosts": hosts, "gather_facts": False, "tasks": tasks}]), encoding="utf-8")
         Path("by-size.yml").write_text(yaml.safe_dump({SP2: {"package": {"verify": "size"}}}), encoding="utf-8")
 
     variables = {f"mailops_exchange_{name}": value for name, value in settings.items()}
-    return Row(estate, write_files, {"own": Command(PLAYBOOK)}, variables, intended=intended)
+    return Row(estate, write_files, {"own": Command(PLAYBOOK)}, variables)
 
 
 ROWS = {
@@ -43,18 +43,8 @@ ROWS = {
         [{"ansible.builtin.raw": "net stop SMTPSVC /y"}, task("mail_test", recipient="mailtest@contoso.example")],
         mail_failure="continue",
     ),
-    "a_state_beside_a_null_node": row(
-        CLUSTER,
-        "n1",
-        [task("cluster_group", name="EVS1", state="online", node=None)],
-        Intended("1.5.0", "Null counts as omitted.", {"own: exit": 0}),
-    ),
-    "an_empty_node": row(
-        CLUSTER,
-        "n1",
-        [task("cluster_group", name="File Share", node="")],
-        Intended("1.5.0", "The group was taken offline.", {"own: exit": 2}),
-    ),
+    "a_state_beside_a_null_node": row(CLUSTER, "n1", [task("cluster_group", name="EVS1", state="online", node=None)]),
+    "an_empty_node": row(CLUSTER, "n1", [task("cluster_group", name="File Share", node="")]),
     "no_moves": row(
         DAG,
         "ex1",
@@ -64,11 +54,8 @@ ROWS = {
                 "module_defaults": {"group/mailops.exchange.shell": "{{ lab_exchange_shell }}"},
             }
         ],
-        Intended("1.5.0", "No moves are no change.", {"own: exit": 0}),
     ),
-    "both_nodes_are_to_restart": row(
-        CLUSTER, "n1,n2", [MAY_RESTART], Intended("1.5.0", "No node was left for the virtual server.", {"own: exit": 2})
-    ),
+    "both_nodes_are_to_restart": row(CLUSTER, "n1,n2", [MAY_RESTART]),
     "one_node_of_the_batch_is_to_restart": row(
         CLUSTER, "n1,n2", [{**MAY_RESTART, "when": "inventory_hostname == 'n2'"}]
     ),

@@ -11,7 +11,7 @@ from typing import Any
 import yaml
 
 from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench
-from ansible_collections.mailops.exchange.tests.release.comparison import Command, Intended, Row
+from ansible_collections.mailops.exchange.tests.release.comparison import Command, Row
 
 OCTOBER = "exchange-2026-10-su"
 ESTATE = {"update": OCTOBER, "hosts": {"ex1": {"product": "2019", "setup": {"minutes": 2}}}}
@@ -47,9 +47,6 @@ def notify_a_restart_in_a_hook(_lab: Bench) -> None:
 ROWS = {
     "the_role_of_a_hook_notifies_a_restart": Row(ESTATE, notify_a_restart_in_a_hook, OWN),
     "the_update_is_only_on_the_import": Row(
-        ESTATE,
-        lambda lab: save_playbook({"mailops_exchange_update": OCTOBER}, {"mailops_exchange_update": None}),
-        OWN,
-        intended=[Intended("1.5.0", "1.4.0 has updated the server.", {"own: exit": 0, "own: installations": 1})],
+        ESTATE, lambda lab: save_playbook({"mailops_exchange_update": OCTOBER}, {"mailops_exchange_update": None}), OWN
     ),
 }

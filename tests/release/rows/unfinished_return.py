@@ -8,7 +8,7 @@ from __future__ import annotations
 from ansible_collections.mailops.exchange.tests.lab.driven.administrator import after, disable, put_back, wait
 from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench
 from ansible_collections.mailops.exchange.tests.lab.guards.situations import SERVER, SINGLE, interrupt
-from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, USUAL, Command, Intended, Row
+from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, USUAL, Command, Row
 
 BUILD = "15.2.2562.56"
 PATCHED = {**SINGLE, "hosts": {"ex2": {**SERVER, "build": BUILD}}}
@@ -46,30 +46,11 @@ ROWS = {
         interrupt_reinstall,
         APPLY,
         faults=[{"host": "ex2", "on": "install", "do": "services_disabled", "code": 1603}],
-        intended=[
-            Intended(
-                "1.5.0",
-                "A failed installer was reported as done.",
-                {"apply: exit": 2, "apply: digest": None, "apply: failed checks": ["version_path"]},
-            )
-        ],
     ),
     "a_crash_during_reinstall": Row(
         PATCHED,
         log_the_first_installation,
         {"reinstall": Command("reinstall", ["ex2"])},
         faults=[{"host": "ex2", "on": "install", "do": "crash", "at": "files"}],
-        intended=[
-            Intended(
-                "1.5.0",
-                "The event of the first installation has returned a half-installed server to service.",
-                {
-                    "reinstall: exit": 2,
-                    "reinstall: called out of service": ["ex2"],
-                    "reinstall: really out of service": ["ex2"],
-                    "reinstall: rule 20 broken on ex2": None,
-                },
-            )
-        ],
     ),
 }

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from ansible_collections.mailops.exchange.tests.lab.guards.situations import SERVER, SINGLE, SU
-from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, Command, Intended, Row
+from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, Command, Row
 
 PARKED = {"product": "2016", "components": {"ServerWideOffline": {"Maintenance": "Inactive"}}}
 MIGRATION = {"update": SU, "hosts": {"ex1": SERVER, "old": PARKED}}
@@ -21,17 +21,7 @@ ROWS = {
         commands={"doctor": Command("doctor"), **APPLY},
         settings=NEWEST,
     ),
-    "a_parked_server_is_excluded": Row(
-        MIGRATION,
-        commands=WITHOUT_OLD,
-        intended=[
-            Intended(
-                "1.5.0",
-                "It said ready, and apply was then refused in the maintenance window.",
-                {"ready: exit": 2},
-            )
-        ],
-    ),
+    "a_parked_server_is_excluded": Row(MIGRATION, commands=WITHOUT_OLD),
     "a_parked_server_is_declared_dead": Row(
         MIGRATION,
         commands=WITHOUT_OLD,
