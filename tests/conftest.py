@@ -124,6 +124,8 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 
 def pytest_configure(config: pytest.Config) -> None:
     """Name the markers."""
+    for command in ("ci", "explore"):
+        config.addinivalue_line("markers", f"{command}: the first command that runs the test")
     config.addinivalue_line("markers", "integration: a test of the lab that runs for each change, not only nightly")
     config.addinivalue_line("markers", "long: a test in tests/unit that make test leaves to make long-tests")
     config.addinivalue_line("markers", "failures: a test of failures, hooks or reruns, for make failures")

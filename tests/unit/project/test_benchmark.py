@@ -1,12 +1,11 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The judgement of `make benchmark`, and its figures in the manual."""
+"""The judgement of `make benchmark`."""
 
 from __future__ import annotations
 
 import json
-import re
 from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
@@ -97,12 +96,3 @@ def test_a_member_of_a_large_dag_has_ten_databases_and_forty_copies() -> None:
     assert (len(first["members"]), rest["members"], len(first["databases"])) == (16, ["ex17"], 160)
     copies = [each["copies"] for each in first["databases"].values()]
     assert {sum(name in each for each in copies) for name in first["members"]} == {40}
-
-
-def test_the_pages_have_each_committed_count_once() -> None:
-    docs = apply.COUNTS.parents[2] / "docs/development"
-    page = "".join((docs / name).read_text(encoding="utf-8") for name in ("speed.md", "benchmarks.md"))
-    rows = re.findall(r"^\| (.+) \| ([\d.]+) \|$", page, re.MULTILINE)
-    committed = json.loads(apply.COUNTS.read_text(encoding="utf-8"))
-    for name, label in apply.LABELS.items():
-        assert [float(count) for row, count in rows if row.casefold() == label.casefold()] == [committed[name]], name

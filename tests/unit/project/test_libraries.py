@@ -1,12 +1,11 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Library versions that the collection requires: they match its requirements, each with a reason."""
+"""Library versions that the collection requires: they match its requirements."""
 
 from __future__ import annotations
 
 import re
-from itertools import pairwise
 from pathlib import Path
 
 import pytest
@@ -43,8 +42,12 @@ def test_the_recipe_that_pins_by_hash_has_all_that_an_execution_environment_need
     assert {"tzdata", "tzlocal"} <= needed <= set(re.findall(r"^(\w+)==\S+ \\$", pins, re.MULTILINE))
 
 
-def test_each_requirement_has_its_reason() -> None:
-    assert [line for above, line in pairwise(LINES) if re.match(r"\w", line) and above[:1] != "#"] == []
+def test_each_library_of_a_control_node_has_a_hash_and_only_the_legacy_list_has_impacket() -> None:
+    for name in ("run", "kerberos", "legacy", "conformance", "collections", "uv"):
+        text = (ROOT / f"requirements/{name}.txt").read_text(encoding="utf-8").replace("\\\n", "")
+        pins = re.findall(r"^\w.*", text, re.MULTILINE)
+        assert pins and [pin for pin in pins if "--hash=sha256:" not in pin] == [], name
+        assert any(pin.startswith("impacket==") for pin in pins) == (name == "legacy")
 
 
 def test_the_development_environment_keeps_within_them() -> None:

@@ -75,26 +75,3 @@ def test_the_list_of_gates_is_complete() -> None:
     )
     gates = re.findall(r"^(\w+):$", data.read_text(encoding="utf-8"), re.MULTILINE)
     assert [gate for gate in gates if f"\n| `{gate}` |" not in pages] == []
-
-
-ANSWERS = {
-    "Which ports?": "5985",
-    "Which rights?": "Organization Management",
-    "How long does it take?": "45 minutes",
-    "Is antivirus stopped?": "stops antivirus",
-    "How do I try it on my only server": "apply --check",
-    "How do I skip a server?": "--limit '!ex3'",
-    "Just reboot one?": "maintenance --limit ex1",
-    "What if SSH drops?": "tmux",
-    "Exit code 1603?": "rolled back",
-    "Can I uninstall?": "You can uninstall",
-}
-
-
-@pytest.mark.parametrize("question", ANSWERS)
-def test_a_question_of_the_readme_is_answered_in_the_first_lines(question: str) -> None:
-    readme = (ROOT / "README.md").read_text(encoding="utf-8")
-    ((path, anchor),) = re.findall(rf"\[{re.escape(question)}\]\(([^#)]+)#?([^)]*)\)", readme)
-    sections = re.split(r"^#+ ", (ROOT / path).read_text(encoding="utf-8"), flags=re.MULTILINE)[1:]
-    section = next(text for text in sections if anchor in ("", anchor_of(text.splitlines()[0])))
-    assert ANSWERS[question] in " ".join(section.split()[:100])

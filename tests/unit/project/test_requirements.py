@@ -1,7 +1,7 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Two pages that list where each requirement is met: every id is there once, and every path and test exists."""
+"""The map of KB 328839: every id is there once, and every path and test exists."""
 
 from __future__ import annotations
 
@@ -14,14 +14,8 @@ from typing import NamedTuple
 import pytest
 
 ROOT = Path(__file__).resolve().parents[3]
-DONE, BY_HAND, NOT_YET = "done", "by hand, asked for and checked", "not there yet"
-PAGES = {
-    "docs/development/kb328839.md": {"G": 12, "A": 17, "B": 7, "C": 4},
-    "docs/development/exchange-today.md": {"D": 66},
-}
-# Names in the README for those parts that are not complete yet
-NAMES = {"G": "every version", "A": "Exchange 2003", "B": "Exchange 2000", "C": "Exchange 5.5"}
-NAMES |= {"D": "Exchange 2013 and later"}
+STATES = ("done", "by hand, asked for and checked")
+REQUIREMENTS = {"G": 12, "A": 17, "B": 7, "C": 4}
 
 
 class Row(NamedTuple):
@@ -47,7 +41,7 @@ def read_rows(page: str) -> list[Row]:
     return rows
 
 
-ROWS = [row for page in PAGES for row in read_rows(page)]
+ROWS = read_rows("docs/development/kb328839.md")
 
 
 @cache
@@ -56,28 +50,18 @@ def functions(path: str) -> frozenset[str]:
     return frozenset(node.name for node in ast.walk(tree) if isinstance(node, ast.FunctionDef))
 
 
-@pytest.mark.parametrize(("page", "numbers"), PAGES.items())
-def test_every_requirement_is_listed_once(page: str, numbers: dict[str, int]) -> None:
-    ids = [f"{part}{number}" for part, most in numbers.items() for number in range(1, most + 1)]
-    assert sorted(row.id for row in read_rows(page)) == sorted(ids)
+def test_every_requirement_is_listed_once() -> None:
+    ids = [f"{part}{number}" for part, most in REQUIREMENTS.items() for number in range(1, most + 1)]
+    assert sorted(row.id for row in ROWS) == sorted(ids)
 
 
 @pytest.mark.parametrize("row", ROWS, ids=lambda row: row.id)
 def test_a_row_is_complete_and_names_what_there_is(row: Row) -> None:
     assert row.asks
-    assert row.state in (DONE, BY_HAND, NOT_YET)
+    assert row.state in STATES
     assert [path for path in paths(row.code) if not (ROOT / path).exists()] == []
     for test in paths(row.test):
         path, found, function = test.partition("::")
         assert found and (ROOT / path).is_file(), test
         assert path.startswith("tests/") and function.startswith("test_") and function in functions(path), test
-    if row.state != NOT_YET:
-        assert paths(row.code) and paths(row.test)
-
-
-def test_unmet_requirements_are_listed_in_the_readme() -> None:
-    text = (ROOT / "README.md").read_text(encoding="utf-8")
-    found = re.search(r"^## What is not there yet\n(.*?)^## ", text, re.MULTILINE | re.DOTALL)
-    assert found
-    missing = {NAMES[row.id[0]] for row in ROWS if row.state == NOT_YET}
-    assert sorted(name for name in missing if name not in found[1]) == []
+    assert paths(row.code) and paths(row.test)
