@@ -29,6 +29,7 @@ if TYPE_CHECKING:
     from .exchange.human_operator import HumanOperator
     from .exchange.installer import Packages
     from .exchange.servers import Directory
+    from .exchange.stores import Stores
     from .invariants.referee import Referee
     from .shell.run import Result
     from .windows.cluster import Cluster
@@ -80,6 +81,7 @@ class World:
         self.directory_model: Directory
         self.packages: Packages
         self.backups: Backups
+        self.stores: Stores
         self.balancing = Balancing(self)
         self.person: HumanOperator | None = None
         self.updates: list[dict[str, Any]] = []

@@ -23,6 +23,7 @@ from ..exchange.modern_exchange import enter
 from ..exchange.preparation import found_prepared
 from ..exchange.resources import ExchangeRules
 from ..exchange.servers import Directory, VirtualServer, fits, level_of
+from ..exchange.stores import Stores
 from ..tables import sentence, table
 from ..windows.clock import Clock
 from ..windows.cluster import Cluster, Group, Node, Resource
@@ -80,6 +81,7 @@ def build_world(estate: dict[str, Any], catalogue: dict[str, Any], start: float 
     for name, settings in (estate.get("plain_servers") or {}).items():
         world.plain_hosts[name] = build_plain_server(world, name, settings)
     build_databases(world)
+    world.stores = Stores(world)
     build_queues(world)
     _share(world)
     build_connector(world)

@@ -9,6 +9,7 @@ import re
 from typing import Any
 
 from ..exchange.modern_exchange import TOOLS, service_rows
+from ..exchange.stores import FAULT_NAMES, WITH_STORES
 from ..protocols.wmi import changing_methods
 from ..tables import table
 from ..windows.service_list import rows_of_today
@@ -89,7 +90,9 @@ def _check_fault(rules: Rules, fault: dict[str, Any], here: Place) -> tuple[str,
     elif moment == "method":
         rules.known((*here, "on"), about, changing_methods(), "method and one that changes something")
     elif moment == "mount":
-        rules.known((*here, "on"), about, databases_of(estate, fault["host"]), "mount and a database of the host")
+        has_stores = estate["hosts"][fault["host"]]["product"] in WITH_STORES
+        databases = list(FAULT_NAMES.values()) if has_stores else databases_of(estate, fault["host"])
+        rules.known((*here, "on"), about, databases, "mount and a database of the host")
     elif kind == "dag":
         rules.known((*here, "on"), about, estate["dags"][fault["dag"]]["databases"], "move and a database of the DAG")
     elif moment in ("move", "upgrade", "online") or (moment == "mail" and kind == "cluster"):

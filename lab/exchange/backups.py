@@ -84,6 +84,7 @@ class Backups:
                 moment = self._world.clock.time - float(settings["incremental"]) * HOUR
                 self._kept(host.name, DATABASES).incremental.append(moment)
             self._databases_of(host, settings)
+        for host in self._world.machines.values():
             host.events.sort(key=lambda event: event.time)
             for log in {event.log for event in host.events}:
                 for number, event in enumerate((each for each in host.events if each.log == log), 1):
@@ -155,6 +156,13 @@ class Backups:
             if databases and where.up:
                 self._full(where, owner_name, databases, now)
         self._world.changed()
+
+    def cut_off(self, host: Host, hours: float) -> None:
+        """Record a backup that ended so many hours ago because its store stopped [V, events in a blog post of 2011]."""
+        end = self._world.clock.time - hours * HOUR
+        _owner, database = self.databases(host)[0]
+        self._engine(host, 210, database, end - _LENGTH)
+        self._engine(host, 226, database, end)
 
     # -- settings of the estate
 
@@ -297,7 +305,7 @@ class Backups:
         places = dict(zip(("first", "second", "third"), [*about, "", "", ""], strict=False))
         places |= {"process": process, "pid": strings[1], "group": group}
         source = "ESE BACKUP" if database.group else "ESE97"
-        kind = "error" if number in (214, 222) else "information"
+        kind = "error" if number in (214, 222, 226) else "information"
         text = wording(host.language, f"ese.{number}", **places)
         host.log_event("Application", source, number, kind, text, strings, _CATEGORY, at=moment + host.clock_skew)
 

@@ -20,6 +20,8 @@ class ExchangeRules(Rules):
 
         A System Attendant of another version cannot (event 1025).
         """
+        if resource.service and host.world.faults.take("start", host=host.name, target=resource.service, do="fail"):
+            return False
         server = group.virtual_server
         if server is not None and server.product == "5.5":
             return comes_online_55(group, resource, host)

@@ -158,7 +158,8 @@ class Witness:
             for group in cluster.groups.values():
                 host = cluster.nodes[group.owner].host
                 if group.virtual_server is not None:
-                    problem = "" if host.up and is_online(group) else OFFLINE
+                    has_mail = host.up and is_online(group) and not self._world.stores.lacks_mailboxes(group.databases)
+                    problem = "" if has_mail else OFFLINE
                     found.append(Mailboxes(group.name, cluster.name, host.name, problem))
         for name, host in self._world.hosts.items():
             if host.role == "back_end" and not host.clustered:
@@ -200,6 +201,6 @@ def _is_in_its_cluster(host: Host) -> bool:
 
 
 def _problem_up_to_2003(host: Host) -> str:
-    if not (host.up and host.service_running(_STORE)):
+    if not (host.up and host.service_running(_STORE)) or host.world.stores.lacks_mailboxes(host.databases):
         return OFFLINE
     return NO_DELIVERY if any(_stopped_services(host)) else ""

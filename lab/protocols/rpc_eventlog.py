@@ -95,7 +95,7 @@ def _number(found: list[Event], index: int) -> int:
 def pack(event: Event, number: int, computer: str) -> bytes:
     """Return an EVENTLOGRECORD."""
     kind, severity = KINDS.get(event.kind, (0x04, 0x40000000))
-    names = (f"{event.source}\0{computer}\0").encode("utf-16-le")
+    names = (f"{event.source}\0{event.computer or computer}\0").encode("utf-16-le")
     strings = event.strings or ([event.text] if event.text else [])
     body = names + bytes(-(_HEAD.size + len(names)) % 4)
     place = _HEAD.size + len(body)

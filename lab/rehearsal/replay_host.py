@@ -306,9 +306,11 @@ def _events(entries: Iterable[Entry]) -> list[Event]:
     for entry in entries:
         for row in reversed(entry.get("answer") or []):
             strings = [str(each) for each in row.get("strings") or []]
-            key = (entry["of"], row["time"], row["source"], row["id"], *strings)
+            computer = str(row.get("computer") or "")
+            key = (entry["of"], computer, row["time"], row["source"], row["id"], *strings)
             event = Event(
                 float(row["time"]), str(entry["of"]), str(row["source"]), int(row["id"]), row["type"], "", strings
             )
+            event.computer = computer
             found.setdefault(key, event)
     return sorted(found.values(), key=lambda each: each.time)

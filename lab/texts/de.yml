@@ -192,6 +192,7 @@ texts:
   ese.222: "{process} ({pid}) {group}Die Sicherung der Datei {first} wird beendet. Es wurden nicht alle Daten der Datei gelesen ({second} von {third} Bytes)."
   ese.223: "{process} ({pid}) {group}Die Sicherung der Protokolldateien {first} bis {second} wird gestartet."
   ese.224: "{process} ({pid}) {group}Die Protokolldateien {first} bis {second} werden gelöscht."
+  ese.226: "{process} ({pid}) {group}Die Sicherung wurde vorzeitig beendet."
   ntbackup.8000: "Beginn der Sicherung von '{what}' '{mode}'"
   ntbackup.8001: "Ende der Sicherung von '{what}' '{mode}'\n\nWeitere Details finden Sie im Sicherungsbericht."
   ntbackup.8019.errors: "Ende des Vorgangs: Es sind Warnungen oder Fehler aufgetreten.\nWeitere Details finden Sie im Sicherungsbericht."

@@ -204,6 +204,7 @@ texts:
   ese.222: "{process} ({pid}) {group}Fine del backup del file {first}. Non sono stati letti tutti i dati del file (letti {second} byte su {third})."
   ese.223: "{process} ({pid}) {group}Inizio del backup dei file di log (da {first} a {second})."
   ese.224: "{process} ({pid}) {group}Eliminazione dei file di log da {first} a {second}."
+  ese.226: "{process} ({pid}) {group}Il backup è stato interrotto prima del termine."
   ntbackup.8000: "Inizio backup di '{what}' '{mode}'"
   ntbackup.8001: "Fine backup di '{what}' '{mode}'\n\nPer ulteriori dettagli, consultare il rapporto di backup."
   ntbackup.8019.errors: "Fine operazione: si sono verificati avvisi o errori.\nPer ulteriori dettagli, consultare il rapporto di backup."

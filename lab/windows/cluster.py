@@ -163,6 +163,7 @@ class Cluster:
         self.quorum_known = True
         # True if a change is interrupted when the command that began it stops waiting
         self.breaks_off = False
+        self.copies_events = True
         self.rules = Rules()
         self.work = GroupWork(self)
         self.members = Membership(self)
@@ -178,6 +179,16 @@ class Cluster:
     def running(self) -> bool:
         """True if at least one node takes part."""
         return any(node.member for node in self.nodes.values())
+
+    def event_receivers(self, host: Host) -> list[Host]:
+        """Return the other nodes that get a copy of each event of a node.
+
+        That is the default since Windows 2000 [V, EnableEventLogReplication, KB 283078]. Both must be members [R].
+        """
+        members = [node.host for node in self.nodes.values() if node.member]
+        if not self.copies_events or host.os == "nt4" or host not in members:
+            return []
+        return [member for member in members if member is not host]
 
     def node(self, name: str) -> Node:
         """Return a node by its number, or by its name in any case; raises Win32Error 5042."""

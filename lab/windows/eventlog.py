@@ -14,6 +14,7 @@ class Event:
 
     `time`: by the host's own clock. `strings`: the untranslated values that the source put into its message; `text`:
     the message in the host's language. `category`: the source's number for it; `record`: the entry's number in its log.
+    `computer`: the cluster node from which it was copied, or empty for the host's own entry.
     """
 
     time: float
@@ -25,3 +26,4 @@ class Event:
     strings: list[str] = field(default_factory=list)
     category: int = 0
     record: int = 0
+    computer: str = ""

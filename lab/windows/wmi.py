@@ -136,7 +136,7 @@ def events(host: Host) -> list[Instance]:
     return [
         {
             "Category": event.category,
-            "ComputerName": host.computer_name,
+            "ComputerName": event.computer or host.computer_name,
             "EventCode": event.id,
             "EventIdentifier": event.id | SEVERITIES.get(event.kind, 0) << 30,
             "EventType": EVENT_TYPES.get(event.kind, 3),

@@ -35,8 +35,8 @@ def single(**changes: Any) -> World:
 
 
 def found(host: Host, *numbers: int) -> list[Event]:
-    """Return the events with these numbers, in the order of the log."""
-    return [event for event in host.events if event.id in numbers]
+    """Return the host's own events with these numbers, in the order of the log."""
+    return [event for event in host.events if event.id in numbers and not event.computer]
 
 
 def test_a_plain_estate_was_saved_six_hours_ago() -> None:
@@ -108,6 +108,14 @@ def test_the_entries_of_a_virtual_server_are_on_its_owner() -> None:
         "E:\\Exchsrvr\\mdbdata\\pub1.edb",
     ]
     assert found(world.hosts["n2"], 221) == []
+
+
+def test_a_cluster_copies_events_to_the_nodes_that_are_members() -> None:
+    world = make()
+    stop_cluster_service(world, "n2")
+    world.backups.cut_off(world.hosts["n1"], hours=0)
+    copies = [(event.id, event.computer) for event in world.hosts["n2"].events if event.id in (213, 226)]
+    assert copies == [(213, "N1")]
 
 
 def test_a_backup_that_failed_and_one_that_is_not_full() -> None:
