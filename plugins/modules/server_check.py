@@ -66,6 +66,7 @@ options:
         C(readings) has the present services of those on which one was stopped. The collection's roles set this.
       - Without O(before), the task then fails if a fault of its partners has made the server the last one for a client
         protocol or for incoming mail. It first waits five minutes for their components and health pages.
+      - On a front-end with Exchange 2000, it fails if the automatic W3SVC is stopped on all other members of the pool.
     type: dict
     default: {}
     version_added: 1.5.0

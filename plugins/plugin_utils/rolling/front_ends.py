@@ -17,6 +17,7 @@ from ..updates.procedures import PROCEDURES
 from ..updates.updates import Updates
 from ..wording.commands import list_setting
 from ..wording.servers import Server, short
+from .data_format import Plan
 from .model import Host, Model
 
 _ORDER_RULE = "every front-end is updated before any back-end"
@@ -317,6 +318,26 @@ def without_dead(inventory: Mapping[str, AbsentHost], dead: Iterable[str]) -> di
 def pools_updated_one_by_one(hosts: Iterable[Host]) -> set[str]:
     """Return the load-balanced pools whose members are updated one after the other."""
     return {host.pool for host in hosts if host.pool and not PROCEDURES[host.product].updates_pool_at_once}
+
+
+def pool_members_to_read(plan: Plan, dead: Iterable[str]) -> dict[str, list[str]]:
+    """Return front-end -> it and the partners that are to serve its clients, for ``guards.pool_cover``.
+
+    The members of a pool with Exchange 2003 have no such partners: they leave together (KB 328839: A3).
+    """
+    roles = {procedure.front_end_role for procedure in PROCEDURES.values() if not procedure.updates_pool_at_once}
+    dead_computers = {short(name) for name in dead}
+    to_read = {}
+    for host, turn in plan["turns"].items():
+        if turn["role"] not in roles or not turn["set"] or not turn["install"]:
+            continue
+        steps = {step["step"] for step in plan["steps"] if step["host"] == host}
+        is_out_already = "join_rotation" in steps and "leave_rotation" not in steps
+        members = plan["load_balanced"][turn["set"]]
+        partners = [name for name in members if name != host and short(name) not in dead_computers]
+        if partners and not is_out_already:
+            to_read[host] = [host, *partners]
+    return to_read
 
 
 def pool_members_in_run(hosts: Iterable[Host]) -> dict[str, list[str]]:
