@@ -4,7 +4,8 @@
 """Find the virtual servers that cannot use all their nodes, because their cluster is half updated.
 
 A virtual server of Exchange 2003 or earlier belongs on nodes with the service pack of its own node [V, KB 328839: A10,
-C4]. A run also removes older nodes from its possible owners, until it has updated them.
+C4]. A run also removes older nodes from its possible owners, until it has updated them. A group that has failed may
+have fallen back to a node that cannot run it, so its owner proves nothing.
 """
 
 from __future__ import annotations
@@ -25,6 +26,7 @@ class _VirtualServer:
     """Its possible owners without any update."""
     removed: set[str]
     """Those of them that a run has removed."""
+    state: str
 
 
 class HalfUpdatedClusters:
@@ -35,6 +37,8 @@ class HalfUpdatedClusters:
         self._node_of_host: dict[str, str] = {}
         self._service_packs: dict[str, int | None] = {}
         """Node -> its service pack, or None while it gets another one."""
+        self._upgraded_to: dict[str, int | None] = {}
+        """Virtual server -> the service pack that a step has found. An earlier reading of the directory may lag."""
 
     def server_read(self, host: str, facts: HostFacts) -> None:
         """Record the service pack of a node, and its cluster."""
@@ -56,7 +60,9 @@ class HalfUpdatedClusters:
             if group["hold"]:
                 removed = _nodes(original_owners.get(name, ())) - _nodes(group["hold"]["possible_owners"])
             nodes = _nodes(group["possible_owners"]) | removed
-            self._virtual_servers[f"{cluster['name']}/{name}"] = _VirtualServer(short(group["owner"]), nodes, removed)
+            self._virtual_servers[f"{cluster['name']}/{name}"] = _VirtualServer(
+                short(group["owner"]), nodes, removed, group["state"]
+            )
 
     def step_taken(self, step: RecordedStep) -> None:
         """Record an installation, a move, or a change of possible owners."""
@@ -66,7 +72,12 @@ class HalfUpdatedClusters:
             return
         if step["step"] in ("install_update", "verify_host") and "service_pack" in after:
             self._service_packs[node] = after["service_pack"]
-        virtual_server = self._virtual_servers.get(f"{step['cluster']}/{step['object']}")
+        name = f"{step['cluster']}/{step['object']}"
+        virtual_server = self._virtual_servers.get(name)
+        if virtual_server and after.get("version"):
+            self._upgraded_to[name] = after["version"]["service_pack"]
+        if virtual_server and after.get("state"):
+            virtual_server.state = after["state"]
         if virtual_server and after.get("owner"):
             virtual_server.owner = short(after["owner"])
         if virtual_server and step["step"] in ("limit_owners", "restore_owners") and "possible_owners" in after:
@@ -88,9 +99,19 @@ class HalfUpdatedClusters:
         for name, virtual_server in sorted(self._virtual_servers.items()):
             owner = last_owners.get(name, virtual_server.owner)
             different = virtual_server.nodes & self._nodes_unlike(owner)
-            if excluded := (virtual_server.removed | different) - {owner}:
+            state = groups[name]["state"] if name in last_owners else virtual_server.state
+            if state == "failed" and different:
+                found[name] = self._nodes_for_failed(name)
+            elif excluded := (virtual_server.removed | different) - {owner}:
                 found[name] = {"nodes": sorted({owner, *virtual_server.nodes} - excluded), "excluded": sorted(excluded)}
         return found
+
+    def _nodes_for_failed(self, name: str) -> UsableNodes:
+        """Return the nodes with the service pack of a virtual server. Name none if that is unsure."""
+        nodes = self._virtual_servers[name].nodes
+        service_pack = self._upgraded_to.get(name)
+        usable = {node for node in nodes if service_pack and self._service_packs.get(node) == service_pack}
+        return {"nodes": sorted(usable), "excluded": sorted(nodes - usable) if usable else []}
 
     def _nodes_unlike(self, owner: str) -> set[str]:
         """Return the nodes that are known to have another service pack than this one."""

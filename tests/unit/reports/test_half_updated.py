@@ -13,6 +13,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.half_upda
 def read(service_packs, owners=("N1", "N2", "N3"), original_owners=None):
     """Return a cluster of three nodes, whose virtual server is on the first."""
     group = {"virtual_server": True, "owner": "n1", "possible_owners": owners, "hold": {"possible_owners": owners}}
+    group["state"] = "online"
     note = {"possible_owners": {"EVS1": original_owners}} if original_owners else None
     clusters = HalfUpdatedClusters()
     for number, service_pack in enumerate(service_packs, 1):
@@ -42,7 +43,7 @@ def test_the_readings_alone(arguments, expected):
 
 
 def test_the_status_shows_the_last_owner():
-    assert excluded(read([2, 1, 1]), {"virtual_servers": {"MAIL/EVS1": {"owner": "N2"}}}) == ["N1"]
+    assert excluded(read([2, 1, 1]), {"virtual_servers": {"MAIL/EVS1": {"owner": "N2", "state": "online"}}}) == ["N1"]
 
 
 @pytest.mark.parametrize(("after", "expected"), [(4, ["N2", "N3"]), (3, None)], ids=["service pack", "hotfix"])
@@ -52,3 +53,18 @@ def test_an_installer_continues_after_ctrl_c(after, expected):
         "n1", [{"host": "n1", "step": "install_update", "after": {"service_pack": after}}]
     )
     assert excluded(clusters) == expected
+
+
+FAILED_ON_N1 = {"virtual_servers": {"MAIL/EVS1": {"owner": "N1", "state": "failed"}}}
+
+
+def test_no_node_is_named_for_a_failed_group_of_an_unsure_version():
+    assert read([2, 3, 2]).to_dict(FAILED_ON_N1) == {"MAIL/EVS1": {"nodes": [], "excluded": []}}
+    assert read([3, 3, 3]).to_dict(FAILED_ON_N1) == {}
+
+
+def test_an_upgraded_group_that_has_fallen_back_belongs_on_the_updated_node():
+    clusters = read([1, 2, 1])
+    step = {"step": "upgrade_virtual_server", "host": "n2", "cluster": "MAIL", "object": "EVS1", "status": "ok"}
+    clusters.step_taken({**step, "after": {"version": {"service_pack": 2, "build": 7638}}})
+    assert clusters.to_dict(FAILED_ON_N1) == {"MAIL/EVS1": {"nodes": ["N2"], "excluded": ["N1", "N3"]}}

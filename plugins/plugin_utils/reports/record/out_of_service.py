@@ -8,7 +8,7 @@ from __future__ import annotations
 from ...dag.names import quote
 from ...updates.server_state import CAUSES, ServerState
 from ...wording.lists import summarise_names
-from ..data_format import ChangeRecord
+from ..data_format import ChangeRecord, UsableNodes
 from ..mail_service import who_has_no_mail
 from ..server_states import recorded_states
 from ..times import format_date, format_time_of_day, seconds_between
@@ -73,11 +73,19 @@ def _dismounted_lines(record: ChangeRecord) -> list[str]:
 
 
 def _half_updated_lines(record: ChangeRecord) -> list[str]:
-    return [
+    return [_describe_usable_nodes(name, usable) for name, usable in record.get("half_updated", {}).items()]
+
+
+def _describe_usable_nodes(name: str, usable: UsableNodes) -> str:
+    if not usable["nodes"]:
+        return (
+            f"HALF UPDATED: {name} has failed, and its nodes have different service packs. Bring it online only on a"
+            " node with its own. If it has ever started on an updated node, that may be the new one."
+        )
+    return (
         f"HALF UPDATED: {name} has no safe failover to {' or '.join(usable['excluded'])}, and must not be moved there."
         f" Keep it on {' or '.join(usable['nodes'])} until a run finishes the update of its cluster."
-        for name, usable in record.get("half_updated", {}).items()
-    ]
+    )
 
 
 def _describe_start(since: str, record: ChangeRecord) -> str:

@@ -473,6 +473,10 @@ class Record:
         states = self.servers.to_dict(
             gone=self._removed_servers(problems), status=status, taken_offline=_still_offline(virtual_servers)
         )
+        for name, usable in states.get("half_updated", {}).items():
+            if not usable["nodes"] and name in virtual_servers:
+                # It may have upgraded itself since the directory was read.
+                virtual_servers[name].pop("version_shown", None)
         if status:
             status = {**status, "away": list(states["no_mail"])}
         record: ChangeRecord = {
