@@ -26,6 +26,7 @@ windows:
 windows_since_2000:
   - {name: winmgmt, display: Windows Management Instrumentation, image: svchost.exe, after: [RpcSs, Eventlog]}
   - {name: Schedule, display: Task Scheduler, image: svchost.exe, after: [RpcSs]}
+  - {name: MSIServer, display: Windows Installer, image: msiexec.exe, own: true, start: manual, after: [RpcSs]}
   - {name: TermService, display: Terminal Services, image: svchost.exe, after: [RpcSs]}
   - {name: W3SVC, display: World Wide Web Publishing Service, image: svchost.exe, after: [IISADMIN, RpcSs]}
 # The schedule service of NT 4.0 (for the command "at") is started by hand unless somebody has changed that [R].

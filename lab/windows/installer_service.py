@@ -14,6 +14,8 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from typing import TYPE_CHECKING
 
+from .systems import TODAY
+
 if TYPE_CHECKING:
     from .host import Host
 
@@ -29,7 +31,7 @@ def mark_file(host: Host) -> str:
 def begin_installation(host: Host) -> None:
     """Start the service, and mark the installation as the host's ``setup.mark`` says."""
     host.service_manager.set_at_once(SERVICE, "running", "windows")
-    if host.setup.get("mark") == "key":
+    if host.setup.get("mark") == "key" or host.os not in TODAY:
         host.registry.set(IN_PROGRESS, "", "REG_SZ", r"C:\Windows\Installer\1a2b.ipi")
     else:
         host.files.make_dirs(rf"{host.system_root}\Installer")

@@ -16,8 +16,8 @@ description:
     restart is verified by the new boot time.
   - Use O(required) to restart a server only if the installer or the update requires it.
   - Specify O(boot_time) so that a rerun after a lost connection does not restart the host twice.
-  - On Windows Server 2012 and later, the module first waits up to two hours for a running installer, whoever has
-    started it. It fails if the installer has not ended by then.
+  - The module first waits up to two hours for a running installer, whoever has started it, and fails if it has not
+    ended by then. Up to Windows Server 2003, it sees only the installations of Windows Installer.
   - A member of a database availability group (DAG) is not restarted if the DAG would lose quorum, or a database its
     last usable copy. Other members in the same batch count as down. A member that is not drained is restarted with a
     warning. Drain it with M(mailops.exchange.server_maintenance).

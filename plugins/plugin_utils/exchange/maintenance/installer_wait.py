@@ -1,7 +1,7 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Wait for the installer that is at work on a server with Exchange 2013 or later.
+"""Wait for the installer that is at work on a server.
 
 An installer that may be Exchange's keeps the server out of service until it ends. Another product's does so only for a
 short time, if all services of Exchange run. No installer allows a restart.
@@ -143,7 +143,9 @@ class _Wait:
     def refusal(self, installer: RunningInstaller) -> Refused:
         """Return the error for an installer that has not ended."""
         effect = "the server is not restarted, no service is started, and maintenance mode neither begins nor ends"
-        if self.allows_return:
+        if self.session.is_legacy:
+            effect = "the server is not restarted"
+        elif self.allows_return:
             effect = "the server is not restarted, and maintenance mode does not begin"
         message = f"{_describe(installer)} is running on {self.session.host}. Until it has ended, {effect}"
         return Refused(message, remedy=_REMEDY)

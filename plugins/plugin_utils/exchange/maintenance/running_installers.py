@@ -1,7 +1,7 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Find the installer that is at work on a server with Exchange 2013 or later, whoever has started it.
+"""Find the installer that is at work on a server, whoever has started it.
 
 The preflight check and all guards ask ``read_installer``. Only proof counts, because an installer keeps the server out
 of service. An idle service, a user's program with an installer's name, and a reading that fails are no proof.
@@ -71,11 +71,20 @@ def read_installer(
     return {"sign": "mark", "programs": [_MSIEXEC]}
 
 
+def read_open_installation(session: Session) -> RunningInstaller | None:
+    """Return the installation that Windows Installer's mark shows, for a host that reports no command lines."""
+    return {"sign": "mark", "programs": [_MSIEXEC]} if has_open_installation(session) else None
+
+
 def has_open_installation(session: Session) -> bool:
     """Return whether Windows Installer is at work. Its mark alone may be left from a crash."""
     with suppress(Unreadable):
-        answers = session.ask([in_progress_command(session)], values=[IN_PROGRESS_KEY])
-        if answers.outputs[0].stdout.strip() == "yes" or answers.registry.key(IN_PROGRESS_KEY).exists:
+        lines = [] if session.is_legacy else [in_progress_command(session)]
+        answers = session.ask(lines, values=[IN_PROGRESS_KEY])
+        if (
+            any(output.stdout.strip() == "yes" for output in answers.outputs)
+            or answers.registry.key(IN_PROGRESS_KEY).exists
+        ):
             service = session.services([_MSI_SERVICE]).get(_MSI_SERVICE)
             return service is not None and service.state == "running"
     return False
