@@ -13,6 +13,7 @@ from ansible.utils.vars import load_extra_vars
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.awx import awx_variable
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.data_format import Plan
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.maintenance_plan import plan_maintenance
+from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.procedures import procedure_of
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.server_state import lock_remedy
 from ansible_collections.mailops.exchange.plugins.plugin_utils.wording.advice import advising
 from ansible_collections.mailops.exchange.plugins.plugin_utils.wording.servers import short
@@ -29,6 +30,24 @@ def other_runs(loop: Mapping[str, Any], needed: Collection[str]) -> list[str]:
     blocking_locks = [lock for server, lock in locks if server in needed and lock["run"] in live_runs]
     with advising(in_awx=bool(awx_variable(load_extra_vars(DataLoader()), "job_id"))):
         return [f"{lock['words']}. Nothing was changed. {lock_remedy(lock)}" for lock in blocking_locks]
+
+
+def maintenance_refusal(exchange: Mapping[str, Any], host: str, state: str) -> str:
+    """Return why the playbook is not for a server, or "". ``exchange`` is empty if the server was not read."""
+    if not procedure_of(exchange.get("product")).legacy:
+        return ""
+    if state == "left":
+        instead = "To return it to service after an update that has stopped, rerun the playbook apply."
+    elif exchange.get("clustered"):
+        instead = (
+            "Move its groups with mailops.exchange.cluster_group, and restart it with mailops.exchange.host_restart."
+        )
+    else:
+        instead = "Restart it with the module mailops.exchange.host_restart, or update it with the playbook apply."
+    return (
+        f"The playbook maintenance is only for Exchange 2013 and later: {host} has Exchange {exchange['product']}, "
+        f"which has no maintenance mode. Nothing was changed. {instead}"
+    )
 
 
 def site_peers(servers: Mapping[str, Mapping[str, Any]], name: str, dead: Iterable[str] = ()) -> Sequence[str]:
@@ -80,6 +99,7 @@ class FilterModule:
         return {
             "in_service": in_service,
             "maintenance_plan": maintenance_plan,
+            "maintenance_refusal": maintenance_refusal,
             "other_runs": other_runs,
             "site_peers": site_peers,
         }

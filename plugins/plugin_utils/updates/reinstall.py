@@ -10,6 +10,7 @@ from ..formats.update import Update
 from ..wording.advice import REINSTALL, Command, advise
 from .kinds import kind_of
 from .problems import Problems
+from .procedures import procedure_of
 from .saved_progress import is_in_maintenance
 from .security import build_numbers
 from .updates import Updates
@@ -27,8 +28,17 @@ OWA_REPAIR_ADVICE = (
 
 def find_update(host: str, facts: HostFacts, updates: Updates, problems: Problems) -> Update | None:
     """Return the specified security update whose build a server has. If there is none, add that to ``problems``."""
+    product = str(facts["exchange"]["product"])
+    if procedure_of(product).legacy:
+        problems.add(
+            host,
+            f"The playbook reinstall is only for Exchange 2013 and later, and the server has Exchange {product}.",
+            "The playbook apply installs an update that is missing or has failed. To repeat one that has succeeded,"
+            " run its Setup on the server.",
+        )
+        return None
     build = facts["exchange"]["build"]
-    for entry in updates.for_product(str(facts["exchange"]["product"])):
+    for entry in updates.for_product(product):
         if kind_of(entry).is_security_update and build_numbers(entry["result"]["build"]) == build_numbers(build):
             return entry
     problems.add(

@@ -69,6 +69,14 @@
   ignore_errors: true # Unreachable servers are left out. The tasks for the server itself report its errors.
   ignore_unreachable: true
 
+- name: Check that the server's version has a maintenance mode
+  ansible.builtin.fail:
+    msg: "{{ exchange_maintenance_refusal }}"
+  vars:
+    exchange_maintenance_refusal: >-
+      {{ exchange_maintenance_exchange | mailops.exchange.maintenance_refusal(inventory_hostname, exchange_maintenance_state) }}
+  when: exchange_maintenance_refusal | length > 0
+
 # The other members of its DAG cover for it, and must not enter maintenance mode now.
 - name: Read the DAGs
   mailops.exchange.dag_info:
