@@ -15,7 +15,8 @@ description:
   - Starts or stops the Cluster service on the host, and waits until the service has stopped or the cluster reports the
     node as up.
   - The module does not stop the service while the node owns a virtual server or the quorum group, while another node is
-    unavailable, or while an installer is running.
+    unavailable, or while an installer is running. If a task reaches several nodes of one cluster, only the first stops.
+  - A paused node stays paused when its service is started. The module warns of that.
   - The module does not start the service while an update is being installed on the node.
 options:
   state:

@@ -29,7 +29,8 @@ description:
   - If Setup is waiting on a hidden dialog box, the task times out. Setup keeps running, and a rerun waits for it again.
   - A security update for Exchange 2013 and later disables the Exchange services, and leaves them disabled if it is
     interrupted. The module saves their original state on the host, and restores and starts them after a failure.
-  - The module never restarts the host. Use M(mailops.exchange.host_restart) for that.
+  - The module never restarts the host. Use M(mailops.exchange.host_restart) for that. It warns if a service pack or
+    cumulative update, whose job is not cleared, still awaits its restart.
   - A rerun reports a change for as long as the restart is pending, so that it notifies its handlers again.
 options:
   source:

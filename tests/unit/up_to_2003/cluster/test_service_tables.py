@@ -62,7 +62,7 @@ STARTS = {
     "already up": ([], [], "as it was"),
     "it joins": ([JOINING], [STARTING, service("running"), node("N2", "up")], "as it was"),
     "it stops again": ([JOINING], [service("stopped")], "stopped again"),
-    "it is paused": ([node("N2", "paused")], [], "/resume"),
+    "it is paused": ([node("N2", "paused")], [], "as it was"),
 }
 
 
@@ -70,6 +70,13 @@ STARTS = {
 def test_start(before, later, words):
     outcome, _events = ScriptedNode(before, later=later, host="n2").attempt(start_cluster_service)
     assert words in outcome
+
+
+def test_a_paused_node_fails_the_start_in_a_role():
+    session = ScriptedNode([node("N2", "paused")], host="n2")
+    session.caller = Caller(is_ours=True)
+    outcome, _events = session.attempt(start_cluster_service)
+    assert "/resume" in outcome
 
 
 @pytest.mark.parametrize("operation", [start_cluster_service, stop_cluster_service])

@@ -149,6 +149,13 @@ def upgrade(
         )
         if not _is_for_node(update, node_level):
             raise refusal
+        if _waits_on_other_node(state, name, node) and not session.caller.may_assume:
+            owner = state.groups[name].owner
+            otherwise = f"move {name} to {node if has_update(update, node_level) else 'an updated node'}"
+            refusal.remedy = (
+                f"Run this task on {owner}, where {name} is offline. If {owner} is not updated, {otherwise}."
+            )
+            raise refusal
         # Raises the error, unless a user's task in check mode may assume the expected state.
         session.caller.refuse(refusal, *(precondition.expected for precondition in preconditions))
     exit_code: int | None = None
@@ -287,6 +294,13 @@ def unmet_preconditions(state: ClusterState, group: str, node: str, node_is_upda
             )
         )
     return missing
+
+
+def _waits_on_other_node(state: ClusterState, group: str, node: str) -> bool:
+    """Return whether a virtual server has been taken offline for its upgrade, and another node owns it."""
+    resources = state.resources_of(group).values()
+    is_offline = any(resource.type == SYSTEM_ATTENDANT and resource.state == "offline" for resource in resources)
+    return is_offline and state.groups[group].owner.casefold() != node.casefold()
 
 
 def _is_for_node(update: Update, node_level: Exchange) -> bool:

@@ -1,0 +1,46 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Restarts that an installer has asked for, and that no step of a plan makes."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from ...formats.update import Update
+from ...hosts.session import Session
+from ...updates.kinds import kind_of
+from ..servers.exchange_info import read_exchange
+from .install import InstallOutcome, observe
+from .outcome import has_update
+
+
+def warn_of_earlier_restart(session: Session, update: Update, known: Iterable[Update]) -> None:
+    """Warn if the server's service pack or cumulative update awaits its restart. Hotfixes may share one."""
+    exchange = read_exchange(session)
+    if has_update(update, exchange):
+        return
+    for earlier in known:
+        kind = kind_of(earlier)
+        if earlier["id"] == update["id"] or not (kind.has_product_setup or kind.is_cumulative_update):
+            continue
+        is_current = (earlier["product"], earlier["result"].get("build")) == (exchange["product"], exchange["build"])
+        if is_current and observe(session, earlier, exchange)["restart_pending"]:
+            session.caller.warnings.append(
+                f"{session.host}: {earlier['title']} still awaits its restart, which may replace files of "
+                f"{update['id']}. Use mailops.exchange.host_restart between the two."
+            )
+
+
+def describe_omitted_restart(host: str, update: Update, outcome: InstallOutcome) -> list[str]:
+    """Return a follow-up task if Setup has asked for a restart, but the update's procedure has none, as in 5.5."""
+    if update["restart"] != "never" or not outcome["success"]:
+        return []
+    meaning = None if outcome["exit_code"] is None else update["exit_codes"].get(outcome["exit_code"])
+    has_become_pending = outcome["after"].get("pending_restart") and not outcome["before"].get("pending_restart")
+    if not (has_become_pending or (meaning and meaning["restart"])):
+        return []
+    return [
+        f"{host}: Setup of {update['title']} has asked for a restart, which is no part of its procedure. Restart the "
+        "server in a maintenance window, unless that has happened since."
+    ]
