@@ -75,7 +75,7 @@ class ActionModule(UpdateAction, HostAction):
         after = options["after"]
         if not kind_of(update).installs_by_tasks:
             raise Refused(f"{update['id']} has no task files", remedy="Use mailops.exchange.update_install")
-        step = after["step"] if after else options["step"]
+        step: Step = after["step"] if after else options["step"]
         if step["step"] == "stage_package":
             return _prepare(session, update, step, options["details"], ran=bool(after))
         return self._conclude(session, update, options) if after else _begin(session, update, step)

@@ -16,6 +16,7 @@ from datetime import UTC, datetime
 from ..exchange.servers.health_pages import NO_ANSWER, PAGES
 from ..exchange.servers.server_health import COMPONENTS, COPIES, DATABASES, WEB, Aspect, HealthReading, compare_health
 from ..formats.state_files import SavedHealth
+from ..formats.states import PoolState
 from ..rolling.data_format import Step
 from ..updates.catalogue_age import is_same_patch_month
 from ..updates.security import build_numbers
@@ -131,7 +132,7 @@ def pages_for_pool(saved: SavedHealth) -> list[str]:
     return [page for page in PAGES if pages.get(page) == "" and page not in excused]
 
 
-def pool_has_other_member(saved: SavedHealth, states: Mapping[str, str | None]) -> bool:
+def pool_has_other_member(saved: SavedHealth, states: Mapping[str, PoolState | None]) -> bool:
     """Return whether a pool can do without the server. ``states``: of its other members, or None where not read.
 
     A member that was not read is no reason to keep the server out, and none to let it in.

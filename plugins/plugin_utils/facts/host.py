@@ -28,6 +28,7 @@ from ..exchange.servers.other_roles import other_work
 from ..exchange.state_files import backups_due, json_files, lock_file, pending_hooks, restart_marks, server_record
 from ..exchange.state_files.server_record import DAG_LAYOUT, MAINTENANCE, OTHER_SERVICES, TRACKS_HOOKS, UNRECOVERED
 from ..formats.host import Exchange, HostFacts, Installation, Rotation, TaskUpdate, no_facts
+from ..formats.states import RUNNING_OR_FINISHED, PoolState
 from ..formats.update import Update
 from ..gates.concurrent_work import HARMLESS_FILE_RENAMES
 from ..hosts.console import machine
@@ -85,7 +86,7 @@ class HostRequest:
     """The load-balanced pool of a front-end, or None."""
     pool_method: str = "auto"
     """The method that takes the front-end out of its pool."""
-    hook_state: str | None = None
+    hook_state: PoolState | None = None
     """The state of the front-end, as the operator's custom tasks have determined it (method hook)."""
     extra_services: Sequence[str] = ()
     """Additional services to stop."""
@@ -148,9 +149,7 @@ def read_host(
     if saved.was_taken_offline and not saved.entries[MAINTENANCE].get(TRACKS_HOOKS):
         # The state file does not say whether the hooks after these installations have run.
         started_updates = [
-            key
-            for key, installation in facts["installations"].items()
-            if installation["phase"] in ("running", "finished")
+            key for key, installation in facts["installations"].items() if installation["phase"] in RUNNING_OR_FINISHED
         ]
         facts["pending_hooks"] = [*facts["pending_hooks"], *(f"after_installation {key}" for key in started_updates)]
     facts = without_leftovers(facts, list(request.updates.values()), list(saved.obsolete), jobs)
@@ -401,7 +400,7 @@ def facts_for_plan(facts: HostFacts, front_end: bool | None, *, internet_facing:
     return result
 
 
-def read_rotation(session: Session, pool: str, method: str, hook_state: str | None = None) -> Rotation:
+def read_rotation(session: Session, pool: str, method: str, hook_state: PoolState | None = None) -> Rotation:
     """Return whether a front-end is in its load-balanced pool: ``set``, ``method`` (nlb, hook, none) and ``state``.
 
     With the method hook, the operator's custom tasks determine the state (``hook_state``). With nlb, ``held`` tells

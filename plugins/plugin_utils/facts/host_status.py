@@ -24,6 +24,7 @@ from ..exchange.servers.exchange_info import exchange_services
 from ..exchange.state_files.json_files import read_command
 from ..exchange.state_files.server_record import OTHER_SERVICES, commands_to_prefetch
 from ..formats.state_files import SavedService
+from ..formats.states import STARTING_STATES, PoolState, ServiceState
 from ..hosts.computer import CLUSTER_SERVICE, computer_name
 from ..hosts.errors import HostError, Unreachable, Unreadable
 from ..hosts.models import Service
@@ -32,7 +33,6 @@ from ..legacy_loader import legacy_for_host
 from ..wording.names import ByName, is_among
 from .host import read_rotation
 
-STARTING = ("start_pending", "continue_pending")
 STORE = "MSExchangeIS"
 WITHOUT_STORE = ("MSExchangeTransport", "MSExchangeFrontEndTransport")
 """Services that show whether a server without databases is in service: Edge Transport and Client Access since 2013."""
@@ -57,7 +57,7 @@ class HostStatus(TypedDict):
     the management tools; None without Exchange and on a cluster node."""
     stopped: list[str]
     """Services that should run and do not, of Exchange itself or stopped by a run."""
-    rotation: str | None
+    rotation: PoolState | None
     """in or out of its load-balanced pool."""
     cluster: NodeStatus | None
     today: maintenance_status.ServiceStatus | None
@@ -167,7 +167,7 @@ def _exchange_status(services: Mapping[str, Service]) -> str | None:
         return "stopped" if services else None
     if all(state == "running" for state in states):
         return "running"
-    if any(state in STARTING for state in states):
+    if any(state in STARTING_STATES for state in states):
         return "starting"
     return "partly" if "running" in states else "stopped"
 
@@ -177,7 +177,7 @@ def _was_running(saved: SavedService | None) -> bool:
     return saved is not None and saved["state"] != "stopped"
 
 
-def _read_node_status(session: Session, service_state: str) -> NodeStatus:
+def _read_node_status(session: Session, service_state: ServiceState) -> NodeStatus:
     status: NodeStatus = {
         "name": None,
         "node": computer_name(session),

@@ -11,6 +11,7 @@ from ..exchange.catalogue.modern_exchange import TOOLS
 from ..exchange.installer.ended_jobs import EndedJobs
 from ..exchange.state_files.server_record import OTHER_SERVICES, UNRECOVERED
 from ..formats.host import HostFacts, Installation, Leftovers
+from ..formats.states import WAITING_PHASES
 from ..formats.update import Update
 from ..updates.chain import find_needs
 from ..updates.problems import Problems
@@ -56,7 +57,7 @@ def without_leftovers(
 
 def _may_start_again(installation: Installation) -> bool:
     """Return whether an installer has failed unobserved. One that was cut off may need an administrator first."""
-    if installation["phase"] not in ("armed", "finished"):
+    if installation["phase"] not in WAITING_PHASES:
         return False
     return not (installation["reported"] or installation["unproven"] or installation["restart_pending"])
 

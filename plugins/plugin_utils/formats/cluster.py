@@ -7,6 +7,8 @@ from __future__ import annotations
 
 from typing import NotRequired, TypedDict
 
+from .states import ClusterServiceState
+
 STAY_ONLINE_TYPES = ("IP Address", "Network Name", "Physical Disk")
 """Types of resources that stay online while a virtual server is upgraded [V, KB 328839]. All other resources in its
 group belong to Exchange or depend on it. The names of their types are not used."""
@@ -58,7 +60,7 @@ class ResourceFacts(TypedDict):
 class ClusterFacts(TypedDict):
     """A cluster as one of its nodes sees it. It is empty if the Cluster service does not run there."""
 
-    service: NotRequired[str]
+    service: NotRequired[ClusterServiceState]
     """The state of the Cluster service on that node."""
     name: str | None
     quorum_resource: str | None

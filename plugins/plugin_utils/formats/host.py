@@ -17,6 +17,7 @@ from .cluster import ClusterFacts
 from .incoming import read_as
 from .organization import Certificates
 from .state_files import SavedDatabases, SavedMember, SavedOwners, SavedService
+from .states import JobPhase, PoolState, ServerRole, ServiceState, StartType
 
 
 class Windows(TypedDict, total=False):
@@ -32,8 +33,8 @@ class ServiceFacts(TypedDict, total=False):
     """A service."""
 
     display_name: str
-    state: str
-    start_type: str | None
+    state: ServiceState
+    start_type: StartType | None
 
 
 class ServerNames(TypedDict, total=False):
@@ -70,8 +71,7 @@ class Exchange(TypedDict):
     """Such as exchange-2026-10-su. None if there is none, or an unknown one."""
     unfinished_setup: NotRequired[str]
     """upgrade or install if a setup has failed, otherwise empty."""
-    role: str | None
-    """Since Exchange 2013: mailbox, client_access, edge, or tools for the management tools alone."""
+    role: ServerRole | None
     hotfixes: list[str]
     earlier_hotfixes: list[str]
     """Hotfixes that were installed for an earlier service pack, and prove nothing for this one."""
@@ -91,7 +91,7 @@ class Exchange(TypedDict):
     member: NotRequired[bool]
     """Whether it is a member of a DAG."""
     services: dict[str, ServiceFacts]
-    left_disabled: NotRequired[dict[str, str]]
+    left_disabled: NotRequired[dict[str, StartType]]
     """Services that an update has left disabled, with their default start types."""
     site: NotRequired[str | None]
     """Its site of Active Directory, if there are only the management tools."""
@@ -162,7 +162,7 @@ class TaskUpdate(TaskProgress, total=False):
 class Installation(TaskProgress, total=False):
     """The installation of an update on a host."""
 
-    phase: str
+    phase: JobPhase
     exit_code: int | None
     """With ``phase``: that of its job."""
     folder: str
@@ -185,8 +185,7 @@ class Rotation(TypedDict, total=False):
     """The name of the pool."""
     method: str
     """nlb, hook or none."""
-    state: str | None
-    """in, out, draining or unknown."""
+    state: PoolState | None
     held: bool
     """With nlb: whether a run of this collection has taken the host out, and has yet to put it back."""
     kept_out: bool
@@ -303,7 +302,7 @@ class InterferingService(TypedDict, total=False):
     """A service that would interfere with an installer."""
 
     display_name: str
-    start_type: str | None
+    start_type: StartType | None
     why: str
     kept: bool
     """Only for one that keeps running: true if the operator wants that, false if it cannot be stopped."""
@@ -345,7 +344,7 @@ class Connector(TypedDict, total=False):
     version: str | None
     program: str | None
     folder: str | None
-    state: str
+    state: ServiceState
     maps: dict[str, str]
     """``local`` and ``remote``, each shipped, custom or unknown (the file is missing or cannot be hashed)."""
     custom_maps: bool | None
@@ -644,7 +643,7 @@ class DirectoryServer(TypedDict):
     full_build: str | None
     front_end: bool | None
     fqdn: str | None
-    role: str | None
+    role: ServerRole | None
     site: str | None
     dag: str | None
     organization: str | None

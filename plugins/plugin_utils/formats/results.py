@@ -10,6 +10,7 @@ from typing import TypedDict
 
 from .cluster import ServerEvent
 from .host import OtherRun
+from .states import JobPhase, PoolState, ServiceState
 
 
 class Version(TypedDict, total=False):
@@ -26,16 +27,16 @@ class ObjectState(Version, total=False):
     serving: bool
     active_databases: list[str]
     """Databases that were active on a DAG member after its planned switchovers."""
-    rotation: str
+    rotation: PoolState
     boot_time: str
-    services: Mapping[str, str]
+    services: Mapping[str, ServiceState]
     """Service -> running or stopped."""
     other: OtherRun | None
     """The run that has locked it."""
 
     # An update.
     staged: bool
-    phase: str
+    phase: JobPhase
     """That of the installer's job."""
     cleared: bool
     hotfixes: list[str]
@@ -105,8 +106,8 @@ class ServiceChanges(TypedDict):
     """The services that were stopped or restored, each running or stopped."""
 
     changed: bool
-    before: dict[str, str]
-    after: dict[str, str]
+    before: dict[str, ServiceState]
+    after: dict[str, ServiceState]
 
 
 class RestoredServices(ServiceChanges):

@@ -15,6 +15,7 @@ from collections.abc import Mapping
 from typing import Annotated, NotRequired, Required, TypedDict
 
 from .articles import Article, Offer
+from .states import ServiceState, StartType
 from .stored import Check
 
 
@@ -68,10 +69,10 @@ class SavedMaintenance(TypedDict, total=False):
 class SavedService(TypedDict):
     """A service before a run has stopped it."""
 
-    start_type: str | None
+    start_type: StartType | None
     delayed: NotRequired[bool]
     """True if an automatic service starts only after the others."""
-    state: str
+    state: ServiceState
     order: NotRequired[int]
     """Of an interfering service: the lowest is stopped first."""
     since: NotRequired[float]
@@ -82,9 +83,9 @@ class SavedService(TypedDict):
 class ServiceEntry(TypedDict, total=False):
     """A ``SavedService`` that is not checked yet. A damaged one matters only to the code that restores services."""
 
-    start_type: str | None
+    start_type: StartType | None
     delayed: Annotated[bool, Check.UNCHECKED]
-    state: str
+    state: ServiceState
     given_back: Annotated[bool, Check.UNCHECKED]
 
 

@@ -4,7 +4,7 @@
 """Check what a run has stored on a server against its type, without changing it.
 
 Unlike ``incoming.read_as``, this compares single values, too. It is lenient where releases differ: a field may be
-missing or null, and there may be others.
+missing or null, there may be others, and a state may be any word.
 """
 
 from __future__ import annotations
@@ -16,6 +16,7 @@ from types import NoneType, UnionType
 from typing import (
     Annotated,
     Any,
+    Literal,
     NotRequired,
     Required,
     Union,
@@ -50,6 +51,8 @@ def has_type(value: object, annotation: Any) -> bool:
         return True
     if mark is Check.UNCHECKED_CONTENT:
         return isinstance(value, dict)
+    if get_origin(expected) is Literal:
+        return isinstance(value, str)
     if get_origin(expected) is list:
         (item_type,) = get_args(expected)
         return isinstance(value, list) and all(has_type(item, item_type) for item in value)

@@ -11,6 +11,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping
 
 from ..formats.host import HostFacts, OtherRun, RunningInstaller, ServiceFacts
+from ..formats.states import RUNNING_OR_FINISHED
 from ..hosts.process_names import MODERN_INSTALLERS, running
 from ..updates.kinds import kind_of
 from ..updates.saved_progress import saved_progress
@@ -331,5 +332,5 @@ def _services_left_stopped(view: View) -> Iterator[Finding]:
 def _is_restart_for_own_installation(facts: HostFacts) -> bool:
     installations = facts["installations"].values()
     return saved_progress(facts).restart_pending or any(
-        installation.get("phase") in ("running", "finished") for installation in installations
+        installation.get("phase") in RUNNING_OR_FINISHED for installation in installations
     )

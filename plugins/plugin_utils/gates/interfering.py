@@ -17,11 +17,9 @@ from pathlib import Path
 from typing import Literal, TypedDict
 
 from ..formats.host import InterferingService, ServiceFacts
+from ..formats.states import ACTIVE_STATES
 from ..formats.tables import read_table
 from ..hosts.errors import Refused
-
-ACTIVE_STATES = frozenset({"running", "start_pending", "continue_pending", "pause_pending", "paused"})
-"""States of a service whose program is loaded."""
 
 
 class _Entry(TypedDict, total=False):

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field
 
+from ..formats.states import ServiceState, StartType
 from .registry_fields import Key, RegistryValues, keys_of
 
 __all__ = ["Answers", "Event", "Mounted", "Output", "RegistryReading", "RegistryValues", "Service"]
@@ -31,10 +32,9 @@ class Service:
     """A Windows service."""
 
     name: str
-    state: str
-    """stopped, start_pending, stop_pending, running, continue_pending, pause_pending or paused."""
-    start_type: str | None
-    """boot, system, auto, manual or disabled; None if unknown."""
+    state: ServiceState
+    start_type: StartType | None
+    """None if unknown."""
     display_name: str | None = None
     """Long name in the host's language, or None if it was not requested."""
 

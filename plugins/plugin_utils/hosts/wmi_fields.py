@@ -16,12 +16,13 @@ from functools import cache
 from pathlib import Path
 from typing import Any, ClassVar
 
+from ..formats.states import START_TYPES, ServiceState
 from .dates import moment
 from .models import Event, Service
 from .typed_fields import KINDS, UNFIT, Answer, Kind, NotKnown, table
 
 # Properties State and StartMode of the class Win32_Service [V, MS documentation].
-_STATES = {
+_STATES: dict[str, ServiceState] = {
     "stopped": "stopped",
     "start pending": "start_pending",
     "stop pending": "stop_pending",
@@ -30,7 +31,6 @@ _STATES = {
     "pause pending": "pause_pending",
     "paused": "paused",
 }
-_START_TYPES = frozenset({"boot", "system", "auto", "manual", "disabled"})
 # Property EventType of Win32_NTLogEvent on XP and 2003 [R]. 8 and 16 are the numbers of the event log itself.
 _TYPES = {
     0: "success",
@@ -104,7 +104,7 @@ def service_of(row: Row) -> Service:
         )
     start_type = row.value("StartMode", "").lower()
     return Service(
-        row["Name"], state, start_type if start_type in _START_TYPES else None, row.value("DisplayName") or row["Name"]
+        row["Name"], state, start_type if start_type in START_TYPES else None, row.value("DisplayName") or row["Name"]
     )
 
 

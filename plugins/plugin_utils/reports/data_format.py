@@ -6,11 +6,12 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any, NotRequired, Required, TypedDict
+from typing import Any, Literal, NotRequired, Required, TypedDict
 
 from ..formats.articles import Article, Offer
 from ..formats.checks import CheckResult
 from ..formats.incoming import read_as
+from ..formats.states import ClusterServiceState, PoolState, ServerRole, StepName, StepPhase
 from ..formats.update import PlannedUpdate
 from ..formats.verdict import Verdict
 from ..rolling.data_format import GroupLeft, Plan
@@ -131,9 +132,9 @@ class RecordedStep(TypedDict, total=False):
     cluster: Required[str | None]
     place: str
     """The host on which it takes effect. ``host`` sends the command."""
-    step: Required[str]
+    step: Required[StepName | Literal[""]]
     object: Required[str | None]
-    phase: str
+    phase: StepPhase
     words: str
     """The step in words."""
     reason: str
@@ -177,7 +178,7 @@ class ServerLevel(TypedDict, total=False):
     service_pack: int | None
     build: str | int | None
     hotfixes: list[str] | None
-    role: str | None
+    role: ServerRole | None
 
 
 class RecordedHost(TypedDict):
@@ -207,7 +208,7 @@ class Downtime(TypedDict, total=False):
 class RecordedOutage(_Times, Downtime, total=False):  # pylint: disable=inherit-non-class,inconsistent-mro
     """A measured outage. ``to`` is None if its end was not seen."""
 
-    phase: str
+    phase: StepPhase | Literal[""]
     end_unknown: bool
     """True if the outage is over, and ``to`` is only the last time at which a run saw it."""
 
@@ -239,8 +240,8 @@ class ServerStatus(TypedDict, total=False):
     """The status of a server after a run that was stopped."""
 
     exchange: str | None
-    cluster_service: str | None
-    rotation: str | None
+    cluster_service: ClusterServiceState | None
+    rotation: PoolState | None
     """in or out of its load-balanced pool."""
     stopped: list[str]
     problem: str
@@ -312,7 +313,7 @@ class FoundOutage(TypedDict):
 
     since: str | None
     partly_returned: bool
-    ends_with: list[str]
+    ends_with: list[StepName]
     """The steps that return the server to service."""
 
 

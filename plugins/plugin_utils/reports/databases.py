@@ -12,6 +12,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from typing import NamedTuple
 
+from ..formats.states import StepPhase
 from ..rolling.data_format import Plan, Turn
 from ..rolling.steps import DATABASE_MOVES
 from ..wording.lists import list_or_count
@@ -25,7 +26,7 @@ _MOST_DATABASES = 12
 class DatabaseOutages(NamedTuple):
     """The outages of a database, each with its phase, and how often it has moved."""
 
-    gaps: list[tuple[Gap, str]]
+    gaps: list[tuple[Gap, StepPhase]]
     moves: int
 
 
@@ -35,13 +36,13 @@ def database_outages(plan: Plan, spans: Mapping[int, Span]) -> dict[str, Databas
     If a switchover fails, the database stays where it is, and mounted.
     """
     databases = plan["databases"]
-    gaps: dict[str, list[tuple[Gap, str]]] = {name: [] for name in databases}
+    gaps: dict[str, list[tuple[Gap, StepPhase]]] = {name: [] for name in databases}
     moves = dict.fromkeys(databases, 0)
     for step in plan["steps"]:
         name = f"{step['cluster']}/{step['object']}"
         span = spans.get(step["index"])
         if step["step"] in DATABASE_MOVES and name in gaps and span and span.done:
-            gaps[name].append((Gap(span.began, span.ended), str(step["phase"])))
+            gaps[name].append((Gap(span.began, span.ended), step["phase"]))
             moves[name] += 1
     for name, database in databases.items():
         if database.get("only_on"):

@@ -14,6 +14,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 
 from ..formats.host import HostFacts
+from ..formats.states import LEVEL_STEPS
 from ..rolling.data_format import Step
 from ..wording.servers import Server, short
 from .data_format import EstateStatus, RecordedStep, UsableNodes
@@ -70,7 +71,7 @@ class HalfUpdatedClusters:
         after = step.get("after") or {}
         if node is None or step["status"] != "ok":
             return
-        if step["step"] in ("install_update", "verify_host") and "service_pack" in after:
+        if step["step"] in LEVEL_STEPS and "service_pack" in after:
             self._service_packs[node] = after["service_pack"]
         name = f"{step['cluster']}/{step['object']}"
         virtual_server = self._virtual_servers.get(name)

@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import Any
 
+from ..formats.states import LEVEL_STEPS
 from ..wording.lists import summarise_names
 from .data_format import MailTest, RecordedStep
 from .service_gaps import END_MAINTENANCE
@@ -84,7 +85,7 @@ def _list_returned_servers(steps: Iterable[RecordedStep]) -> list[str]:
     for step in steps:
         if step["status"] != "ok":
             continue
-        if step["step"] in ("install_update", "verify_host"):
+        if step["step"] in LEVEL_STEPS:
             # If an earlier run has installed the update, this one has verified it.
             updated.add(step["host"])
         if _server_is_back(step) and step["host"] in updated:

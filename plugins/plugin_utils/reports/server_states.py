@@ -11,6 +11,7 @@ from typing import Any
 from ..dag.state import BLOCKED
 from ..formats.dag import DagFacts
 from ..formats.host import HostFacts, OtherRun, UnfinishedWork
+from ..formats.states import OUT_OF_POOL, PoolState, StepName
 from ..updates.saved_progress import saved_progress
 from ..updates.server_state import (
     ServerState,
@@ -33,8 +34,8 @@ from .update_units import UpdateUnits
 UNKNOWN_TIME = ""
 """Time for a server that an earlier release has taken out of service without saving when."""
 
-_LEAVING_STEPS = ("begin_maintenance", "leave_rotation", "stop_exchange", "stop_cluster_service")
-_RETURNING_STEPS = ("end_maintenance", "join_rotation", "start_exchange", "start_cluster_service")
+_LEAVING_STEPS: tuple[StepName, ...] = ("begin_maintenance", "leave_rotation", "stop_exchange", "stop_cluster_service")
+_RETURNING_STEPS: tuple[StepName, ...] = ("end_maintenance", "join_rotation", "start_exchange", "start_cluster_service")
 
 
 class ServerStates:
@@ -287,10 +288,10 @@ class ServerStates:
             missing += at_end["missing"]
         return {name.casefold() for name in missing} == {FRONT_END_TRANSPORT.casefold()}
 
-    def _pool_state_read(self, host: str, pool_state: str, state_if_out: ServerState) -> None:
+    def _pool_state_read(self, host: str, pool_state: PoolState, state_if_out: ServerState) -> None:
         if pool_state == "in":
             self._out_of_pool.pop(host, None)
-        elif pool_state in ("out", "draining"):
+        elif pool_state in OUT_OF_POOL:
             self._out_of_pool[host] = state_if_out
 
     def _mark_in_service(self, host: str) -> None:

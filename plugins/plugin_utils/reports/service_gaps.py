@@ -13,13 +13,15 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, Final, NamedTuple
 
+from ..formats.states import POOL_STEPS, StepName
 from ..rolling.data_format import Plan, Step
 
-STOPPING_STEPS = frozenset({"begin_maintenance", "stop_exchange", "install_update", "restart_host"})
+STOPPING_STEPS: frozenset[StepName] = frozenset(
+    {"begin_maintenance", "stop_exchange", "install_update", "restart_host"}
+)
 """Steps that take a server out of service. It is back after ``end_maintenance``, or else after ``verify_host``."""
-END_MAINTENANCE = "end_maintenance"
-JOIN_POOL = "join_rotation"
-_POOL_STEPS = frozenset({"leave_rotation", JOIN_POOL})
+END_MAINTENANCE: StepName = "end_maintenance"
+JOIN_POOL: StepName = "join_rotation"
 OUTAGE_KINDS: Final = ("servers", "sets", "virtual_servers", "databases", "clients")
 """Keys of a record that have outages."""
 
@@ -91,7 +93,7 @@ def host_gaps(steps: Sequence[Step], spans: Mapping[int, Span], run_started: Any
     This is the time out of its load-balanced pool if the run controls that pool, else the time with stopped services.
     out_since: since when an earlier run has it out of service, or None. That counts if this run has worked on it.
     """
-    if any(step["step"] in _POOL_STEPS for step in steps):
+    if any(step["step"] in POOL_STEPS for step in steps):
         return _gaps_outside_pool(steps, spans, out_since or run_started)
     gaps: list[Gap] = []
     since = out_since if any(step["index"] in spans for step in steps) else None

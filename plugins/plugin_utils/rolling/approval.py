@@ -15,6 +15,7 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
 from itertools import combinations
 
+from ..formats.states import StepName
 from .data_format import Plan, Step
 from .digest import describe_differences, in_approved_order, same_steps
 from .model import Model
@@ -24,13 +25,13 @@ StepKey = tuple[str, ...]
 """The approved part of a step."""
 _StepsByUnit = dict[str, dict[StepKey, Step]]
 """Cluster, DAG or standalone server -> its steps."""
-_STEPS_WITHOUT_USER_IMPACT = frozenset(
+_STEPS_WITHOUT_USER_IMPACT: frozenset[StepName] = frozenset(
     {"stage_package", "note_owners", "note_databases", "remove_note", "remove_databases_note"}
 )
 """Steps without any effect for users, which an earlier run may have done."""
 _SAVING_STEPS = {"note_databases": "databases", "note_owners": "owners"}
 """Steps that save the original places -> the key of their ``after`` that has these."""
-_OPTIONAL_STEPS = frozenset({"stop_services", "start_services", "restart_host"}) | DATABASE_MOVES
+_OPTIONAL_STEPS: frozenset[StepName] = frozenset({"stop_services", "start_services", "restart_host", *DATABASE_MOVES})
 """Steps that a group may no longer need. What they were for is checked by the other steps and by the end."""
 
 

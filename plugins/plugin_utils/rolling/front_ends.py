@@ -10,6 +10,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 
 from ..formats.estate import AbsentHost, Estate
 from ..formats.host import DirectoryServer, Exchange, HostFacts
+from ..formats.states import OUT_OF_POOL, POOL_STATES, PoolState
 from ..updates import levels
 from ..updates.kinds import kind_of
 from ..updates.problems import Problems
@@ -21,7 +22,6 @@ from .data_format import Plan
 from .model import Host, Model
 
 _ORDER_RULE = "every front-end is updated before any back-end"
-_POOL_STATES = frozenset({"in", "out", "draining", "unknown"})
 
 
 def _excluded_server(name: str, host: AbsentHost) -> Server:
@@ -39,7 +39,9 @@ def is_front_end(facts: HostFacts, directory_entry: DirectoryServer | None, *, c
     return bool(facts["rotation"])
 
 
-def read_rotation(name: str, facts: HostFacts, front_end: bool, problems: Problems) -> tuple[str | None, str | None]:
+def read_rotation(
+    name: str, facts: HostFacts, front_end: bool, problems: Problems
+) -> tuple[str | None, PoolState | None]:
     """Return the load-balanced pool of a host, and its state there: in, out, draining or unknown.
 
     Both are None without a pool. The state is also None if the run does not control the pool.
@@ -49,7 +51,7 @@ def read_rotation(name: str, facts: HostFacts, front_end: bool, problems: Proble
         return None, None
     pool = str(rotation["set"])
     method = str(rotation.get("method") or "none")
-    state = str(rotation.get("state") or "unknown")
+    state = rotation.get("state") or "unknown"
     if not front_end:
         problems.add(
             name,
@@ -57,7 +59,7 @@ def read_rotation(name: str, facts: HostFacts, front_end: bool, problems: Proble
             "Remove mailops_exchange_load_balanced from the host, or set mailops_exchange_front_end: true if it is "
             "one.",
         )
-    if state not in _POOL_STATES:
+    if state not in POOL_STATES:
         problems.add(
             name, f"The host is in the unknown state {state!r} in the pool {pool}.", "Check the load balancer."
         )
@@ -156,7 +158,7 @@ def check_pools(
                 "Give the front-ends of each version their own pool (mailops_exchange_load_balanced).",
             )
     for host in sorted(model.hosts.values(), key=lambda host: host.name):
-        has_work = _has_exchange_update(host.missing_updates, updates) or host.rotation in ("out", "draining")
+        has_work = _has_exchange_update(host.missing_updates, updates) or host.rotation in OUT_OF_POOL
         if host.pool and host.rotation and has_work and PROCEDURES[host.product].updates_pool_at_once:
             members_to_update.setdefault(host.pool, []).append(host)
     exempt_computers = {short(name) for name in exempt}

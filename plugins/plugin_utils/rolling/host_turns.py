@@ -9,6 +9,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any, Unpack
 
+from ..formats.states import OUT_OF_POOL
 from ..updates import levels, security
 from ..updates.kinds import kind_of
 from ..updates.procedures import PROCEDURES
@@ -32,7 +33,7 @@ def has_leftover_work(draft: Draft, host: Host) -> bool:
         host.saved_services is not None
         or _upgrades_connector(draft, host)
         or host.backup_due is not None
-        or host.rotation in ("out", "draining")
+        or host.rotation in OUT_OF_POOL
         or host.has_unfinished_state
         or planner_of(host.product).has_leftover_work(draft, host)
     )

@@ -9,6 +9,7 @@ from collections.abc import Sequence
 from hashlib import sha256
 from typing import Final, NamedTuple
 
+from ..formats.states import StepName, StepPhase
 from .data_format import Plan, Step, Turn
 
 UPDATE: Final = "maintenance"
@@ -20,8 +21,8 @@ _REASON: Final = "The maintenance was requested."
 class _StepOutline(NamedTuple):
     """The part of a step that is the same for every server."""
 
-    step: str
-    phase: str
+    step: StepName
+    phase: StepPhase
     words: str
     before: dict[str, bool]
     after: dict[str, bool]

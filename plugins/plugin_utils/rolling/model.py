@@ -16,6 +16,7 @@ from typing import Any, Protocol
 
 from ..dag.state import Dag
 from ..formats.articles import Article
+from ..formats.states import WAITING_PHASES, JobPhase, PoolState, ServiceState
 from ..updates.levels import Level
 
 ONLINE = "online"
@@ -55,7 +56,7 @@ class Host:
     """True if it lacks an update to which virtual servers are upgraded. An upgraded one cannot come online here yet."""
     missing_store_updates: frozenset[str] = frozenset()
     """Missing updates that bring a new store, which upgrades the databases."""
-    installation_phases: Mapping[str, str] = field(default_factory=dict)
+    installation_phases: Mapping[str, JobPhase] = field(default_factory=dict)
     """Update -> state of its installation: armed, running, finished or interrupted."""
     articles: Mapping[str, Sequence[Article]] = field(default_factory=dict)
     """Update that is a task file -> the KB articles that its check has found."""
@@ -81,11 +82,11 @@ class Host:
     """Other members of the DAG that are updated at the same time, as the operator allows."""
     pool: str | None = None
     """Load-balanced pool that the server belongs to."""
-    rotation: str | None = None
+    rotation: PoolState | None = None
     """State of the server in its pool: in, out, draining, unknown, or None if the run does not control the pool."""
     interfering_services: tuple[str, ...] = ()
     """Running services that would prevent the installation of an update."""
-    saved_services: Mapping[str, str] | None = None
+    saved_services: Mapping[str, ServiceState] | None = None
     """Services that an earlier run has stopped -> their original state."""
     connector: str | None = None
     """State of the Active Directory Connector: due, begun (an earlier run has started the upgrade), or None."""
@@ -133,7 +134,7 @@ class Host:
     def is_installing(self) -> bool:
         """True if an installation has begun and is not complete."""
         return self.is_installer_running or any(
-            self.installation_phases.get(key) in ("armed", "finished") for key in self.missing_updates
+            self.installation_phases.get(key) in WAITING_PHASES for key in self.missing_updates
         )
 
 

@@ -8,17 +8,18 @@ from __future__ import annotations
 
 from functools import cache
 from pathlib import Path
-from typing import Any, NotRequired, TypedDict, Unpack
+from typing import Any, NotRequired, TypedDict, Unpack, get_args
 
+from ..formats.states import StepName, StepPhase
 from ..formats.tables import read_table
 from .data_format import Step, StepDetails
 
-PHASES = ("prepare", "leave", "free", "update", "bring_over", "after", "join", "finish")
+PHASES: tuple[StepPhase, ...] = get_args(StepPhase)
 
-MOVES = frozenset({"move_group", "move_home", "failover_test"})
+MOVES: frozenset[StepName] = frozenset({"move_group", "move_home", "failover_test"})
 """Steps that move a group to another node."""
 
-DATABASE_MOVES = frozenset({"move_database", "move_database_home"})
+DATABASE_MOVES: frozenset[StepName] = frozenset({"move_database", "move_database_home"})
 """Steps that activate another copy of a mailbox database."""
 
 
@@ -65,10 +66,10 @@ def duration(step: Step) -> int:
 
 
 def make_step(
-    step_name: str,
+    step_name: StepName,
     host: str,
     step_object: str,
-    phase: str,
+    phase: StepPhase,
     reason: str,
     before: dict[str, Any],
     after: dict[str, Any],

@@ -9,6 +9,7 @@ from collections.abc import Collection
 from enum import Enum, auto
 from typing import NamedTuple
 
+from ..formats.states import POOL_STEPS, StepName
 from ..rolling.data_format import Plan
 
 # The kinds of places.
@@ -17,13 +18,13 @@ STEP = "step"
 BALANCER = "balancer"
 UPDATE = "update"
 
-_STEPS_OF_PLACE = {
+_STEPS_OF_PLACE: dict[str, set[StepName]] = {
     "prepare": {"stage_package"},
     "tasks": {"install_update"},
     "client": {"stage_package", "install_update"},
     "leave": {"leave_rotation"},
     "join": {"join_rotation"},
-    "state": {"leave_rotation", "join_rotation"},
+    "state": set(POOL_STEPS),
     "before_installation": {"install_update"},
     "after_installation": {"install_update"},
 }
@@ -111,7 +112,7 @@ def strategy_of(place: Place, host: str, plan: Plan) -> Strategy | None:
         if place.name in strategy_of_hook:
             return strategy_of_hook[place.name] if plan["changes"] else None
         return _strategy(free=host_runs_free) if host in plan["turns"] else None
-    step_names = {place.name} if place.kind == STEP else _STEPS_OF_PLACE.get(place.name, set())
+    step_names: Collection[str] = {place.name} if place.kind == STEP else _STEPS_OF_PLACE.get(place.name, set())
     steps = (step for step in plan["steps"] if step["host"] == host and step["step"] in step_names)
     phases = {step["phase"] for step in steps if place.update in ("", step["object"])}
     if not phases:

@@ -12,6 +12,7 @@ from collections.abc import Callable, Collection, Iterable, Mapping
 from typing import Any, TypedDict
 
 from ..formats.host import HostFacts, Rotation, read_host_facts
+from ..formats.states import OUT_OF_POOL
 from ..rolling.data_format import Plan, no_plan
 from .run_state import HostState, RunState
 
@@ -289,7 +290,7 @@ def progress_for_roles(hosts: Hosts) -> Mapping[str, object]:
 
 def is_out_of_pool(rotation: Rotation | None) -> bool:
     """Return whether a server was found out of its load balancer's pool."""
-    return (rotation or {}).get("state") in ("out", "draining")
+    return (rotation or {}).get("state") in OUT_OF_POOL
 
 
 def _is_verified(hosts: Hosts, host: str) -> bool:

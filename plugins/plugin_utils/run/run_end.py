@@ -10,6 +10,7 @@ from typing import Any, Literal, TypedDict
 
 from ..dag.manual_commands import failback_command
 from ..formats.checks import CheckResult
+from ..formats.states import StepName
 from ..rolling.data_format import Plan, Step
 from ..updates.server_state import ServerState, describe_disabled, server_state
 from .places import HOOK, last_hooks
@@ -19,7 +20,7 @@ from .run_start import saving_host
 from .run_state import ALWAYS, ended_the_play
 from .server_summary import must_return, stopped_services
 
-_RESUME_FAILBACK = "remove_databases_note"
+_RESUME_FAILBACK: StepName = "remove_databases_note"
 """The step that resumes the automatic failback of a DAG."""
 
 

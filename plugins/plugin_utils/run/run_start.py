@@ -9,14 +9,15 @@ from collections.abc import Collection
 from typing import TypedDict
 
 from ..formats.host import HostFacts
+from ..formats.states import StepName
 from ..rolling.data_format import Plan, Step
 from ..updates.saved_progress import is_in_maintenance
 from .progress import Hosts, UncheckedFacts, is_out_of_pool, progress
 
-_PREPARATIONS = ("prepare_directory", "stage_package", "note_databases")
-_SAVINGS = ("note_owners", "export_schema_maps", "save_tuning")
+_PREPARATIONS: tuple[StepName, ...] = ("prepare_directory", "stage_package", "note_databases")
+_SAVINGS: tuple[StepName, ...] = ("note_owners", "export_schema_maps", "save_tuning")
 """Preparations up to Exchange 2003."""
-_CHANGING = ("prepare_directory", "stage_package")
+_CHANGING: tuple[StepName, ...] = ("prepare_directory", "stage_package")
 """A server with failed preflight checks gets none of these. It only saves where its databases or groups are."""
 
 

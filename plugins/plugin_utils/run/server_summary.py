@@ -8,7 +8,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, TypedDict
 
-from ..formats.host import DirectoryServer, Exchange, HostFacts, no_exchange
+from ..formats.host import DirectoryServer, Exchange, HostFacts, Installation, no_exchange
+from ..formats.states import BUSY_PHASES, ENDED_PHASES
 from ..updates.saved_progress import is_in_maintenance, saved_progress
 from ..updates.security import is_modern
 from ..updates.server_state import CAUSES, ServerState, is_out_of_service, lock_remedy, server_state
@@ -71,7 +72,7 @@ def summarise(facts: HostFacts, listed: Mapping[str, DirectoryServer] | None = N
         "stopped_services": stopped_services(facts),
         "to_finish": [key for key, job in jobs.items() if _has_to_be_finished(job, exchange)],
         "installing": any(job["phase"] == "running" for job in jobs.values()),
-        "busy": any(job["phase"] in ("armed", "running") for job in jobs.values()),
+        "busy": any(job["phase"] in BUSY_PHASES for job in jobs.values()),
         "restart_pending": saved_progress(facts).restart_pending,
         "saved_health": saved_health or {},
         "database_files": [database["file"] for database in databases or ()],
@@ -79,7 +80,7 @@ def summarise(facts: HostFacts, listed: Mapping[str, DirectoryServer] | None = N
     }
 
 
-def _has_to_be_finished(job: Mapping[str, Any], exchange: Exchange) -> bool:
+def _has_to_be_finished(job: Installation, exchange: Exchange) -> bool:
     """Return whether the installer of an update is running, or has to be resumed before Exchange works again."""
     if job["phase"] == "running":
         return True
@@ -87,7 +88,7 @@ def _has_to_be_finished(job: Mapping[str, Any], exchange: Exchange) -> bool:
     if "state" in job:
         return False
     # Exchange does not work until a cumulative update that has broken off is complete.
-    return bool(exchange.get("unfinished_setup")) and job["phase"] in ("interrupted", "finished")
+    return bool(exchange.get("unfinished_setup")) and job["phase"] in ENDED_PHASES
 
 
 def must_return(host: str, facts: HostFacts) -> bool:

@@ -10,6 +10,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from typing import Any
 
 from ..formats.host import EngineBackups, HostFacts, PreflightFacts
+from ..formats.states import ACTIVE_STATES, ServiceState, StartType
 from ..gates import interfering
 from ..gates.concurrent_work import BACKUPS, HARMLESS_FILE_RENAMES, INSTALLERS, UNSURE_INSTALLER
 from ..gates.model import preflight_facts, read_data
@@ -29,7 +30,7 @@ RESTARTS = {
     "an update of Windows has asked for it": "update_program",
 }
 """Reasons for a pending restart (``facts/facts.py``), and their names in the estate."""
-_START_TYPES = {"auto": "auto", "demand": "manual", "manual": "manual", "disabled": "disabled"}
+_START_TYPES: dict[str, StartType] = {"auto": "auto", "demand": "manual", "manual": "manual", "disabled": "disabled"}
 _STANDALONE_PROGRAMS = frozenset({*INSTALLERS, *MODERN_INSTALLERS, UNSURE_INSTALLER, *BACKUPS})
 
 
@@ -97,7 +98,7 @@ def services(host: HostFacts, *, modern: bool) -> dict[str, Any]:
     held = host["interfering"]["held"]
     needed_by = host["interfering"]["needed_by"]
     for name, service_facts in (preflight_facts(host).get("services") or {}).items():
-        state = "running" if service_facts["state"] in interfering.ACTIVE_STATES else "stopped"
+        state: ServiceState = "running" if service_facts["state"] in ACTIVE_STATES else "stopped"
         start = _START_TYPES.get(str(service_facts["start_type"]))
         display = str(service_facts["display_name"])
         needs = sorted(needed for needed, others in needed_by.items() if name in others)
@@ -115,7 +116,13 @@ def services(host: HostFacts, *, modern: bool) -> dict[str, Any]:
 
 
 def service(
-    name: str, display: str, state: str, start: str | None, *, refuses: bool = False, needs: Sequence[str] = ()
+    name: str,
+    display: str,
+    state: ServiceState,
+    start: StartType | None,
+    *,
+    refuses: bool = False,
+    needs: Sequence[str] = (),
 ) -> Any:
     """Return a service in the form of the estate, if possible as one word. ``refuses``: it cannot be stopped."""
     default_start_type = "auto" if state == "running" else "manual"

@@ -10,6 +10,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
 from ..formats.host import Exchange, HostFacts, Windows
+from ..formats.states import JOB_PHASES, JobPhase
 from ..formats.update import Requirement, Update
 from . import cumulative, levels, reinstall, security, task_updates
 from .broken_updates import describe_broken_update, half_installed_updates
@@ -23,8 +24,6 @@ from .saved_progress import BEGUN_PHASES, saved_progress
 from .updates import Updates
 from .waiting_restart import needs_restart_first
 
-INSTALLATION_PHASES = frozenset({"none", "prepared", "interrupted"}) | BEGUN_PHASES
-
 
 @dataclass(frozen=True)
 class Needs:
@@ -32,7 +31,7 @@ class Needs:
 
     level: Level
     """The level of the server now, or after its next restart."""
-    phases: Mapping[str, str]
+    phases: Mapping[str, JobPhase]
     """The phase of the installation of each update."""
     chain: tuple[str, ...]
     """The keys of the updates to install, in this order."""
@@ -161,7 +160,7 @@ def _waiting_for_hook(facts: HostFacts) -> frozenset[str]:
     return frozenset(keys)
 
 
-def _effective_level(facts: HostFacts, updates: Updates, phases: Mapping[str, str]) -> Level:
+def _effective_level(facts: HostFacts, updates: Updates, phases: Mapping[str, JobPhase]) -> Level:
     """Return the level of a server. A service pack of a suite counts from the restart on.
 
     Until then only Exchange shows the new version. The service pack is not installed again because of that.
@@ -180,19 +179,19 @@ def _effective_level(facts: HostFacts, updates: Updates, phases: Mapping[str, st
     return level
 
 
-def _installation_phases(host: str, facts: HostFacts, updates: Updates, problems: Problems) -> dict[str, str]:
+def _installation_phases(host: str, facts: HostFacts, updates: Updates, problems: Problems) -> dict[str, JobPhase]:
     """Return the phase of each update's installation, and add problems that an operator has to check first."""
     phases = {}
     half_installed = [broken["update"] for broken in half_installed_updates(facts)]
     for key, installation in sorted(facts["installations"].items()):
         if key not in updates.by_id:
             continue
-        phase = str((installation or {}).get("phase") or "none")
+        phase = (installation or {}).get("phase") or "none"
         phases[key] = phase
         if key in half_installed:
             # ``_check_half_installed`` evaluates it.
             continue
-        if phase not in INSTALLATION_PHASES:
+        if phase not in JOB_PHASES:
             problems.add(host, f"The installation of {key} is in the unknown phase {phase!r}.", "Check the host.")
         elif phase == "interrupted" and not _can_be_started_again(
             updates.by_id[key], updates.level_of(facts["exchange"])
@@ -230,7 +229,7 @@ class Chain:
     exchange: Exchange
     level: Level
     """The level of the host now, or after its next restart."""
-    phases: Mapping[str, str]
+    phases: Mapping[str, JobPhase]
     problems: Problems
     waiting_for_hook: frozenset[str] = frozenset()
     """Updates that stay in the chain for their hook ``after_installation``, which may need maintenance mode."""
@@ -312,7 +311,7 @@ class Chain:
         in_progress = [entry for entry in cumulative_updates if entry not in path and self._in_progress(entry)]
         return in_progress + path
 
-    def _phase(self, entry: Update) -> str:
+    def _phase(self, entry: Update) -> JobPhase:
         return self.phases.get(str(entry["id"]), "none")
 
     def _in_progress(self, entry: Update) -> bool:

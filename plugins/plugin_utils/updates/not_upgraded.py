@@ -11,6 +11,7 @@ the operator would assume that all servers are upgraded.
 from __future__ import annotations
 
 from ..formats.host import Exchange
+from ..formats.states import ServerRole
 from .cumulative import has_update, products_after
 from .kinds import kind_of
 from .paid_updates import no_contract_reason
@@ -32,7 +33,7 @@ _ADVICE_BY_ROLE = {
 }
 
 
-def not_upgraded_reason(updates: Updates, product: str, build: object, role: str | None = None) -> str | None:
+def not_upgraded_reason(updates: Updates, product: str, build: object, role: ServerRole | None = None) -> str | None:
     """Return why a server stays on its product although the run brings a newer one, and what to do, or None.
 
     ``build``: the server's build after the run. If the run also has the newest cumulative update of the server's own

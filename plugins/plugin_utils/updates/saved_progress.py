@@ -11,16 +11,15 @@ from typing import Any, Final
 
 from ..formats.cluster import GroupFacts
 from ..formats.host import HostFacts, Rotation
+from ..formats.states import OUT_OF_POOL, STARTED_PHASES, JobPhase
 from .procedures import PROCEDURES
 
 SETUP_AT_WORK: Final = "setup_at_work"
 """Key of the data of a server on which an installer works, and which reports little else (``words``, ``computer``)."""
-BEGUN_PHASES = frozenset({"armed", "running", "finished"})
+BEGUN_PHASES: frozenset[JobPhase] = frozenset({"armed", "running", "finished"})
 """Phases of an installation that an earlier run has started. Its requirements were checked at that time."""
-IN_PROGRESS_PHASES = BEGUN_PHASES | {"interrupted"}
+IN_PROGRESS_PHASES: frozenset[JobPhase] = BEGUN_PHASES | {"interrupted"}
 """Phases of an installation that this collection has started."""
-INSTALLER_STARTED_PHASES = IN_PROGRESS_PHASES - {"armed"}
-"""Phases in which the installer itself has started."""
 _KEYS_WITH_SERVICES = (
     *(procedure.facts_key for procedure in PROCEDURES.values() if procedure.facts_key),
     "interfering",
@@ -111,7 +110,7 @@ def saved_progress(facts: HostFacts) -> SavedProgress:
     # "leaving" refers to the service: the server is entering maintenance mode.
     is_draining = bool(maintenance.get("leaving"))
     refuses_mail = is_offline or is_draining
-    installer_started = "running" in phases if partly_returned else not phases.isdisjoint(INSTALLER_STARTED_PHASES)
+    installer_started = "running" in phases if partly_returned else not phases.isdisjoint(STARTED_PHASES)
     is_outside_cluster = bool(maintenance.get("apart"))
     return SavedProgress(
         in_maintenance=is_in_maintenance(facts),
@@ -140,7 +139,7 @@ def policy_before_block(facts: HostFacts) -> str | None:
 
 def is_held_out(rotation: Rotation) -> bool:
     """Return whether a run keeps a front-end out of its load-balanced pool."""
-    return bool(rotation.get("held")) and rotation["state"] in ("out", "draining")
+    return bool(rotation.get("held")) and rotation["state"] in OUT_OF_POOL
 
 
 def offline_virtual_servers(groups: Mapping[str, GroupFacts]) -> list[str]:

@@ -8,6 +8,7 @@ from __future__ import annotations
 from enum import StrEnum
 
 from ..formats.host import HostFacts, OtherRun, UnfinishedWork
+from ..formats.states import OUT_OF_POOL
 from ..wording.advice import Command, advise
 from ..wording.names import ByName, is_among
 from ..wording.servers import Server, same_server, short
@@ -111,7 +112,7 @@ def server_state(host: str, facts: HostFacts) -> ServerState:
         return holder or ServerState.STOPPED
     if policy_before_block(facts) and not holder:
         return ServerState.ACTIVATION_BLOCKED
-    if (facts["rotation"] or {}).get("state") in ("out", "draining"):
+    if (facts["rotation"] or {}).get("state") in OUT_OF_POOL:
         return holder or ServerState.OUT_OF_POOL
     return ServerState.IN_SERVICE
 

@@ -13,6 +13,7 @@ from dataclasses import dataclass
 
 from ..formats.cluster import ClusterFacts
 from ..formats.host import Exchange, HostFacts
+from ..formats.states import INACTIVE_STATES, STARTING_STATES
 from ..wording.commands import windows_name
 from ..wording.names import ByName, is_among
 from .saved_progress import is_in_maintenance
@@ -44,7 +45,6 @@ _NEVER_DISABLED = {
 """Role since Exchange 2013 -> services that are automatic on every healthy server. A setup that fails leaves them
 disabled [V, the same overview]."""
 _STORE_RESOURCE = "Microsoft Exchange Information Store"
-_STARTING = ("start_pending", "continue_pending")
 
 
 @dataclass(frozen=True)
@@ -143,9 +143,9 @@ def find_stopped_services(exchange: Exchange, names: Iterable[str]) -> list[str]
     """Return those of these services that are stopped, or None if the reading proves nothing."""
     services = ByName(exchange["services"])
     # After a restart, the others wait for their turn.
-    if not services or any(service.get("state") in _STARTING for service in services.values()):
+    if not services or any(service.get("state") in STARTING_STATES for service in services.values()):
         return None
-    return [name for name in names if services.get(name, {}).get("state") in ("stopped", "stop_pending")]
+    return [name for name in names if services.get(name, {}).get("state") in INACTIVE_STATES]
 
 
 def is_meant_to_run(facts: HostFacts, name: str) -> bool:

@@ -207,10 +207,10 @@ def _services(link: Link, names: Sequence[str]) -> dict[str, Service]:
                 with suppress(Win32Error):
                     service = served.host.service_manager.find(name)
                     with served.server.call(f"svcctl QueryServiceStatus {service.name}", changes=False):
-                        state = rpc_services._STATES[rpc_svcctl.STATES[service.state]]
+                        state = rpc_services.STATE_BY_NUMBER[rpc_svcctl.STATES[service.state]]
                     for unused in range(2):  # The client requests the length first, and then the settings.
                         with served.server.call(f"svcctl QueryServiceConfig {service.name}", changes=False):
-                            kind = rpc_services.START_TYPES.get(rpc_svcctl.START_TYPES[service.start_type])
+                            kind = rpc_services.START_TYPE_BY_NUMBER.get(rpc_svcctl.START_TYPES[service.start_type])
                     found[name] = Service(name, state, kind)
         return found
 

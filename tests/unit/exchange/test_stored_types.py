@@ -24,6 +24,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.stored im
         ({"tasks": {"update": {"articles": [{"kb": 1}]}}}, True),
         ({"tasks": {"update": {"articles": ["KB1"]}}}, False),
         ({"other_services": {"SNMP": {"since": "5"}}}, False),
+        ({"other_services": {"SNMP": {"state": "of_a_later_release", "start_type": "triggered"}}}, True),
+        ({"other_services": {"SNMP": {"state": 4}}}, False),
     ],
 )
 def test_a_record_fits_its_type_unless_a_checked_field_differs(record: dict[str, Any], fits: bool) -> None:

@@ -133,7 +133,7 @@ def test_every_line_of_the_table_has_its_source() -> None:
 
 
 names = st.sampled_from(["SNMP", "UPS", "McShield", "SmcService", "Acme", "MSExchangeIS", "ClusSvc", "Spooler"])
-states = st.sampled_from(sorted(ACTIVE_STATES | {"stopped", "stop_pending"}))
+states = st.sampled_from(sorted({*ACTIVE_STATES, "stopped", "stop_pending"}))
 
 
 @given(st.dictionaries(names, states), st.lists(st.sampled_from(["Acme", "Spo*"])), st.lists(names))

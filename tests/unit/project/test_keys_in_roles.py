@@ -34,12 +34,12 @@ MODULES = (
     host,
     data_format,
     progress,
-    role_steps,
     role_stop,
     run_end,
     run_start,
     run_state,
     server_summary,
+    role_steps,  # Last, because the facts have an Installation, too.
 )
 CLASSES = {name: value for module in MODULES for name, value in vars(module).items() if isinstance(value, type)}
 

@@ -9,8 +9,10 @@ import re
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cache
+from typing import Final
 
 from ...formats.host import Exchange
+from ...formats.states import ServerRole
 from ...hosts.models import Service
 from ...hosts.registry_fields import Key
 from ...hosts.session import Session
@@ -48,11 +50,11 @@ MODERN_WINDOWS = {
     26100: "server2025",
 }
 """Build of Windows, whose CurrentVersion has stayed at 6.3 -> our name [V, published release tables]."""
-MAILBOX = "mailbox"
-EDGE = "edge"
-CLIENT_ACCESS = "client_access"
+MAILBOX: Final = "mailbox"
+EDGE: Final = "edge"
+CLIENT_ACCESS: Final = "client_access"
 """Only Exchange 2013 has separate Client Access servers [V]."""
-TOOLS = "tools"
+TOOLS: Final = "tools"
 """Role of a computer that has only the management tools. It is no server, and in no list of Exchange."""
 _FIRST_SE = 2562
 """First build of Subscription Edition, which continues the numbers of Exchange 2019 [V, Microsoft's table]."""
@@ -100,7 +102,7 @@ class Installed:
     """All four parts, for example 15.2.1748.24."""
     unfinished: str = ""
     """Work that setup had not completed when it failed, ``upgrade`` or ``install``, or "" if there is none."""
-    role: str = MAILBOX
+    role: ServerRole = MAILBOX
     """mailbox, client_access, edge or tools."""
 
 
@@ -213,13 +215,13 @@ def has_tools_alone(session: Session) -> bool:
     return role_of(session) == TOOLS
 
 
-def role_of(session: Session) -> str:
+def role_of(session: Session) -> ServerRole:
     """Return the role of a host with Exchange 2013 or later, as in ``Installed``. Raises Unreadable."""
     setup, *roles = session.registry_keys(INSTALLED_KEYS)
     return _role(setup, roles)
 
 
-def _role(setup: Key, keys: Sequence[Key]) -> str:
+def _role(setup: Key, keys: Sequence[Key]) -> ServerRole:
     """Return the role of the server, from ``SETUP_KEY`` and the keys of ``ROLES``.
 
     If there are only the tools, setup has not written a value ``Services`` [V, Confirm-ExchangeShell.ps1 of

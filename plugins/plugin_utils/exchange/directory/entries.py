@@ -10,6 +10,7 @@ import re
 from collections.abc import Iterable, Mapping
 
 from ...formats.host import DirectoryServer
+from ...formats.states import ServerRole
 from ...formats.update import Update
 from ..catalogue.builds import parse_build, parse_serial
 from ..catalogue.directory_levels import cumulative_update_key
@@ -80,7 +81,7 @@ def is_at_version(entry: DirectoryServer, wanted: object) -> bool:
     return bool(name) and text in (name, cumulative_update_key({"product": entry["product"], "name": name}))
 
 
-def _role(roles: int) -> str | None:
+def _role(roles: int) -> ServerRole | None:
     """Return the role of a server with Exchange 2007 or later, by the bits of msExchCurrentServerRoles.
 
     V: 2 Mailbox, 4 Client Access, 64 Edge Transport; R: 1 and 16384, the front end of Exchange 2013 and later. A

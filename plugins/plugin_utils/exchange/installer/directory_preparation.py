@@ -14,6 +14,7 @@ from collections.abc import Callable, Mapping
 from typing import TypedDict
 
 from ...formats.directory import Preparation
+from ...formats.states import UNSTARTED_PHASES
 from ...formats.update import Update
 from ...hosts.errors import CommandFailed, Refused, WaitTimeout
 from ...hosts.jobs import JobState
@@ -31,7 +32,7 @@ from ..directory.ldap_errors import DirectoryError
 from . import medium
 from .cumulative_progress import SetupProgress
 from .operator_call import Call, OperatorOptions, stop_if_call_only, wait_for_operator
-from .setup_job import UNSTARTED_PHASES, Limit, SetupJob
+from .setup_job import Limit, SetupJob
 from .setup_log import LOG_PATH, read_setup_log
 from .setup_troubles import explain, next_attempt_advice, phrases
 

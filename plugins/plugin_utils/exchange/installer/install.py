@@ -17,6 +17,7 @@ from ...formats.cluster import ServerEvent
 from ...formats.cluster_node import NodeReport
 from ...formats.host import Exchange, Installation
 from ...formats.results import SetupOutcome
+from ...formats.states import ENDED_PHASES, UNSTARTED_PHASES
 from ...formats.update import Update
 from ...hosts.console.files import read_line
 from ...hosts.errors import HostError, Refused, WaitTimeout
@@ -60,7 +61,7 @@ from .installer_restart import finished_if_logged, wait_for_restart
 from .manual_install import install_manually
 from .operator_call import OperatorOptions, stop_if_call_only
 from .outcome import Outcome, restart_follows, superseded_by
-from .setup_job import ENDED_PHASES, UNSTARTED_PHASES, Limit, SetupJob, check_account
+from .setup_job import Limit, SetupJob, check_account
 from .verdict import can_run_old_version, evaluate_job, phrases, was_blocked_by_other_installer
 
 _RETRY_TIMEOUT = 1800.0

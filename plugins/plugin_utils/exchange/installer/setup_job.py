@@ -11,6 +11,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
 
+from ...formats.states import ENDED_PHASES, UNSTARTED_PHASES
 from ...formats.update import ExitCode
 from ...hosts.computer import to_down_level_name
 from ...hosts.console.job_starter import SYSTEM
@@ -28,10 +29,6 @@ from .outcome import exit_code_text
 
 REPORTED_FILE = "reported.txt"
 """File in the folder of a job whose failure was reported, so that the next run may start the job again."""
-UNSTARTED_PHASES = ("none", "prepared", "armed")
-"""Phases of a job that has not been started."""
-ENDED_PHASES = ("finished", "interrupted")
-"""Phases of a job that was started, and no longer runs."""
 DEFAULT_REMEDY = "Check the server, and fix the cause."
 
 

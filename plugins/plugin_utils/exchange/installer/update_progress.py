@@ -13,6 +13,7 @@ from collections.abc import Sequence
 from ...formats.articles import Article, Offer
 from ...formats.host import Installation
 from ...formats.state_files import SavedProgress
+from ...formats.states import JobPhase
 from ...formats.update import Update
 from ...hosts.errors import ConnectionLost, Unreachable, Unreadable, WaitTimeout
 from ...hosts.jobs import has_boot_time_changed
@@ -62,6 +63,7 @@ def observe(session: Session, update: Update) -> Installation:
         # This server is not searched before the plan, so its tasks search again.
         state = BEGUN
 
+    phase: JobPhase
     if is_windows_updates and in_maintenance and is_windows_installing(session):
         phase = "running"
     elif state in (BEGUN, FINISHED):

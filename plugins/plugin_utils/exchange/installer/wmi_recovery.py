@@ -14,6 +14,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from ...formats.action_results import ErrorDetails
+from ...formats.states import ACTIVE_STATES, ENDED_PHASES
 from ...formats.update import unknown_update
 from ...hosts.computer import computer_name
 from ...hosts.errors import Refused, Unreadable, WaitTimeout
@@ -23,7 +24,6 @@ from ...hosts.session import Session
 from ..catalogue import security_updates
 from ..catalogue.cumulative_updates import builtin_entries
 from ..maintenance import installer_wait, running_installers, service_snapshot
-from ..maintenance.interfering_services import ACTIVE_STATES
 from .cumulative_progress import SetupProgress
 from .installer import Installer
 
@@ -65,7 +65,7 @@ def wait_for_wmi_recovery(session: Session) -> bool:
     phases = {name: job.observe().phase for name, job in jobs.items()}
     running = [name for name, phase in phases.items() if phase == "running"]
     # A folder that another user has made contains no job.
-    ended = [name for name, phase in phases.items() if phase in ("finished", "interrupted")]
+    ended = [name for name, phase in phases.items() if phase in ENDED_PHASES]
     if session.read_only and running:
         raise SetupAtWork(_title(running[0]), computer_name(session), "is running")
     if session.read_only and ended:

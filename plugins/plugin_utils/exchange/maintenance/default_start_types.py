@@ -11,6 +11,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
+from ...formats.states import ServiceState, StartType
 from ...hosts.errors import HostError, ReadOnlyViolation, Refused, Unreachable, Unreadable
 from ...hosts.models import Service
 from ...hosts.session import Session
@@ -22,17 +23,17 @@ from . import service_snapshot
 from .deferred_errors import DeferredErrors
 from .installer_wait import is_left_by_installer, wait_before_return
 
-_STATE_BY_START_TYPE = {"auto": "running", "manual": "stopped"}
+_STATE_BY_START_TYPE: dict[StartType, ServiceState] = {"auto": "running", "manual": "stopped"}
 
 
-def default_start_type(name: str) -> str | None:
+def default_start_type(name: str) -> StartType | None:
     """Return the start type of a service on an unchanged server, auto or manual, or None for an unknown service."""
-    table: Mapping[str, list[str]] = load_data("services_today.yml")["usual"]
+    table: Mapping[StartType, list[str]] = load_data("services_today.yml")["usual"]
     start_types = {service.casefold(): start_type for start_type, services in table.items() for service in services}
     return start_types.get(name.casefold())
 
 
-def wrongly_disabled_services(services: Mapping[str, Service]) -> dict[str, str]:
+def wrongly_disabled_services(services: Mapping[str, Service]) -> dict[str, StartType]:
     """Return the services that a failed update has disabled, with their default start types.
 
     Without a sure sign of a failed update, return only those that can stay disabled for years without being noticed.

@@ -15,8 +15,9 @@ from __future__ import annotations
 
 from contextlib import suppress
 from dataclasses import dataclass
-from typing import Any
+from typing import Any, Final
 
+from ...formats.states import ServiceState
 from ...hosts.console import services
 from ...hosts.errors import Refused, Unreadable, WaitTimeout
 from ...hosts.session import Session
@@ -38,9 +39,9 @@ from .maintenance_result import MaintenanceResult
 SERVICE = "MSExchangeTransport"
 _ROLE_KEY = rf"{ROLES_KEY}\EdgeTransportRole"
 """Key that only an Edge Transport server has [V]."""
-RUNNING = "running"
-PAUSED = "paused"
-STOPPED = "stopped"
+RUNNING: Final = "running"
+PAUSED: Final = "paused"
+STOPPED: Final = "stopped"
 # Class and properties as monitoring tools query them, names of the counters as in Microsoft's lists [V]. Messages that
 # cannot be delivered at all (poison, unreachable) are not included, because they would be waited for in vain.
 _QUEUE_COUNTER_CLASS = "Win32_PerfFormattedData_MSExchangeTransportQueues_MSExchangeTransportQueues"
@@ -83,7 +84,7 @@ class EdgeMaintenance:
         """Return whether transport is paused, so that it accepts no new mail."""
         return self._transport_state() == PAUSED
 
-    def _transport_state(self) -> str:
+    def _transport_state(self) -> ServiceState:
         service = self.session.services([SERVICE]).get(SERVICE)
         return STOPPED if service is None else service.state
 

@@ -14,6 +14,7 @@ from typing import Final
 
 from ...formats.host import HostFacts, Unrecovered
 from ...formats.state_files import RecordChanges, SavedHealth, SavedMaintenance, SavedMember, SavedRecovery
+from ...formats.states import OUT_OF_POOL
 from ...hosts.session import Session
 from ...wording.names import is_among
 from ..catalogue.modern_exchange import MAIL
@@ -151,7 +152,7 @@ def read_current(session: Session) -> IncompleteRecovery:
 def is_kept_out(facts: HostFacts) -> bool:
     """Return whether a server is out of its load balancer's pool because clients could not reach it."""
     health = (facts["unwell"].get("before") if facts["unwell"] else None) or {}
-    is_out = (facts["rotation"] or {}).get("state") in ("out", "draining")
+    is_out = (facts["rotation"] or {}).get("state") in OUT_OF_POOL
     return is_out and "kept_out" in health
 
 

@@ -14,6 +14,7 @@ from contextlib import suppress
 from dataclasses import dataclass
 
 from ...formats.host import RunningInstaller
+from ...formats.states import STARTED_STATES
 from ...hosts.errors import Refused, Unreadable, WaitTimeout
 from ...hosts.lost_contact import CONNECTION_ERRORS
 from ...hosts.models import Service
@@ -77,7 +78,7 @@ def allows_return(session: Session, installer: RunningInstaller) -> bool:
         return False
     stopped_before = {name for name, entry in saved.items() if entry and entry.get("state") == "stopped"}
     return all(
-        service.state in ("running", "paused")
+        service.state in STARTED_STATES
         for name, service in services.items()
         if service.start_type == "auto" and not is_among(name, {*stopped_before, *NOT_WAITED_FOR, *ON_DEMAND_SERVICES})
     )

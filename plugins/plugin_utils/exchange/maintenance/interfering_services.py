@@ -24,6 +24,7 @@ from typing import TypeGuard
 from ...formats.host import Interfering, InterferingService, ServiceFacts
 from ...formats.results import RestoredServices, ServiceChanges
 from ...formats.state_files import SavedService
+from ...formats.states import ACTIVE_STATES, SAVED_STATES, START_TYPES, ServiceState
 from ...hosts.errors import CommandFailed, HostError, WaitTimeout
 from ...hosts.models import Service
 from ...hosts.session import Session
@@ -31,10 +32,6 @@ from ...wording.names import is_among
 from ..state_files.server_record import OTHER_SERVICES, entry_path, invalid_entry, read_entry, write_entries
 from .restore_services import SERVICE_ERRORS, restore_each
 from .start_types import SERVICES_KEY, delayed_services, entry_to_save, saved_start_type
-
-ACTIVE_STATES = frozenset({"running", "start_pending", "continue_pending", "pause_pending", "paused"})
-"""States of a service whose program is loaded."""
-START_TYPES = ("boot", "system", "auto", "manual", "disabled")
 
 _ACCESS_DENIED = 5
 _REFUSAL_REASONS = {
@@ -75,7 +72,7 @@ def _is_complete(entries: Mapping[str, object]) -> TypeGuard[SavedServices]:
     return all(
         isinstance(entry, dict)
         and entry.get("start_type") in START_TYPES
-        and entry.get("state") in ACTIVE_STATES | {"stopped"}
+        and entry.get("state") in SAVED_STATES
         and isinstance(entry.get("order"), int)
         for entry in entries.values()
     )
@@ -137,7 +134,7 @@ def stop(session: Session, find: Find, is_protected: Callable[[str], bool], time
     return {
         "changed": bool(stopped),
         "before": dict.fromkeys([*to_stop, *left_running], "running"),
-        "after": dict.fromkeys(stopped, "stopped") | dict.fromkeys(left_running, "running"),
+        "after": {**dict.fromkeys(stopped, "stopped"), **dict.fromkeys(left_running, "running")},
         "running": to_stop,
         "left": left_running,
     }
@@ -226,7 +223,7 @@ def restore(session: Session, timeout: float) -> RestoredServices:
     return {"changed": True, "before": before, "after": after, "gone": gone}
 
 
-def _running_or_stopped(state: str) -> str:
+def _running_or_stopped(state: ServiceState) -> ServiceState:
     return "running" if state in ACTIVE_STATES else "stopped"
 
 

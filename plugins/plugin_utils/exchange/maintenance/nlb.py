@@ -22,10 +22,11 @@ import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from functools import cache
-from typing import Any, TypedDict
+from typing import Any, Final, TypedDict
 
 from ...formats.host import Rotation
 from ...formats.results import Result
+from ...formats.states import PoolState
 from ...hosts.computer import computer_name
 from ...hosts.console.commands import command
 from ...hosts.errors import Refused, Unreadable, WaitTimeout
@@ -46,11 +47,17 @@ _WMI_STATUS_QUERY = (
 # Every version has wlbs.exe, which Server 2003 also calls nlb.exe (V).
 PROGRAM = "wlbs"
 # The places of a host in the rotation.
-IN = "in"
-OUT = "out"
-DRAINING = "draining"
-UNKNOWN = "unknown"
-_ROTATION_BY_STATE = {"converging": IN, "converged": IN, "stopped": OUT, "suspended": OUT, "draining": DRAINING}
+IN: Final = "in"
+OUT: Final = "out"
+DRAINING: Final = "draining"
+UNKNOWN: Final = "unknown"
+_ROTATION_BY_STATE: dict[str, PoolState] = {
+    "converging": IN,
+    "converged": IN,
+    "stopped": OUT,
+    "suspended": OUT,
+    "draining": DRAINING,
+}
 _STATES_BY_PRECEDENCE = ("suspended", "stopped", "draining", "converging", "converged")
 # Seconds until the effect of a command that works at once (stop, suspend, resume) must be visible.
 _QUICK_COMMAND_SECONDS = 120.0
@@ -114,7 +121,7 @@ class Balancing:
         return bool(self.interfaces)
 
     @property
-    def rotation(self) -> str:
+    def rotation(self) -> PoolState:
         """Place in the rotation: in, out, draining or unknown."""
         return _ROTATION_BY_STATE.get(self.state, UNKNOWN)
 

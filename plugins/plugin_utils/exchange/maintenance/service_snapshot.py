@@ -21,6 +21,7 @@ from functools import cached_property, partial
 from typing import Final, TypeGuard
 
 from ...formats.state_files import SavedService, ServiceEntry
+from ...formats.states import ACTIVE_STATES, START_TYPES, STARTED_STATES
 from ...hosts.console.commands import LINE_LIMIT, command, quote
 from ...hosts.console.service_control import WORDS
 from ...hosts.errors import WaitTimeout
@@ -38,7 +39,6 @@ from ..state_files.server_record import (
     write_entries,
 )
 from .installer_wait import is_left_by_installer, wait_before_return
-from .interfering_services import ACTIVE_STATES, START_TYPES
 from .start_types import delayed_services, entry_to_save, saved_start_type
 
 _MAX_NAMED_SERVICES = 5
@@ -235,7 +235,7 @@ class ServiceSnapshot:
         """Return the services that ran when the state file was written, and do not run now."""
         services = ByName(services)
         ran_before = [name for name, saved in (self.state_file or {}).items() if saved["state"] in ACTIVE_STATES]
-        return [name for name in ran_before if name in services and services[name].state not in ("running", "paused")]
+        return [name for name in ran_before if name in services and services[name].state not in STARTED_STATES]
 
 
 def _start(session: Session, names: Sequence[str]) -> None:

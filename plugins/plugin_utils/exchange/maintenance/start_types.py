@@ -9,8 +9,10 @@ sc.exe removes that delay when it sets a service to "auto" [R]. Therefore the de
 from __future__ import annotations
 
 from collections.abc import Collection
+from typing import cast
 
 from ...formats.state_files import SavedService
+from ...formats.states import ServiceState, StartSetting, StartType
 from ...hosts.session import Session
 
 SERVICES_KEY = r"HKLM\SYSTEM\CurrentControlSet\Services"
@@ -22,7 +24,7 @@ def delayed_services(session: Session, names: Collection[str]) -> set[str]:
     return {name for name, key in zip(names, keys, strict=True) if key.value("DelayedAutostart", 0)}
 
 
-def entry_to_save(start_type: str | None, state: str, *, delayed: bool) -> SavedService:
+def entry_to_save(start_type: StartType | None, state: ServiceState, *, delayed: bool) -> SavedService:
     """Return the entry of a service for a state file."""
     entry: SavedService = {"start_type": start_type, "state": state}
     if delayed:
@@ -30,6 +32,9 @@ def entry_to_save(start_type: str | None, state: str, *, delayed: bool) -> Saved
     return entry
 
 
-def saved_start_type(saved: SavedService) -> str:
+def saved_start_type(saved: SavedService) -> StartSetting:
     """Return the start type to restore, in the words of a session."""
-    return "delayed" if saved["start_type"] == "auto" and saved.get("delayed") else str(saved["start_type"])
+    # A state file with an unknown start type is refused when it is read.
+    return (
+        "delayed" if saved["start_type"] == "auto" and saved.get("delayed") else cast("StartType", saved["start_type"])
+    )

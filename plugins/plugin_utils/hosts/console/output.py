@@ -12,6 +12,7 @@ from __future__ import annotations
 import re
 from dataclasses import dataclass
 
+from ...formats.states import START_TYPE_BY_NUMBER, STATE_BY_NUMBER, ServiceState, StartType
 from ..errors import Unreadable
 from ..models import RegistryValues
 
@@ -22,16 +23,6 @@ _REGISTRY_ROW = re.compile(
 )
 SERVICE_ROW = re.compile(r"^\s[^:]+:\s+(?P<number>[0-9a-fA-F]+)\s+\S")
 """Row of sc.exe with a number, such as the state of a service."""
-_STATES = {
-    1: "stopped",
-    2: "start_pending",
-    3: "stop_pending",
-    4: "running",
-    5: "continue_pending",
-    6: "pause_pending",
-    7: "paused",
-}
-_START_TYPES = {0: "boot", 1: "system", 2: "auto", 3: "manual", 4: "disabled"}
 _HASH_LENGTHS = {"md5": 32, "sha1": 40, "sha256": 64}
 _HIVES = {
     "HKLM": "HKEY_LOCAL_MACHINE",
@@ -111,20 +102,20 @@ def registry_data(kind: str, data: str) -> str | int | list[str]:
 # ---- sc.exe -----------------------------------------------------------------------------------------------
 
 
-def service_state(text: str) -> str:
+def service_state(text: str) -> ServiceState:
     """Return a service's state from ``sc query``: the second row with a number, whatever its title."""
     number = _service_number(text, 1)
     try:
-        return _STATES[number]
+        return STATE_BY_NUMBER[number]
     except KeyError:
         raise Unreadable(f"a service is in the unknown state {number}") from None
 
 
-def service_start_type(text: str) -> str:
+def service_start_type(text: str) -> StartType:
     """Return a service's start type from ``sc qc``, also the second row with a number [V, published output]."""
     number = _service_number(text, 1)
     try:
-        return _START_TYPES[number]
+        return START_TYPE_BY_NUMBER[number]
     except KeyError:
         raise Unreadable(f"a service has the unknown start type {number}") from None
 

@@ -8,6 +8,7 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING
 
+from ...formats.states import StartSetting
 from ..errors import CommandFailed, Refused, Unreadable
 from . import output as console
 from .commands import command, quote
@@ -67,7 +68,7 @@ def parse_dependents(text: str) -> list[str]:
     return names
 
 
-def set_start_type(session: Session, name: str, start_type: str) -> None:
+def set_start_type(session: Session, name: str, start_type: StartSetting) -> None:
     """Change the start type of a service. Raises Refused for a type that is not in ``WORDS``, and CommandFailed."""
     word = WORDS.get(start_type)
     if word is None:

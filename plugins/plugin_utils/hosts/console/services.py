@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from typing import TYPE_CHECKING
 
+from ...formats.states import ServiceState
 from ..errors import CommandFailed, Unreadable
 from ..models import Output, Service
 from . import output as console
@@ -144,7 +145,7 @@ def resume(session: Session, name: str, timeout: float) -> bool:
     return _control_and_wait(session, name, "continue", "running", timeout)
 
 
-def _control_and_wait(session: Session, name: str, verb: str, target_state: str, timeout: float) -> bool:
+def _control_and_wait(session: Session, name: str, verb: str, target_state: ServiceState, timeout: float) -> bool:
     if _read_service(session, name).state == target_state:
         return False
     output = session.control_service(name, verb)
@@ -165,7 +166,7 @@ def _service_reader(session: Session, name: str, known: Service | None) -> Calla
     return lambda: unused_readings.pop() if unused_readings else _read_service(session, name)
 
 
-def _read_if_in_state(session: Session, name: str, *states: str) -> Service | None:
+def _read_if_in_state(session: Session, name: str, *states: ServiceState) -> Service | None:
     service = _read_service(session, name)
     return service if service.state in states else None
 

@@ -13,11 +13,14 @@ from collections.abc import Iterable, Mapping
 from statistics import median
 from typing import Any
 
+from ...formats.states import StepName
 from ...rolling.data_format import Step
 from ...rolling.steps import duration
 from ..times import seconds_between
 
-_DEPEND_ON_UPDATE = frozenset({"install_update", "stage_package", "upgrade_connector", "update_addon"})
+_DEPEND_ON_UPDATE: frozenset[StepName] = frozenset(
+    {"install_update", "stage_package", "upgrade_connector", "update_addon"}
+)
 """Steps whose duration depends on the update. They are measured for each update."""
 
 Durations = dict[str, float]
@@ -59,7 +62,7 @@ def estimate_seconds(
 
     installer_minutes: by update, from the catalogue. measured_durations: the result of ``median_durations``.
     """
-    step_name = str(step["step"])
+    step_name = step["step"]
     step_object = str(step["object"])
     key = duration_key(step_name, step_object, upgrades=bool(step.get("upgrades")))
     has_own_estimate = step.get("seconds") and not step.get("upgrades")

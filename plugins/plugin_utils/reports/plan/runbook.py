@@ -11,6 +11,7 @@ from itertools import groupby
 from typing import NamedTuple
 
 from ...formats.rules import describe_wait
+from ...formats.states import StepName
 from ...rolling.data_format import Failback, Plan, Step, Turn
 from ...updates.kinds import kind_of
 from ...updates.rollback import rollback_plans
@@ -29,7 +30,7 @@ from .manual_tasks import completion_times, list_manual_tasks
 from .schedule import make_schedule, turn_steps
 from .window_fit import Clock, window_lines
 
-_DAG_FINISHING_STEPS = frozenset({"move_database_home", "remove_databases_note"})
+_DAG_FINISHING_STEPS: frozenset[StepName] = frozenset({"move_database_home", "remove_databases_note"})
 """Steps at the end of a DAG."""
 _SERVICE_PACK_CONDITIONS = (
     "You need full backups of all databases and system state backups of the servers and domain controllers, and you"

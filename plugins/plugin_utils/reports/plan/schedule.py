@@ -13,6 +13,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
 
+from ...formats.states import StepName
 from ...rolling.data_format import Plan, Step, Turn
 from ...rolling.steps import MOVES
 from ..data_format import Completion, OperatorTime, Period, Schedule, ScheduledOutage
@@ -24,7 +25,7 @@ from .group_completion import groups_finished_after
 _BY_HAND_KEYS = {"upgrade_connector": "setup", "upgrade_virtual_server": "upgrade"}
 """Name of a step -> key in the plan's ``by_hand`` that says whether an operator does it."""
 
-_STEPS_WITH_BY_HAND = ("update_addon", "prepare_directory")
+_STEPS_WITH_BY_HAND: tuple[StepName, ...] = ("update_addon", "prepare_directory")
 """Steps that say themselves whether an operator does them."""
 
 

@@ -9,6 +9,7 @@ from collections.abc import Mapping
 from typing import Any, Final
 
 from ...formats.host import Exchange
+from ...formats.states import LEVEL_STEPS
 from ..data_format import RecordedHost, RecordedStep, ServerLevel
 from ..scrub import scrub
 
@@ -35,7 +36,7 @@ class HostLevels:
     def add_level_after(self, step: RecordedStep) -> None:
         """Add the level that a step has left on its host. It counts until the host is read again."""
         entry = self._hosts.get(step["host"])
-        if entry is None or step["step"] not in ("install_update", "verify_host") or step["status"] != "ok":
+        if entry is None or step["step"] not in LEVEL_STEPS or step["status"] != "ok":
             return
         after = step.get("after") or {}
         level: ServerLevel = {}

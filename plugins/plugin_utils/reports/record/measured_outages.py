@@ -129,7 +129,7 @@ def _as_outages(gaps: Sequence[Gap], run: RunSoFar) -> list[RecordedOutage]:
 
 def _step_spans(run: RunSoFar) -> dict[int, Span]:
     """Return the times of the planned steps that have changed something, by their indexes."""
-    planned_returns = {
+    planned_returns: dict[tuple[str, str], int] = {
         (step["host"], step["step"]): step["index"]
         for step in run.plan["steps"]
         if step["step"] in (END_MAINTENANCE, JOIN_POOL)

@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
+from ...formats.states import StepPhase
 from ...rolling.data_format import Plan
 from ...rolling.steps import MOVES
 from ..data_format import Availability, RecordedOutage, RecordedStep
@@ -25,7 +26,7 @@ class VirtualServerOutages:
         """Virtual servers of the plan ("CLUSTER/GROUP")."""
         self._outages: dict[str, list[RecordedOutage]] = {}
         self._moves: dict[str, int] = {}
-        self._found_offline_phases: dict[str, str] = {}
+        self._found_offline_phases: dict[str, StepPhase] = {}
         """Virtual servers that were found offline, and have had no step yet -> the phase in which they come online."""
 
     def read_plan(self, plan: Plan) -> None:
@@ -41,7 +42,7 @@ class VirtualServerOutages:
             if step["step"] == "take_offline":
                 taken_offline.add(name)
             elif step["step"] == "bring_online" and name in self.planned_names - taken_offline:
-                self._found_offline_phases.setdefault(name, str(step["phase"]))
+                self._found_offline_phases.setdefault(name, step["phase"])
 
     def add_step(self, step: RecordedStep, events: Any, *, carried_out: bool) -> None:
         """Add the events of a step: a list of virtual_server, event (offline, online, moved) and at."""

@@ -9,11 +9,12 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 
 from ...dag.state import Dag
+from ...formats.states import StepName
 from ..data_format import ActiveCopy, DagScope, DatabaseMoves, Step
 from ..model import Model
 from ..steps import DATABASE_MOVES, duration
 
-_OUT_OF_SERVICE_STEPS = frozenset(
+_OUT_OF_SERVICE_STEPS: frozenset[StepName] = frozenset(
     {"begin_maintenance", "install_update", "restart_host", "verify_host", "end_maintenance"}
 )
 """Steps during which a server does not serve."""

@@ -14,8 +14,8 @@ from ...dag.activation import switchover_targets
 from ...dag.maintenance_checks import objections
 from ...dag.state import BLOCKED, HEALTHY, Dag, Member
 from ...formats.estate import Estate
+from ...formats.states import STARTED_PHASES
 from ...updates.procedures import PROCEDURES
-from ...updates.saved_progress import INSTALLER_STARTED_PHASES
 from ...updates.updates import Updates
 from ...wording.servers import short
 from ..data_format import Step
@@ -82,7 +82,7 @@ def with_failback_copies_ready(dag: Dag, hosts: Mapping[str, Host], original: Ma
     """
     for host in hosts.values():
         had_turn = host.state_file and (
-            host.is_updated or not INSTALLER_STARTED_PHASES.isdisjoint(host.installation_phases.values())
+            host.is_updated or any(phase in STARTED_PHASES for phase in host.installation_phases.values())
         )
         if had_turn and host.dag == dag.name and host.node and not dag.members[host.node].why_unavailable:
             failing_back = [

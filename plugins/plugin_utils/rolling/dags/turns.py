@@ -20,6 +20,7 @@ from ...dag.remedies import USE_STANDBY, raise_database_limit
 from ...dag.standby import client_access_objections
 from ...dag.state import Dag
 from ...formats.rules import Name
+from ...formats.states import OUT_OF_POOL, StepName, StepPhase
 from ...updates.problems import NoPlan, Problems, problem
 from ...wording.lists import summarise_names
 from ..data_format import Step, Turn
@@ -145,7 +146,7 @@ def dag_turns(draft: Draft, name: str) -> list[Turn]:
     waiting = [member for member, host in sorted(members.items()) if needs_turn(host) or member in interrupted_together]
     # Members that are already out of service, or out of their load-balanced pool.
     already_out = [member for member in waiting if draft.model.dags[name].members[member].why_unavailable]
-    already_out += [member for member in waiting if members[member].rotation in ("out", "draining")]
+    already_out += [member for member in waiting if members[member].rotation in OUT_OF_POOL]
     rules = PlacementRules(_with_all_members_back(draft, name), draft.model.original_places[name]["databases"])
     homes = rules.homes(_preferred_members(draft, name), waiting)
     at_once = draft.options.members_at_once
@@ -292,7 +293,7 @@ def _member_turn(draft: Draft, name: str, host: str, stage: Stage, remaining_cop
 
 
 def _add_switchover(
-    draft: Draft, step_name: str, host: str, dag: str, move: Move, phase: str, why: str, **extra: Any
+    draft: Draft, step_name: StepName, host: str, dag: str, move: Move, phase: StepPhase, why: str, **extra: Any
 ) -> Step:
     database, target = move
     before = {"active": draft.model.dags[dag].databases[database].active}

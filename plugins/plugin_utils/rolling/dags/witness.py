@@ -13,6 +13,7 @@ from collections.abc import Iterable, Sequence
 
 from ...dag.maintenance_checks import missing_member_advice
 from ...dag.state import Dag, Member
+from ...formats.states import INSTALLING_STEPS
 from ...updates.problems import NoPlan, problem
 from ...wording.servers import short
 from ..data_format import Turn
@@ -56,9 +57,7 @@ def check_witnesses(initial: Model, turns: dict[str, Turn]) -> None:
     """Refuse to update a witness server while a member is out of service that already was before the run."""
     for name, witness in witnesses_in_run(initial).items():
         witness_turn = turns.get(witness)
-        if witness_turn is None or not any(
-            step["step"] in ("install_update", "restart_host") for step in witness_turn["steps"]
-        ):
+        if witness_turn is None or not any(step["step"] in INSTALLING_STEPS for step in witness_turn["steps"]):
             continue
         host_of_member = {str(host.node): host.name for host in initial.hosts.values() if host.dag == name}
         dag = initial.dags[name]

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from ...formats.states import ServiceState
 from ...hosts.computer import computer_name
 from ...hosts.session import Session
 from ..cluster.configuration import NETWORK_NAME
@@ -14,7 +15,7 @@ from ..cluster.state_reader import read_cluster
 _IP_ADDRESS = "IP Address"
 
 
-def virtual_servers_on_node(session: Session, service: str) -> list[tuple[str, str, str]]:
+def virtual_servers_on_node(session: Session, service: ServiceState) -> list[tuple[str, str, str]]:
     """Return name, address and network name of the virtual servers that are in service on this node.
 
     ``service``: the state of the node's Cluster service.

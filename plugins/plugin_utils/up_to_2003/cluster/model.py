@@ -11,6 +11,7 @@ from typing import NotRequired, TypedDict
 
 from ...formats.cluster import ClusterFacts, GroupFacts, Hold, NodeFacts, ResourceFacts, ServerEvent
 from ...formats.incoming import read_as
+from ...formats.states import ClusterServiceState
 from ...wording.servers import same_server
 from .configuration import INFORMATION_STORE, Configuration
 from .state_words import StateWords
@@ -27,7 +28,7 @@ class ObservedState(TypedDict, total=False):
     resources: dict[str, str]
     """Of a group: resource -> its state."""
     possible_owners: list[str]
-    service: str
+    service: ClusterServiceState
     node: str
     """With ``service``: the states of the Cluster service and of its node."""
 
@@ -85,7 +86,7 @@ class Resource:
 class ClusterState:
     """A cluster as seen by one of its nodes. If the Cluster service does not run, only ``service`` is set."""
 
-    service: str
+    service: ClusterServiceState
     """State of the node's Cluster service, or ``absent``."""
     name: str | None = None
     quorum_resource: str | None = None

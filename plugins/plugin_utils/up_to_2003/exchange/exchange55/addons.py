@@ -20,15 +20,9 @@ from typing import Any
 from ....exchange.catalogue.load import fill_command_line, fill_folder
 from ....exchange.installer.install_checks import CONFLICTING_PROGRAMS, expected_package
 from ....exchange.installer.operator_call import Call, OperatorOptions, stop_if_call_only, wait_for_operator
-from ....exchange.installer.setup_job import (
-    DEFAULT_REMEDY,
-    ENDED_PHASES,
-    UNSTARTED_PHASES,
-    Limit,
-    SetupJob,
-    check_account,
-)
+from ....exchange.installer.setup_job import DEFAULT_REMEDY, Limit, SetupJob, check_account
 from ....formats.results import SetupOutcome
+from ....formats.states import ENDED_PHASES, UNSTARTED_PHASES
 from ....formats.update import Update
 from ....hosts.caller import Expected
 from ....hosts.console.commands import Raw, command, quote

@@ -18,12 +18,13 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ....exchange.installer.setup_job import UNSTARTED_PHASES, Limit, SetupJob, check_account
+from ....exchange.installer.setup_job import Limit, SetupJob, check_account
 from ....exchange.servers.exchange_info import SETUP_KEY, WINDOWS_KEY, read_version_facts
 from ....exchange.state_files.json_files import path_of, remove_json, write_json
 from ....formats.host import Exchange
 from ....formats.results import ServiceChanges, SetupOutcome
 from ....formats.state_files import SavedOptimizer
+from ....formats.states import BUSY_PHASES, UNSTARTED_PHASES
 from ....hosts import logs
 from ....hosts.console.commands import command, quote
 from ....hosts.errors import HostError, Refused, WaitTimeout
@@ -173,7 +174,7 @@ def restore(session: Session, timeout: float) -> ServiceChanges:
     if hangs and _core_services_run(session):
         # It hangs because it cannot start Key Management Server. By then it has started all others [V, Q263718].
         session.progress("the Performance Optimizer has not finished; starting the services that it left stopped")
-    elif _is_running(session) or setup_job.job.observe().phase in ("armed", "running"):
+    elif _is_running(session) or setup_job.job.observe().phase in BUSY_PHASES:
         session.progress("the Performance Optimizer is still running, and will start the services that it has stopped")
         return {"changed": False, "before": {}, "after": {}}
     before, missing_services = services55.start_again(session, state_file["stopped"], timeout, OPTIMIZER_FILE)

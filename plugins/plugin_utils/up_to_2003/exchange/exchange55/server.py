@@ -15,10 +15,10 @@ from functools import cache
 from typing import Any, TypedDict, TypeGuard
 
 from ....exchange.catalogue.builds import load_data
-from ....exchange.maintenance.interfering_services import ACTIVE_STATES, START_TYPES
 from ....exchange.state_files.json_files import path_of, read_json
 from ....formats.host import Exchange
 from ....formats.state_files import SavedOptimizer, SavedService
+from ....formats.states import SAVED_STATES, START_TYPES
 from ....formats.update import Update
 from ....hosts.errors import Unreadable
 from ....hosts.models import Service
@@ -205,7 +205,7 @@ def _are_services(entries: Mapping[str, object]) -> TypeGuard[dict[str, SavedSer
     return all(
         isinstance(entry, dict)
         and entry.get("start_type") in (*START_TYPES, None)
-        and entry.get("state") in ACTIVE_STATES | {"stopped"}
+        and entry.get("state") in SAVED_STATES
         for entry in entries.values()
     )
 

@@ -16,11 +16,11 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from fnmatch import fnmatchcase
 
-from ....exchange.maintenance.interfering_services import ACTIVE_STATES
 from ....exchange.maintenance.restore_services import SERVICE_ERRORS, restore_after_error, restore_each
 from ....exchange.state_files.json_files import path_of, remove_json, write_json
 from ....formats.results import RestoredServices, ServiceChanges
 from ....formats.state_files import SavedService
+from ....formats.states import ACTIVE_STATES, ServiceState
 from ....hosts.console.commands import Raw, command
 from ....hosts.errors import CommandFailed, Refused, WaitTimeout
 from ....hosts.models import Output, Service
@@ -145,7 +145,7 @@ def restore(session: Session, timeout: float) -> RestoredServices:
 
 def start_again(
     session: Session, saved: Mapping[str, SavedService], timeout: float, state_file: str
-) -> tuple[dict[str, str], list[str]]:
+) -> tuple[dict[str, ServiceState], list[str]]:
     """Start the services that ran before, in their order. Return their previous states, and the missing services.
 
     ``state_file``: file name of their state file for the message of CommandFailed, which lists all services that did
@@ -175,7 +175,7 @@ def start_again(
     return {name: _running_or_stopped(service) for name, service in services.items()}, missing_services
 
 
-def current_states(session: Session, names: Iterable[str]) -> dict[str, str]:
+def current_states(session: Session, names: Iterable[str]) -> dict[str, ServiceState]:
     """Return the state of each service as in a step: running or stopped. Services that do not exist are left out."""
     wanted = list(names)
     return {name: _running_or_stopped(service) for name, service in session.services(wanted).items()} if wanted else {}
@@ -255,5 +255,5 @@ def _is_core(name: str) -> bool:
     return name.casefold() in {core.casefold() for core in exchange55_data()["services"]["core"]}
 
 
-def _running_or_stopped(service: Service) -> str:
+def _running_or_stopped(service: Service) -> ServiceState:
     return "running" if service.state in ACTIVE_STATES else "stopped"

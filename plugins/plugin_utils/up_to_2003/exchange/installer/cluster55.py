@@ -22,6 +22,7 @@ from ....formats.cluster_node import NodeReport
 from ....formats.host import Exchange
 from ....formats.incoming import read_as
 from ....formats.results import GroupResult, ObjectState
+from ....formats.states import STABLE_STATES
 from ....formats.update import Update
 from ....hosts.caller import Expected
 from ....hosts.computer import CLUSTER_SERVICE, computer_name
@@ -104,7 +105,7 @@ def check_may_install(session: Session, update: Update, peers: Sequence[NodeRepo
     if service is None or (service.state == "stopped" and service.start_type == "disabled"):
         return
     this_node = computer_name(session)
-    if service.state not in ("running", "stopped"):
+    if service.state not in STABLE_STATES:
         raise Refused(
             f"{update['id']} is not installed: the Cluster service of {this_node} is {service.state}",
             remedy="Wait until its state is stable.",

@@ -16,19 +16,13 @@ from functools import partial
 from ....exchange.catalogue.load import fill_command_line, fill_folder
 from ....exchange.installer.install_checks import CONFLICTING_PROGRAMS, expected_package
 from ....exchange.installer.operator_call import Call, OperatorOptions, stop_if_call_only, wait_for_operator
-from ....exchange.installer.setup_job import (
-    DEFAULT_REMEDY,
-    ENDED_PHASES,
-    UNSTARTED_PHASES,
-    Limit,
-    SetupJob,
-    check_account,
-)
+from ....exchange.installer.setup_job import DEFAULT_REMEDY, Limit, SetupJob, check_account
 from ....exchange.installer.shares import OpenedShare
 from ....exchange.state_files.json_files import read_json, remove_json, write_json
 from ....formats.host import Connector
 from ....formats.results import SetupOutcome
 from ....formats.state_files import SavedConnector
+from ....formats.states import ENDED_PHASES, INACTIVE_STATES, UNSTARTED_PHASES
 from ....formats.update import Update
 from ....hosts.console.commands import Raw, check_name, command, quote
 from ....hosts.errors import CommandFailed, Refused, WaitTimeout
@@ -115,7 +109,7 @@ def upgrade(
         folder = source or rf"{session.run_path(update['id'])}\files\{connector_data()['package_folder']}"
         _check_may_start(session, update, before, maps_confirmed=maps_confirmed)
         if read_json(session, STATE_FILE) is None:
-            service_was_running = before["state"] not in ("stopped", "stop_pending")
+            service_was_running = before["state"] not in INACTIVE_STATES
             write_json(
                 session,
                 STATE_FILE,

@@ -21,12 +21,13 @@ from ....exchange.directory.entries import has_service_pack
 from ....exchange.directory.ldap_errors import DirectoryError
 from ....exchange.installer.operator_call import Call, OperatorOptions, wait_for_operator
 from ....exchange.installer.outcome import has_update
-from ....exchange.installer.setup_job import ENDED_PHASES, Limit, SetupJob, check_account
+from ....exchange.installer.setup_job import Limit, SetupJob, check_account
 from ....exchange.installer.virtual_server_troubles import Signs, attach, known_words, recent_events, recognise
 from ....exchange.servers.exchange_info import read_version_facts
 from ....formats.cluster import STAY_ONLINE_TYPES
 from ....formats.host import DirectoryServer, Exchange
 from ....formats.results import ObjectState
+from ....formats.states import ENDED_PHASES
 from ....formats.update import Update
 from ....hosts.caller import Caller, Expected
 from ....hosts.computer import computer_name

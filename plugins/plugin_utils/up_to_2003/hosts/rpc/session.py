@@ -15,6 +15,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
+from ....formats.states import StartSetting
 from ....hosts import diagnosis, recording
 from ....hosts.clock import Clock, RehearsalClock
 from ....hosts.console.combined_lines import split_answers
@@ -202,7 +203,7 @@ class RpcSession(ConnectedSession):
         """Return the services that depend on this one, running or not."""
         return self.attempt(lambda link: rpc_services.dependents(link.pipes, name))
 
-    def set_start_type(self, name: str, start_type: str) -> None:
+    def set_start_type(self, name: str, start_type: StartSetting) -> None:
         """Set the start type of a service: auto, manual or disabled."""
         self.alter(
             f"start type of service {name}: {start_type}",

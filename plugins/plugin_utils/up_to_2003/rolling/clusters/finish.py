@@ -12,6 +12,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Mapping
 
+from ....formats.states import StepName
 from ....rolling.data_format import Step
 from ....rolling.draft import Draft
 from ....rolling.model import Cluster, Group
@@ -69,7 +70,7 @@ def _failover_steps(draft: Draft, cluster_name: str, host: str) -> list[Step]:
         free_node = None if ready else _free_node(draft, cluster_name, waiting[0])
         if not ready and free_node and waiting[0] not in moved_aside:
             reason = f"{waiting[0]} moves to a free node first: the other virtual servers have to swap their nodes."
-            step_name = "move_home" if draft.options.failover_test == "none" else "failover_test"
+            step_name: StepName = "move_home" if draft.options.failover_test == "none" else "failover_test"
             steps.append(draft.add_group_move(step_name, host, cluster_name, waiting[0], free_node, "finish", reason))
             moved_aside.add(waiting[0])
             continue
@@ -198,7 +199,7 @@ def _failover_path(
     path = [*visits, home] if visits or home != current.owner else []
     if failover_test != "none" and not path and group not in (moved or ()):
         draft.notices.append(f"The failover of {group} is not tested: none of its other possible owners is free.")
-    step_name = "move_home" if failover_test == "none" else "failover_test"
+    step_name: StepName = "move_home" if failover_test == "none" else "failover_test"
     steps = []
     for node in path:
         reason = f"This tests that {group} comes online on {node}."

@@ -17,6 +17,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import replace
 
+from ....formats.states import BUSY_PHASES, ENDED_PHASES
 from ....rolling.draft import Draft
 from ....rolling.model import MIXED, OFFLINE, ONLINE, PARKED, Cluster, Group, Host
 from ....updates.kinds import kind_of
@@ -203,9 +204,7 @@ def _check_group(draft: Draft, cluster: Cluster, group: Group, problems: Problem
     elif without_service_pack or not cluster.has_saved_owners:
         condition = "completely offline" if group.state == OFFLINE else "only partly online"
         ended_setups = [
-            update_id
-            for update_id in owner.missing_updates
-            if owner.installation_phases.get(update_id) in ("finished", "interrupted")
+            update_id for update_id in owner.missing_updates if owner.installation_phases.get(update_id) in ENDED_PHASES
         ]
         cause = f"the setup of {ended_setups[0]} left it that way" if ended_setups else "this update did not cause that"
         problems.add(where, f"The group {group.name} is {condition}, and {cause}.", bring_online, "group-state")
@@ -224,7 +223,7 @@ def _is_caused_by_setup(owner: Host, group: Group, updates: Updates) -> bool:
         update_id for update_id in owner.missing_updates if kind_of(updates.by_id[update_id]).cluster55 == "in_place"
     ]
     return group.state in STATES_DURING_SETUP and any(
-        owner.installation_phases.get(update_id) in ("armed", "running") for update_id in service_packs
+        owner.installation_phases.get(update_id) in BUSY_PHASES for update_id in service_packs
     )
 
 

@@ -18,6 +18,7 @@ from __future__ import annotations
 
 from typing import Any
 
+from ....formats.states import StepName, StepPhase
 from ....rolling import host_turns
 from ....rolling.data_format import GroupLeft, Step, Turn
 from ....rolling.draft import Draft
@@ -279,7 +280,13 @@ def _bring_online_at_home(draft: Draft, cluster_name: str, host: str) -> list[St
 
 
 def _group_step(
-    draft: Draft, step_name: str, cluster_name: str, host: str, phase: str, reason: str, after: dict[str, Any]
+    draft: Draft,
+    step_name: StepName,
+    cluster_name: str,
+    host: str,
+    phase: StepPhase,
+    reason: str,
+    after: dict[str, Any],
 ) -> Step:
     """Add a step that takes the group offline or brings it online."""
     group = _exchange_group(draft.cluster(cluster_name))
@@ -300,7 +307,7 @@ def _group_step(
     return draft.add({**step, "changed": True, "node_host": hosts[group.owner]})
 
 
-def _move_step(draft: Draft, cluster_name: str, host: str, node: str, phase: str, reason: str) -> Step:
+def _move_step(draft: Draft, cluster_name: str, host: str, node: str, phase: StepPhase, reason: str) -> Step:
     group = _exchange_group(draft.cluster(cluster_name)).name
     hosts = draft.cluster(cluster_name).hosts
     return draft.add_group_move(

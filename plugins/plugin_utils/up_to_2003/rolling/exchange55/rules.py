@@ -17,6 +17,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+from ....formats.states import ServiceState
 from ....rolling.data_format import Step
 from ....rolling.model import MIXED, ONLINE, PARKED, Cluster, Host, Model
 from ....rolling.planners import Effect, require
@@ -142,7 +143,10 @@ def save_tuning(model: Model, step: Step, updates: Updates) -> None:
 def stop_exchange(model: Model, step: Step, updates: Updates) -> None:
     """Mark the services as saved and stopped."""
     state = _state_outside_cluster(model, step)
-    saved_services = {**dict.fromkeys(state.running, "running"), **(state.saved_services or {})}
+    saved_services: dict[str, ServiceState] = {
+        **dict.fromkeys(state.running, "running"),
+        **(state.saved_services or {}),
+    }
     model.change_host(step["host"], product_state=replace(state, running=(), saved_services=saved_services))
 
 

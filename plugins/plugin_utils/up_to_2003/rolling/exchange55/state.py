@@ -10,6 +10,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 
 from ....formats.host import HostFacts
+from ....formats.states import ServiceState
 from ....rolling.model import Host
 from ....updates.problems import Problems
 from ....updates.updates import Updates
@@ -27,7 +28,7 @@ class State55:
 
     running: tuple[str, ...] = ()
     """Services of Exchange that are not stopped."""
-    saved_services: Mapping[str, str] | None = None
+    saved_services: Mapping[str, ServiceState] | None = None
     """Services that an earlier run has stopped -> their state before."""
     optimizer: str | None = None
     """State of the Performance Optimizer in its state file: due, begun (an earlier run has started it), or None."""
@@ -78,11 +79,9 @@ def read_state(name: str, facts: HostFacts, updates: Updates, problems: Problems
         )
     # ``note`` is the state file with the services that an earlier run has stopped.
     state_file = exchange55.get("note")
-    saved_services = None
+    saved_services: dict[str, ServiceState] | None = None
     if state_file is not None:
-        saved_services = {
-            service: str((row or {}).get("state") or "running") for service, row in sorted(state_file.items())
-        }
+        saved_services = {service: (row or {}).get("state") or "running" for service, row in sorted(state_file.items())}
     return State55(
         running=tuple(sorted(exchange55.get("running") or {})),
         saved_services=saved_services,
