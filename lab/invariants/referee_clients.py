@@ -6,7 +6,7 @@
 That holds where servers cover for each other. It is judged only if a partner lacks the service through a fault
 that the run can see: Managed Availability has made its component inactive, or its health page answers with an error.
 Any other cause is the site's choice. The estate says what the operator accepts: the override of the check
-`client_cover`, or a health check that is set to `continue`.
+`client_cover`, that of `services_enabled` for a retired partner, or a health check that is set to `continue`.
 """
 
 from __future__ import annotations
@@ -51,10 +51,16 @@ class ClientReferee:
     def _lost_through_faults(self, name: str, taken: set[str]) -> list[str]:
         estate = self._world.estate
         settings = {**(estate.get("settings") or {}), **(estate["hosts"][name].get("settings") or {})}
-        overridden = [override.get("gate") for override in settings.get("mailops_exchange_overrides") or ()]
+        overrides = settings.get("mailops_exchange_overrides") or ()
+        overridden = [override.get("gate") for override in overrides]
         if "client_cover" in (*overridden, *estate["gates"]["overridden"]):
             return []
         faults = [fault for fault, setting in _SETTINGS.items() if settings.get(setting) != "continue"]
-        partners = [self._witness.clients(partner) for partner in self._witness.partners(name)]
+        retired = [
+            host for row in overrides if row.get("gate") == "services_enabled" for host in row.get("hosts") or ()
+        ]
+        partners = [
+            self._witness.clients(partner) for partner in self._witness.partners(name) if partner not in retired
+        ]
         lost = taken & self._witness.unserved(name)
         return sorted(service for service in lost if any(partner.get(service) in faults for partner in partners))

@@ -22,7 +22,7 @@ from ..plugin_utils.facts.host import HostRequest, facts_for_plan, read_host
 from ..plugin_utils.facts.shared_reads import describe_exchange, describe_skipped_connector, version_notices
 from ..plugin_utils.formats.action_results import FinalStateResult, HostInfoAdditions, HostInfoResult, ServerStateResult
 from ..plugin_utils.formats.host import Exchange, Leftovers, OtherRun
-from ..plugin_utils.gates.signed_statements import read_overrides
+from ..plugin_utils.gates.signed_statements import is_retired, read_overrides
 from ..plugin_utils.hosts.errors import Refused, Unreadable, sentence
 from ..plugin_utils.updates import task_updates
 from ..plugin_utils.updates.saved_progress import SETUP_AT_WORK
@@ -74,7 +74,7 @@ class ActionModule(UpdateAction, ServerNameAction):
                 row |= {"check": None, "answer": {"problem": obstacle[0], "remedy": obstacle[1]}}
         if facts["gate_facts"] is not None:
             facts["gate_facts"]["account"] = self.job_account()
-        if disabled_services(exchange) and self._is_retired():
+        if self._is_retired(exchange):
             facts["retired"] = True
         plan_facts = facts_for_plan(facts, options["front_end"], internet_facing=options["internet_facing"])
         if options["only_state"]:
@@ -117,15 +117,11 @@ class ActionModule(UpdateAction, ServerNameAction):
                 return dict(FinalStateResult(state_facts=result["found"], msg=result["msg"]))
             return dict(result)
 
-    def _is_retired(self) -> bool:
-        """Return whether the operator has overridden the check on disabled services for this host."""
+    def _is_retired(self, exchange: Exchange) -> bool:
         # The preflight checks report a mistake in the setting.
         with suppress(Refused):
-            return any(
-                not override.hosts or self._host_name.casefold() in map(str.casefold, override.hosts)
-                for override in read_overrides(self._setting(self._task_variables, "overrides"))
-                if override.gate == "services_enabled"
-            )
+            overrides = read_overrides(self._setting(self._task_variables, "overrides"))
+            return is_retired(self._host_name, overrides, has_disabled_services=bool(disabled_services(exchange)))
         return False
 
     def _read_when_reachable(self, session: Session, seconds: float, read: Any) -> Any:

@@ -1,7 +1,7 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Filters: the servers whose health is read again, and the other members of a load balancer's pool."""
+"""Filters: the servers whose health or services are read again, and the other members of a load balancer's pool."""
 
 from __future__ import annotations
 
@@ -9,6 +9,8 @@ from collections.abc import Callable, Iterable, Mapping
 from typing import Any
 
 from ansible_collections.mailops.exchange.plugins.filter.settings import setting
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.guards.client_cover import covers_alone
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.clients import ClientServer
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.estate import Estate, with_complete_facts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.run.locked_servers import servers_to_lock
 from ansible_collections.mailops.exchange.plugins.plugin_utils.run.progress import ROTATION, STATE
@@ -29,6 +31,12 @@ def to_recheck(host: str, facts: Mapping[str, Any], estate: Estate | None) -> li
         if "exchange" in host_facts and is_modern(host_facts["exchange"])
     ]
     return hosts + [name for name in servers_to_lock(modern, estate) if name not in estate["hosts"]]
+
+
+def shows_cover(reading: Mapping[str, object], partner: str, host: str, servers: Iterable[ClientServer]) -> bool:
+    """Return whether the reading of a partner makes it needless to read the other partners of a host."""
+    by_host = {server["host"]: server for server in servers}
+    return covers_alone(by_host[host], by_host[partner], reading)
 
 
 def without_skipped(results: Mapping[str, Mapping[str, Any]]) -> dict[str, Mapping[str, Any]]:
@@ -66,4 +74,9 @@ class FilterModule:
 
     def filters(self) -> dict[str, Callable[..., Any]]:
         """Return the filters by name."""
-        return {"to_recheck": to_recheck, "without_skipped": without_skipped, "pool_members": pool_members}
+        return {
+            "to_recheck": to_recheck,
+            "shows_cover": shows_cover,
+            "without_skipped": without_skipped,
+            "pool_members": pool_members,
+        }

@@ -11,7 +11,7 @@ from ..dag import client_cover
 from ..exchange.servers.client_services import stopped_protocol_services
 from ..formats.clients import InventoryHost
 from ..formats.host import HostFacts
-from ..gates.signed_statements import Override
+from ..gates.signed_statements import Override, is_retired
 from ..hosts.addresses import without_brackets
 from ..settings.scopes import by_setting, value_of
 from ..settings.server_names import computer_of
@@ -47,6 +47,7 @@ class ClientInventoryAction(ControlAction):
                     "optional": _optional_services(facts[host]) if exchange else None,
                     "stopped": stopped_protocol_services(facts[host]) if exchange else None,
                     "in_run": host in facts,
+                    "retired": facts[host].get("retired", False) if exchange else is_retired(host, overrides),
                     "accepts": accepts,
                     "override": _override_reason(host, overrides),
                 },
@@ -66,7 +67,7 @@ def _optional_services(facts: HostFacts) -> list[str]:
 
 def _override_reason(host: str, overrides: Sequence[Override]) -> str | None:
     for override in overrides:
-        is_for_host = not override.hosts or host.casefold() in {name.casefold() for name in override.hosts}
+        is_for_host = not override.hosts or override.names(host)
         if override.gate == client_cover.CHECK and is_for_host:
             return override.reason
     return None

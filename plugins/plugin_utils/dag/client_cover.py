@@ -103,11 +103,6 @@ def _may_be_gone(server: ClientServer) -> bool:
     return server["inactive"] is None and not server.get("in_run")
 
 
-def has_stopped_by_fault(server: ClientServer) -> bool:
-    """Return whether the Windows service of a protocol is stopped, and not by the site's choice."""
-    return any(service["is_fault"] for service in (server["stopped"] or {}).values())
-
-
 def lost_services(server: ClientServer, partners: Sequence[ClientServer]) -> list[str]:
     """Return what a server serves now, and none of these partners does."""
     if server["inactive"] is None:
@@ -118,6 +113,12 @@ def lost_services(server: ClientServer, partners: Sequence[ClientServer]) -> lis
         if may_serve(server, service) and _is_in_use(server, service)
         if not _is_covered(service, partners)
     ]
+
+
+def covers_everything(server: ClientServer, partners: Sequence[ClientServer]) -> bool:
+    """Return whether the partners that were read serve all that a server may serve, whatever its own state is."""
+    read = [partner for partner in partners if partner["inactive"] is not None]
+    return not lost_services({**server, "inactive": {}, "errors": {}}, read)
 
 
 def find_faults(server: ClientServer, partners: Sequence[ClientServer]) -> list[Fault]:
@@ -225,7 +226,7 @@ def _faults(partner: ClientServer, service: str, accepted: Collection[str]) -> I
     requesters = {requester for _component, requester in requests}
     windows_service = SERVICES[service].windows_service
     stopped = (partner["stopped"] or {}).get(windows_service)
-    if not is_meant_to_serve or (stopped and not stopped["is_fault"]):
+    if partner.get("retired") or not is_meant_to_serve or (stopped and not stopped["is_fault"]):
         return
     name = partner["name"]
     shown = partner["host"] or name

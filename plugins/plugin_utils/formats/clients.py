@@ -30,6 +30,8 @@ class InventoryHost(TypedDict):
     stopped: dict[str, StoppedService] | None
     """The Windows services of its protocols that do not run. None if that is unknown."""
     in_run: NotRequired[bool]
+    retired: NotRequired[bool]
+    """True if whatever it does not serve is switched off on purpose."""
     accepts: list[str]
     """Of ``web`` and ``components``: the health checks whose failure the site has set to ``continue``."""
     override: str | None
@@ -75,4 +77,4 @@ class PlannedClients(TypedDict):
     servers: list[ClientServer]
     outages: list[ClientOutage]
     to_read_again: dict[str, list[str]]
-    """Host -> those of it and its partners whose services are read again before it leaves, as one was stopped."""
+    """Host -> its partners in the run, and then itself. Before it leaves, they are read until one covers for it."""

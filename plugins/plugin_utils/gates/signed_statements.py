@@ -86,6 +86,22 @@ class Override:
     hosts: tuple[str, ...] = ()
     """Empty for all hosts."""
 
+    def names(self, host: str) -> bool:
+        """Return whether ``hosts`` has this host."""
+        return host.casefold() in map(str.casefold, self.hosts)
+
+
+def is_retired(host: str, overrides: Sequence[Override], *, has_disabled_services: bool = False) -> bool:
+    """Return whether an override of ``services_enabled`` says that a server's Exchange is switched off on purpose.
+
+    An override for all hosts says so only of a server with disabled services, so that it hides no dead one.
+    """
+    return any(
+        override.names(host) if override.hosts else has_disabled_services
+        for override in overrides
+        if override.gate == "services_enabled"
+    )
+
 
 def read_statements(given: Any) -> list[Statement]:
     """Return the statements. Raises Refused for the first incomplete one, with its position."""

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from ..dag.client_cover import after_return, client_outages, find_partners, has_stopped_by_fault, merge_outages
+from ..dag.client_cover import after_return, client_outages, find_partners, merge_outages
 from ..formats.clients import ClientOutage, ClientServer, PlannedClients
 from .data_format import Plan
 
@@ -24,7 +24,7 @@ def plan_clients(plan: Plan, found: Sequence[ClientServer]) -> PlannedClients:
             partners = find_partners(server, servers)
             outages += client_outages(server, partners, leaving)
             staying = [partner for partner in partners if partner["host"] not in leaving]
-            with_faults = [str(other["host"]) for other in (server, *staying) if has_stopped_by_fault(other)]
-            if staying and with_faults:
-                to_read_again[str(server["host"])] = with_faults
+            if staying:
+                in_run = [other for other in (*staying, server) if other.get("in_run")]
+                to_read_again[str(server["host"])] = [str(other["host"]) for other in in_run]
     return {"servers": servers, "outages": merge_outages(outages), "to_read_again": to_read_again}

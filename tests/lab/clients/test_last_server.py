@@ -175,6 +175,23 @@ def test_a_partner_whose_service_is_stopped_is_no_cover(tmp_path: Path) -> None:
         assert (run.record["server_states"]["ex1"], run.record["no_mail"]) == ("stopped", {})
 
 
+def test_a_service_that_stops_after_the_plan_counts_too(tmp_path: Path) -> None:
+    with lab_of(pair({}), tmp_path) as lab:
+        when_partner_is_read(lab, 1, lambda: stop_service(lab, "ex1", FRONT_END))
+        run = lab.run()
+        type_commands(lab, "ex1", [f"Start-Service {FRONT_END}"])
+        assert check_of(run) == "passed"
+        assert_stays_in_service(lab, run, FRONT_END)
+
+
+def test_a_retired_partner_holds_nobody_back(tmp_path: Path) -> None:
+    retired = {"mailops_exchange_overrides": [{"gate": "services_enabled", "hosts": ["ex1"], "reason": "It goes."}]}
+    with lab_of(pair({"start_types": {"W3SVC": "manual"}}, dags={}, settings=retired), tmp_path) as lab:
+        stop_service(lab, "ex1", "W3SVC")
+        run = lab.run()
+        assert (run.outcome, lab.world.referee.report()["installations"]["ex2"]) == ("done", 1)
+
+
 @pytest.mark.parametrize("since_the_plan", ["started", "unreadable"])
 def test_only_a_second_reading_of_its_services_refuses(tmp_path: Path, since_the_plan: str) -> None:
     changes = {

@@ -13,6 +13,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.dag import client
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers.health_pages import is_error
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.clients import ClientServer
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.incoming import read_as
+from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.signed_statements import Override, is_retired
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.clients import plan_clients
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.data_format import read_plan
 
@@ -36,6 +37,13 @@ STOPPED = front_end(is_fault=True, is_disabled=False)
 CASES: dict[str, tuple[dict[str, Any], list[dict[str, Any]], list[str], bool]] = {
     "healthy": ({}, [{}], [], False),
     "Managed Availability": ({}, [NO_OUTLOOK], ["mapi"], True),
+    "a retired partner": (
+        {},
+        [{**NO_OUTLOOK, **OWA_FAILS, **STOPPED, "retired": True}],
+        ["owa", "mapi", "smtp"],
+        False,
+    ),
+    "one is retired, one has a fault": ({}, [{**STOPPED, "retired": True}, STOPPED], ["smtp"], True),
     "a third server covers": ({}, [NO_OUTLOOK, {}], [], False),
     "it does not serve that itself": (NO_OUTLOOK, [NO_OUTLOOK], [], False),
     "the site's choice": ({}, [{"inactive": {"MapiProxy": CHOICE}}], ["mapi"], False),
@@ -138,7 +146,7 @@ def test_an_outage_names_only_the_servers_that_leave_and_serve():
 def test_a_stopped_service_has_its_own_remedy(is_disabled, words):
     partner = server("b", **front_end(is_fault=True, is_disabled=is_disabled))
     (fault,) = client_cover.find_faults(server("a"), [partner])
-    assert client_cover.has_stopped_by_fault(partner) and fault.is_stopped_service
+    assert fault.is_stopped_service
     assert words in fault.remedy
 
 
@@ -171,3 +179,17 @@ def test_the_faults_of_a_large_site_fit_on_a_screen() -> None:
     faults = client_cover.find_faults(server("a"), [server(f"ex{number}", **NO_OUTLOOK) for number in range(160)])
     for text in (client_cover.describe_faults(faults), client_cover.describe_remedy(faults)):
         assert len(text) < 1200 and "and 154 more" in text
+
+
+@pytest.mark.parametrize(
+    ("gate", "hosts", "is_disabled", "expected"),
+    [
+        ("services_enabled", ("EX1",), False, True),
+        ("services_enabled", ("ex2",), True, False),
+        ("services_enabled", (), True, True),
+        ("services_enabled", (), False, False),
+        ("clock", ("ex1",), True, False),
+    ],
+)
+def test_who_is_retired(gate, hosts, is_disabled, expected):
+    assert is_retired("ex1", [Override(gate, "agreed", hosts)], has_disabled_services=is_disabled) is expected

@@ -11,6 +11,7 @@ import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.guards.client_cover import (
     check_planned,
+    covers_alone,
     warn_unplanned,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.clients import ClientServer, InventoryHost
@@ -43,6 +44,7 @@ class Site:
     planned_stop: dict | None = None
     """How the plan has found the service for incoming mail on ex2."""
     service_now: tuple[str, str] | None = None
+    is_retired: bool = False
     dag: list[str] = field(default_factory=list)
     pool: list[str] = field(default_factory=list)
 
@@ -69,6 +71,8 @@ class Site:
         servers = [read_as(ClientServer, {**usual, "name": name, "host": name.lower()}, name) for name in self.names]
         if self.planned_stop:
             servers[1]["stopped"] = {SMTP: self.planned_stop}
+        if self.is_retired:
+            servers[1]["retired"] = True
         readings = []
         if self.service_now:
             state, start_type = self.service_now
@@ -102,6 +106,12 @@ PLANNED = {
     "no cmdlets": (Site([[NO_CMDLETS]]), None, 0),
     "no cmdlets after the proof": (Site([[FAULT, NO_CMDLETS]]), REFUSED, 300),
     "a service is still stopped": (stopped(("stopped", "auto")), REFUSED, 0),
+    "a service has stopped since the plan": (Site([[HEALTHY]], service_now=("stopped", "auto")), REFUSED, 0),
+    "it has stopped on a retired partner": (
+        Site([[HEALTHY]], service_now=("stopped", "auto"), is_retired=True),
+        NO_MAIL,
+        0,
+    ),
     "a service runs again": (stopped(("running", "auto")), [], 0),
     "a service was not read again": (stopped(None), [], 0),
     "a service is off on purpose": (stopped(None, is_fault=False), NO_MAIL, 0),
@@ -131,6 +141,22 @@ def test_one_healthy_partner_is_enough_to_read(partners, cmdlets):
     session, shell = site.connect()
     check_planned(session, shell, site.plan())
     assert len(shell.asked) == cmdlets
+
+
+@pytest.mark.parametrize(
+    ("service_now", "inactive", "expected"),
+    [
+        (("running", "auto"), {}, True),
+        (("stopped", "auto"), {}, False),
+        (("running", "auto"), {"MapiProxy": ["Sidelined"]}, False),
+        (None, {}, False),
+    ],
+)
+def test_services_are_read_until_a_partner_serves_everything(service_now, inactive, expected):
+    plan = Site([[HEALTHY]], service_now=service_now).plan()
+    partner, server = plan["servers"]
+    (reading,) = plan["readings"] or [{"unreachable": True}]
+    assert covers_alone(server, {**partner, "inactive": inactive}, reading) is expected
 
 
 def test_one_of_two_stopped_services_runs_again():

@@ -99,8 +99,7 @@ class CoverGuard:
         try:
             for partner in (partner for partner in partners if partner["host"] not in self.wave):
                 staying.append(read_again(self.shell, partner))
-                read = [other for other in staying if other["inactive"] is not None]
-                if not client_cover.lost_services({**self.server, "inactive": {}, "errors": {}}, read):
+                if client_cover.covers_everything(self.server, staying):
                     return Cover()
             if not partners:
                 return Cover()
@@ -124,14 +123,24 @@ def check_planned(session: Session, shell: ExchangeShell, given: CoverToCheck) -
     return CoverGuard(session, shell, server, servers, given["wave"]).check() if server else None
 
 
+def covers_alone(server: ClientServer, partner: ClientServer, reading: Mapping[str, object]) -> bool:
+    """Return whether ``exchange_info`` has shown that a partner of the plan still serves all that a server does."""
+    if not reading.get("exchange"):
+        return False
+    unread_server = _with_present_services(server, {})
+    return client_cover.covers_everything(unread_server, [_with_present_services(partner, reading)])
+
+
 def _with_present_services(server: ClientServer, reading: Mapping[str, object]) -> ClientServer:
     """Return a server of the plan with its services from ``exchange_info``. The plan alone proves no fault any more."""
-    if not client_cover.has_stopped_by_fault(server):
-        return server
+    in_plan = server["stopped"] or {}
     stopped = stopped_protocol_services(read_host_facts(reading, "cover.readings"))
-    for name, planned in (server["stopped"] or {}).items():
+    if stopped is None:
+        by_choice = {name: known for name, known in in_plan.items() if server.get("retired") or not known["is_fault"]}
+        return {**server, "stopped": by_choice}
+    for name, planned in in_plan.items():
         # Only the facts behind the plan show who has disabled a service.
-        if stopped and name in stopped and stopped[name]["is_disabled"] and planned["is_disabled"]:
+        if name in stopped and stopped[name]["is_disabled"] and planned["is_disabled"]:
             stopped[name] = planned
     return {**server, "stopped": stopped}
 

@@ -15,7 +15,7 @@ from ...dag.client_cover import SERVICES, WHOLE_SERVER, find_partners
 from ...formats.clients import ClientServer, InventoryHost, StoppedService
 from ...formats.host import HostFacts
 from ...formats.incoming import read_as
-from ...updates.serving import disabled_services, find_stopped_services, is_meant_to_run
+from ...updates.serving import find_stopped_services, is_meant_to_run
 from ...wording.names import ByName
 from ...wording.servers import short
 from ..catalogue.modern_exchange import product_and_cu
@@ -97,10 +97,9 @@ def stopped_protocol_services(facts: HostFacts) -> dict[str, StoppedService] | N
     if stopped is None:
         return None
     services = ByName(exchange["services"])
-    is_retired = facts.get("retired") and disabled_services(exchange)
     return {
         name: {
-            "is_fault": not is_retired and is_meant_to_run(facts, name),
+            "is_fault": is_meant_to_run(facts, name),
             "is_disabled": services[name].get("start_type") == "disabled",
         }
         for name in stopped
