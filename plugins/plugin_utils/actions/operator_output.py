@@ -5,6 +5,11 @@
 
 from __future__ import annotations
 
+import os
+import select
+import sys
+from collections.abc import Sequence
+from contextlib import suppress
 from typing import Any
 
 from ansible import constants
@@ -16,3 +21,26 @@ def show(display: Any, text: str, **options: Any) -> None:
     if "json" in callback.rpartition(".")[2]:
         options["stderr"] = True
     display.display(text, **options)
+
+
+def show_last_lines(display: Any, lines: Sequence[str]) -> None:
+    """Display lines at once. They go to the terminal if nobody reads the output any more: Ctrl-C also ends ``tee``."""
+    for line in lines:
+        _replace_broken_pipes()
+        with suppress(BrokenPipeError):
+            show(display, line)
+            sys.stdout.flush()
+
+
+def _replace_broken_pipes() -> None:
+    outputs = select.poll()
+    for descriptor in (1, 2):
+        outputs.register(descriptor, select.POLLOUT)
+    for descriptor, events in outputs.poll(0):
+        if events & (select.POLLERR | select.POLLHUP):
+            try:
+                terminal = os.open("/dev/tty", os.O_WRONLY)
+            except OSError:
+                terminal = os.dup(2)
+            os.dup2(terminal, descriptor)
+            os.close(terminal)

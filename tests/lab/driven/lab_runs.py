@@ -23,9 +23,14 @@ from unittest.mock import patch
 from ansible_collections.mailops.exchange.lab.rehearsal.inventory import inventory, write_files
 from ansible_collections.mailops.exchange.lab.rehearsal.settle import settle
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
-from ansible_collections.mailops.exchange.plugins.callback.change_record import CallbackModule, now
+from ansible_collections.mailops.exchange.plugins.callback.change_record import CallbackModule
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import run_identity
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.custom_tasks.unreachable_tasks import WATCH
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.recording.playbook_record import (
+    PlaybookRecord,
+    now,
+)
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.recording.record_files import RecordFiles
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.data_format import read_record
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.folder import RecordFolder
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.next_step import Situation
@@ -53,8 +58,8 @@ class _Recorder(CallbackModule):
         self.errors: list[Exception] = []
 
     def _begin(self) -> None:
-        self._record = Record(now(), run_id=str(uuid.uuid4()), check_mode=self._check, earlier=lambda: self._saved)
-        self._files = RecordFolder(os.environ[RECORD_DIR])
+        record = Record(now(), run_id=str(uuid.uuid4()), check_mode=self._check, earlier=lambda: self._saved)
+        self._current = RecordFiles(PlaybookRecord(record), RecordFolder(os.environ[RECORD_DIR]), self._safely)
 
     def v2_playbook_on_start(self, playbook: Any) -> None:
         return None
@@ -103,8 +108,7 @@ class _Recorder(CallbackModule):
     def end(self, failed: set[str], unreachable: set[str]) -> dict[str, Any]:
         """Return the record at the end of the run."""
         record = self._record
-        assert record is not None
-        self._has_collection_task = True
+        self._playbook.has_collection_task = True
         self._complete(failed | unreachable)
         return record.to_dict()
 
@@ -243,7 +247,6 @@ class Bench:
             record = recorder.end(executor.failed, executor.unreachable)
         except Killed:
             killed = True
-            assert recorder._record is not None
             record = recorder._record.to_dict()
         finally:
             self.world.kill_controller = None
@@ -252,7 +255,7 @@ class Bench:
             raise recorder.errors[0]
         assert_plan_order(record)
         ended = Ended(record, recorder.last_plan, self.world.journal.entries[begun:], killed, executor.said)
-        ended.earlier = [each.record.to_dict() for each in recorder._finished]
+        ended.earlier = [each.playbook.record.to_dict() for each in recorder._finished]
         ended.situation = recorder._record.situation(record)
         if isinstance(executor, InProcess):
             ended.status, ended.files = executor.status, executor.files

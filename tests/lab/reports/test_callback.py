@@ -17,10 +17,10 @@ import pytest
 import yaml
 
 from ansible_collections.mailops.exchange.plugins.callback.change_record import (
-    ABORTED,
     CallbackModule,
     collection_version,
 )
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.recording.playbook_record import ABORTED
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.runbook import runbook
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.schedule import make_schedule
 from ansible_collections.mailops.exchange.tests.lab.reports.callback_site import PLUGINS, prepared, say, site
@@ -313,6 +313,7 @@ def test_a_plan_that_goes_on_with_another_keeps_its_digest(tmp_path: Path, monke
         # A separate run each time.
         callback = CallbackModule()
         monkeypatch.setattr(callback, "get_option", lambda name: str(tmp_path))
+        callback._begin()
         callback._write_plan({"plan": {**plan, "digest": digest}, "schedule": schedule})
     assert json.loads((tmp_path / "plan.json").read_text())["earlier_digests"] == ["1" * 64, "2" * 64]
     (tmp_path / "plan.json").write_text("no plan")

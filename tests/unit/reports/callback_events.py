@@ -29,8 +29,8 @@ class Command:
         vars(self.callback).update(
             get_option={"directory": str(folder)}.get,
             _display=SimpleNamespace(display=self.said.append, warning=pytest.fail),
-            _install_signal_handlers=lambda: None,
         )
+        vars(self.callback._early_end).update(watch=lambda: None)
         self.callback.v2_playbook_on_start(None)
 
     def play(self, path: Path, line: int, *, own_play: bool = False) -> None:

@@ -54,7 +54,6 @@ def write(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Any:
         callback = CallbackModule()
         monkeypatch.setattr(callback, "get_option", lambda name: str(tmp_path))
         callback._begin()
-        assert callback._record is not None
         callback._record.started_by(user="rossi", control_node="ctl1")
         callback._record.preflight_checked(gates, "2026-11-20T09:00:00.000Z")
         told = {"plan": plan, "schedule": make_schedule(plan, {}), "repeated": repeated}
@@ -168,7 +167,8 @@ def test_the_plan_has_the_verdict_of_the_preflight_run_before_it(
     (tmp_path / "record.json").write_text(json.dumps(record))
     callback = CallbackModule()
     monkeypatch.setattr(callback, "get_option", lambda name: str(tmp_path))
-    callback._requested_updates = ["newest"]
+    callback._begin()
+    callback._playbook.requested_updates = ["newest"]
     callback._write_plan({"plan": plan, "schedule": make_schedule(plan, {}), "rollback": rollback_of_plan(plan, [])})
     page = (tmp_path / "plan.html").read_text()
     assert ["passed (1 OK)" in page, "backed up last night" in page] == [found, found]
@@ -288,8 +288,9 @@ def test_a_default_folder_owned_by_another_user_is_reported(
     monkeypatch.setattr(change_record, "record_folder", lambda: tmp_path)
     monkeypatch.setattr(callback._display, "warning", said.append)
     monkeypatch.setattr(Path, "stat", of)
+    callback._begin()
     for name in ("a", "b"):
-        callback._write_files({name: ""}, None)
+        callback._files._write_files({name: ""}, None)
     assert ["which belongs to user 54321" in each for each in said] == [True] * warned
 
 

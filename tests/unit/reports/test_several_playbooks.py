@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
@@ -16,12 +15,10 @@ from ansible_collections.mailops.exchange.tests.unit.reports.callback_events imp
 
 
 @pytest.fixture
-def command(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Command]:
+def command(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Command:
     monkeypatch.setattr(playbook_starts, "_first_lines", {})
     monkeypatch.setattr(WATCH, "active", False)
-    made = Command(tmp_path)
-    yield made
-    made.callback._playbook_has_ended = True
+    return Command(tmp_path)
 
 
 def test_imported_playbooks_have_a_record_and_a_summary_each(command: Command) -> None:
@@ -99,10 +96,9 @@ def test_a_result_that_only_resembles_facts_does_not_disturb_the_record(tmp_path
 def test_a_run_that_is_stopped_while_it_reads_the_servers_says_how_to_continue(
     command: Command, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("signal.signal", lambda number, handler: None)
     monkeypatch.setattr("sys.argv", ["ansible-playbook", "mailops.exchange.apply"])
     command.play(playbook_starts.START, 7)
     command.task("n1")
-    command.callback._interrupted = True
+    command.callback._early_end.by_signal = True
     command.callback._end_early()
     assert command.said[-1] == "To continue, rerun:\n  ansible-playbook mailops.exchange.apply"

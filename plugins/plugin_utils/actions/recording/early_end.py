@@ -1,0 +1,80 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Give the record the last word when a run ends early. Ansible has no callback for that."""
+
+from __future__ import annotations
+
+import atexit
+import os
+import signal
+import threading
+from collections.abc import Callable
+from types import FrameType
+from typing import Any
+
+SECONDS_TO_EXIT = 3.0
+"""How long the last lines wait for Ansible's own after Ctrl-C. It hangs if a worker has died with a queue's lock."""
+
+
+class EarlyEnd:
+    """Calls a function at the exit, before a kill, and if Ansible hangs after Ctrl-C. It may be called repeatedly."""
+
+    def __init__(self, end: Callable[[], None]) -> None:
+        self.by_signal = False
+        self.is_overdue = False
+        """True if Ansible still runs long after Ctrl-C."""
+        self._end = end
+        self._main_process = 0
+        self._earlier_handlers: dict[int, Any] = {}
+
+    def watch(self) -> None:
+        """Install the handlers, once."""
+        if self._main_process or threading.current_thread() is not threading.main_thread():
+            return
+        self._main_process = os.getpid()
+        atexit.register(self._end_undisturbed)
+        # A closed terminal, or a lost connection to it, sends SIGHUP, which `nohup` ignores.
+        for number in (signal.SIGTERM, signal.SIGHUP, signal.SIGINT):
+            self._intercept(number)
+
+    def _intercept(self, number: int) -> None:
+        if signal.getsignal(number) not in (signal.SIG_IGN, self._on_signal):
+            self._earlier_handlers[number] = signal.signal(number, self._on_signal)
+
+    def _on_signal(self, number: int, frame: FrameType | None) -> None:
+        is_first_interrupt = number == signal.SIGINT and not self.by_signal
+        self.by_signal = True
+        if os.getpid() != self._main_process:
+            self._pass_on(number, frame)
+        elif is_first_interrupt:
+            timer = threading.Timer(SECONDS_TO_EXIT, self._end_overdue)
+            timer.daemon = True
+            timer.start()
+            try:
+                self._pass_on(number, frame)
+            finally:
+                # Ansible's handler lets a second Ctrl-C kill the process.
+                self._intercept(number)
+        else:
+            self._end_undisturbed()
+            self._pass_on(number, frame)
+
+    def _pass_on(self, number: int, frame: FrameType | None) -> None:
+        earlier_handler = self._earlier_handlers[number]
+        if callable(earlier_handler):
+            earlier_handler(number, frame)
+        else:
+            signal.signal(number, signal.SIG_DFL)
+            os.kill(os.getpid(), number)
+
+    def _end_overdue(self) -> None:
+        self.is_overdue = True
+        self._end()
+
+    def _end_undisturbed(self) -> None:
+        handler = signal.signal(signal.SIGINT, signal.SIG_IGN)
+        try:
+            self._end()
+        finally:
+            signal.signal(signal.SIGINT, handler)

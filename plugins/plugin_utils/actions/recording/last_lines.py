@@ -1,0 +1,52 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Compose the last lines of a playbook for the terminal."""
+
+from __future__ import annotations
+
+import sys
+
+from ansible import context
+
+from ...reports.folder import RecordFolder
+from ...reports.last_lines.command_line import command_for
+from ...reports.last_lines.summary import summary
+from ...reports.next_step import next_step
+from ...wording.wrapping import terminal_width, wrap_text
+from ..folders import is_record_kept
+from .playbook_record import PlaybookRecord
+
+NOT_KEPT = "it is deleted with this job. To keep it, mount a folder and set awx_setup_record_folder."
+
+
+def summary_lines(playbook: PlaybookRecord, folder: RecordFolder) -> list[str]:
+    """Return the summary of a record. It is empty if the playbook leaves none, or has a report of its own."""
+    if not playbook.is_to_be_written:
+        return []
+    record = playbook.record.to_dict()
+    if playbook.has_own_report and not (record["out_of_service"] or record.get("no_mail")):
+        return []
+    location = folder.describe_location() if is_record_kept() else NOT_KEPT
+    outlook = playbook.outlook
+    if record["check_mode"]:
+        outlook = ["This was only a check: nothing was installed.", *outlook]
+    return [wrap_text(line, terminal_width()) for line in summary(record, location, outlook)]
+
+
+def next_step_lines(playbook: PlaybookRecord) -> list[str]:
+    """Return the next command, or in a job of AWX what to launch."""
+    record = playbook.record.to_dict()
+    if record["job"]:
+        return [wrap_text(record["next_step"], terminal_width())] if record["next_step"] else []
+    step = next_step(playbook.record.situation(record))
+    if step is None:
+        return []
+    command_line = [*sys.argv[:1], *playbook.missing_options, *sys.argv[1:]]
+    command = command_for(step, command_line, context.CLIARGS.get("args") or ())
+    if not command:
+        return [wrap_text(step.preface, terminal_width())] if step.preface else []
+    heading = wrap_text(f"{step.heading}:", terminal_width(), hang=0)
+    text = f"{heading}\n  {command}"
+    follows_summary = playbook.deserves_record and not playbook.has_own_report
+    return [text] if follows_summary else ["", text]

@@ -1,0 +1,54 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Follow the tasks that have no result yet, because a run may end in the middle of one."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from ...reports.record.record import Record
+from .task_results import (
+    COLLECTION,
+    action_of,
+    collection_action_of,
+)
+
+_WINDOWS_UPDATE = "ansible.windows.win_updates"
+
+
+class RunningTasks:
+    """What each host is doing. Some steps take effect at their start, but the record learns of them at their end."""
+
+    def __init__(self) -> None:
+        self.busy_hosts: set[str] = set()
+        """The hosts whose current task may have started an installer or a restart."""
+        self.is_asking = False
+        # Host -> when it has begun
+        self._entering_maintenance: dict[str, str] = {}
+        self._installing: dict[str, str] = {}
+
+    def started(self, host: str, task: Any, at: str) -> None:
+        """Save what a task does. Ansible also starts the tasks that it then skips."""
+        self.ended(host)
+        if action_of(task).startswith((COLLECTION, _WINDOWS_UPDATE)):
+            self.busy_hosts.add(host)
+        action = collection_action_of(task)
+        self.is_asking = action == "start_question"
+        if action == "server_maintenance" and task.args.get("state") == "entered":
+            self._entering_maintenance[host] = at
+        if action == "update_install" and task.args.get("state") not in ("observed", "cleared"):
+            self._installing[host] = at
+
+    def ended(self, host: str) -> None:
+        """Forget the task of a host."""
+        self.busy_hosts.discard(host)
+        self._entering_maintenance.pop(host, None)
+        self._installing.pop(host, None)
+
+    def cut_off(self, record: Record) -> None:
+        """Add to a record what the tasks may have done already."""
+        for host, at in self._entering_maintenance.items():
+            record.cut_off_while_leaving(host, record.time(at))
+        for host, at in self._installing.items():
+            record.cut_off_while_installing(host, record.time(at))

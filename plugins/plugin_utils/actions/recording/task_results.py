@@ -1,0 +1,129 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Read the tasks and results that a callback gets, in every supported version of ansible-core."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+from ansible.release import __version__ as ansible_version
+
+from ...reports.last_lines.failure import affected_host
+from ...reports.record.result_readers import (
+    FORMER_NAMES,
+)
+
+COLLECTION = "mailops.exchange."
+ON_THE_CONTROL_NODE = (
+    "capture",
+    "catalogue_refresh",
+    "confirmation",
+    "dress_rehearsal",
+    "estate_file",
+    "first_inventory",
+    "package_report",
+    "start_question",
+    "timer_setup",
+)
+"""The collection's actions that work on the control node and change no server. The record leaves them out."""
+
+
+#: What can be done about a host that does not answer, where the connection itself has no better advice.
+UNREACHABLE = "Check that the host is up and reachable (mailops.exchange.doctor shows which step fails)."
+
+
+def result_attribute(result: Any, name: str) -> Any:
+    """Return the host, task or result of a task's result. Before ansible-core 2.19 their names begin with _."""
+    value = getattr(result, name, None)
+    return value if value is not None else getattr(result, f"_{name}")
+
+
+#: Since ansible-core 2.21 a callback gets the task with its keywords evaluated; before, they were separate.
+TASK_IS_EVALUATED = tuple(int(part) for part in ansible_version.split(".")[:2]) >= (2, 21)
+
+
+def keyword(result: Any, name: str) -> Any:
+    """Return the value of a task's keyword, or None if the task ended before it was evaluated."""
+    task = result_attribute(result, "task")
+    if TASK_IS_EVALUATED:
+        return getattr(task, name, None) if getattr(task, "finalized", False) else None
+    fields = result_attribute(result, "task_fields")
+    return fields.get(name) if isinstance(fields, Mapping) else None
+
+
+def action_of(task: Any) -> str:
+    """Return the full name of a task's action, after redirects."""
+    return str(getattr(task, "resolved_action", None) or getattr(task, "action", ""))
+
+
+def collection_action_of(task: Any) -> str:
+    """Return the short name of a task's action if it belongs to this collection, or else an empty text."""
+    for name in (action_of(task), str(getattr(task, "action", ""))):
+        if name.startswith(COLLECTION):
+            short_name = name.removeprefix(COLLECTION)
+            return FORMER_NAMES.get(short_name, short_name)
+    return ""
+
+
+def is_recorded_action(action: str) -> bool:
+    """Return whether the record reads the results of an action. action: its short name, or "" for a foreign one."""
+    return bool(action) and action not in ON_THE_CONTROL_NODE
+
+
+def delegate_of(result: Any, data: Mapping[str, Any]) -> str | None:
+    """Return the host to which a task was delegated. Before ansible-core 2.21, only its keyword tells a callback."""
+    delegate = (data.get("_ansible_delegated_vars") or {}).get("ansible_delegated_host")
+    if not delegate and not TASK_IS_EVALUATED:
+        delegate = keyword(result, "delegate_to")
+    return str(delegate) if delegate else None
+
+
+def task_of_host(result: Any) -> tuple[str, str]:
+    """Return the host and the task of a result. The results of items have the same task as that of the whole loop."""
+    return result_attribute(result, "host").get_name(), str(getattr(result_attribute(result, "task"), "_uuid", ""))
+
+
+def task_variable(result: Any, name: str) -> Any:
+    """Return one of the ``vars`` by which a task of the collection tells the callbacks about itself."""
+    return getattr(result_attribute(result, "task"), "vars", {}).get(name)
+
+
+def is_expected_failure(result: Any) -> bool:
+    """Return whether a task fails only to steer Ansible or a workflow of AWX, which is no problem of the run."""
+    return task_variable(result, "expected_failure") is True
+
+
+def is_follow_up_task(result: Any) -> bool:
+    """Return whether the message of a task is a follow-up task for the operator."""
+    return task_variable(result, "follow_up_task") is True
+
+
+def represented_server(result: Any) -> str:
+    """Return the server for which another one runs this task, to end the run in a user's play, or else ""."""
+    task = result_attribute(result, "task")
+    if getattr(task, "delegate_facts", False) is not True:
+        return ""
+    return str(task.get_vars().get("exchange_roll_other", ""))
+
+
+def failed_host(result: Any, data: Mapping[str, Any]) -> str:
+    """Return the host that a failure concerns, or an empty text for none or all. data: result of the task or item."""
+    task = result_attribute(result, "task")
+    runs_once = keyword(result, "run_once") is True or getattr(task, "run_once", False) is True
+    # Failed preflight checks fail for each host, so that AWX restarts a job for all of them.
+    concerns_all = runs_once or bool(data.get("refused"))
+    host = result_attribute(result, "host").get_name()
+    return represented_server(result) or affected_host(host, data, once=concerns_all)
+
+
+def describe_failure(data: Mapping[str, Any], status: str) -> tuple[str, str]:
+    """Return the message and the remedy of a task that has failed, or whose host is unreachable."""
+    # ansible-core 2.18 has only a reason for an include that it cannot load.
+    message = str(data.get("msg") or data.get("reason") or "")
+    remedy = str(data.get("remedy") or "")
+    if status != "unreachable":
+        return message, remedy
+    message = f"The host is not reachable: {message}" if message else "The host is not reachable."
+    return message, remedy or UNREACHABLE
