@@ -26,7 +26,8 @@ the numbers of the invariants:
 * 17: two runs in parallel never take more out of service than one would. Rules 3 and 12 cover this for availability
   groups, clusters and the edge, `referee_sets.py` for load-balanced sets;
 * 18 to 20: restarts and returns to service (`referee_guards.py`);
-* 21: no client protocol loses its last working server (`referee_clients.py`).
+* 21: no client protocol loses its last working server (`referee_clients.py`);
+* 22: a scanner is started before the mail (`referee_scanners.py`).
 """
 
 from __future__ import annotations
@@ -43,6 +44,7 @@ from .referee_dag import unfinished
 from .referee_edge import EdgeReferee
 from .referee_modern import TodayReferee
 from .referee_moves import MoveReferee
+from .referee_scanners import ScannerReferee
 from .referee_services import WatchedServices, running_antivirus
 from .referee_sets import SetReferee
 from .trust import TrustReferee
@@ -118,6 +120,7 @@ class Referee:
         self.today = TodayReferee(world, self._judge, self.witness)
         self.edge = EdgeReferee(world, self._judge)
         self.trust = TrustReferee(world, self._judge)
+        self.scanners = ScannerReferee(self._judge)
         self._moves = MoveReferee(self._judge, self.today.dags.is_failback)
         self._hosts: dict[str, _Watched] = {}
         self._out: set[str] = set()
@@ -152,6 +155,7 @@ class Referee:
         self.today.observe(kind, facts)
         self.edge.observe(kind, facts)
         self.trust.observe(kind, facts)
+        self.scanners.observe(kind, facts)
         self._moves.observe(kind, facts)
 
     def report(self) -> dict[str, Any]:

@@ -64,6 +64,7 @@ class GuardReferee:
         if by_the_run:
             for host in self._offline - offline:
                 self._check_return(host)
+                self._world.referee.scanners.check(host, "maintenance mode ends")
         self._offline = offline
 
     def _check_return(self, host: Host) -> None:

@@ -23,6 +23,8 @@ _BY_THE_RUN = ("command", "installer")
 #: Short names of file scanners that an administrator can stop [R], in lower case. Microsoft says to stop antivirus
 #: before an update (KB 328839). Microsoft Defender and endpoint detection get exclusions instead, and keep running.
 _ANTIVIRUS = ("trendserver", "ntrtscan", "mcshield", "savservice", "inort", "norton antivirus*", "symantec antivirus*")
+#: Short names of mail scanners [R], in lower case.
+_MAIL_SCANNERS = ("smsmse*", "scanmail*")
 _KEEP = "mailops_exchange_keep_services"
 
 
@@ -117,6 +119,11 @@ def running_antivirus(host: Host) -> list[str]:
         and not (each.refuses or host.service_manager.running_dependents(each.name))
         and not (_matches(each.name, patterns) or _matches(each.display, patterns))
     ]
+
+
+def is_scanner(name: str) -> bool:
+    """Return whether a service scans files or mail for viruses."""
+    return _matches(name, (*_ANTIVIRUS, *_MAIL_SCANNERS))
 
 
 def _matches(name: str, patterns: Iterable[str]) -> bool:

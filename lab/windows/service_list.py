@@ -92,6 +92,7 @@ def build_services(host: Host, beyond: dict[str, Any], more: list[Row]) -> Servi
         service = services.setdefault(name, Service(name, name, image=f"{name.lower()}.exe", own_process=True))
         service.start_type = settings.get("start_type", "auto" if runs else "manual")
         service.display = settings.get("display_name", service.display)
+        service.needs_store = settings.get("needs_store", False)
         service.refuses = settings.get("refuses", service.refuses)
         service.after += [each for each in settings.get("needs", []) if each not in service.after]
     for service in services.values():

@@ -72,6 +72,8 @@ class Service:
     cluster_managed: bool = False
     pausable: bool = False
     refuses: str = ""
+    #: Its start fails while the information store does not run, although Windows knows of no dependency.
+    needs_store: bool = False
     #: Started soon after each start of Windows, although its start type is manual.
     wakes: bool = False
     #: Start type "automatic (delayed)".
@@ -265,7 +267,8 @@ class ServiceManager:
                 self._set(service, "stopped", cause)
                 return
         own: Callable[[], Any] | None = self._host.service_starters.get(service.name)
-        if self._host.world.faults.take("start", host=self._host.name, target=service.name, do="fail"):
+        lacks_store = service.needs_store and not self._host.service_running("MSExchangeIS")
+        if lacks_store or self._host.world.faults.take("start", host=self._host.name, target=service.name, do="fail"):
             yield service.start_seconds
             code = TERMINATED
         elif self._late(service, cause):

@@ -41,6 +41,10 @@ facts:
   exchange_roll_cover_readings: {type: mapping, set_by: [before_server]}
   exchange_roll_proved: {type: result of update_install, set_by: [before_server]}
   exchange_roll_peer_states: {type: result of update_install, set_by: [before_install]}
+  # The first start of the agents after a failure
+  exchange_roll_agents: {type: result of interfering_services, set_by: [put_back, run/way_back]}
+  # The step start_services, if its first try has failed
+  exchange_roll_failed_start: {type: Step, set_by: [start_agents]}
   # The result of the last step that may call an operator
   exchange_roll_asked:
     type: mapping
@@ -180,6 +184,10 @@ parameters:
     set_by: [exchange_mailbox_server/put_back, exchange_maintenance/way_back, run/interrupted_server]
   # The caller has checked that no installer is running
   exchange_roll_installer_ended: {type: bool, set_by: [exchange55_server/put_back]}
+  # The caller repeats a failed start of the agents
+  exchange_roll_agents_may_fail: {type: bool, set_by: [cluster_node/put_back, exchange55_cluster/put_back]}
+  # The hosts whose agents get their second try
+  exchange_roll_agents_of: {type: list of str, set_by: [failback_steps, update]}
   # A failed failback is not tried again
   exchange_roll_last_try: {type: bool, set_by: [failback]}
   # due or seen

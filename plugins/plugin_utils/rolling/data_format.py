@@ -50,6 +50,8 @@ class StepDetails(CommonStepDetails, total=False):
     """True if an operator does it, and the run only waits for that."""
     again: bool
     """True if install_update installs a security update that the server has."""
+    retry_by: str
+    """Of a start_services that comes before the store: the host whose turn or failback repeats a failed start."""
     rights: str
     """The groups whose member prepare_directory needs."""
     in_place: bool
@@ -135,6 +137,10 @@ class Turn(TypedDict):
     """Clusters of Exchange 5.5: whether the group stays offline until the next turn, which follows at once."""
     down: NotRequired[bool]
     """Whether it is unavailable when the run begins. Its cluster or DAG then comes first."""
+    starts_agents_of: NotRequired[str]
+    """A node with stopped agents, which gets a virtual server in this turn, before its own."""
+    retries_agents_of: NotRequired[list[str]]
+    """Hosts whose store runs after this turn, so that a failed start of their agents is repeated."""
     at_once: NotRequired[list[str]]
     """Other members of the DAG that are in maintenance mode at the same time."""
     paused_failback: NotRequired[float]
@@ -163,6 +169,8 @@ class Failback(TypedDict):
     Plans of the first format lack it and ``by``: all their failbacks follow the last wave."""
     by: NotRequired[str]
     """The host that carries them out: that of the last turn."""
+    retries_agents_of: NotRequired[list[str]]
+    """As in a turn."""
     outside: NotRequired[list[str]]
     """Members of the DAG that are not in the run. Missing if there are none."""
 

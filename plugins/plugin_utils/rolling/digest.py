@@ -13,7 +13,6 @@ from __future__ import annotations
 import hashlib
 import json
 from collections.abc import Iterable
-from itertools import pairwise
 from typing import Any
 
 from .dags.database_summary import dag_scopes
@@ -171,13 +170,14 @@ def approved_steps(plan: Plan) -> list[dict[str, object]]:
 def in_approved_order(steps: Iterable[Step]) -> list[Step]:
     """Return steps in the order that digests and approvals compare.
 
-    Up to 1.2.0, a server's stopped services were started right after its maintenance mode, and not right before. Both
-    orders count as that one, so that the approvals of these releases stay valid.
+    Earlier releases started a server's stopped services after its mail, and not before. Both orders count as that one,
+    so that the approvals of these releases stay valid.
     """
     ordered = list(steps)
-    for index, (step, next_step) in enumerate(pairwise(tuple(ordered))):
-        starts_services_first = step["step"] == "start_services" and next_step["step"] == "end_maintenance"
-        if starts_services_first and step["host"] == next_step["host"]:
+    for index in range(len(ordered) - 1):
+        step, next_step = ordered[index : index + 2]
+        resumes_mail = next_step["step"] in ("verify_host", "end_maintenance") or next_step["phase"] == "bring_over"
+        if step["step"] == "start_services" and resumes_mail and step["host"] == next_step["host"]:
             ordered[index] = next_step
             ordered[index + 1] = step
     return ordered

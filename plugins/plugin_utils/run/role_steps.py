@@ -19,6 +19,8 @@ from ..updates.saved_progress import saved_progress
 _INSTALLING = ("install_update", "restart_host")
 #: Steps whose task file (connector.yml) looks for custom tasks itself, as install.yml does.
 _CONNECTOR = ("upgrade_connector", "compare_schema_maps")
+#: A start_services that comes before the store. Its task file (start_agents.yml) looks for custom tasks, too.
+_FIRST_START = "start_services_first"
 
 
 class Installation(TypedDict, total=False):
@@ -76,6 +78,7 @@ class StepsByTask(TypedDict, total=False):
     bring_online_to_upgrade: Step
     move_offline_group: list[Step]
     resume_optimize: Step
+    start_services_first: Step
 
 
 class VirtualServerTodo(StepsByTask):
@@ -195,7 +198,7 @@ def _by_slot(steps: Iterator[Step]) -> dict[_Slot, Step]:
     """Return the steps of one host by their slots."""
     slots: dict[_Slot, Step] = {}
     for step in steps:
-        name = step["step"]
+        name = _FIRST_START if "retry_by" in step else step["step"]
         update = _update_of(step)
         repetition = sum(slot.step == name and slot.update == update for slot in slots)
         slots[_Slot(name, update, repetition)] = step
@@ -244,6 +247,8 @@ def _add_step(todo: Todo, turn: Turn, step: Step) -> None:
         name = "move_offline_group"
     elif name == "optimize" and _precedes(step, _steps_named(turn, "start_exchange", "verify_host", "optimize")):
         name = "resume_optimize"
+    elif "retry_by" in step:
+        name = _FIRST_START
     by_name = cast(dict[str, Any], steps)
     by_name[name] = [*by_name.get(name, ()), step] if repeats else step
 

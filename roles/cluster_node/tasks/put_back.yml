@@ -11,6 +11,8 @@
         name: mailops.exchange.exchange_roll
         tasks_from: put_back
         rolespec_validate: false
+      vars:
+        exchange_roll_agents_may_fail: true # They must not keep mail offline. The last task tries again.
 
     - name: Start the Cluster service again
       mailops.exchange.cluster_service:
@@ -38,3 +40,9 @@
       loop_control:
         label: "{{ item.group }}"
       delegate_to: "{{ exchange_roll_cluster_peers | first }}"
+
+- name: Start the agents that have not started before the store
+  ansible.builtin.include_role:
+    name: mailops.exchange.exchange_roll
+    tasks_from: put_back_agents
+    rolespec_validate: false

@@ -101,6 +101,14 @@
   loop_control:
     label: "{{ item.words }}"
 
+# A scanner may need a running store, so exchange_roll repeats a failed start when one runs here.
+- name: Start antivirus and backup agents before mail comes to this node (interfering_services)
+  ansible.builtin.include_role:
+    name: mailops.exchange.exchange_roll
+    tasks_from: start_agents
+    rolespec_validate: false
+  when: exchange_roll_todo.start_services_first is defined
+
 # One after the other: KB 822582 allows no two upgrades at a time.
 - name: Move virtual servers to the updated node, where they upgrade themselves
   ansible.builtin.include_tasks: virtual_server.yml
@@ -109,7 +117,7 @@
     loop_var: exchange2000_cluster_evs
     label: "{{ exchange2000_cluster_evs.group }}"
 
-- name: Start antivirus and backup agents again
+- name: Start antivirus and backup agents, unless that came earlier
   mailops.exchange.interfering_services:
     state: restored
     step: "{{ exchange_roll_todo.start_services }}"

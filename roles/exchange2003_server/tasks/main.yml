@@ -52,6 +52,14 @@
     load_balancing_check_mode: "{{ exchange_roll_check_mode }}"
   when: exchange_roll_todo.installations is defined and exchange_roll_turn.install and exchange_roll_turn.set is ansible.builtin.truthy
 
+# A scanner may need a running store, so exchange_roll repeats a failed start when one runs here.
+- name: Start antivirus and backup agents now, unless another installer follows (interfering_services)
+  ansible.builtin.include_role:
+    name: mailops.exchange.exchange_roll
+    tasks_from: start_agents
+    rolespec_validate: false
+  when: exchange_roll_todo.start_services_first is defined
+
 # The store upgrades its databases before it mounts them, which can take hours.
 - name: Check the version in the registry, and wait for the services
   mailops.exchange.exchange_info:
@@ -67,7 +75,7 @@
     rolespec_validate: false
   when: exchange_roll_todo.upgrade_connector is defined
 
-- name: Start antivirus and backup agents again
+- name: Start antivirus and backup agents, unless that came earlier
   mailops.exchange.interfering_services:
     state: restored
     step: "{{ exchange_roll_todo.start_services }}"

@@ -20,6 +20,14 @@
   ansible.builtin.meta: end_role
   when: exchange_roll_todo is undefined
 
+- name: Start the agents that an interrupted run has left stopped on the node where Exchange will come online (hotfix)
+  mailops.exchange.interfering_services:
+    state: restored
+  delegate_to: "{{ exchange_roll_turn.starts_agents_of | default(omit) }}"
+  register: exchange55_cluster_agents
+  ignore_errors: true # They may need the store. The plan has a step for them afterwards.
+  when: exchange_roll_turn.starts_agents_of is defined and exchange_roll_todo.begins is defined and not exchange_roll_check_mode
+
 - name: Move the other groups off the passive node (service pack)
   mailops.exchange.cluster_group:
     name: "{{ item.object }}"
@@ -101,6 +109,14 @@
     rolespec_validate: false
   when: exchange_roll_todo.upgrade_connector is defined
 
+# A scanner may need a running store, so exchange_roll repeats a failed start when one runs here.
+- name: Start antivirus and backup agents before mail comes to this node (interfering_services)
+  ansible.builtin.include_role:
+    name: mailops.exchange.exchange_roll
+    tasks_from: start_agents
+    rolespec_validate: false
+  when: exchange_roll_todo.start_services_first is defined
+
 - name: Check Exchange, and after the last hotfix bring it online on its original node first
   ansible.builtin.include_tasks: virtual_server.yml
   loop: "{{ exchange_roll_todo.virtual_servers | default([]) }}"
@@ -108,7 +124,7 @@
     loop_var: exchange55_cluster_evs
     label: "{{ exchange55_cluster_evs.group }}"
 
-- name: Start antivirus and backup agents again
+- name: Start antivirus and backup agents, unless that came earlier
   mailops.exchange.interfering_services:
     state: restored
     step: "{{ exchange_roll_todo.start_services }}"

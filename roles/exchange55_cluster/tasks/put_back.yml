@@ -7,6 +7,8 @@
     name: mailops.exchange.exchange_roll
     tasks_from: put_back
     rolespec_validate: false
+  vars:
+    exchange_roll_agents_may_fail: true # They must not keep mail offline. The last task tries again.
 
 - name: Check whether an installer is still running on the node
   mailops.exchange.update_install:
@@ -38,3 +40,9 @@
     step: "{{ exchange_roll_put_back | combine({'step': 'bring_online', 'object': item}) }}"
   loop: "{{ exchange55_cluster_groups }}"
   when: exchange55_cluster_own.node.installing | length == 0
+
+- name: Start the agents that have not started before the store
+  ansible.builtin.include_role:
+    name: mailops.exchange.exchange_roll
+    tasks_from: put_back_agents
+    rolespec_validate: false

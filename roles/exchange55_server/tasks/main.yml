@@ -87,6 +87,14 @@
     state: restored
   when: *exchange55_server_hotfixes
 
+# A scanner may need a running store, so exchange_roll repeats a failed start when one runs here.
+- name: Start antivirus and backup agents now, unless another installer follows (interfering_services)
+  ansible.builtin.include_role:
+    name: mailops.exchange.exchange_roll
+    tasks_from: start_agents
+    rolespec_validate: false
+  when: exchange_roll_todo.start_services_first is defined
+
 - name: Check the version in the registry
   mailops.exchange.exchange_info:
     updates: "{{ exchange_roll_updates }}"
@@ -116,7 +124,7 @@
     rolespec_validate: false
   when: exchange_roll_todo.upgrade_connector is defined
 
-- name: Start antivirus and backup agents again
+- name: Start antivirus and backup agents, unless that came earlier
   mailops.exchange.interfering_services:
     state: restored
     step: "{{ exchange_roll_todo.start_services }}"

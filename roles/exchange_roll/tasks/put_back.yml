@@ -4,7 +4,7 @@
 ---
 # After a failure, in every topology: starts the services that were stopped for the update. If an installer is still
 # running, they stay stopped until the next run has seen its end. No planned step is needed, so this can run at any time.
-# Parameters: exchange_roll_installer_ended.
+# Parameters: exchange_roll_agents_may_fail, exchange_roll_installer_ended.
 
 - name: Check whether the installer is still running
   mailops.exchange.exchange_info:
@@ -19,6 +19,8 @@
       mailops.exchange.interfering_services:
         state: restored
         step: "{{ exchange_roll_put_back | combine({'step': 'start_services', 'object': inventory_hostname}) }}"
+      register: exchange_roll_agents
+      ignore_errors: "{{ exchange_roll_agents_may_fail | default(false) }}"
 
     # The databases of a virtual server are upgraded with it, not with the node. Then the state file stays unfinished,
     # and the next run completes it.

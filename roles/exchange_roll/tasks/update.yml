@@ -24,3 +24,9 @@
     exchange_roll_turns: >-
       {{ exchange_roll_current.waves[exchange_roll_turn.wave] | map('extract', exchange_roll_current.turns) | list
       if exchange_roll_parallel else [exchange_roll_turn] }}
+
+- name: Start the agents that have not started before the store
+  ansible.builtin.include_tasks: retry_agents.yml
+  vars:
+    exchange_roll_agents_of: "{{ exchange_roll_turn.retries_agents_of }}"
+  when: exchange_roll_turn.retries_agents_of is defined

@@ -233,10 +233,10 @@ def test_interfering_services_are_stopped_for_the_update() -> None:
     plan = make_plan(world.estate(), [SP2], {})
     steps = words(plan["turns"]["n1"]["steps"])
     assert steps[:4] == ["move_group", "stop_services", "stop_cluster_service", "install_update"]
-    assert words(plan["turns"]["n1"]["after"]) == ["start_services", "note_backup_due"]
+    assert steps[-1] == "start_services"
     assert words(plan["turns"]["mbx1"]["steps"])[0] == "stop_services"
     assert "stop_services" not in words(plan["turns"]["n2"]["steps"])
-    stop, start = plan["turns"]["mbx1"]["steps"][0], plan["turns"]["mbx1"]["after"][0]
+    stop, start = plan["turns"]["mbx1"]["steps"][0], plan["turns"]["mbx1"]["steps"][-2]
     running = {"services": {"SNMP": "running", "TrendServer": "running"}}
     stopped = {"services": {"SNMP": "stopped", "TrendServer": "stopped"}}
     assert (stop["object"], stop["before"], stop["after"]) == ("mbx1", running, stopped)

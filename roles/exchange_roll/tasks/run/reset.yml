@@ -27,6 +27,8 @@
     exchange_roll_planned: {}
     exchange_roll_current: {}
     exchange_roll_turn: {}
+    exchange_roll_agents: {}
+    exchange_roll_failed_start: {}
     exchange_roll_facts: {}
     exchange_roll_found: {}
     exchange_roll_host_info: {}

@@ -108,7 +108,7 @@ def test_services_that_interfere_are_stopped_on_both_nodes() -> None:
     for name in ("n1", "n2"):
         world.hosts[name]["interfering"]["running"] = {"SNMP": {"display_name": "SNMP", "start_type": "auto"}}
     plan = plan_of(world)
-    assert words(plan["turns"]["n1"]["steps"]) == ["stop_services", "install_update", "verify_host"]
+    assert words(plan["turns"]["n1"]["steps"]) == ["stop_services", "install_update", "verify_host", "start_services"]
     assert words(plan["turns"]["n2"]["steps"])[:2] == ["stop_services", "stop_cluster_service"]
     assert words(plan["turns"]["n2"]["after"]) == ["start_services", "note_backup_due"]
 

@@ -1,0 +1,30 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# Internal task file.
+# The first of two tries to start the agents, before the store runs. retry_agents.yml has the second.
+# Parameters: exchange_roll_step, exchange_roll_todo.
+
+- name: Try to start antivirus and backup agents
+  vars:
+    exchange_roll_steps: ["{{ exchange_roll_todo.start_services_first }}"]
+  block:
+    - name: Start antivirus and backup agents
+      ansible.builtin.include_tasks: "{{ exchange_roll_step_file }}"
+
+  rescue:
+    - name: Stop if another node would have to repeat this one's custom tasks
+      ansible.builtin.fail:
+        msg: "{{ exchange_roll_failure }}"
+      when: "'start_services' in exchange_roll_step_tasks and exchange_roll_step.retry_by != inventory_hostname"
+
+    - name: Record that the start has to be repeated
+      ansible.builtin.set_fact:
+        exchange_roll_failed_start: "{{ exchange_roll_step }}"
+
+    - name: Report that the start will be repeated
+      ansible.builtin.debug:
+        msg: An agent on {{ inventory_hostname }} has not started, and may need the store. The run tries again when the store runs there.
+      vars:
+        replaces_failure: true
