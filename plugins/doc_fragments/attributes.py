@@ -47,6 +47,7 @@ attributes:
   delegation:
     support: full
     description: Can be used in conjunction with C(delegate_to) and related keywords.
+    details: A task that is delegated to a server has that server's settings, and else those of the play's host.
   platform:
     support: full
     description: Target operating systems that can be operated against.

@@ -19,6 +19,7 @@ description:
   - The task also succeeds if the forest has no Exchange, or if the account can see the organization but cannot read its
     version numbers. RV(msg) then contains the remedy.
   - All traffic is encrypted, by Kerberos, NTLM or TLS. The module changes nothing.
+  - A task with its own address, account or TLS option takes nothing from C(mailops_exchange_directory).
 requirements:
   - sansldap and pyspnego on the control node
 options:

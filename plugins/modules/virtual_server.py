@@ -52,6 +52,8 @@ options:
       - V(operator) shows an operator what to do, and waits for the result.
       - V(command) runs O(command) as O(account).
       - By default C(mailops_exchange_upgrade_method), if that is set and O(state=upgraded).
+      - Without that setting, a task that has its own O(command) runs it. A command in the inventory alone is not run,
+        and causes a warning.
     type: str
     choices:
       - operator

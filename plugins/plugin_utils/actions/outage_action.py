@@ -26,7 +26,7 @@ from .cmdlets import order_shell_servers, shell_for
 from .folders import with_ca_file
 from .results import plain
 from .server_name_action import ServerNameAction
-from .setting_defaults import apply_setting_defaults
+from .setting_defaults import apply_setting_defaults, read_setting
 from .shell_defaults import shell_defaults
 from .specification import specification
 
@@ -53,7 +53,7 @@ class OutageAction(ServerNameAction):
             guard.check_unplanned(
                 self._join_batch(guard),
                 is_conditional=bool(self._task.when),
-                accepts_single_copies=self._setting(self._task_variables, "copies_left") == 0,
+                accepts_single_copies=read_setting("copies_left", *self._setting_source)[0] == 0,
             )
         return waited
 
@@ -105,7 +105,7 @@ class OutageAction(ServerNameAction):
         if not given.get("servers"):
             exchange = self.confirm_names(read_exchange(session))
             given["servers"] = [server_names.shell_address(exchange, given.get("transport"), {})]
-        given |= apply_setting_defaults({"cmdlets": "cmdlets"}, given, self._task_variables, self._templar)[0]
+        given |= apply_setting_defaults({"cmdlets": "cmdlets"}, given, *self._setting_source)[0]
         validated, errors = validate_arguments(_SPEC, drop_empty_strings(_SPEC, given), {})
         if errors:
             raise Refused("the options for Exchange's cmdlets are not valid")
@@ -123,7 +123,7 @@ class OutageAction(ServerNameAction):
                 if name in defaults and (options := self._templar.template(defaults[name])).get("servers"):
                     return dict(options)
         role_options = shell_defaults(_MODEL_MODULE, {}, self._task_variables, self._templar)
-        return role_options or dict(self._setting(self._task_variables, "shell") or {})
+        return role_options or dict(read_setting("shell", *self._setting_source)[0] or {})
 
 
 def _may_be_skipped(task: Any) -> bool:

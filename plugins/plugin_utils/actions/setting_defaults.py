@@ -30,12 +30,13 @@ def apply_setting_defaults(
     """Return the options that come from settings because the task omits them, and the mistakes in these settings.
 
     default_settings: option -> its setting. The options of an account, or of a domain controller, all come either
-    from the task or from the settings, so that a password is never sent to a host that it was not meant for.
+    from the task or from the settings, so that a password is never sent to a host that it was not meant for. A
+    timeout changes nothing about that, so the task may have its own.
     """
     groups_in_task = {
         _GROUP_SUFFIX.sub("", setting)
         for option, setting in default_settings.items()
-        if arguments.get(option) is not None
+        if arguments.get(option) is not None and not _is_only_timeout(setting, arguments[option])
     }
     defaults: dict[str, Any] = {}
     mistakes: dict[Mistake, None] = {}
@@ -43,9 +44,20 @@ def apply_setting_defaults(
         if _GROUP_SUFFIX.sub("", setting) not in groups_in_task:
             value, setting_mistakes = _read_setting_or_key(setting, variables, templar)
             mistakes |= dict.fromkeys(setting_mistakes)
-            if value not in (None, [], {}):
+            if value in (None, [], {}):
+                continue
+            if arguments.get(option) is None:
                 defaults[option] = value
+            elif setting == "directory":
+                defaults[option] = {**value, **arguments[option]}
     return defaults, _as_problems(mistakes)
+
+
+def _is_only_timeout(setting: str, given: object) -> bool:
+    """Return whether a task's option says nothing about the domain controller but how long to wait for it."""
+    if setting == "directory":
+        return isinstance(given, Mapping) and given.keys() == {"timeout"}
+    return setting == "directory.timeout"
 
 
 def apply_site_defaults(

@@ -86,10 +86,28 @@ class Stage:
         ``without``: variables that the inventory is to lack.
         """
         arguments = vary(self.arguments)
-        action = self._make(self._task, arguments)
+        variables = {name: value for name, value in self._variables.items() if name not in without}
+        return self._options_of(self._make(self._task, arguments), variables)
+
+    def delegated_options(self, **of_server: Any) -> dict[str, Any] | None:
+        """Return the same if localhost, which has no settings, delegates the task. ``of_server``: more variables."""
+        arguments = self.arguments
+        server = self._task.get("delegate_to", self._host)
+        delegated = {**self._variables, **of_server}
+        hostvars = _HostVars({**delegated.pop("hostvars"), server: delegated})
+        variables = {
+            "inventory_hostname": "localhost",
+            "groups": delegated["groups"],
+            "hostvars": hostvars,
+            "ansible_delegated_vars": {server: delegated},
+        }
+        return self._options_of(self._make({**self._task, "delegate_to": server}, arguments), variables)
+
+    @staticmethod
+    def _options_of(action: Any, variables: dict[str, Any]) -> dict[str, Any] | None:
         reached = []
         action._attempt = lambda options: reached.append(options) or {}
-        action.run(task_vars={name: value for name, value in self._variables.items() if name not in without})
+        action.run(task_vars=variables)
         return reached[0] if reached else None
 
     def run(self, vary: Vary = dict, *, check: bool = False) -> Outcome:

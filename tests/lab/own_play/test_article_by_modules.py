@@ -13,6 +13,7 @@ import re
 import subprocess
 from pathlib import Path
 
+import pytest
 import yaml
 
 from ansible_collections.mailops.exchange.tests.lab.support import LIMIT, TOOLS, serving, two_nodes
@@ -66,9 +67,40 @@ PLAYBOOK = """
     - mailops.exchange.exchange_info: {expect: {service_pack: 2, build: 6.5.7638.2}}
     - mailops.exchange.virtual_server: {group: EVS1, update: exchange2003-sp2, state: verified}
 """
+DELEGATING_PLAYBOOK = """
+- hosts: localhost
+  gather_facts: false
+  tasks:
+    - ansible.builtin.include_tasks: node.yml
+      loop: [n2.contoso.example, n1.contoso.example]
+      loop_control: {loop_var: server}
+"""
+DELEGATED_TASKS = """
+- delegate_to: "{{ server }}"
+  block:
+    - mailops.exchange.exchange_info:
+      register: node
+    - when: node.exchange.service_pack < 2
+      block:
+        - mailops.exchange.update_package: {update: exchange2003-sp2}
+        - mailops.exchange.cluster_group: {name: "{{ item }}", node: "{{ hostvars[server].other }}"}
+          loop: [Cluster Group, EVS1]
+        - mailops.exchange.cluster_service: {state: stopped}
+    - mailops.exchange.update_install: {update: exchange2003-sp2}
+    - mailops.exchange.update_install: {update: exchange2003-sp2, state: cleared}
+    - mailops.exchange.cluster_service: {state: started}
+    - when: server == 'n2.contoso.example'
+      block:
+        - mailops.exchange.cluster_resource: {group: EVS1, state: offline}
+          when: node.exchange.service_pack < 2
+        - mailops.exchange.cluster_group: {name: EVS1, node: "{{ server }}"}
+        - mailops.exchange.virtual_server: {group: EVS1, update: exchange2003-sp2}
+        - mailops.exchange.cluster_group: {name: EVS1, state: online}
+    - mailops.exchange.directory_info: {expect: {EVS1: 2}, timeout: 120}
+"""
 
 
-def write_site(folder: Path, lab_folder: Path) -> None:
+def write_site(folder: Path, lab_folder: Path, playbook: str) -> None:
     servers = yaml.safe_load((lab_folder / "inventory.yml").read_text())["all"]["children"]["exchange_servers"]
     update = yaml.safe_load((lab_folder / "catalogue.yml").read_text())["exchange2003-sp2"]
     values = {name: host["ansible_host"] for name, host in servers["hosts"].items()} | {
@@ -79,21 +111,23 @@ def write_site(folder: Path, lab_folder: Path) -> None:
     }
     (folder / "hosts.yml").write_text(INVENTORY % values)
     (folder / "site-updates.yml").write_text(CATALOGUE % (update | update["package"]))
-    (folder / "sp2.yml").write_text(PLAYBOOK)
+    (folder / "sp2.yml").write_text(playbook)
+    (folder / "node.yml").write_text(DELEGATED_TASKS)
 
 
 def changed_tasks(folder: Path, *arguments: str) -> int:
     command = [TOOLS / "ansible-playbook", "-i", "hosts.yml", "sp2.yml", "--diff", *arguments]
     done = subprocess.run(command, cwd=folder, capture_output=True, text=True, timeout=LIMIT, check=False)
     counts = re.findall(r" changed=(\d+) ", done.stdout)
-    assert (done.returncode, len(counts)) == (0, 2), done.stdout[-3000:] + done.stderr[-1000:]
+    assert done.returncode == 0 and counts, done.stdout[-3000:] + done.stderr[-1000:]
     return sum(map(int, counts))
 
 
-def test_in_check_mode_for_real_and_again_without_a_change(tmp_path: Path) -> None:
+@pytest.mark.parametrize("playbook", [PLAYBOOK, DELEGATING_PLAYBOOK], ids=["serial", "delegated"])
+def test_in_check_mode_for_real_and_again_without_a_change(tmp_path: Path, playbook: str) -> None:
     estate = two_nodes(operator=None, hosts={name: {"hotfixes": ["KB831464"]} for name in ("n1", "n2")})
     with serving(tmp_path, estate) as lab:
-        write_site(tmp_path, lab.out)
+        write_site(tmp_path, lab.out, playbook)
         assert changed_tasks(tmp_path, "--check") > 0
         assert [call for call in lab.calls if call["changes"]] == []
         assert changed_tasks(tmp_path) > 0

@@ -71,10 +71,10 @@ def test_a_task_of_an_example_keeps_the_contract(tmp_path: Path, name: str) -> N
     with closing(Stage(*TASKS[name], tmp_path)) as stage:
         waits_for_host = bool(stage.arguments.get("boot_time"))
         distinct = list(distinct_variations(stage))
+        faults = list(delegation_faults(stage))
         checked = stage.run(check=True)
         example = stage.run()
         again = stage.run_again()
-        faults = []
         for title, outcome in (("check mode", checked), ("the example", example), ("a second run", again)):
             assert not outcome.result["failed"], (title, outcome.result)
             faults += [f"{title}: {fault}" for fault in result_faults(stage.module, outcome, is_rerun=outcome is again)]
@@ -86,6 +86,13 @@ def test_a_task_of_an_example_keeps_the_contract(tmp_path: Path, name: str) -> N
         for variation, is_omission in distinct:
             faults += [f"{variation}: {fault}" for fault in variation_faults(stage, variation, example, is_omission)]
     assert not faults, "\n".join(faults)
+
+
+def delegation_faults(stage: Stage) -> Iterator[str]:
+    if stage.delegated_options() != stage.options():
+        yield "delegate_to: has other options than on the server itself"
+    if pages.changes_hosts(stage.module) and stage.delegated_options(mailops_exchange_rehearsal=True) is not None:
+        yield "delegate_to: ignores that the server forces check mode"
 
 
 def distinct_variations(stage: Stage) -> Iterator[tuple[Variation, bool]]:

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import pytest
 
+from ansible_collections.mailops.exchange.lab.rehearsal.inventory import UPGRADE
 from ansible_collections.mailops.exchange.lab.windows import installer_service
 from ansible_collections.mailops.exchange.tests.lab.own_tasks import CLUSTER, site, task
 
@@ -41,6 +42,18 @@ def test_an_upgrade_on_the_wrong_node_names_the_right_one(tmp_path):
     with site(N2_UPDATED, tmp_path) as here:
         remedy = here.run("n1", [*prepare, task("virtual_server", group="EVS1", update=SP2)]).last["remedy"]
     assert "N2" in remedy and "N1" not in remedy
+
+
+def test_a_command_runs_from_the_task_and_warns_from_the_inventory(tmp_path):
+    prepare = [task("cluster_resource", group="EVS1", state="offline"), task("cluster_group", name="EVS1", node="n2")]
+    upgrade = {"group": "EVS1", "update": SP2}
+    with site({**N2_UPDATED, "operator": None}, tmp_path) as here:
+        settings = {"mailops_exchange_upgrade_command": UPGRADE}
+        checked = here.run("n2", [*prepare, task("virtual_server", **upgrade)], check=True, vars=settings).succeeded()
+        warned = [module for module, result in checked.results if "upgrade_command" in str(result.get("warnings"))]
+        assert warned == ["cluster_resource", "virtual_server"]
+        played = here.run("n2", [*prepare, task("virtual_server", **upgrade, command=UPGRADE)]).succeeded()
+    assert (played.last["exit_code"], played.last["after"]["version"]["service_pack"]) == (0, 2)
 
 
 def test_only_a_service_pack_that_awaits_its_restart_gets_a_warning(tmp_path):

@@ -28,6 +28,7 @@ TOOL = {"upgrade_method": "command", "upgrade_command": "up.exe"}
 DRAIN = {"drain_timeout": 11, "join_timeout": 22}
 ADDON = {"addon_commands": {"mailbox_manager": "mm.exe"}}
 SHELL = {"servers": ["ex1.contoso.example"], "user": "admin", "password": "hunter22", "transport": "negotiate"}
+DIRECTORY = {"uri": "ldap://dc1", "user": "reader@contoso.example", "password": "hunter22", "timeout": 5}
 NO_SHELL = {"user": None, "password": "connection-secret", "transport": "kerberos"}
 
 
@@ -43,6 +44,7 @@ def options(module: str, arguments: dict[str, Any], site: dict[str, Any], **vari
     variables |= {PREFIX + name: value for name, value in site.items()}
     action = make(import_module(f"{PLUGINS}.action.{module}").ActionModule, arguments)
     action._templar = Templar(loader=DataLoader(), variables=variables)
+    variables["hostvars"] = {"ex1": {}, "ex2": {}}
     reached = []
     action._attempt = lambda given: reached.append(given) or {}
     result = action.run(task_vars={"inventory_hostname": "ex1", "groups": {"all": ["ex1", "ex2"]}, **variables})
@@ -73,6 +75,13 @@ def test_a_setting_of_the_site_fits_its_option_and_is_no_update_or_failure() -> 
         ("virtual_server", {**EVS, "command": "own.exe"}, TOOL, {"method": "command", "command": "own.exe"}),
         ("virtual_server", EVS, {"upgrade_method": "command"}, {"failed": True}),
         ("virtual_server", {**EVS, "state": "serving"}, {"upgrade_method": "command"}, {"method": "operator"}),
+        ("virtual_server", {**EVS, "command": "own.exe"}, {}, {"method": "command"}),
+        ("virtual_server", {**EVS, "command": "own.exe"}, {"upgrade_method": "operator"}, {"method": "operator"}),
+        ("virtual_server", {**EVS, "command": "own.exe", "method": "operator"}, {}, {"method": "operator"}),
+        ("virtual_server", EVS, {"upgrade_command": "up.exe"}, {"method": "operator"}),
+        ("directory_info", {"timeout": 120}, {"directory": DIRECTORY}, {**DIRECTORY, "timeout": 120}),
+        ("directory_info", {"uri": "ldap://other"}, {"directory": DIRECTORY}, {"password": "connection-secret"}),
+        ("directory_info", {"validate_certs": False}, {"directory": DIRECTORY}, {"failed": True}),
         ("update_package", {"update": "u"}, {"verify_package": "size"}, {"verify": "size"}),
         ("web_test", {}, {"web_port": "8443", "web_failure": "continue"}, {"port": 8443, "failure": "stop"}),
         ("web_test", {}, {"web_port": "high"}, {"failed": True}),
@@ -107,6 +116,11 @@ def test_a_setting_of_the_site_fits_its_option_and_is_no_update_or_failure() -> 
 def test_the_task_wins_and_the_site_fills_in(module, arguments, site, expected) -> None:
     found = options(module, arguments, site)
     assert {key: found.get(key, found) for key in expected} == expected
+
+
+def test_a_timeout_alone_keeps_the_directory_of_the_setting() -> None:
+    found = options("virtual_server", {**EVS, "directory": {"timeout": 120}}, {"directory": DIRECTORY})
+    assert found["directory"].items() >= {**DIRECTORY, "timeout": 120}.items()
 
 
 def test_the_default_of_a_setting_does_not_override_the_catalogue_even_after_a_role() -> None:
