@@ -31,6 +31,8 @@ _PLACE = re.compile(
 
 _PACKAGE = re.compile(r"\\mailops\\([\w.-]+)\\([\w.-]+\.(?:exe|msp|msu))(?![\w.\\-])", re.IGNORECASE)
 """Path of a package on a server, which is requested only for updates whose package the site has."""
+_LATER_PARTS = re.compile(r" or EventCode=226\b|(?<=get )ComputerName,(?=EventCode)", re.IGNORECASE)
+"""What earlier releases did not ask of an event log."""
 _EARLIER_QUERIES = {
     "SELECT DeviceID, FreeSpace, Capacity FROM Win32_Volume": "SELECT DeviceID, FreeSpace FROM Win32_Volume",
     "SELECT HotFixID, InstalledOn FROM Win32_QuickFixEngineering": "SELECT HotFixID FROM Win32_QuickFixEngineering",
@@ -119,7 +121,8 @@ class Book:
 
     def _answer(self, server: str, channel: str, text: str) -> Entry | None:
         """Return the answer to a request. For a file of a run, the folder of other releases counts as well."""
-        return self._found.get((server, channel, text)) or self._in_either.get((server, channel, _either(text)))
+        earlier_text = _either(_LATER_PARTS.sub("", text))
+        return self._found.get((server, channel, text)) or self._in_either.get((server, channel, earlier_text))
 
     def at(self, entry: Mapping[str, Any] | None) -> str:
         """Return the time of an answer, or an empty text if the file lacks it."""

@@ -22,6 +22,7 @@ from ..files import limits
 from ..files.atomic_files import write
 from ..hosts.errors import HostError, Unreachable, Unreadable, WaitTimeout
 from ..hosts.jobs import boot_epoch, has_boot_time_changed
+from ..hosts.own_events import own_events
 from ..hosts.restart import RESTART_SECONDS, SETTLE_SECONDS, SHUTDOWN_SECONDS, settle
 from ..hosts.session import Session
 from .reachability import file_name_of, own_folder, read_when_reachable
@@ -116,7 +117,8 @@ def _shutdown_pending(session: Session, boot_time: str) -> bool:
     """Return whether a program has requested a shutdown since Windows started."""
     try:
         since = boot_epoch(boot_time)
-        return bool(session.events("System", source=_SHUTDOWN_SOURCE, ids=[_SHUTDOWN_EVENT], since=since, limit=1))
+        requests = session.events("System", source=_SHUTDOWN_SOURCE, ids=[_SHUTDOWN_EVENT], since=since)
+        return bool(own_events(session, requests))
     except Unreachable:
         return True
     except HostError:

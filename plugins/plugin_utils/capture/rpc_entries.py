@@ -70,7 +70,14 @@ def _processes(processes: Sequence[tuple[str, int]]) -> Any:
 
 def _events(events: Sequence[Event]) -> Any:
     return [
-        {"time": event.time, "source": event.source, "id": event.id, "type": event.type, "strings": list(event.strings)}
+        {
+            "time": event.time,
+            "source": event.source,
+            "id": event.id,
+            "type": event.type,
+            "strings": list(event.strings),
+            "computer": event.computer,
+        }
         for event in events
     ]
 

@@ -5,7 +5,8 @@
 
 Only numbers, sources and insertion strings are used, never sentences, because those are translated. ESE, the database
 engine, writes 210 (full backup begins), 211 (incremental), 212 (shadow copy), 221 (a file is complete), 222 (a file is
-not), 213 (the backup succeeded), 214 (it failed), 215 (it was aborted) [V, message file of the engine].
+not), 213 (the backup succeeded), 214 (it failed), 215 (it was aborted) [V, message file of the engine]. 226
+ends a backup whose store has stopped [V, pasted events of Exchange 2003], which says nothing about earlier ones.
 
 NTBackup writes 8000 at the beginning of each set and 8001 at its end [V, Q182506], but may omit the end of a job's last
 set [R, a guide for operators counts one 8001 less than sets]. Then the end of the job counts instead, also for a system
@@ -38,8 +39,9 @@ FAILED = 214
 ABORTED = 215
 FILE_COMPLETE = 221
 FILE_INCOMPLETE = 222
+CUT_OFF = 226
 _BEGINNINGS = (FULL_BEGINS, INCREMENTAL_BEGINS, SHADOW_COPY_BEGINS)
-ENGINE_IDS = (*_BEGINNINGS, SUCCEEDED, FAILED, ABORTED, FILE_COMPLETE, FILE_INCOMPLETE)
+ENGINE_IDS = (*_BEGINNINGS, SUCCEEDED, FAILED, ABORTED, FILE_COMPLETE, FILE_INCOMPLETE, CUT_OFF)
 
 BEGINNING_OF_SET = 8000
 END_OF_SET = 8001
@@ -121,33 +123,37 @@ class _GroupBackups:
         """Path in lower case -> the path, and the time of its last full backup."""
         self.failed_at = 0.0
         self.running_since: float | None = None
-        self._copied_files: dict[str, str] | None = None
-        """The files that the running full backup has copied so far, or None if no full backup is running."""
+        self._copied_files: dict[str, dict[str, str]] = {}
+        """Computer -> the files that its running full backup has copied so far. Two virtual servers may have storage
+        groups of one name, whose backups overlap in the logs of their cluster."""
 
     def add_event(self, event: Event) -> None:
+        copied_files = self._copied_files.get(event.computer, {})
         if event.id in _BEGINNINGS:
+            self._end_backup(event.computer)
             self.running_since = event.time
             # Only a full backup can be restored on its own.
-            self._copied_files = {} if event.id == FULL_BEGINS else None
-        elif event.id == FILE_COMPLETE and self._copied_files is not None:
-            path = _database_path(event)
-            if path:
-                self._copied_files[path.casefold()] = path
+            if event.id == FULL_BEGINS:
+                self._copied_files[event.computer] = {}
+        elif event.id == FILE_COMPLETE:
+            if path := _database_path(event):
+                copied_files[path.casefold()] = path
         elif event.id == FILE_INCOMPLETE:
             self.failed_at = event.time
-            if self._copied_files is not None:
-                self._copied_files.pop((_database_path(event) or "").casefold(), None)
+            copied_files.pop((_database_path(event) or "").casefold(), None)
         elif event.id in (FAILED, ABORTED):
             self.failed_at = event.time
-            self._end_backup()
+            self._end_backup(event.computer)
+        elif event.id == CUT_OFF:
+            self._end_backup(event.computer)
         elif event.id == SUCCEEDED:
-            for key, path in (self._copied_files or {}).items():
+            for key, path in copied_files.items():
                 self.completed_files[key] = (path, event.time)
-            self._end_backup()
+            self._end_backup(event.computer)
 
-    def _end_backup(self) -> None:
+    def _end_backup(self, computer: str) -> None:
         self.running_since = None
-        self._copied_files = None
+        self._copied_files.pop(computer, None)
 
 
 def _group_name(event: Event) -> str:

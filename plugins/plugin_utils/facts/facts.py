@@ -37,6 +37,7 @@ from ..hosts import pending_renames
 from ..hosts.console import command_processor
 from ..hosts.errors import HostError, Unreachable
 from ..hosts.models import Service
+from ..hosts.own_events import own_events
 from ..hosts.registry_fields import Key
 from ..hosts.session import RegistryReading, Session
 from ..legacy_loader import legacy_for_host
@@ -412,9 +413,11 @@ def _read_backup_evidence(session: Session, role: str, now: float, lookback_hour
         lambda: session.events("Application", source=sources, ids=ids, since=since, limit=_EVENT_LIMIT),
     )
     events = events or []
+    # The databases' backup counts on whichever node it ran, but each node has a system state of its own.
+    of_this_host = _read_or_report("events", problems, lambda: own_events(session, events)) or []
     return {
         "engine": backup_evidence.database_backups(events, now) if role == "server" else None,
-        "system_state": backup_evidence.system_state_backup_age(events, now),
+        "system_state": backup_evidence.system_state_backup_age(of_this_host, now),
         "problem": problems.get("events"),
     }
 

@@ -97,3 +97,5 @@ class Event:
     """Whole message if the host returns it, otherwise the strings, one per line."""
     strings: tuple[str, ...] = ()
     """Strings of the source, which are not translated."""
+    computer: str = ""
+    """Where it was logged. Only read up to Server 2003, whose clusters copy each node's entries to the others."""

@@ -129,4 +129,5 @@ def event_of(row: Row) -> Event:
         type=_TYPES.get(row.value("EventType"), "unknown"),
         text=row.value("Message", "").replace("\r\n", "\n").strip(),
         strings=tuple(row.value("InsertionStrings", ())),
+        computer=row.value("ComputerName", ""),
     )

@@ -53,6 +53,18 @@ def test_a_full_backup_names_its_databases() -> None:
     assert (found["running"], found["failed"]) == ([], {})
 
 
+def test_a_backup_that_was_cut_off_has_ended_and_spoils_no_earlier_one() -> None:
+    found = databases([*full(80, PRIV), *full(7, PRIV, end=226)], NOW)
+    assert (found["databases"][KEY]["age"], found["databases"][KEY]["spoiled"]) == (79.0, False)
+    assert (found["running"], found["failed"]) == ([], {})
+
+
+def test_the_backups_of_two_virtual_servers_may_overlap() -> None:
+    first = [{**row, "computer": "N1"} for row in full(7, PRIV)]
+    second = [{**row, "computer": "EVS2"} for row in full(6.3, PUB)]
+    assert set(databases([*first, *second], NOW)["databases"]) == {KEY, PUB_KEY}
+
+
 def test_the_newest_full_backup_counts() -> None:
     found = databases([*full(30, PRIV, PUB), *full(7, PRIV)], NOW)["databases"]
     assert (found[KEY]["age"], found[PUB_KEY]["age"]) == (6.0, 29.0)

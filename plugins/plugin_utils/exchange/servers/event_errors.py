@@ -14,6 +14,7 @@ from collections.abc import Iterable, Mapping
 from typing import NotRequired, TypedDict
 
 from ...hosts.models import Event
+from ...hosts.own_events import own_events
 from ...hosts.session import Session
 from ..catalogue.builds import load_data
 
@@ -46,6 +47,7 @@ def read(session: Session, since: float, started: float | None = None, *, until:
         until = min(started + _STARTUP_SECONDS, since)
         for log in LOGS:
             errors += session.events(log, since=started, until=until, limit=_MAX_ERRORS, errors=True)
+    errors = own_events(session, errors)
     # The services are only read if an entry may name one in another language.
     unexplained = [event for event in errors if not _is_usual(event, {})]
     needs_display_names = any(

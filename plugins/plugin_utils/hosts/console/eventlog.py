@@ -26,7 +26,8 @@ if TYPE_CHECKING:
     from ..session import Session
 
 FIELDS = ("EventCode", "EventType", "InsertionStrings", "Message", "SourceName", "TimeGenerated")
-_FIELD = re.compile(rf"({'|'.join(FIELDS)})=(.*)\Z", re.DOTALL)
+_WMIC_FIELDS = ("ComputerName", *FIELDS)
+_FIELD = re.compile(rf"({'|'.join(_WMIC_FIELDS)})=(.*)\Z", re.DOTALL)
 
 
 def names(value: str | Sequence[str] | None) -> list[str]:
@@ -51,7 +52,7 @@ def read(
         return []
     where = quote(condition)
     # wmic reads its standard input even if it needs none, and hangs without this redirection.
-    line = command("wmic", "ntevent", "where", where, "get") + f" {','.join(FIELDS)} /value <nul"
+    line = command("wmic", "ntevent", "where", where, "get") + f" {','.join(_WMIC_FIELDS)} /value <nul"
     output = session.run(line, changes=False, timeout=600)
     if output.exit_code != 0:
         raise Unreadable(

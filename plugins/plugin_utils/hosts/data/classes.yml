@@ -76,6 +76,7 @@ Win32_NTLogEvent:
   TimeGenerated: date
   EventType: number
   SourceName: text?
+  ComputerName: text?
   # Null if the source has no texts on this host, or passed no strings.
   Message: text?
   InsertionStrings: texts?
