@@ -26,7 +26,7 @@ from ..plugin_utils.gates.signed_statements import is_retired, read_overrides
 from ..plugin_utils.hosts.errors import Refused, Unreadable, sentence
 from ..plugin_utils.updates import task_updates
 from ..plugin_utils.updates.saved_progress import SETUP_AT_WORK
-from ..plugin_utils.updates.security import MODERN_PRODUCTS
+from ..plugin_utils.updates.security import is_modern
 from ..plugin_utils.updates.server_state import lock_remedy, not_recovered
 from ..plugin_utils.updates.serving import disabled_services
 from ..plugin_utils.updates.updates import with_required
@@ -85,11 +85,7 @@ class ActionModule(UpdateAction, ServerNameAction):
             "msg": describe_exchange(exchange),
         }
         search = known[task_updates.WINDOWS_UPDATES]
-        applies = (
-            request.wants_newest
-            and exchange["product"] in MODERN_PRODUCTS
-            and search["id"] not in facts[task_updates.KEY]
-        )
+        applies = request.wants_newest and is_modern(exchange) and search["id"] not in facts[task_updates.KEY]
         if applies and not windows_update.find_obstacle(search, self._connection):
             result["exchange_search"] = {"check": search["check"], "client": search["client"], "saved": ""}
         result["lacking"] = not_recovered(facts)

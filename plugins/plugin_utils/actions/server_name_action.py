@@ -14,7 +14,7 @@ from ..hosts.accounts import domain_of
 from ..hosts.errors import Refused
 from ..settings import server_names
 from ..settings.host_names import dns_name, printable_text
-from ..updates.security import build_numbers
+from ..updates.security import is_modern
 from .action import HostAction
 
 
@@ -26,7 +26,7 @@ class ServerNameAction(HostAction):
 
         Malformed names are replaced. Exchange 2003 and earlier have no cmdlets, and allow other names.
         """
-        if not build_numbers(exchange["build"]):
+        if not is_modern(exchange):
             return {**exchange}
         computer, names = self.check_name(exchange["computer_name"])
         confirmed: Exchange = {**exchange, "computer_name": computer, "domain": dns_name(exchange["domain"])}

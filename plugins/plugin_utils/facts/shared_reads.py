@@ -24,7 +24,7 @@ from ..hosts.models import Event, Service
 from ..hosts.session import Session
 from ..legacy_loader import legacy_for_host
 from ..updates.kinds import kind_of
-from ..updates.security import build_numbers, is_for_same_cu
+from ..updates.security import is_for_same_cu, is_modern
 from . import backup_evidence
 
 _EVENT_LIMIT = 3000
@@ -45,7 +45,7 @@ def describe_exchange(exchange: Exchange) -> str:
     """Return the version of Exchange as a sentence."""
     if not exchange["installed"]:
         return "Exchange is not installed."
-    if build_numbers(exchange["build"]):
+    if is_modern(exchange):
         return f"{describe_version(exchange)}."
     service_pack = f"service pack {exchange['service_pack']}" if exchange["service_pack"] else "no service pack"
     return f"Exchange {exchange['product']} with {service_pack}, build {exchange['build']}."
@@ -53,7 +53,7 @@ def describe_exchange(exchange: Exchange) -> str:
 
 def version_notices(session: Session, exchange: Exchange) -> list[str]:
     """Return a notice for the operator if the host does not report the version of its information store."""
-    if not exchange["installed"] or exchange["store_version"] or build_numbers(exchange["build"]):
+    if not exchange["installed"] or exchange["store_version"] or is_modern(exchange):
         return []
     return [
         f"{session.host} does not report the file version of store.exe; only registry and directory show its level."
@@ -98,7 +98,7 @@ def may_concern(update: Update, exchange: Exchange, updates: Iterable[Update]) -
     Of the packages of one release, at most one is for it.
     """
     if not kind_of(update).has_package:
-        return bool(build_numbers(exchange["build"]))
+        return is_modern(exchange)
     builds_of_cumulative_updates = [
         other["result"]["build"] for other in updates if kind_of(other).is_cumulative_update
     ]

@@ -15,7 +15,7 @@ from typing import Any, NotRequired, TypedDict
 from ..formats.articles import Article
 from ..formats.host import HostFacts
 from ..formats.update import Update
-from .security import MODERN_PRODUCTS, version_tuple
+from .security import is_modern, version_tuple
 
 _FirstHarmfulBuild = TypedDict("_FirstHarmfulBuild", {"from": str}, total=False)
 
@@ -80,7 +80,7 @@ def _is_affected(update: HarmfulUpdate, server_builds: Sequence[tuple[int, ...]]
 def describe_harm(harms: Mapping[str, Harm], facts: HostFacts, *, only_windows: bool = False) -> list[str]:
     """Return a sentence with its remedy for each update that harms a server now. ``facts``: its data."""
     exchange = facts["exchange"]
-    if exchange["product"] not in MODERN_PRODUCTS or exchange["role"] == "tools":
+    if not is_modern(exchange) or exchange["role"] == "tools":
         return []
     builds = [exchange.get("windows_build"), None if only_windows else exchange["build"]]
     findings = harm_on_server(harms, builds, exchange["hotfixes"], facts.get("against_harm", {}))

@@ -34,7 +34,7 @@ def missing_updates(catalogue: Mapping[str, Update], build: object) -> list[Upda
 
 def missing_releases(catalogue: Mapping[str, Update], exchange: Exchange) -> list[Update]:
     """Return the security updates that a server lacks, or before Exchange 2013 its missing service packs."""
-    if security.build_numbers(exchange["build"]):
+    if security.is_modern(exchange):
         return missing_updates(catalogue, exchange["build"])
     level = levels.Level.of(exchange)
     of_product = [entry for entry in catalogue.values() if entry["product"] == exchange["product"]]

@@ -26,17 +26,23 @@ from ansible_collections.mailops.exchange.tests.unit.rolling.plans_and_ways impo
 from ansible_collections.mailops.exchange.tests.unit.rolling.support import HOTFIX, SP3_2000
 
 
+def fewest_outages(*owners: str, nodes: str, updated: int = 0) -> int | None:
+    """Search a cluster whose nodes are letters. Each virtual server is its possible owners, the present one first."""
+    servers = tuple((nodes.index(names[0]), sum(1 << nodes.index(name) for name in names)) for names in owners)
+    return fewest((len(nodes), updated, servers))
+
+
 def test_the_search_knows_what_the_article_says() -> None:
     """Active/passive has one outage, and active/active has one more. Without a second owner there is no plan."""
-    assert fewest((2, 0, ((0, 0b11),))) == 1
-    assert fewest((2, 0, ((0, 0b11), (1, 0b11)))) == 3
-    assert fewest((2, 0, ((0, 0b01),))) is None
-    assert fewest((2, 1, ((0, 0b11), (1, 0b11)))) == 1
+    assert fewest_outages("AB", nodes="AB") == 1
+    assert fewest_outages("AB", "BA", nodes="AB") == 3
+    assert fewest_outages("A", nodes="AB") is None
+    assert fewest_outages("AB", "BA", nodes="AB", updated=1) == 1
     # With one virtual server on each of three nodes, none can be moved alone, so two share a node for some time.
-    assert fewest((3, 0, ((0, 0b111), (1, 0b111), (2, 0b111)))) == 4
-    # All three can only be moved to node 1, which can own one. Each except the last has to return before the next one
+    assert fewest_outages("ABC", "BAC", "CAB", nodes="ABC") == 4
+    # All three can only be moved to node B, which can own one. Each except the last has to return before the next one
     # is moved.
-    assert fewest((4, 0, ((0, 0b0011), (2, 0b0110), (3, 0b1010)))) == 5
+    assert fewest_outages("AB", "CB", "DB", nodes="ABCD") == 5
 
 
 @pytest.mark.parametrize("nodes", [1, 2, 3])

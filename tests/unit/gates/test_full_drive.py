@@ -24,7 +24,7 @@ def remedy(given: dict[str, Any]) -> str:
 def test_the_log_folders_are_named_only_where_exchange_has_them() -> None:
     modern = {**estate(), "updates": [{**catalogue.load([])[UPDATE], "id": UPDATE}]}
     modern["hosts"]["mbx1"]["exchange"] = exchange("mbx1", product="se", build="15.2.2562.17", service_pack=0)
-    for advice in (remedy(modern), doctor.check_disk(FULL, 500, is_modern=True).remedy):
+    for advice in (remedy(modern), doctor.check_disk(FULL, 500, is_after_server_2003=True).remedy):
         assert r"inetpub\logs\LogFiles" in advice and "UnifiedContent" in advice and "deletes nothing" in advice
     for advice in (remedy(estate()), doctor.check_disk(FULL, 500).remedy):
         assert advice.startswith("Free up space") and "inetpub" not in advice

@@ -37,7 +37,7 @@ from ...settings.server_names import shell_address
 from ...updates.downloads import download_advice
 from ...updates.kinds import kind_of
 from ...updates.paid_updates import needs_contract
-from ...updates.security import build_numbers
+from ...updates.security import is_modern
 from ...updates.unreadable_directory import no_exchange_problem
 from ...wording.counts import format_count
 from ...wording.servers import short
@@ -131,7 +131,7 @@ def check_host(
 
 def check_exchange(facts: Exchange) -> Finding:
     """Return which version of Exchange the host has. ``facts``: from ``read_exchange``."""
-    if facts["installed"] and build_numbers(facts["build"]):
+    if facts["installed"] and is_modern(facts):
         return Finding("exchange", "Exchange", "ok", describe_version(facts))
     if not facts["installed"]:
         remedy = "Remove the host from exchange_servers, unless Exchange is yet to be installed."
@@ -156,14 +156,14 @@ def check_other_run(other: OtherRun | None) -> Finding | None:
     return Finding("other_runs", _TITLES["other_runs"], "warning", other["words"], remedy)
 
 
-def check_disk(drives: Mapping[str, Drive], needed_megabytes: int, *, is_modern: bool = False) -> Finding:
+def check_disk(drives: Mapping[str, Drive], needed_megabytes: int, *, is_after_server_2003: bool = False) -> Finding:
     """Check that the drives to which an update writes have enough space."""
     free = {drive: entry["free"] // 2**20 for drive, entry in sorted(drives.items()) if entry["free"] is not None}
     detail = ", ".join(f"{drive} {megabytes} MB free" for drive, megabytes in free.items())
     if full_drives := [drive for drive, megabytes in free.items() if megabytes < needed_megabytes]:
         names = ", ".join(full_drives)
         remedy = f"Free up space on {names} (old packages, logs of backed-up transactions, temporary files)."
-        if is_modern:
+        if is_after_server_2003:
             remedy = f"Free up space on {names}. {USUAL_LOG_FOLDERS}"
         return Finding("disk", "Disk", "failed", f"{detail}; {needed_megabytes} MB are needed", remedy)
     return Finding("disk", "Disk", "ok" if free else "warning", detail or "the free space is unknown")
@@ -178,7 +178,7 @@ def check_cmdlets(
     others. Remote PowerShell is tried in any case, because that leaves nothing on the server. The server's own shell is
     started only if ``mailops_exchange_cmdlets`` asks for it.
     """
-    if not build_numbers(facts["build"]) or facts["role"] in (EDGE, TOOLS):
+    if not is_modern(facts) or facts["role"] in (EDGE, TOOLS):
         return None
     shell_settings = shell_options(facts, options)
     finding = _try_cmdlets(str(facts["computer_name"]), shell_settings, trace, session)
@@ -234,11 +234,10 @@ def check_setup_job(session: Session, facts: Exchange, trial: Callable[[], Accou
         return Finding("setup_account", title, "ok", detail)
     outcome = trial()
     if outcome is None:
-        is_modern = build_numbers(facts["build"])
-        rights = "a local administrator" + ("" if is_modern else " and Exchange Full Administrator")
+        rights = "a local administrator" + ("" if is_modern(facts) else " and Exchange Full Administrator")
         remedy = f"Set mailops_exchange_setup_user and mailops_exchange_setup_password to {rights}."
         detail = "Setup runs as a scheduled task, which needs an account with a password, and none is set"
-        return Finding("setup_account", title, "failed" if is_modern else "skipped", detail, remedy)
+        return Finding("setup_account", title, "failed" if is_modern(facts) else "skipped", detail, remedy)
     account = outcome["name"]
     if outcome.get("problem"):
         return Finding("setup_account", title, "failed", describe_failed_trial(account, outcome), outcome["remedy"])

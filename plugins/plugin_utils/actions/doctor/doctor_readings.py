@@ -31,7 +31,7 @@ from ...hosts.failover import FailoverCluster
 from ...hosts.session import Session
 from ...hosts.winrm.wmi.session import WindowsSession
 from ...hosts.winrm.wmi.tasks import check_task_lists
-from ...updates.security import build_numbers
+from ...updates.security import is_modern
 
 T = TypeVar("T")
 
@@ -95,7 +95,7 @@ def check_server(session: Session, exchange: Exchange, updates: Sequence[Update]
 
     unread = readings.read("the facts of the server", read_facts, is_needed=True) or {}
     readings.problems += [f"the fact '{part}' cannot be read: {why.rstrip('.')}" for part, why in unread.items()]
-    if build_numbers(exchange["build"]) and isinstance(session, WindowsSession):
+    if is_modern(exchange) and isinstance(session, WindowsSession):
         _read_as_during_update(readings, session, exchange)
     return readings.finding("the facts that a run needs")
 
@@ -186,7 +186,7 @@ def check_directory(directory: Forest) -> Finding:
 
 def check_web_pages(exchange: Exchange, address: str, port: int) -> Finding | None:
     """Request the pages of the health check. Return None if the server has none, or the port is 0."""
-    if not port or not build_numbers(exchange["build"]) or exchange["role"] in (EDGE, TOOLS):
+    if not port or not is_modern(exchange) or exchange["role"] in (EDGE, TOOLS):
         return None
     title = "Web pages"
     pages = health_pages.check_pages(address, port)

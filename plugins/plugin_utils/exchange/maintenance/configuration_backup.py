@@ -168,13 +168,13 @@ def _describe_changed_files(session: Session, backup_folder: str, exchange_folde
 def _differing_files(session: Session, backup_folder: str, exchange_folder: str) -> list[str]:
     """Return the files that differ in any byte. Most are the same, and need not be read."""
     files_by_folder: Mapping[str, list[str]] = load_data("configuration_files.yml")["compared"]
+    # One command line for each top folder, because a line's length is limited.
+    paths_by_top_folder: dict[str, list[str]] = {}
+    for subfolder, file_names in files_by_folder.items():
+        top_folder = subfolder.partition("\\")[0]
+        paths_by_top_folder.setdefault(top_folder, []).extend(f'"{subfolder}\\{name}"' for name in file_names)
     lines = []
-    # One command line for the subfolders that begin with each prefix.
-    for prefix in ("Bin", "ClientAccess", "F", "T"):
-        quoted_paths = []
-        for subfolder, file_names in files_by_folder.items():
-            if subfolder.startswith(prefix):
-                quoted_paths += [f'"{subfolder}\\{name}"' for name in file_names]
+    for quoted_paths in paths_by_top_folder.values():
         names = " ".join(quoted_paths)
         lines.append(
             f'for %I in ({names}) do @if exist "{backup_folder}\\%~I"'

@@ -140,7 +140,10 @@ def put_legacy_folder_away(session: Session, *, update_has_ended: bool = True) -
         return
     for name in sorted(_STILL_NEEDED):
         text = legacy_folder.text(rf"{_FOLDER}\{name}")
-        if text is not None and '"told": true' not in text:
+        if text is None:
+            continue
+        is_reported = (parse_object(text) or {}).get("told") is True
+        if not is_reported:
             return
     legacy_folder.move_away(results_evaluated=update_has_ended)
 

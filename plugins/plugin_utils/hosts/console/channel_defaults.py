@@ -9,9 +9,10 @@ schtasks.exe or findstr.exe overrides them.
 
 from __future__ import annotations
 
+from abc import abstractmethod
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import AbstractContextManager
-from typing import TYPE_CHECKING, BinaryIO, Protocol, TypeVar, cast
+from typing import TYPE_CHECKING, BinaryIO, Protocol, TypeVar
 
 from .. import run_folder as run_folders
 from ..errors import HostError, Refused, Unreadable
@@ -77,8 +78,9 @@ class ChannelDefaults:
     uses_console_programs = True
     """True if registry, services and jobs are reached by programs of the host, such as reg.exe and sc.exe."""
 
+    @abstractmethod
     def _session(self) -> Session:
-        return cast("Session", self)
+        """Return the session that runs the command lines."""
 
     # ---- the runs' own folder ------------------------------------------------------------------------
 
@@ -312,14 +314,17 @@ class ChannelDefaults:
 
     def put_file(self, local: str, remote: str) -> None:
         """Copy a file of the control node to the host."""
-        raise Refused(
+        raise self._cannot_copy()
+
+    def _cannot_copy(self) -> Refused:
+        return Refused(
             f"this connection cannot copy files to {self._session().host}",
             remedy="specify a file on a share, or use the connection mailops.exchange.rpc",
         )
 
     def put_files(self, files: Mapping[str, Source]) -> None:
         """Copy many files, by their full paths on the host. Their folders are created."""
-        self.put_file("", "")
+        raise self._cannot_copy()
 
     def open_share_on_control_node(self, path: str, user: str | None, password: str | None) -> ControlNodeShare | None:
         """Return the share that the control node reads for the host as ``user``; None: the host reads it itself."""
@@ -334,7 +339,7 @@ class ChannelDefaults:
 
     def try_copying(self) -> None:
         """Raise HostError if ``put_file`` would fail. Nothing is changed."""
-        self.put_file("", "")
+        raise self._cannot_copy()
 
     def find_files(self, folder: str, name: str) -> list[str]:
         """Return the full paths of all files of that name below a folder."""

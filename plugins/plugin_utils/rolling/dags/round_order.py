@@ -12,6 +12,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from heapq import heappop, heappush
 from itertools import combinations, product
+from typing import NamedTuple
 
 from .move_order import stages
 from .placement_rules import PlacementRules, Round, Stage, to_go
@@ -21,6 +22,18 @@ STEPS = 220_000
 """How many steps the search may take for a group. On a slow processor they take one and a half seconds."""
 
 Order = tuple[Round, ...]
+
+
+class _Rank(NamedTuple):
+    """The two parts of a cost that decide between orders. The search adds them up as one number, for speed."""
+
+    moves: int
+    to_other_site: int
+
+
+def _rank(cost: int) -> _Rank:
+    moves, rest = divmod(cost, MOVE)
+    return _Rank(moves, rest // OTHER_SITE)
 
 
 class TurnOrder:
@@ -54,13 +67,16 @@ class TurnOrder:
 
         That is known at once, without a search.
         """
-        cost, better = self._stands.least(order), True
-        while better and cost >= least * MOVE + OTHER_SITE:
+        cost = self._stands.least(order)
+        ideal = _Rank(moves=least, to_other_site=0)
+        better = True
+        while better and _rank(cost) > ideal:
             better = False
             for other in self._others(order):
                 if not self._budget.take(len(self._homes) // 5):
                     return order
-                if (lowest := self._stands.least(other)) // OTHER_SITE < cost // OTHER_SITE:
+                lowest = self._stands.least(other)
+                if _rank(lowest) < _rank(cost):
                     order, cost, better = other, lowest, True
                     break
         return order
@@ -68,7 +84,7 @@ class TurnOrder:
     def _go_on(self, order: Order, least: int) -> None:
         """Try the orders next to the best one, then those next to the others that were tried."""
         queue, seen = [(self._cost, 0, order)], {order}
-        while queue and self._cost // MOVE > least:
+        while queue and _rank(self._cost).moves > least:
             order = heappop(queue)[-1]
             others = [each for each in self._others(order) if each not in seen]
             if not self._budget.take(len(others) * len(self._homes) // 5):
@@ -76,7 +92,7 @@ class TurnOrder:
             for cost, unused, other in sorted(
                 (self._stands.least(each), place, each) for place, each in enumerate(others)
             ):
-                if cost // MOVE >= self._cost // MOVE or self._budget.left <= 0:
+                if _rank(cost).moves >= _rank(self._cost).moves or self._budget.left <= 0:
                     break
                 seen.add(other)
                 better = self._try(other)
