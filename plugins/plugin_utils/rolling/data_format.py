@@ -11,6 +11,7 @@ from typing import Any, NotRequired, TypedDict
 from ..formats.articles import Article
 from ..formats.clients import PlannedClients
 from ..formats.incoming import read_as
+from ..formats.states import StepName, StepPhase
 from ..formats.update import FinalLevel, LevelState, PlannedUpdate
 
 
@@ -80,11 +81,9 @@ class Step(StepDetails):
     host: str
     cluster: str | None
     """Its cluster or DAG."""
-    step: str
-    """A word of ``data/steps.yml``."""
+    step: StepName
     object: str
-    phase: str
-    """One of ``steps.PHASES``."""
+    phase: StepPhase
     reason: str
     before: dict[str, Any]
     after: dict[str, Any]

@@ -11,14 +11,14 @@ from graphlib import TopologicalSorter
 from typing import Any, Literal, NamedTuple, TypedDict, cast
 
 from ..formats.host import HostFacts, no_facts
+from ..formats.states import BUSY_PHASES, ENDED_PHASES, INSTALLING_STEPS, POOL_STEPS, StepName
 from ..rolling.data_format import Step, Turn
 from ..rolling.steps import step_definitions, task_of
 from ..updates.broken_updates import half_installed_updates
 from ..updates.saved_progress import saved_progress
 
-_INSTALLING = ("install_update", "restart_host")
 #: Steps whose task file (connector.yml) looks for custom tasks itself, as install.yml does.
-_CONNECTOR = ("upgrade_connector", "compare_schema_maps")
+_CONNECTOR: tuple[StepName, ...] = ("upgrade_connector", "compare_schema_maps")
 #: A start_services that comes before the store. Its task file (start_agents.yml) looks for custom tasks, too.
 _FIRST_START = "start_services_first"
 
@@ -119,7 +119,7 @@ class Section(TypedDict):
 class _Slot(NamedTuple):
     """The place of a step in a procedure. The same step of another host has the same slot."""
 
-    step: str
+    step: StepName
     update: str
     repetition: int
 
@@ -173,7 +173,7 @@ def all_steps(turn: Turn) -> list[Step]:
 
 def _steps_for_role(turn: Turn) -> list[Step]:
     """Return the steps for the role. A front-end leaves and joins its pool around them."""
-    pool_steps = ("leave_rotation", "join_rotation") if turn["role"].endswith("_frontend") else ()
+    pool_steps = POOL_STEPS if turn["role"].endswith("_frontend") else ()
     return [
         step
         for step in all_steps(turn)
@@ -188,7 +188,7 @@ def _of_stage(steps: Sequence[Step], stage: str) -> Iterator[Step]:
     for step in steps:
         if step["phase"] in ("bring_over", "after", "join"):
             current = "later"
-        elif step["step"] in (*_INSTALLING, "start_cluster_service", "verify_host"):
+        elif step["step"] in (*INSTALLING_STEPS, "start_cluster_service", "verify_host"):
             current = "update"
         if stage in ("", current):
             yield step
@@ -259,7 +259,7 @@ def _add_follow_ups(sections: Sequence[Section], turn: Turn, step: Step) -> None
     if step["phase"] not in ("leave", "free") or step["step"] == "stop_services":
         updates = [saving["after"]["backup_due"] for saving in _steps_named(turn, "note_backup_due")]
         due["backup_due"] = [update for update in updates if update]
-    if step["step"] in ("stop_exchange", *_INSTALLING) and turn["install"]:
+    if step["step"] in ("stop_exchange", *INSTALLING_STEPS) and turn["install"]:
         updates = [run.get("update") for run in _steps_named(turn, "optimize")]
         due["optimizer_due"] = [update for update in updates if update]
     for name, service_packs in due.items():
@@ -272,7 +272,7 @@ def _update_of(step: Step) -> str:
 
 
 def _is_part_of_installation(step: Step) -> bool:
-    return step["step"] in _INSTALLING or (step["step"] == "stop_cluster_service" and bool(step.get("update")))
+    return step["step"] in INSTALLING_STEPS or (step["step"] == "stop_cluster_service" and bool(step.get("update")))
 
 
 def _add_installation(todos: Mapping[str, Todo], turn: Turn, step: Step, facts: HostFacts) -> None:
@@ -289,7 +289,7 @@ def _add_installation(todos: Mapping[str, Todo], turn: Turn, step: Step, facts: 
     installation = next(item for item in items if item["label"] == label)["of"].setdefault(turn["host"], {})
     cast("dict[str, Step]", installation)[step["step"]] = step
 
-    installs_and_restarts = _steps_named(turn, *_INSTALLING)
+    installs_and_restarts = _steps_named(turn, *INSTALLING_STEPS)
     if step == installs_and_restarts[0]:
         installation["first"] = True
     if step["step"] == "install_update":
@@ -313,13 +313,9 @@ def _is_setup_in_progress(update: str, facts: HostFacts) -> bool:
     """Return whether Setup runs, has ended unobserved, or has broken off."""
     installation = facts["installations"].get(update) or {}
     phase = installation.get("phase")
-    unobserved = (
-        phase in ("finished", "interrupted")
-        and not installation.get("reported")
-        and saved_progress(facts).out_of_service
-    )
+    unobserved = phase in ENDED_PHASES and not installation.get("reported") and saved_progress(facts).out_of_service
     return bool(
-        phase in ("armed", "running")
+        phase in BUSY_PHASES
         or unobserved
         or (half_installed_updates(facts) and saved_progress(facts).offline)
         or ("exchange" in facts and facts["exchange"].get("unfinished_setup"))
