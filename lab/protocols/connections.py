@@ -102,6 +102,14 @@ class Loopback:
         self._selector.register(listener, selectors.EVENT_READ, serve)
         return address
 
+    def ports(self) -> dict[str, list[int]]:
+        """Return the ports that are served, by address."""
+        ports: dict[str, list[int]] = {}
+        for listener in self._listeners:
+            address, port = listener.getsockname()
+            ports.setdefault(address, []).append(port)
+        return ports
+
     def release(self, ports: list[int]) -> None:
         """Close reserved ports of the first address, so that connections to them are refused."""
         for port in ports:

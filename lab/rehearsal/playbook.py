@@ -120,7 +120,7 @@ class Playbook:
         """With `output`, a file for its output, the playbook ignores the Ansible settings of this machine."""
         self._command = find_ansible()
         self._folder, self._output = folder, output
-        self._environment = environment(folder, prefix, alone=output is not None)
+        self.environment = environment(folder, prefix, alone=output is not None)
         self._process: subprocess.Popen[bytes] | None = None
         self._guard = threading.Lock()
         self._killed = threading.Event()
@@ -136,7 +136,7 @@ class Playbook:
         with self._guard:
             self._process = subprocess.Popen(
                 command,
-                env=self._environment,
+                env=self.environment,
                 stdin=subprocess.DEVNULL,
                 stdout=output,
                 stderr=subprocess.STDOUT if output else None,

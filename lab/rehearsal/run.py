@@ -19,6 +19,7 @@ from ..estate.resolved_gates import resolve_gates
 from ..invariants.disclosure import find_secrets
 from ..invariants.service_loss import lost_services, without_mail
 from ..protocols.weather import chosen, told
+from . import confinement
 from .hooks import SETTING, write_hooks
 from .inventory import FILES, INVENTORY, PASSWORD, typed, write_files
 from .playbook import CONFIGURATION, KERBEROS, PLAYBOOK, NoAnsible, Playbook
@@ -82,7 +83,18 @@ def _go_past(estate: dict[str, Any], gates: tuple[str, ...]) -> None:
 def clean(folder: Path) -> None:
     """Remove the files of an earlier run of the lab from its folder, and nothing else."""
     folder.mkdir(parents=True, exist_ok=True)
-    for name in (RECORD, RECORD_PAGE, REFEREE, JOURNAL, ATTENDANCE, CONFIGURATION, KERBEROS, *PLANS, *FILES):
+    for name in (
+        RECORD,
+        RECORD_PAGE,
+        REFEREE,
+        JOURNAL,
+        ATTENDANCE,
+        CONFIGURATION,
+        KERBEROS,
+        *PLANS,
+        *FILES,
+        *confinement.FILES,
+    ):
         (folder / name).unlink(missing_ok=True)
 
 
@@ -121,6 +133,8 @@ def rehearse(request: Request, say: Say = print) -> int:
             attendance = RunningTasks(out)
             attendance.watch(lab.world)
             playbook = Playbook(out, lab.controller_address.rpartition(".")[0], request.output)
+            has_site_variables = bool(request.own_playbook or request.extra)
+            playbook.environment |= confinement.confine(lab, out, has_site_variables=has_site_variables)
             found = lab.world.referee.report()["final"]
             playbook.on_end = attendance.clear
             lab.world.kill_controller = lambda unused_host: playbook.kill()
@@ -129,6 +143,7 @@ def rehearse(request: Request, say: Say = print) -> int:
             finally:
                 lab.world.kill_controller = None
                 (out / PASSWORD).unlink(missing_ok=True)
+                (out / confinement.SERVERS).unlink(missing_ok=True)
                 settle(lab.world)
                 judgement = write_judgement(lab, out, found)
     except (EstateError, NoAnsible, OSError) as error:
@@ -203,10 +218,14 @@ def _report(lab: Lab, outcome: str | None, judgement: dict[str, Any], out: Path,
     for fault in lab.world.faults.faults:
         if not fault.struck:
             say(f"This fault was never triggered: {fault}")
+    if not succeeded and (refusals := confinement.read_refusals(out)):
+        say(f"Refused, because the lab does not serve it: {', '.join(refusals)}. Its addresses are in {INVENTORY}.")
     say(f"Record and journal: {out}")
     problems = [*lab.world.journal.problems, *lab.trouble]
     if problems:
         say(f"Internal error of the lab: {problems[0].strip().splitlines()[-1]}")
+    if not lab.world.journal.entries:
+        say("The lab has received no call, so nothing was rehearsed on its servers.")
     if violations:
         return VIOLATION
     if problems:

@@ -153,6 +153,10 @@ class Lab:
         """Port on which mail is received."""
         return SMTP_PORT + self._offset
 
+    def ports(self) -> dict[str, list[int]]:
+        """Return the ports that this lab serves, by address."""
+        return self._loopback.ports()
+
     def password(self, user: str) -> str:
         """Return the password of an account, given by its name without the domain."""
         return self.world.accounts[self.world.account_key(user)].password

@@ -16,7 +16,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any
 
-from . import sockets
+from . import rehearsal, sockets
 from .addresses import format_address, is_ipv6
 from .errors import HostError
 
@@ -63,7 +63,7 @@ def resolve(address: str) -> tuple[Finding, list[str]]:
     """Return whether the control node can resolve a name, and its addresses."""
     title = "Name"
     try:
-        resolved = socket.getaddrinfo(address, None, type=socket.SOCK_STREAM)
+        resolved = socket.getaddrinfo(rehearsal.route(address), None, type=socket.SOCK_STREAM)
     except (OSError, UnicodeError) as error:
         text = getattr(error, "strerror", None) or str(error)
         remedy = "Set ansible_host to the host's address, or correct the name or the control node's DNS."

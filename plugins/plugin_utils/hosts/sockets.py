@@ -19,6 +19,8 @@ from collections.abc import Iterator
 from contextlib import ExitStack
 from typing import TYPE_CHECKING, Any
 
+from . import rehearsal
+
 _TIMEOUT_FACTOR = 10
 """A response may take this many times the timeout for a piece."""
 _MAX_RESPONSE_BYTES = 64 << 20
@@ -73,7 +75,11 @@ def limit_responses(connection: socket.socket) -> LimitedSocket:
 
 
 def reachable_address(name: str, port: int, timeout: float) -> str:
-    """Return the address of a name that accepts a connection first, or the name if it has only one, or none accepts."""
+    """Return the address of a name that accepts a connection first, or the name if it has only one, or none accepts.
+
+    Every connection to a server asks this first. Raises OSError for one that would leave the lab of a rehearsal.
+    """
+    name = rehearsal.route(name, port)
     try:
         addresses = socket.getaddrinfo(name, port, type=socket.SOCK_STREAM)
     except (OSError, UnicodeError):
@@ -88,6 +94,11 @@ def try_all_addresses(name: str, port: int, timeout: float) -> Iterator[tuple[st
 
     The number is 0 if the address accepts the connection. Addresses that do not respond come last, with ETIMEDOUT.
     """
+    try:
+        name = rehearsal.route(name, port)
+    except ConnectionRefusedError:
+        yield name, errno.ECONNREFUSED
+        return
     with ExitStack() as opened, selectors.DefaultSelector() as selector:
         for family, kind, protocol, _canonical, socket_address in socket.getaddrinfo(
             name, port, type=socket.SOCK_STREAM

@@ -15,6 +15,7 @@ from email import policy
 from email.header import Header
 from email.message import EmailMessage
 
+from ..hosts import rehearsal
 from ..hosts.errors import HostError
 from . import last_resort
 from .mail_settings import MailSettings
@@ -44,6 +45,8 @@ class Mail:
 
 def send_mail(settings: MailSettings, mail: Mail, patience: last_resort.Patience | None = None) -> None:
     """Send a mail. Raises NotDelivered. Without ``patience``, there is one attempt."""
+    if rehearsal.is_running():
+        raise NotDelivered("a rehearsal sends no mail to a relay", remedy="try the timer with make practice")
     try:
         last_resort.send(_encode(mail), asdict(settings), patience)
     except (OSError, subprocess.SubprocessError) as error:

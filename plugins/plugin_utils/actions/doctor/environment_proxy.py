@@ -13,6 +13,7 @@ import warnings
 from contextlib import suppress
 from typing import Any
 
+from ...hosts import rehearsal
 from ...hosts.diagnosis import Finding
 from ...hosts.winrm.ansible_winrm_options import short_name
 
@@ -32,7 +33,7 @@ def check(connection: Any, *, updates_windows: bool) -> Finding | None:
     ``updates_windows``: whether the run calls win_updates. Over psrp, that task ignores the proxy by itself.
     """
     name = short_name(getattr(connection, "transport", ""))
-    if name not in ("psrp", "winrm") or _ignores_environment(name, connection):
+    if name not in ("psrp", "winrm") or _ignores_environment(name, connection) or rehearsal.is_running():
         return None
     url = _winrm_url(name, connection)
     proxy = requests.utils.select_proxy(url, requests.utils.get_environ_proxies(url))
