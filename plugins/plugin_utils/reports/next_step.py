@@ -17,10 +17,12 @@ from typing import NamedTuple
 from ..updates.server_state import ServerState, command_to_take_over
 from ..wording.advice import (
     APPLY,
+    APPROVED_PLAN,
     CONFIRM,
     END_MAINTENANCE,
     MAINTENANCE,
     PLAN,
+    READY,
     REINSTALL,
     SAME,
     VERIFY,
@@ -51,6 +53,15 @@ class Cause(StrEnum):
     """The window has not begun, and a server with Exchange 2003 or earlier returns only by finishing its update."""
 
 
+class DigestSource(StrEnum):
+    """Where a variable for the digest of an approved plan gets its value."""
+
+    INVENTORY = "inventory"
+    COMMAND = "command"
+    BLANKED = "blanked"
+    """The command gives it an empty value, which hides the inventory's."""
+
+
 @dataclass(frozen=True)
 class Situation:
     """Everything on which the next step depends."""
@@ -72,6 +83,16 @@ class Situation:
     """The digest of an approved plan is in force, on the command line or in the inventory."""
     approved_limit: Sequence[str] | None = None
     """The limit of that plan, if the run was refused and has another one. Empty: the plan has all servers."""
+    digest_sources: Mapping[str, DigestSource] = field(default_factory=dict)
+    """By the name of the variable."""
+    digest: str = ""
+    """That of this run's plan."""
+    lacks_approval: bool = False
+    """The run was refused, because other steps are approved."""
+    names_servers: bool = True
+    """False if the command has no limit, and no answer that stands for one."""
+    pilot: str = ""
+    """The server with which the first update of a site begins."""
     in_awx: bool = False
     waits_for_window: bool = False
     """An update that started now would wait for its maintenance window."""
@@ -131,7 +152,7 @@ class NextStep:
     @property
     def command(self) -> Command:
         """The command, without the options that the operator has typed."""
-        return Command(self.playbook, self.limit, self.variables)
+        return Command(self.playbook, self.limit, self.variables, self.check_mode)
 
     def around(self, action: str) -> str:
         """Return the words of the step around those for its command."""
@@ -197,15 +218,18 @@ BY_CAUSE = {
 
 AFTER_SUCCESS = {
     "begin": "doctor",
-    "doctor": "ready",
-    "ready": APPLY,
+    "doctor": READY,
+    READY: APPLY,
     "preflight": "plan",
     "plan": "dress_rehearsal",
     "dress_rehearsal": APPLY,
     APPLY: "verify",
     REINSTALL: VERIFY,
-    "verify": "doctor",
+    VERIFY: READY,
 }
+
+LIMITED_PLAYBOOKS = (APPLY, REINSTALL, VERIFY)
+"""Their last lines name the servers that a limit has left out, because the limit may have been our advice."""
 
 _ENDED_WINDOW = {"mailops_exchange_start_after": "", "mailops_exchange_stop_after": "2000-01-01 00:00"}
 _NEEDS_NEW_PLAN = "another limit needs a new plan, and its approval"
@@ -216,6 +240,13 @@ _WITHOUT_STATES = ("begin", "doctor", "awx")
 
 def next_step(situation: Situation) -> NextStep | None:
     """Return the next step, or None if nothing is to be done."""
+    step = _choose_step(situation)
+    if step is None or situation.playbook not in LIMITED_PLAYBOOKS or situation.cause is Cause.BEFORE_READING:
+        return step
+    return replace(step, preface=f"{_describe_excluded(situation)} {step.preface}".strip())
+
+
+def _choose_step(situation: Situation) -> NextStep | None:
     cause = situation.cause
     if cause is Cause.MUST_FINISH:
         return NextStep(*BY_CAUSE[cause], variables=_ENDED_WINDOW, needs_new_window=True)
@@ -262,7 +293,7 @@ def _with_stopped_servers(step: NextStep | None, situation: Situation) -> NextSt
         return step
     commands = ", and ".join(f"on {host}: {'; '.join(situation.commands[host])}" for host in servers)
     sentence = BY_STATE[ServerState.STOPPED].lead.format(servers=summarise_names(servers), commands=commands)
-    if step is None or (step.is_routine and situation.playbook == VERIFY):
+    if step is None or (step.playbook == READY and situation.playbook == VERIFY):
         step = NextStep("If you have started it,", VERIFY)
     return replace(step, preface=f"{sentence} {step.preface}".strip())
 
@@ -360,6 +391,9 @@ def _step_for_cause(situation: Situation) -> NextStep | None:
     cause = situation.cause
     if cause is Cause.SUCCESS:
         return _routine_step(situation)
+    needs_limit = situation.playbook in (MAINTENANCE, REINSTALL) and not situation.in_awx
+    if cause is Cause.BEFORE_READING and needs_limit and not situation.names_servers:
+        return NextStep("Fix any other problem. With the name of your server,", limit=["SERVER"])
     if cause in (Cause.PROBLEM, Cause.NOT_PATCHED) and (
         step := _step_for_failing_web(situation) or _step_for_approved_servers(situation) or _step_to_confirm(situation)
     ):
@@ -387,13 +421,30 @@ def _describe_update(situation: Situation) -> str:
 
 
 def _step_for_failing_web(situation: Situation) -> NextStep | None:
+    if situation.playbook == REINSTALL and situation.lacks_approval:
+        if situation.in_awx:
+            return NextStep(f"Have the plan {situation.digest} approved, and put that digest into the inventory. Then")
+        return _step_to_plan_reinstall("To make the plan for the second installation,", None, situation)
     if situation.playbook == REINSTALL:
         is_not_cured = situation.failing_web and not situation.to_reinstall
         return NextStep(_LEAD_TO_FIX, VERIFY) if is_not_cured else None
     if not situation.to_reinstall:
         return None
     lead = f"To install the security update again on {summarise_names(situation.to_reinstall)},"
+    # No survey of AWX can blank a digest. There, the refused job shows the plan.
+    if set(situation.digest_sources.values()) - {DigestSource.COMMAND} and not situation.in_awx:
+        return _step_to_plan_reinstall(lead, situation.to_reinstall, situation)
     return NextStep(lead, REINSTALL, situation.to_reinstall)
+
+
+def _step_to_plan_reinstall(lead: str, limit: Sequence[str] | None, situation: Situation) -> NextStep:
+    remark = "this only shows its plan, which needs an approval of its own"
+    return NextStep(lead, REINSTALL, limit, _without_digest(situation), check_mode=True, remark=remark)
+
+
+def _without_digest(situation: Situation) -> dict[str, str]:
+    """Return the variables that turn the approved digest off. A survey of AWX cannot do that."""
+    return {} if situation.in_awx else dict.fromkeys(situation.digest_sources, "")
 
 
 def _step_for_broken_partners(situation: Situation) -> NextStep:
@@ -451,26 +502,38 @@ def _routine_step(situation: Situation) -> NextStep | None:
     step = NextStep("Next", AFTER_SUCCESS[playbook], to_confirm=situation.to_confirm, is_routine=True)
     if situation.to_confirm:
         step = replace(step, lead=f"Next, after you have taken care of {summarise_names(situation.to_confirm)}")
-    if playbook in ("ready", PLAN, "dress_rehearsal") and not situation.plan_has_steps:
+    if playbook in (READY, PLAN, "dress_rehearsal") and not situation.plan_has_steps:
         return replace(step, playbook=VERIFY)
     if playbook == PLAN and not situation.checks_have_passed:
         return replace(step, playbook="preflight")
+    needs_approval = DigestSource.BLANKED in situation.digest_sources.values() and not situation.is_approved
+    if playbook == REINSTALL and situation.check_mode and needs_approval and not situation.in_awx:
+        lead = "When this plan is approved,"
+        variables = {APPROVED_PLAN: situation.digest}
+        return NextStep(lead, REINSTALL, None, variables, situation.to_confirm, remark=_describe_update(situation))
     if playbook in (APPLY, REINSTALL) and situation.check_mode:
         return replace(step, playbook=playbook, remark=_describe_update(situation))
-    if playbook == "ready":
+    if playbook == READY and situation.pilot and not (situation.excluded or situation.is_approved):
+        remark = _describe_update(replace(situation, due=[situation.pilot]))
+        return replace(step, lead="Next, begin with one server as a pilot", limit=[situation.pilot], remark=remark)
+    if playbook == READY:
         return replace(step, remark=_describe_update(situation))
     if playbook == REINSTALL:
-        return NextStep("To check the result,", step.playbook, preface=_describe_excluded(situation))
+        return NextStep("To check the result,", step.playbook, variables=_without_digest(situation))
+    if playbook == VERIFY and situation.excluded:
+        lead = "To check all servers, which changes nothing"
+        return replace(step, lead=lead, playbook=VERIFY, limit=[], variables=_without_digest(situation))
     if playbook == VERIFY:
         return replace(step, lead="For the next update, start with")
     return replace(step, check_mode=playbook == "dress_rehearsal")
 
 
 def _describe_excluded(situation: Situation) -> str:
-    """Return the servers that may still need the update which ``reinstall`` has repeated elsewhere."""
+    """Return the servers that the limit has left out, and that may still need the update."""
     sentences = []
     if situation.due_elsewhere:
         sentences.append(f"Still to be updated: {summarise_names(situation.due_elsewhere)}.")
-    if unknown := sorted(set(situation.excluded) - set(situation.due_elsewhere)):
+    named_above = {host for host, state in situation.states.items() if state.is_alarming}
+    if unknown := sorted(set(situation.excluded) - set(situation.due_elsewhere) - named_above):
         sentences.append(f"This run has neither checked nor updated {summarise_names(unknown)}.")
     return " ".join(sentences)

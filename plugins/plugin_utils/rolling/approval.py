@@ -46,6 +46,8 @@ def plan_differences(approved: Plan, current: Plan) -> list[str]:
     """Return how the steps have changed since a plan was approved, in words. Empty if they are the same or the rest."""
     if same_steps(approved.get("digest"), current.get("digest")):
         return []
+    if reinstallations := unapproved_reinstallations(approved, current):
+        return reinstallations
     approved_units = _steps_by_unit(approved)
     current_units = _steps_by_unit(current)
     started = set(current["begun"])
@@ -79,6 +81,15 @@ def plan_differences(approved: Plan, current: Plan) -> list[str]:
     if step_changes or started or finished:
         return causes + step_changes
     return list(_describe_wave_changes(approved, current))
+
+
+def unapproved_reinstallations(approved: Plan, current: Plan) -> list[str]:
+    """Return the second installations that the approved plan lacks, in words. Work that has begun is finished."""
+    if current["begun"]:
+        return []
+    approved_keys = {_step_key(step) for step in approved["steps"] if step.get("again")}
+    unapproved = [step for step in current["steps"] if step.get("again") and _step_key(step) not in approved_keys]
+    return [f"not approved: {_describe_step(step)}" for step in unapproved]
 
 
 def _describe_relocations(approved: Plan, current: Plan) -> dict[str, list[str]]:

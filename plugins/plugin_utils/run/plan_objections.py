@@ -12,7 +12,7 @@ from typing import TypedDict
 
 from ..reports.plan import rehearsal_report
 from ..reports.plan.rehearsal_report import Report
-from ..rolling.approval import plan_differences
+from ..rolling.approval import plan_differences, unapproved_reinstallations
 from ..rolling.data_format import Plan
 from ..rolling.digest import same_steps
 from ..wording.advice import Command, advise
@@ -28,6 +28,7 @@ class Objection(TypedDict, total=False):
     """The keys that make the result of ``rolling_plan`` a failure. Empty if there is no reason for one."""
 
     failed: bool
+    unapproved: bool
     differences: list[str]
     msg: str
     remedy: str
@@ -82,6 +83,8 @@ def refuse_unapproved_steps(
         return _refuse_without_approved_plan(plan, approved_digest, remedy, launch)
     if _only_finishes_started_work(plan, approved):
         return {}
+    if reinstallations := unapproved_reinstallations(approved, plan):
+        return _not_approved(plan, reinstallations, "A second installation needs an approval of its own.")
     approved_hosts = approved["proof"]["scope"]["hosts"] if "proof" in approved else {}
     if missing_hosts := [host for host in launch.excluded_hosts if host in approved_hosts]:
         return _excluded_by_limit(missing_hosts, "are in the approved plan")
@@ -159,13 +162,14 @@ def _not_approved(plan: Plan, differences: list[str], remedy: str, reason: str =
         message += f" {difference}."
     if len(differences) > _MAX_DIFFERENCES_SHOWN:
         message += f" And {len(differences) - _MAX_DIFFERENCES_SHOWN} more differences."
-    return {"failed": True, "differences": differences, "msg": message, "remedy": remedy}
+    return {"failed": True, "unapproved": True, "differences": differences, "msg": message, "remedy": remedy}
 
 
 def _excluded_by_limit(hosts: Sequence[str], why_they_belong: str) -> Objection:
     """Return the objection to a limit that excludes servers which belong to the run."""
     return {
         "failed": True,
+        "unapproved": True,
         "msg": f"The limit excludes servers that {why_they_belong}: {summarise_names(hosts)}.",
         "remedy": "Include them; finished servers are skipped. In AWX, choose Relaunch on all hosts, not on"
         " failed ones, or launch the template again.",

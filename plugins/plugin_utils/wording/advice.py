@@ -18,16 +18,20 @@ APPLY = "apply"
 CONFIRM = "confirm"
 MAINTENANCE = "maintenance"
 PLAN = "plan"
+READY = "ready"
 REINSTALL = "reinstall"
 VERIFY = "verify"
 
 PLACEHOLDER = "YOUR NAME"
 """Stands for the name in every text that is offered for copying."""
+APPROVED_PLAN = "approved_plan"
+DIGEST_VARIABLES = (APPROVED_PLAN, "mailops_exchange_approved_plan")
+"""The first one that has a value counts."""
 END_MAINTENANCE = {"maintenance": "left"}
 NO_WINDOW = {"mailops_exchange_start_after": "", "mailops_exchange_stop_after": ""}
 
 QUESTIONS = {
-    "approved_plan": "Approved plan",
+    APPROVED_PLAN: "Approved plan",
     "ignore_window": "Ignore the maintenance window",
     "mailops_exchange_start_after": "Maintenance window start",
     "mailops_exchange_stop_after": "Maintenance window end",
@@ -38,7 +42,7 @@ QUESTIONS = {
 """Variable -> its question in the surveys of the role ``awx_setup``."""
 SERVER_QUESTION = "Server"
 _TEMPLATES_WITH_SERVERS = {MAINTENANCE: "server_maintenance", REINSTALL: REINSTALL}
-_TEMPLATES_FOR_ALL_SERVERS = ("doctor", "ready", "preflight", PLAN, "dress_rehearsal", APPLY, VERIFY)
+_TEMPLATES_FOR_ALL_SERVERS = ("doctor", READY, "preflight", PLAN, "dress_rehearsal", APPLY, VERIFY)
 
 _in_awx = ContextVar("in_awx", default=False)
 
@@ -51,6 +55,7 @@ class Command:
     servers: Sequence[str] | None = None
     """None keeps the operator's limit, and an empty list removes it."""
     variables: Mapping[str, str] = field(default_factory=dict)
+    check_mode: bool = False
 
     @property
     def options(self) -> list[str]:
@@ -58,7 +63,7 @@ class Command:
         words = ["--limit", ",".join(self.servers)] if self.servers else []
         for name, value in self.variables.items():
             words += ["-e", extra_variable(name, value)]
-        return words
+        return [*words, "--check"] if self.check_mode else words
 
 
 def command_to_return(servers: Sequence[str]) -> Command:
@@ -86,7 +91,7 @@ def for_awx(command: Command) -> str:
         variables = {name: value for name, value in variables.items() if name not in NO_WINDOW}
         variables["ignore_window"] = "yes"
     # A blank answer leaves the inventory's value in force.
-    if not variables.keys() <= QUESTIONS.keys() or not all(variables.values()):
+    if command.check_mode or not variables.keys() <= QUESTIONS.keys() or not all(variables.values()):
         return ""
     answers = {QUESTIONS[name]: value for name, value in variables.items()}
     if command.servers and command.playbook in _TEMPLATES_WITH_SERVERS:

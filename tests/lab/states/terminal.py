@@ -68,7 +68,7 @@ def type_command(
     )
     screen = Screen(run, "\n".join(summary(run.record, "record.html")), "", "", waited=run.killed)
     step = next_step(run.situation)
-    if step and step.is_routine and step.preface:
+    if step and step.is_routine and "stopped on purpose" in step.preface:
         # The month's next playbook says nothing about the stopped server.
         screen.heading = step.heading
         screen.command = "verify"
@@ -81,19 +81,19 @@ def type_command(
 
 def do_handwork(lab: Bench, screen: Screen) -> None:
     """Do what the heading of the next step asks of a person."""
-    if screen.heading.startswith("Run the update's package on ex2"):
+    if "Run the update's package on ex2" in screen.heading:
         install_by_hand(lab)
         lab.settle()
-    elif screen.heading.startswith("Wait until the other run"):
+    elif "Wait until the other run" in screen.heading:
         wait(lab, 5 * 3600)
-    elif named := re.match(r"Ask who is working on (\w+)", screen.heading):
+    elif named := re.search(r"Ask who is working on (\w+)", screen.heading):
         commands = re.search(rf"Set-ServerComponentState {named[1].upper()}[\w ;-]*", screen.last_lines)[0]
         type_commands(lab, named[1], commands.split("; "))
         wait(lab, 600)
-    elif named := re.match(r"Unless (\w+) is stopped on purpose, type on \w+: (.*?)\. ", screen.heading):
+    elif named := re.search(r"Unless (\w+) is stopped on purpose, type on \w+: (.*?)\. ", screen.heading):
         type_commands(lab, named[1], named[2].replace("net start", "Start-Service").split("; "))
         wait(lab, 600)
-    elif re.match(r"Bring .*ex2.* up", screen.heading):
+    elif re.search(r"Bring .*ex2.* up", screen.heading):
         with lab.world.clock.lock:
             lab.world.hosts["ex2"].boot()
         lab.settle()

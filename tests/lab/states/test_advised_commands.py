@@ -189,3 +189,23 @@ def test_awx_reinstalls_and_names_the_member_that_is_still_due(tmp_path: Path) -
         damaged_estates.repair_web(lab)
         cured = operator.obey(stopped)
         assert f"Still to be updated: {waiting}." in cured.heading and "template verify" in cured.heading
+
+
+def test_the_digest_of_the_first_installation_does_not_approve_the_second(tmp_path: Path) -> None:
+    with bench(damaged_estates.estate("ex2"), tmp_path, extra=QUICK) as lab:
+        operator = Operator(lab)
+        digest = approve(operator, tmp_path).partition("=")[2]
+        lab._inventory["all"]["children"]["exchange_servers"]["vars"]["mailops_exchange_approved_plan"] = digest
+        stopped = operator.type("apply")
+        refused = operator.type("reinstall --limit ex2")
+        assert (refused.run.outcome, refused.command) == ("refused", stopped.command)
+        checked = operator.obey(stopped)
+        damaged_estates.repair_web(lab)
+        cured = operator.obey(checked)
+        assert cured.run.record["approved_digest"] == checked.run.plan["digest"] != digest
+        assert operator.obey(cured).run.status == 0
+
+
+def test_a_maintenance_without_a_limit_is_not_advised_again(tmp_path: Path) -> None:
+    with operator_of(SINGLE, tmp_path) as operator:
+        assert operator.type("maintenance").command == "maintenance --limit SERVER"

@@ -17,6 +17,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.last_line
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.last_lines.extra_vars import take_variables
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.next_step import (
     Cause,
+    DigestSource,
     NextStep,
     Situation,
     next_step,
@@ -29,7 +30,7 @@ INTERRUPTED = {"ex2": ServerState.INTERRUPTED}
 
 def step_after(typed: list[str], cause: Cause = Cause.SUCCESS, **more: Any) -> NextStep | None:
     playbook = [word for word in typed if word.startswith("mailops.")][-1].rpartition(".")[2]
-    check_mode = playbook not in ("apply", "maintenance") or not {"--check", "-kC"}.isdisjoint(typed)
+    check_mode = playbook not in ("apply", "maintenance", "reinstall") or not {"--check", "-kC"}.isdisjoint(typed)
     return next_step(Situation(playbook, cause, check_mode=check_mode, **more))
 
 
@@ -52,7 +53,7 @@ def next_command(typed: list[str], cause: Cause = Cause.SUCCESS, **more: Any) ->
         ("apply --check -k -vv", "apply -k -vv"),
         ("-kC apply", "-k apply"),
         ("apply -J -e 'stated=A. Rossi: release_notes'", "verify -J -e 'stated=A. Rossi: release_notes'"),
-        ("verify -k -e 'stated=A. Rossi: release_notes'", "doctor -k"),
+        ("verify -k -e 'stated=A. Rossi: release_notes' -e approved_plan=abc", "ready -k"),
         ("maintenance --limit ex1", ""),
         ("preflight plan", ""),
     ],
@@ -108,7 +109,18 @@ def test_the_shell_takes_every_word_as_it_was_typed() -> None:
 
 
 def line(words: str) -> list[str]:
-    playbooks = ("begin", "doctor", "ready", "preflight", "plan", "dress_rehearsal", "apply", "verify", "maintenance")
+    playbooks = (
+        "begin",
+        "doctor",
+        "ready",
+        "preflight",
+        "plan",
+        "dress_rehearsal",
+        "apply",
+        "verify",
+        "maintenance",
+        "reinstall",
+    )
     return [
         "ansible-playbook",
         *(f"mailops.exchange.{each}" if each in playbooks else each for each in shlex.split(words)),
@@ -236,3 +248,53 @@ def test_variables_are_split_as_ansible_does() -> None:
         expected = parse_kv(typed)
         del expected["b"]
         assert parse_kv(take_variables(typed, ["b"])[1]) == expected, typed
+
+
+@pytest.mark.parametrize("cause", [Cause.SUCCESS, Cause.PROBLEM])
+@pytest.mark.parametrize("playbook", ["apply", "verify", "reinstall"])
+def test_the_servers_outside_a_limit_are_named(playbook: str, cause: Cause) -> None:
+    step = step_after(line(playbook), cause, excluded=["ex1", "ex3"], due_elsewhere=["ex1"])
+    assert step.preface == "Still to be updated: ex1. This run has neither checked nor updated ex3."
+    assert step_after(line(playbook), cause).preface == ""
+
+
+SETTING = "mailops_exchange_approved_plan"
+OFF = f"-e {SETTING}="
+IN_INVENTORY = {"digest_sources": {SETTING: DigestSource.INVENTORY}, "is_approved": True}
+TYPED = {"digest_sources": {"approved_plan": DigestSource.COMMAND}, "is_approved": True}
+BLANKED = {"digest_sources": {SETTING: DigestSource.BLANKED}}
+
+
+@pytest.mark.parametrize(
+    ("typed", "cause", "found", "advised"),
+    [
+        ("verify -l ex1 -k", Cause.SUCCESS, OUTSIDE, "verify -k"),
+        (f"verify -l ex1 {DIGEST}", Cause.SUCCESS, OUTSIDE | TYPED, "verify"),
+        ("verify -l ex1 -e @digest.yml", Cause.SUCCESS, OUTSIDE | TYPED, "verify -e @digest.yml -e approved_plan="),
+        ("verify -l ex1", Cause.SUCCESS, OUTSIDE | IN_INVENTORY, f"verify {OFF}"),
+        (f"verify -l ex1 {OFF}", Cause.SUCCESS, OUTSIDE | BLANKED, f"verify {OFF}"),
+        (f"verify {OFF}", Cause.NOT_PATCHED, BLANKED, "apply"),
+        (f"ready {OFF}", Cause.SUCCESS, BLANKED, f"apply {OFF}"),
+        ("apply", Cause.PROBLEM, {**IN_INVENTORY, "to_reinstall": ["ex2"]}, f"reinstall --limit ex2 {OFF} --check"),
+        (
+            "reinstall -l ex2",
+            Cause.PROBLEM,
+            {**IN_INVENTORY, "lacks_approval": True},
+            f"reinstall -l ex2 {OFF} --check",
+        ),
+        (f"reinstall -l ex2 {OFF} --check", Cause.SUCCESS, {**BLANKED, "digest": "abc"}, f"reinstall -l ex2 {DIGEST}"),
+        ("reinstall -l ex2", Cause.SUCCESS, IN_INVENTORY, f"verify -l ex2 {OFF}"),
+        ("ready", Cause.SUCCESS, {"pilot": "ex1"}, "apply --limit ex1"),
+        ("ready", Cause.SUCCESS, {**IN_INVENTORY, "pilot": "ex1"}, "apply"),
+        ("maintenance", Cause.BEFORE_READING, {"names_servers": False}, "maintenance --limit SERVER"),
+    ],
+)
+def test_a_limit_or_a_digest_is_kept_only_where_it_fits(
+    typed: str, cause: Cause, found: dict[str, Any], advised: str
+) -> None:
+    assert next_command(line(typed), cause, **found) == shlex.join(line(advised))
+
+
+def test_the_record_advises_no_reinstallation_without_approval() -> None:
+    step = step_after(line("apply"), Cause.PROBLEM, to_reinstall=["ex2"], **IN_INVENTORY)
+    assert f"{OFF} --check" in describe(step)

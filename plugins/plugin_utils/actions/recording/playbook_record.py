@@ -14,7 +14,7 @@ from datetime import UTC, datetime
 from typing import Any
 
 from ...reports.data_format import Schedule
-from ...reports.next_step import Cause
+from ...reports.next_step import Cause, DigestSource
 from ...reports.plan.upcoming_steps import describe_next_steps
 from ...reports.record import out_of_service
 from ...reports.record.record import Record
@@ -199,7 +199,9 @@ class PlaybookRecord:
         is_recorded = is_recorded_action(action)
         if action == "settings" and "left_out" in data:
             self.record.invocation.left_out = dict(data["left_out"])
-            self.record.invocation.is_approved = bool(data["approved"])
+            self.record.invocation.digest_sources = {
+                name: DigestSource(source) for name, source in data["digest_sources"].items()
+            }
         if has_own_report(action, data):
             self.has_own_report = True
         if is_recorded:

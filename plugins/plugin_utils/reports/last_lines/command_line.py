@@ -7,9 +7,10 @@ from __future__ import annotations
 
 import re
 from collections.abc import Collection, Iterator, Sequence
+from dataclasses import replace
 from pathlib import PurePath
 
-from ...wording.advice import CONFIRM, PLACEHOLDER, PLAN, REINSTALL, SAME
+from ...wording.advice import CONFIRM, DIGEST_VARIABLES, PLACEHOLDER, PLAN, READY, REINSTALL, SAME, VERIFY
 from ...wording.commands import extra_variable, quote_word
 from ..next_step import NextStep
 from ..scrub import names_secret
@@ -20,7 +21,6 @@ _LIMIT = ("-l", "--limit")
 _USER = ("-u", "--user")
 _CHECK = ("-C", "--check")
 _EXTRA_VARS = ("-e", "--extra-vars")
-_DIGEST = ("approved_plan", "mailops_exchange_approved_plan")
 # Options that were only for one playbook. The doctor starts with a single server. From `begin` on, the accounts are in
 # the inventory.
 _OWN_OPTIONS = {"begin": _USER, "doctor": _LIMIT}
@@ -57,23 +57,31 @@ def command_for(step: NextStep, typed: Sequence[str], playbooks: Collection[str]
     arguments = [word for position, word in enumerate(arguments) if position not in playbook_positions[1:]]
 
     dropped_options = list(_CHECK)
-    if not _values_of(arguments, _DIGEST):
+    if not _values_of(arguments, DIGEST_VARIABLES):
         dropped_options += _OWN_OPTIONS.get(typed_playbook, ())
     dropped_variables = list(_OWN_VARIABLES.get(typed_playbook, ()))
-    if step.playbook in ("doctor", CONFIRM):
+    begins_next_update = typed_playbook == VERIFY and step.playbook == READY
+    if begins_next_update or step.playbook == CONFIRM:
         # A confirmation is for one update.
         dropped_variables.append("stated")
     makes_new_plan = step.playbook == PLAN and step.limit is not None
-    if makes_new_plan or (step.playbook == REINSTALL) != (typed_playbook == REINSTALL):
+    if makes_new_plan or begins_next_update or (step.playbook == REINSTALL) != (typed_playbook == REINSTALL):
         # That is the digest of another plan.
-        dropped_variables += _DIGEST
+        dropped_variables += DIGEST_VARIABLES
+    typed_digests = _values_of(arguments, DIGEST_VARIABLES)
+    if step.playbook == VERIFY:
+        # A typed digest only has to be left out.
+        left_out = [name for name in step.variables if typed_digests.get(name)]
+        dropped_variables += left_out
+        step = replace(step, variables={name: value for name, value in step.variables.items() if name not in left_out})
+    elif typed_playbook in (VERIFY, REINSTALL):
+        # The inventory's digest was turned off for reading, and must not stay off for a change.
+        dropped_variables += [name for name, digest in typed_digests.items() if not digest]
     if step.playbook == CONFIRM:
         # It logs on to no server, and counts for all.
         arguments = [word for word in arguments if word not in ("-k", "--ask-pass")]
         dropped_options += _LIMIT
     arguments = _with_options_of(step, list(_without_options(arguments, dropped_options, dropped_variables)))
-    if step.check_mode:
-        arguments.append("--check")
     return command(arguments)
 
 

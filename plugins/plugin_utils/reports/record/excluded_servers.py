@@ -24,6 +24,11 @@ class EarlierKnowledge:
     def _oldest_first(self) -> list[ChangeRecord]:
         return list(islice(self._read_saved(), _RECORDS_READ))[::-1]
 
+    @property
+    def has_updates(self) -> bool:
+        """True if an earlier run has installed, or begun to install, an update."""
+        return any(record["changed"] and record["digest"] for record in self._oldest_first)
+
     @cached_property
     def units(self) -> dict[str, list[str]]:
         """Server with Exchange 2003 or earlier -> it and its cluster or pool."""

@@ -30,6 +30,8 @@ class PlanResult(StepsResult, total=False):
     """Only in a user's own playbook: the settings with which the plan was made."""
     continues: str
     """The title of the approved plan, if a part of that is installed already."""
+    unapproved: bool
+    """Another plan was approved."""
     approved_limit: list[str]
     """Only if the plan is refused, and the approved one has other servers: those, or none for all."""
     repeated: bool

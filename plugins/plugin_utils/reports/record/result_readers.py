@@ -157,6 +157,7 @@ def _read_plan(record: Record, task: FinishedTask, result: PlanResult) -> None:
     window = result["schedule"].get("window") if "schedule" in result else None
     record.approval_seen(str(task.arguments.get("approved_digest") or ""), window)
     record.history.approved_title = scrub(result.get("continues", ""))
+    record.invocation.lacks_approval = result.get("unapproved", False)
     record.invocation.approved_limit = result.get("approved_limit")
     if "plan" in result:
         record.plan_made(result["plan"], result.get("runbook", ""))

@@ -10,9 +10,9 @@ from dataclasses import dataclass, field
 
 from ...rolling.data_format import Plan
 from ...updates.reinstall import OWA_REPAIR_ADVICE, REINSTALL_ADVICE
-from ...wording.advice import APPLY, REINSTALL
+from ...wording.advice import APPLY, READY, REINSTALL
 from ..data_format import ChangeRecord
-from ..next_step import Cause, Situation, next_step
+from ..next_step import LIMITED_PLAYBOOKS, Cause, DigestSource, Situation, next_step
 from ..next_step_text import describe, describe_for_awx
 from ..server_states import ServerStates, recorded_states
 from .excluded_servers import EarlierKnowledge
@@ -36,11 +36,13 @@ class Invocation:
     """Each server of the inventory that the limit excludes -> its pool, or an empty text."""
     update_first: Mapping[str, Sequence[str]] = field(default_factory=dict)
     """As in the result of the preflight checks."""
-    is_approved: bool = False
+    digest_sources: Mapping[str, DigestSource] = field(default_factory=dict)
+    lacks_approval: bool = False
+    names_servers: bool = True
     approved_limit: Sequence[str] | None = None
     waits_for_window: bool = False
     backups_count_from: str = ""
-    """For these four, see ``Situation``."""
+    """For these six, see ``Situation``."""
 
 
 def units_of(
@@ -67,6 +69,9 @@ def situation_of(
     without_task = states.keys() - invocation.hosts if invocation.hosts else set()
     due = sorted(missing_updates_by_host(plan, () if record["check_mode"] else record["steps"]))
     is_reinstall = invocation.playbook == REINSTALL
+    names_excluded = invocation.left_out and invocation.playbook in LIMITED_PLAYBOOKS
+    has_digest = any(source is not DigestSource.BLANKED for source in invocation.digest_sources.values())
+    is_first_update = invocation.playbook == READY and not earlier.has_updates
     return Situation(
         playbook=invocation.playbook,
         cause=_cause(record, servers, invocation),
@@ -74,9 +79,14 @@ def situation_of(
         check_mode=record["check_mode"],
         excluded={*without_task, *invocation.left_out},
         due=due if record["digest"] else None,
-        due_elsewhere=sorted(earlier.due & invocation.left_out.keys()) if is_reinstall else (),
+        due_elsewhere=sorted(earlier.due & invocation.left_out.keys()) if names_excluded else (),
         units=record.get("updated_together", {}),
-        is_approved=invocation.is_approved or bool(record["approved_digest"]),
+        digest_sources=invocation.digest_sources,
+        digest=record["digest"] or "",
+        lacks_approval=invocation.lacks_approval,
+        names_servers=invocation.names_servers,
+        pilot=_pilot(plan, due, servers) if is_first_update else "",
+        is_approved=has_digest or bool(record["approved_digest"]),
         # The servers of an approved update are no reason to install one again.
         approved_limit=None if is_reinstall else invocation.approved_limit,
         in_awx=bool(record["job"]),
@@ -100,6 +110,12 @@ def situation_of(
         failing_web=_servers_with_remedy(record, OWA_REPAIR_ADVICE),
         to_reinstall=_servers_with_remedy(record, REINSTALL_ADVICE),
     )
+
+
+def _pilot(plan: Plan, due: Sequence[str], servers: ServerStates) -> str:
+    """Return the first DAG member that is due, because its users keep their mail. Empty if it is the only server."""
+    members = [host for wave in plan["waves"] for host in wave if host in due and host in servers.mail.members]
+    return members[0] if members and len(due) > 1 else ""
 
 
 def _partners_to_update_first(record: ChangeRecord, invocation: Invocation, due: Sequence[str]) -> list[str]:
