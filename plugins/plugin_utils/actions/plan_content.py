@@ -18,7 +18,7 @@ from ..exchange.installer.package_sources import packages_on_control_node
 from ..files.paths import is_windows_path
 from ..formats.host import HostFacts
 from ..formats.update import Update
-from ..reports.scrub import HIDDEN, scrub
+from ..reports.scrub import HIDDEN, scrub_strictly
 from ..rolling.content import content_rows, row_name
 from ..rolling.data_format import ContentRow, Plan
 from ..rolling.digest import COMMANDS, PACKAGES, TASKS, canonical, sha256
@@ -124,7 +124,7 @@ def _cover_updates(updates: Iterable[Update]) -> Iterator[Covered]:
 
 def _cover_command(name: str, lines: Any) -> Covered:
     """Return command lines with a hash of all their characters."""
-    public = scrub(lines)
+    public = scrub_strictly(lines)
     public_hash = sha256(public)
     if HIDDEN not in canonical(public):
         return Covered(COMMANDS, name, public_hash, public_hash)

@@ -7,7 +7,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from typing import Any
 
 HIDDEN = "********"
@@ -21,12 +21,16 @@ _SECRET_NAME = re.compile(
 _VALUE = r"""(?:\^"(?:\^?\\\^?.|\^[^"]|[^"^\\])*+\^"|"(?:\\.|[^"\\])*"|'[^']*'|[^\s"']+)"""
 # A password in a command line (schtasks /rp, net use) or in words ("password: x", "pwd=x").
 _PASSWORD_IN_TEXT = re.compile(
-    rf"""(?ix)
+    rf"""
     ( /rp[ :]+
     | \b(?:password|passwd|passphrase|pwd|pass|secret)\b["']?\s*[:=]\s*
     | \bnet1?(?:\.exe)?\s+use\s+(?:(?:[a-z]:|\*)\s+)?(?:"\\\\[^"]*"|\\\\\S+)\s+(?!/)
-    ) {_VALUE}"""
+    ) {_VALUE}""",
+    re.IGNORECASE | re.VERBOSE,
 )
+_SECRET_FIELD = re.compile(r"(?:[a-z_]+_)?(?:password|passwd|passphrase|pwd)|[a-z_]+_(?:pass|secret|token)")
+_PASSWORD_IN_REPORT = re.compile(rf"(?!(?:pass|secret):[ ]){_PASSWORD_IN_TEXT.pattern}", _PASSWORD_IN_TEXT.flags)
+"""Before a colon and a blank, these words may end the name of a server or a database: ``ex-pass: net start``."""
 
 
 def names_secret(text: str) -> bool:
@@ -35,10 +39,22 @@ def names_secret(text: str) -> bool:
 
 
 def scrub(value: Any) -> Any:
-    """Return ``value`` as plain JSON types, with what looks like a secret hidden."""
+    """Return a part of a report as plain JSON types, without passwords. Names of servers and databases stay."""
+    return _scrub(value, _SECRET_FIELD.fullmatch, _PASSWORD_IN_REPORT)
+
+
+def scrub_strictly(value: Any) -> Any:
+    """Return command lines or a task's result as plain JSON types, without anything that looks like a secret.
+
+    Digests are made from this, so another result would void approvals.
+    """
+    return _scrub(value, names_secret, _PASSWORD_IN_TEXT)
+
+
+def _scrub(value: Any, is_secret_key: Callable[[str], object], password: re.Pattern[str]) -> Any:
     if isinstance(value, str):
         # str.__str__ makes a plain text of a subclass of str, such as Ansible's tagged ones.
-        return _PASSWORD_IN_TEXT.sub(lambda match: match.group(1) + HIDDEN, str.__str__(value))
+        return password.sub(lambda match: match.group(1) + HIDDEN, str.__str__(value))
     if isinstance(value, bool) or value is None:
         return value
     if isinstance(value, int):
@@ -47,9 +63,11 @@ def scrub(value: Any) -> Any:
         return float(value)
     if isinstance(value, Mapping):
         return {
-            str.__str__(str(key)): HIDDEN if _SECRET_NAME.search(str(key)) and isinstance(item, str) else scrub(item)
+            str.__str__(str(key)): HIDDEN
+            if is_secret_key(str(key)) and isinstance(item, str)
+            else _scrub(item, is_secret_key, password)
             for key, item in value.items()
         }
     if isinstance(value, list | tuple | set | frozenset):
-        return [scrub(item) for item in value]
+        return [_scrub(item, is_secret_key, password) for item in value]
     return str(value)

@@ -225,10 +225,10 @@ def test_what_may_be_intended_hides_no_step(state: ServerState) -> None:
 @pytest.mark.parametrize(
     ("typed", "kept"),
     [
-        ("approved_plan=abc a=1", "a=1"),
-        ("a='x approved_plan=y' approved_plan=abc b={{ 1 + 1 }}", "a='x approved_plan=y' b={{ 1 + 1 }}"),
-        ('{"a": [1, 2], "approved_plan": "abc"}', '{"a": [1, 2]}'),
-        ('{mailops_exchange_approved_plan: abc, a: !unsafe "{{ x }}"}', '{a: !unsafe "{{ x }}"}'),
+        ("approved_plan=abc who=1", "who=1"),
+        ("who='x approved_plan=y' approved_plan=abc seed={{ 1 + 1 }}", "who='x approved_plan=y' seed={{ 1 + 1 }}"),
+        ('{"who": [1, 2], "approved_plan": "abc"}', '{"who": [1, 2]}'),
+        ('{mailops_exchange_approved_plan: abc, who: !unsafe "{{ x }}"}', '{who: !unsafe "{{ x }}"}'),
         ("@my file.yml", "@my file.yml"),
     ],
 )

@@ -15,6 +15,7 @@ from ...reports.last_lines.summary import summary
 from ...reports.next_step import next_step
 from ...wording.wrapping import terminal_width, wrap_text
 from ..folders import is_record_kept
+from ..typed_command import spell_out
 from .playbook_record import PlaybookRecord
 
 NOT_KEPT = "it is deleted with this job. To keep it, mount a folder and set awx_setup_record_folder."
@@ -42,8 +43,9 @@ def next_step_lines(playbook: PlaybookRecord) -> list[str]:
     step = next_step(playbook.record.situation(record))
     if step is None:
         return []
-    command_line = [*sys.argv[:1], *playbook.missing_options, *sys.argv[1:]]
-    command = command_for(step, command_line, context.CLIARGS.get("args") or ())
+    typed = spell_out(sys.argv)
+    command_line = [*typed[:1], *playbook.missing_options, *typed[1:]]
+    command = command_for(step, command_line, context.CLIARGS.get("args") or ()) if typed else ""
     if not command:
         return [wrap_text(step.preface, terminal_width())] if step.preface else []
     heading = wrap_text(f"{step.heading}:", terminal_width(), hang=0)

@@ -13,8 +13,8 @@ from pathlib import PurePath
 from ...wording.advice import CONFIRM, DIGEST_VARIABLES, PLACEHOLDER, PLAN, READY, REINSTALL, SAME, VERIFY
 from ...wording.commands import extra_variable, quote_word
 from ..next_step import NextStep
-from ..scrub import names_secret
 from .extra_vars import take_variables
+from .shown_variables import without_secrets
 
 _COLLECTION_PLAYBOOK = re.compile(r"(mailops\.exchange\.|.*/mailops/exchange/playbooks/)(\w+)(\.yml)?")
 _LIMIT = ("-l", "--limit")
@@ -138,13 +138,26 @@ def _turns_on_check_mode(word: str) -> bool:
 
 
 def command(arguments: Sequence[str]) -> str:
-    """Return a command line to copy. Variables with the name of a secret are replaced by ``...``."""
+    """Return a command line to copy, with ``-e ...`` for the variables that may be secret.
+
+    Ansible refuses an argument of ``-e`` that begins with a dot [V, load_extra_vars], so the line tries no logon.
+    """
     words = [PurePath(arguments[0]).name]
-    follows_extra_vars = False
-    for argument in arguments[1:]:
-        sets_variables = follows_extra_vars or argument.startswith(("--extra-vars=", "-e"))
-        names_file = "@" in argument[:4]
-        is_secret = sets_variables and names_secret(argument) and not names_file
-        words.append("..." if is_secret else quote_word(argument))
-        follows_extra_vars = argument in _EXTRA_VARS
-    return " ".join(words)
+    to_type: list[str] = []
+    remaining = iter(arguments[1:])
+    for word in remaining:
+        option, has_value, value = _split_option(word)
+        if option not in _EXTRA_VARS:
+            words.append(word)
+            continue
+        shown, hidden = without_secrets(value if has_value else next(remaining, ""))
+        if shown:
+            words += [word.removesuffix(value) + shown] if has_value else [word, shown]
+        if hidden:
+            words += ["-e", "..."]
+            to_type += hidden
+    line = " ".join(map(quote_word, words))
+    if not to_type:
+        return line
+    names = ", ".join(dict.fromkeys(f"{name}=VALUE" for name in to_type if name)) or "your variables"
+    return f"{line}  # In place of the dots, type again: {names}"

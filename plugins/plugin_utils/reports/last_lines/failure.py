@@ -15,7 +15,7 @@ from pathlib import Path
 from typing import Any
 
 from ...files import atomic_files
-from ..scrub import scrub
+from ..scrub import scrub_strictly
 
 _PREFIXES = re.compile(r"^(?:Task failed: |Action failed: )+")
 """Prefixes that ansible-core adds to the message of an action."""
@@ -156,7 +156,7 @@ def write_result(folder: Path, host: str, result: Mapping[str, Any], now: dateti
     content = {key: value for key, value in result.items() if not str(key).startswith("_ansible_")}
     try:
         folder.mkdir(parents=True, exist_ok=True)
-        text = json.dumps(scrub(content), indent=2, sort_keys=True, ensure_ascii=False) + "\n"
+        text = json.dumps(scrub_strictly(content), indent=2, sort_keys=True, ensure_ascii=False) + "\n"
         atomic_files.write(path, text, private=True)
     except (OSError, ValueError):
         return None
