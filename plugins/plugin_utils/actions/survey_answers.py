@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from ..files import printable
 from ..settings.spec import PREFIX
 from ..settings.values import is_blank
 from ..wording.lists import summarise_names
@@ -37,7 +38,7 @@ def select_servers(extra: Mapping[str, Any], servers: Sequence[str]) -> list[str
 def unknown_server_problem(extra: Mapping[str, Any], servers: Sequence[str]) -> str:
     """Return which names in the survey are none of these servers, or an empty text."""
     known = {server.casefold() for server in servers}
-    unknown = [name for name in limit_of_survey(extra) if name.casefold() not in known]
+    unknown = [printable.line(name) for name in limit_of_survey(extra) if name.casefold() not in known]
     if not unknown:
         return ""
     return f"{SERVERS} has {', '.join(unknown)}; expected one of {summarise_names(servers)}. Nothing was changed."

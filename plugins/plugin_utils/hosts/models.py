@@ -38,6 +38,11 @@ class Service:
     display_name: str | None = None
     """Long name in the host's language, or None if it was not requested."""
 
+    def __post_init__(self) -> None:
+        """Keep the long name on one line, so that it cannot pose as a line of the output."""
+        if self.display_name:
+            object.__setattr__(self, "display_name", " ".join(self.display_name.splitlines()))
+
 
 @dataclass(frozen=True)
 class Mounted:

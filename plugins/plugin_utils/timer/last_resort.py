@@ -28,7 +28,7 @@ from typing import Any
 _PR_SET_CHILD_SUBREAPER = 36
 _QUOTED = (
     # The lines around a mistake, since ansible-core 2.19 and before it
-    r"(?m)(^ *Origin: .*)\n? *(?:\n *(?:\d+(?: .*)?|\^.*)$)+",
+    r"(?m)(^ *Origin: .*)$(?:\n *)?(?:\n *(?:\d+(?: .*)?|\^.*)$)+",
     r"(?s)(offending\s+line\s+appears\s+to\s+be:).*?(?:\^\s+here|\Z)",
     # A value that begins with ! or * or &
     r"(constructor\s+for\s+the\s+tag|undefined\s+(?:alias|tag\s+handle)|duplicate\s+anchor)\s+['\"]\S*",

@@ -198,6 +198,14 @@ def test_a_small_packed_plan_cannot_fill_the_memory() -> None:
     assert unpack(packed) is None
 
 
+def test_no_plan_is_read_after_the_approved_one(tmp_path: Path) -> None:
+    plan = two_groups().plan()
+    (tmp_path / "plan.json").write_text(json.dumps(plan))
+    files = iter([tmp_path / "plan.json", tmp_path / "older.json"])
+    assert find_approved(files, plan["digest"])["digest"] == plan["digest"]
+    assert [file.name for file in files] == ["older.json"]
+
+
 def test_a_link_counts_as_approved_file_only_if_the_operator_specifies_it(tmp_path: Path) -> None:
     plan = two_groups().plan()
     (tmp_path / "kept.json").write_text(json.dumps({**plan, "earlier_digests": ["claimed"]}))

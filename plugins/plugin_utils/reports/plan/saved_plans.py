@@ -65,15 +65,14 @@ def find_approved(files: Iterable[Path], digest: str, *, shared: bool = False) -
 
     shared: others use the account of this user, too, so that the owner of a file proves nothing.
     """
-    approved = []
+    continuing = None
     for file in files:
         plan, is_trusted = load_plan(file)
         if plan and digest in approving_digests(plan, is_trusted=is_trusted and not shared):
-            approved.append(plan)
-    for plan in approved:
-        if plan.get("digest") == digest:
-            return plan
-    return approved[0] if approved else None
+            if plan.get("digest") == digest:
+                return plan
+            continuing = continuing or plan
+    return continuing
 
 
 def is_same_plan(plan: Plan, other: Plan) -> bool:

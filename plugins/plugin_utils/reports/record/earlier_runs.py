@@ -130,8 +130,10 @@ def _with_stages(past: _Past, stages: Sequence[ChangeRecord], this_run: ChangeRe
     """Return the runs of both, each once, in the order of their starts."""
     if not stages:
         return past
-    runs = {run["run_id"]: run for stage in stages for run in _runs_of(stage)}
-    runs |= {run["run_id"]: run for run in past.runs}
+    runs = {run["run_id"]: run for run in past.runs}
+    # Each record contains all earlier stages.
+    for stage in reversed(stages):
+        runs |= {run["run_id"]: run for run in _runs_of(stage, known_ids=runs)}
     missing = [past.missing_before, *map(_missing_before, stages)]
     explains_resume = past.follows_unfinished_change or any(run["outcome"] == "stopped" for run in runs.values())
     if this_run["plan"].get("resumes") and not explains_resume:
@@ -139,8 +141,10 @@ def _with_stages(past: _Past, stages: Sequence[ChangeRecord], this_run: ChangeRe
     return _Past(sorted(runs.values(), key=lambda run: run["started"]), max(filter(None, missing), default=None))
 
 
-def _runs_of(record: ChangeRecord) -> list[ChangeRecord]:
-    return [*(read_record(run, "earlier_runs") for run in record["earlier_runs"]), _last_run_alone(record)]
+def _runs_of(record: ChangeRecord, known_ids: Collection[str] = ()) -> list[ChangeRecord]:
+    """Return the runs of a record without the known ones, whose validation would cost time."""
+    runs = [read_record(run, "earlier_runs") for run in record["earlier_runs"] if run["run_id"] not in known_ids]
+    return runs if record["run_id"] in known_ids else [*runs, _last_run_alone(record)]
 
 
 def _servers_of_last_run(record: ChangeRecord) -> set[str]:
