@@ -15,8 +15,12 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.data_form
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.maintenance_plan import plan_maintenance
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.procedures import procedure_of
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.server_state import lock_remedy
-from ansible_collections.mailops.exchange.plugins.plugin_utils.wording.advice import advising
+from ansible_collections.mailops.exchange.plugins.plugin_utils.wording.advice import APPLY, Command, advise, advising
 from ansible_collections.mailops.exchange.plugins.plugin_utils.wording.servers import short
+
+
+def _is_in_awx() -> bool:
+    return bool(awx_variable(load_extra_vars(DataLoader()), "job_id"))
 
 
 def other_runs(loop: Mapping[str, Any], needed: Collection[str]) -> list[str]:
@@ -28,7 +32,7 @@ def other_runs(loop: Mapping[str, Any], needed: Collection[str]) -> list[str]:
     locks = [(result["item"], result["other"]) for result in loop.get("results") or () if result.get("other")]
     live_runs = {lock["run"] for _server, lock in locks if not lock["over"]}
     blocking_locks = [lock for server, lock in locks if server in needed and lock["run"] in live_runs]
-    with advising(in_awx=bool(awx_variable(load_extra_vars(DataLoader()), "job_id"))):
+    with advising(in_awx=_is_in_awx()):
         return [f"{lock['words']}. Nothing was changed. {lock_remedy(lock)}" for lock in blocking_locks]
 
 
@@ -37,7 +41,8 @@ def maintenance_refusal(exchange: Mapping[str, Any], host: str, state: str) -> s
     if not procedure_of(exchange.get("product")).legacy:
         return ""
     if state == "left":
-        instead = "To return it to service after an update that has stopped, rerun the playbook apply."
+        with advising(in_awx=_is_in_awx()):
+            instead = advise("To return it to service after an update that has stopped,", Command(APPLY))
     elif exchange.get("clustered"):
         instead = (
             "Move its groups with mailops.exchange.cluster_group, and restart it with mailops.exchange.host_restart."

@@ -77,4 +77,7 @@ class PlannedClients(TypedDict):
     servers: list[ClientServer]
     outages: list[ClientOutage]
     to_read_again: dict[str, list[str]]
-    """Host -> its partners in the run, and then itself. Before it leaves, they are read until one covers for it."""
+    """Host -> its partners in the run, and then itself. Before it leaves, they are read until one covers for it.
+
+    A front-end with Exchange 2000 has the members of its pool here.
+    """
