@@ -3,7 +3,7 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# The targets of .ci/run, as parallel jobs.
+# `make ci`, which includes `make test`.
 name: Each change
 
 "on":
@@ -20,11 +20,7 @@ concurrency:
 
 jobs:
   check:
-    strategy:
-      fail-fast: false
-      matrix:
-        target: [lint, ansible-lint, quick-sanity, docs, test, long-tests, conformance, integration]
     uses: ./.github/workflows/make.yml
     with:
-      target: ${{ matrix.target }}
+      target: ci
       minutes: 30

@@ -17,8 +17,8 @@ name: make
         description: Time limit of the job
         type: number
         required: true
-      night:
-        description: Number of the night to repeat. By default that of today.
+      seed:
+        description: Seed of make explore. By default a random one.
         type: string
         default: ""
       peers:
@@ -34,15 +34,14 @@ jobs:
     name: ${{ inputs.target }}
     runs-on: ubuntu-24.04
     timeout-minutes: ${{ inputs.minutes }}
-    env:
-      # As in `make nightly`. The targets of .ci/run do not rotate.
-      ROTATE: "yes"
     steps:
       - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
         with:
           persist-credentials: false
+          # The release check runs the last release.
+          fetch-depth: 0
 
-      # make takes the newest one, except for the targets python-* and ansible-versions.
+      # make takes the newest one, except for the targets python-* and cores.
       - uses: actions/setup-python@e797f83bcb11b83ae66e0230d6156d7c80228e7c # v6.0.0
         with:
           python-version: |
@@ -65,14 +64,14 @@ jobs:
       # Without root, the tests with Samba's domain controller would be skipped.
       - name: Run the target as root
         if: inputs.peers
-        run: sudo --set-home --preserve-env=CI,NIGHT,ROTATE,LD_LIBRARY_PATH env "PATH=$PATH" make "$TARGET"
+        run: sudo --set-home --preserve-env=CI,SEED,LD_LIBRARY_PATH env "PATH=$PATH" make "$TARGET"
         env:
           TARGET: ${{ inputs.target }}
-          NIGHT: ${{ inputs.night }}
+          SEED: ${{ inputs.seed }}
 
       - name: Run the target
         if: ${{ !inputs.peers }}
         run: make "$TARGET"
         env:
           TARGET: ${{ inputs.target }}
-          NIGHT: ${{ inputs.night }}
+          SEED: ${{ inputs.seed }}

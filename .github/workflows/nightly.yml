@@ -3,7 +3,7 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# The targets of `make nightly`, as parallel jobs.
+# The release check, and an hour of `make explore`.
 name: Nightly
 
 "on":
@@ -11,8 +11,8 @@ name: Nightly
     - cron: "17 2 * * *"
   workflow_dispatch:
     inputs:
-      night:
-        description: Number of the night to repeat. By default that of today.
+      seed:
+        description: Seed of make explore. By default a random one.
         type: string
 
 permissions:
@@ -23,26 +23,10 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        target:
-          - molecule
-          - slow-sanity
-          - import
-          - next-month
-          - benchmark
-          - year
-          - all-rehearsals
-          - legacy-rehearsals
-          - new-estates
-          - new-faults
-          - new-weather
-          - ansible-versions
-          - python-3.11
-          - python-3.12
-          - python-3.13
-          - python-3.14
+        target: [release-check, explore]
     uses: ./.github/workflows/make.yml
     with:
       target: ${{ matrix.target }}
-      minutes: 240
-      peers: ${{ matrix.target == 'all-rehearsals' }}
-      night: ${{ inputs.night || '' }}
+      minutes: 360
+      peers: ${{ matrix.target == 'release-check' }}
+      seed: ${{ inputs.seed || '' }}

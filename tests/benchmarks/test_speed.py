@@ -23,7 +23,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.scrub imp
 from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
 from ansible_collections.mailops.exchange.tests.unit.rolling.support import SP2, World
 
-pytestmark = pytest.mark.long
+pytestmark = pytest.mark.ci
 
 
 @contextmanager

@@ -1,20 +1,33 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The faults that a sweep injects into each topology, and a sample of them."""
+"""The faults that a sweep injects into each topology."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
+from typing import Any
 
 from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Ended
-from ansible_collections.mailops.exchange.tests.lab.driven.samples import GOLDEN, case_numbers
 from ansible_collections.mailops.exchange.tests.lab.driven.topologies import CALLS, ESTATES
 
-#: Number of cases that are tried by default for each topology.
-SAMPLE = 1
-#: Distance between the first cases of two topologies, in the order that ``GOLDEN`` defines.
-APART = 3
+#: Each topology and each kind of fault.
+NAMED_ROWS = (
+    "2003 server: s1 refuse 4",
+    "2003 cluster: n1 refuse 82",
+    "2003 front ends: fe1 drop 19",
+    "2000 server: run kill 522",
+    "2000 cluster: run kill 458",
+    "2000 front ends: fe2 crash 142",
+    "5.5 server: s1 refuse 948",
+    "5.5 cluster: n1 crash 554",
+    "today's server: s1 drop 135",
+    "cumulative update: dc1 refuse 4",
+    "2013 client access: run kill 358",
+    "edge: run kill 11",
+    "availability group: ex3 refuse 6",
+    "members at once: ex3 crash 237",
+)
 
 
 def cases(name: str) -> Iterator[tuple[str, str, int]]:
@@ -26,12 +39,16 @@ def cases(name: str) -> Iterator[tuple[str, str, int]]:
             yield from ((host, do, number) for number in range(1, count + 1))
 
 
-def sample(night: int) -> Iterator[tuple[str, tuple[str, str, int]]]:
-    """Yield some cases for each topology: always the same ones, and those of a night."""
-    for place, name in enumerate(ESTATES):
-        every = list(cases(name))
-        for number in case_numbers(SAMPLE, night):
-            yield name, every[int((place * APART + number + 1) * GOLDEN % 1 * len(every))]
+def all_rows() -> list[str]:
+    """Return the name of each case of each topology."""
+    return [f"{name}: {host} {do} {number}" for name in ESTATES for host, do, number in cases(name)]
+
+
+def read_row(row: str) -> tuple[str, dict[str, Any]]:
+    """Return the topology and the fault that a row names."""
+    name, case = row.split(": ")
+    host, do, number = case.split()
+    return name, {"controller" if host == "run" else "host": host, "on": f"call {number}", "do": do, "times": 1}
 
 
 def for_a_person(run: Ended) -> bool:

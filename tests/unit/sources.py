@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import re
 from functools import cache
 from pathlib import Path
 
@@ -18,3 +19,9 @@ def python_files(*folders: str) -> list[str]:
 @cache
 def read(path: str) -> str:
     return (ROOT / path).read_text(encoding="utf-8")
+
+
+def make_targets() -> set[str]:
+    """Return the targets of the Makefile and of the files that it includes."""
+    text = "".join(map(read, ("Makefile", "scripts/environment.mk", "scripts/checks.mk")))
+    return set(" ".join(re.findall(r"^([\w -]+):(?!=)", text, re.MULTILINE)).split())

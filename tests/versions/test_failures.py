@@ -18,7 +18,7 @@ import yaml
 
 from ansible_collections.mailops.exchange.lab.rehearsal.inventory import CATALOGUE
 from ansible_collections.mailops.exchange.tests.lab.driven.topologies import ESTATES, extra
-from ansible_collections.mailops.exchange.tests.lab.fault_cases import for_a_person, sample
+from ansible_collections.mailops.exchange.tests.lab.fault_cases import NAMED_ROWS, for_a_person, read_row
 from ansible_collections.mailops.exchange.tests.lab.hook_tasks import AROUND
 from ansible_collections.mailops.exchange.tests.lab.hook_tasks import hooks as say_hooks
 from ansible_collections.mailops.exchange.tests.lab.manual_playbooks import DAG_IN_BLOCK, LONG_FORM
@@ -42,10 +42,11 @@ def referee_of(lab: Serving) -> dict[str, Any]:
     return json.loads((lab.out / "referee.json").read_text(encoding="utf-8"))
 
 
-@pytest.mark.parametrize(("name", "case"), [pytest.param(*each, id=str(each)) for each in sample(0)])
-def test_the_next_run_completes_it(tmp_path: Path, core: str, name: str, case: tuple[str, str, int]) -> None:
-    host, do, number = case
-    fault = {"controller" if host == "run" else "host": host, "on": f"call {number}", "do": do, "times": 1}
+@pytest.mark.explore(release=[f"edge: run kill 11-{LEAST}", f"2003 cluster: n1 refuse 82-{NEWEST}"])
+@pytest.mark.parametrize("row", NAMED_ROWS)
+def test_the_next_run_completes_it(tmp_path: Path, core: str, row: str) -> None:
+    name, fault = read_row(row)
+    do = fault["do"]
     estate, tools, arguments = (
         {"speed": 0, **ESTATES[name]},
         ENVIRONMENTS / core / "bin",

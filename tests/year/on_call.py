@@ -28,6 +28,8 @@ _UNDERSTOOD = (
     r"^Wait (?:until|for) ",
     # This site has no access to the Security Update Guide, and lives with the warning.
     r"^Add Microsoft's current builds",
+    # This site overrides the check backup_system_state. After an installer has started, it is a warning instead.
+    r"^Back up Windows with its system state",
 )
 _CONFIRM = r"^cd .* mailops\.exchange\.confirm .*$"
 _START = r"^systemctl start --no-block \S+@(\w+)$"

@@ -24,6 +24,8 @@ from ansible_collections.mailops.exchange.tests.lab.actions.three_members import
     perform,
 )
 
+pytestmark = pytest.mark.ci
+
 
 def test_a_group_is_read_by_a_handful_of_cmdlets() -> None:
     with estate(every=60) as lab:
@@ -102,7 +104,7 @@ def test_its_messages_go_to_a_member_of_its_site() -> None:
     assert "ex3.contoso.example" in call and "ex2.contoso.example" not in call
 
 
-@pytest.mark.rehearsals(2)
+@pytest.mark.release(ci=["refuse-21", "refuse-27"])
 @pytest.mark.parametrize("number", range(9, 32, 6))
 @pytest.mark.parametrize("do", ["drop", "refuse"])
 def test_maintenance_mode_survives_the_loss_of_any_cmdlet_response(do: str, number: int) -> None:
@@ -143,8 +145,8 @@ def test_a_database_that_returned_to_a_drained_member_is_switched_over_again() -
         assert (again["failed"], again["changed"]) == (False, True) and active(lab)["DB01"] != "EX1", again
 
 
+@pytest.mark.release(ci=["FailedAndSuspended-0"])
 @pytest.mark.parametrize(("status", "hours"), [("Failed", 0), ("FailedAndSuspended", 0), ("FailedAndSuspended", 24)])
-@pytest.mark.rehearsals(3)
 def test_an_unhealthy_member_is_reported_and_returned_to_service(status: str, hours: int) -> None:
     """This includes lagged copies, which always have logs to replay."""
     with estate(databases={**DATABASES, "DB03": {**DATABASES["DB03"], "lag_hours": {"ex1": hours}}}) as lab:
@@ -205,7 +207,6 @@ def test_a_database_fails_back_with_its_previous_content_index_state() -> None:
 
 
 @pytest.mark.parametrize("state", ["Failed", "FailedAndSuspended"])
-@pytest.mark.rehearsals(2)
 def test_a_content_index_that_stays_failed_is_reported_with_a_remedy(state: str) -> None:
     """The run waits for indexes that are not complete yet, and some minutes for one that has failed."""
     with estate(product="2016") as lab:

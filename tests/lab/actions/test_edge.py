@@ -26,6 +26,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.sessi
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.session import WindowsSession
 from ansible_collections.mailops.exchange.tests.unit.action.runner import run
 
+pytestmark = pytest.mark.ci
+
 COUNTERS = "Win32_PerfFormattedData_MSExchangeTransportQueues_MSExchangeTransportQueues"
 
 

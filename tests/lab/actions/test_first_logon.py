@@ -41,6 +41,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm impor
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.copying import CopyingSession
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.transport import Endpoint
 
+pytestmark = pytest.mark.ci
+
 USER, WRONG = "CONTOSO\\exadmin", "s3cret-wrong"
 
 
@@ -148,11 +150,11 @@ def test_a_host_that_falls_silent_holds_up_nobody_for_long(tmp_path: Path, monke
     assert (seen, most) == (["NotTried"] * 2 + ["PasswordRefused"] * 2, [1])
 
 
-def test_a_nested_logon_to_the_same_host_does_not_deadlock(tmp_path: Path) -> None:
-    begun = time.monotonic()
+def test_a_nested_logon_to_the_same_host_does_not_deadlock(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    clock = Mock(wraps=time, sleep=Mock(side_effect=AssertionError("the logon waits for itself")))
+    monkeypatch.setattr(f"{try_on_one_host_first.__module__}.time", clock)
     with try_on_one_host_first(tmp_path, USER, WRONG, "ex1"):
         assert log_on(tmp_path, "ex1") == "let in"
-    assert time.monotonic() - begun < 5
 
 
 @pytest.mark.parametrize(

@@ -31,6 +31,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.s
 from ansible_collections.mailops.exchange.tests.lab.actions.single_server import asked, estate, perform, server
 from ansible_collections.mailops.exchange.tests.unit.action.runner import run
 
+pytestmark = pytest.mark.ci
+
 HOST = "MSExchangeServiceHost"
 
 
@@ -59,7 +61,7 @@ def noted(lab: Lab) -> dict[str, Any]:
         return incomplete_recovery.observe(session) or {}
 
 
-@pytest.mark.rehearsals(2)
+@pytest.mark.release(ci=["W3SVC"])
 @pytest.mark.parametrize("service", [HOST, "MSExchangeTransport", "W3SVC", "MSExchangeIS"])
 def test_a_service_that_does_not_start_holds_nothing_back(service: str) -> None:
     with estate(broken(service)) as lab:

@@ -15,6 +15,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.cmdlets.shell imp
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import ConnectionLost, WaitTimeout
 from ansible_collections.mailops.exchange.tests.lab.actions.three_members import active, estate, perform
 
+pytestmark = pytest.mark.ci
+
 STEPS = [
     {"step": "move_database", "object": name, "node": "EX2", "host": "ex1", "before": {}, "after": {"active": "EX2"}}
     for name in ("DB01", "DB02")

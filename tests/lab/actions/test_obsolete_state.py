@@ -16,6 +16,8 @@ from ansible_collections.mailops.exchange.tests.lab.actions import three_members
 from ansible_collections.mailops.exchange.tests.lab.actions.single_server import estate, perform, server
 from ansible_collections.mailops.exchange.tests.lab.driven.administrator import MONTH, STATE_FILE
 
+pytestmark = pytest.mark.ci
+
 IMAP = "MSExchangeImap4"
 TRANSPORT = "MSExchangeTransport"
 

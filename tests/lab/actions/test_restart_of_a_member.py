@@ -20,6 +20,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.s
 from ansible_collections.mailops.exchange.tests.lab.driven.winrm_messages import handed_over
 from ansible_collections.mailops.exchange.tests.unit.action.runner import run
 
+pytestmark = pytest.mark.ci
+
 NO_WITNESS, LOST, OLD = "the witness is down", "another member is down", "before Windows Server 2012"
 STOPPED, SILENT = "its Cluster service is stopped", "its cluster lists nothing"
 

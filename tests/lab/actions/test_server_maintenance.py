@@ -16,6 +16,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.cmdlets i
 from ansible_collections.mailops.exchange.tests.lab.actions.single_server import asked, estate, perform, server
 from ansible_collections.mailops.exchange.tests.lab.driven.winrm_messages import handed_over
 
+pytestmark = pytest.mark.ci
+
 
 def test_out_of_service_and_back() -> None:
     with estate() as lab:
@@ -65,7 +67,7 @@ def undisturbed() -> list[str]:
         return shell_calls(lab)
 
 
-@pytest.mark.rehearsals(2)
+@pytest.mark.release(ci=["refuse-ServerWideOffline -Requester Maintenance -State Inactive"])
 @pytest.mark.parametrize(
     ("do", "struck"),
     [

@@ -52,8 +52,6 @@ from ansible_collections.mailops.exchange.tests.unit.hosts.front import Front
 
 TEAMS = {kind: [user.team] for kind, user in USERS.items()}
 RELEASES = ROOT / "tests/lab/awx_releases"
-# AWX's modules are slow. The release check has each kind of run once, and the night has the variants.
-ONLY_NIGHTLY = pytest.mark.rehearsals
 WINDOW = "mailops_exchange_start_after"
 
 
@@ -240,13 +238,13 @@ def assert_permissions_of_the_guide(awx: Awx) -> None:
         assert permissions(awx, user.team) == {row[0]: row[head.index(f"`{kind}`")] == "yes" for row in rows}, kind
 
 
-@pytest.mark.integration
+@pytest.mark.ci
 def test_the_teams_have_the_permissions_of_the_guide(exported: Path) -> None:
     assert {"approved_plan_packed", "workflow_run"} <= artifacts()
     assert_permissions_of_the_guide(configured(exported))
 
 
-@pytest.mark.integration
+@pytest.mark.ci
 def test_no_job_times_out_or_prompts_for_a_limit(exported: Path) -> None:
     """Ansible would print a file that is given as a limit. Only an explicit false turns an existing prompt off."""
     awx = configured(exported)
@@ -257,7 +255,7 @@ def test_no_job_times_out_or_prompts_for_a_limit(exported: Path) -> None:
     assert {each["ask_limit_on_launch"] for each in templates} == {False}
 
 
-@pytest.mark.integration
+@pytest.mark.ci
 def test_of_the_jobs_in_the_workflow_only_the_chosen_ones_notify(exported: Path) -> None:
     lists = read_yaml(exported)
     templates = [*lists["controller_templates"], *lists["controller_workflows"]]
@@ -265,7 +263,7 @@ def test_of_the_jobs_in_the_workflow_only_the_chosen_ones_notify(exported: Path)
     assert notifying == {"maintenance", "verify", "doctor", "ready", "rehearse", "server_maintenance", "reinstall"}
 
 
-@pytest.mark.integration
+@pytest.mark.ci
 def test_the_export_has_no_password_and_keeps_the_injectors_from_ansible(exported: Path) -> None:
     text = exported.read_text(encoding="utf-8")
     assert SECRET not in text
@@ -273,7 +271,7 @@ def test_the_export_has_no_password_and_keeps_the_injectors_from_ansible(exporte
     assert templated == ['inputs: "{{ awx_setup_accounts }}"', 'inputs: "{{ awx_setup_directory }}"']
 
 
-@pytest.mark.integration
+@pytest.mark.ci
 def test_the_export_has_the_options_that_the_role_gives_to_the_modules(exported: Path) -> None:
     """The keys of infra.aap_configuration are the options of the modules [V, roles/controller_*/tasks there]."""
     modules = {
@@ -329,7 +327,6 @@ def test_the_objects_of_an_earlier_release_are_upgraded_in_place(tmp_path: Path,
 
 
 @NEEDS_MODULES
-@ONLY_NIGHTLY
 def test_administrators_can_cancel_a_scheduled_workflow_unless_the_site_declines_the_role(tmp_path: Path) -> None:
     awx = Awx()
     awx.add("organizations", name="Default")
@@ -355,7 +352,6 @@ def test_administrators_can_cancel_a_scheduled_workflow_unless_the_site_declines
 
 
 @NEEDS_MODULES
-@ONLY_NIGHTLY
 def test_a_removed_team_loses_its_roles_and_a_foreign_team_keeps_them(tmp_path: Path) -> None:
     awx, former = Awx("/api/controller/"), 'Büro "Nord", alt'
     awx.add("organizations", name="Default")
@@ -452,12 +448,6 @@ def test_empty_fields_do_not_override_the_inventory(tmp_path: Path) -> None:
     assert got == [inventory[names[0]], inventory[names[1]], *typed.values(), inventory[names[4]], inventory[names[5]]]
 
 
-def rehearsed(passed: dict[str, Any]) -> dict[str, Any]:
-    """Return the artifacts of a dress rehearsal for the plan."""
-    report = {"digest": passed["approved_plan"], "outcome": "done", "nights": []}
-    return {"dress_rehearsal": report | {"ended": "2026-12-22T20:31:58.989Z"}}
-
-
 def in_hours(hours: float) -> str:
     return (datetime.now(UTC) + timedelta(hours=hours)).isoformat(" ", "minutes")
 
@@ -481,7 +471,6 @@ def test_a_waiting_job_says_that_it_blocks_others_and_can_be_cancelled(tmp_path:
     assert job.status == "canceled", job.output
 
 
-@ONLY_NIGHTLY
 def test_plan_and_approval_are_passed_on_if_a_result_is_too_large_for_its_event(tmp_path: Path) -> None:
     """ansible-runner drops a result above MAX_EVENT_RES: by default 700,000 characters. A DAG of 16 comes close."""
     small: dict[str, Any] = {"environment": {"MAX_EVENT_RES": "2000"}, "launched": "workflow"}
@@ -518,9 +507,7 @@ def test_a_job_is_not_silent_during_a_long_task(tmp_path: Path) -> None:
     assert job.status == "successful" and job.page.count("Still running at") >= 3, job.output
 
 
-def test_from_the_setup_to_an_approved_update_that_is_cancelled_and_goes_on(
-    tmp_path: Path, request: pytest.FixtureRequest
-) -> None:
+def test_from_the_setup_to_an_approved_update_that_is_cancelled_and_goes_on(tmp_path: Path) -> None:
     """The test follows the guide, and reads each result where an administrator does, also the next morning."""
     # The controller stands behind the gateway of Automation Platform.
     awx, mounted, another = Awx("/api/controller/"), tmp_path / "records", tmp_path / "another"
@@ -567,17 +554,17 @@ def test_from_the_setup_to_an_approved_update_that_is_cancelled_and_goes_on(
             {"stated": "A. Rossi: release_notes", "mailops_exchange_stop_after": "", WINDOW: "2026-01-10 22:00+01:00"},
             APPROVER,
             approve,
-            {} if request.config.getoption("all_rehearsals") else {"dress_rehearsal": rehearsed},
+            {},
             waited=4 * 3600,
             cancel=(ADMINISTRATOR, lambda event: re.search(r"\d/\d+ Install Exchange", event["stdout"]) is not None),
         )
-        if rehearsal := night.get("dress_rehearsal"):
-            assert rehearsal.status == "successful", rehearsal.output
-            request = templates.page(APPROVER, rehearsal).partition("TO BE APPROVED")[2]
-            assert "Start: 2026-01-10 22:00+01:00" in request and "confirmed by A. Rossi" in request
-            assert "User downtime (" in request and "Cannot be undone" in request
-            assert f"The model: {mounted}/rehearsal/estate.yml" in " ".join(rehearsal.page.split())
-            assert (mounted / "rehearsal/night/record.html").exists()
+        rehearsal = night["dress_rehearsal"]
+        assert rehearsal.status == "successful", rehearsal.output
+        request = templates.page(APPROVER, rehearsal).partition("TO BE APPROVED")[2]
+        assert "Start: 2026-01-10 22:00+01:00" in request and "confirmed by A. Rossi" in request
+        assert "User downtime (" in request and "Cannot be undone" in request
+        assert f"The model: {mounted}/rehearsal/estate.yml" in " ".join(rehearsal.page.split())
+        assert (mounted / "rehearsal/night/record.html").exists()
         cut_off = night["apply"]
         assert cut_off.variables["stated_at"] == night["preflight"].artifacts["stated_at"]
         assert cut_off.variables[WINDOW] == "2026-01-10 22:00+01:00"

@@ -97,7 +97,7 @@ def test_the_rerun_after_a_failed_last_hook_restarts_nothing(tmp_path: Path, pla
 @pytest.mark.parametrize(
     ("place", "meta"),
     [
-        pytest.param("before_installation", "end_host", marks=pytest.mark.integration),
+        pytest.param("before_installation", "end_host"),
         ("before_run", "end_host"),
         ("after_installation", "end_play"),
     ],

@@ -127,11 +127,13 @@ def night(tmp_path: Path) -> Iterator[Night]:
         yield found
 
 
+@pytest.mark.explore(release=["before_run", "before_installation", "after_turn", "always", "leave", "check"])
 @each_place
 def test_a_failure(night: Night, place: str) -> None:
     night.ends(place, [{"ansible.builtin.fail": {"msg": "Not now."}}], 0 if place == "attention" else FAILED)
 
 
+@pytest.mark.explore(release=["state", "after_installation"])
 @each_place
 def test_an_unreachable_host(night: Night, place: str) -> None:
     with socket.socket() as closed:
@@ -145,6 +147,7 @@ def test_an_unreachable_host(night: Night, place: str) -> None:
     assert "went on" not in words(run)
 
 
+@pytest.mark.explore(release=["before_wave", "after_installation", "after_run", "tasks"])
 @each_place
 def test_a_handler_that_reboots(night: Night, place: str) -> None:
     role = night.folder / "patching"
@@ -164,6 +167,7 @@ def test_a_handler_that_reboots(night: Night, place: str) -> None:
         assert said.index("rebooted") < said.index("patched")
 
 
+@pytest.mark.explore(release=["before_turn", "after_run"])
 @each_place
 def test_pause(night: Night, place: str) -> None:
     if place in LINEAR:
@@ -172,6 +176,7 @@ def test_pause(night: Night, place: str) -> None:
         night.is_refused(place, PAUSE, "ansible.builtin.wait_for")
 
 
+@pytest.mark.explore(release=["end_host-after_wave", "end_play-prepare"])
 @each_place
 @each_end
 def test_an_end(night: Night, place: str, end: dict[str, Any]) -> None:
@@ -181,6 +186,7 @@ def test_an_end(night: Night, place: str, end: dict[str, Any]) -> None:
         night.is_refused(place, end, "ansible.builtin.fail")
 
 
+@pytest.mark.explore(release=["end_host-before_turn", "end_play-restart_host", "end_host-join"])
 @pytest.mark.parametrize("place", [place for place in PLACES if place not in LAST])
 @each_end
 def test_a_hidden_end(night: Night, place: str, end: dict[str, Any]) -> None:
@@ -196,6 +202,7 @@ def test_a_hidden_end(night: Night, place: str, end: dict[str, Any]) -> None:
         night.ends(place, hidden(night.folder, end), FAILED)
 
 
+@pytest.mark.explore(release=["attention"])
 @pytest.mark.parametrize("place", [place for place in PLACES if place not in LINEAR])
 def test_a_hidden_pause_ends_ansible_itself(night: Night, place: str) -> None:
     """So it is rightly refused in each of these places. The command line tool makes exit code 1 of the error."""

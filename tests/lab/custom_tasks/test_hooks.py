@@ -92,7 +92,7 @@ def test_always_runs_once_if_the_hook_before_the_run_fails(tmp_path: Path, serve
     assert "install_update" not in [step[1] for step in run.steps]
 
 
-@pytest.mark.integration
+@pytest.mark.ci
 def test_maintenance_uses_hooks_and_load_balancer_and_can_be_entered_twice(tmp_path: Path) -> None:
     with bench(estate("ex1"), tmp_path, extra=hooks(tmp_path, *AROUND)) as lab:
         entered = maintain(lab, "ex1", "entered", **balancer(tmp_path, "in"))

@@ -27,7 +27,7 @@ def front_ends(first: dict[str, Any], second: dict[str, Any]) -> dict[str, Any]:
     return {"update": "exchange2003-sp2", "speed": 0, "hosts": {"fe1": MEMBER | first, "fe2": MEMBER | second}}
 
 
-@pytest.mark.integration
+@pytest.mark.ci
 def test_antivirus_of_the_second_front_end_is_stopped_before_its_installer(tmp_path: Path) -> None:
     run = rehearse(tmp_path, front_ends({}, {"services": {"TrendServer": "running"}}))
     assert (run.status, run.record["outcome"], run.referee["violations"]) == (0, "done", []), run.output[-3000:]
@@ -70,7 +70,7 @@ def test_preparations_keep_their_order_if_one_server_has_custom_tasks(tmp_path: 
     assert [step[1] for step in run.steps if step[0] == "n2"][:2] == ["stage_package", "note_owners"]
 
 
-@pytest.mark.integration
+@pytest.mark.ci
 def test_a_step_that_ran_too_early_is_found() -> None:
     def step(host: str, index: int, word: str, minute: int) -> dict[str, Any]:
         times = {"started": f"2026-11-22T01:0{minute}:00Z", "ended": f"2026-11-22T01:0{minute + 1}:00Z"}

@@ -13,8 +13,6 @@ import sys
 from pathlib import Path
 from typing import Any
 
-import pytest
-
 from ansible_collections.mailops.exchange.tests.lab.support import write
 
 
@@ -28,7 +26,6 @@ def include(role: str, tasks_from: str, **variables: Any) -> dict[str, Any]:
     return {"block": [call], "rescue": [say("{{ ansible_failed_result.msg[:61] }}")]}
 
 
-@pytest.mark.integration
 def test_an_unreachable_task_fails_unless_it_ignores_that_itself(tmp_path: Path) -> None:
     with socket.socket() as closed:
         closed.bind(("127.0.0.1", 0))

@@ -58,8 +58,10 @@ def night(world: DagWorld, plan: dict[str, Any], draw: random.Random, until: int
             world.do(step)
 
 
-def test_no_group_needs_fewer_rounds(pytestconfig: pytest.Config) -> None:
-    for seed in range(int(pytestconfig.getoption("--random-groups"))):
+@pytest.mark.explore(release=["0"])
+@pytest.mark.parametrize("first", range(0, 1200, 60))
+def test_no_group_needs_fewer_rounds(first: int) -> None:
+    for seed in range(first, first + 60):
         group = any_group(seed)
         world, least = world_of(group), fewest(group)
         options = {"members_at_once": group.at_once or "most", "copies_left": group.copies_left}

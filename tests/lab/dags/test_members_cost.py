@@ -53,7 +53,7 @@ def test_transport_stops_while_the_rebalancing_interval_is_replicated() -> None:
     assert at("Set-ServerComponentState -Identity EX1 -Component HubTransport") < at('sc start "MSExchangeTransport"')
 
 
-@pytest.mark.rehearsals(6)
+@pytest.mark.explore(release=["4", "16", "28"])
 @pytest.mark.parametrize("number", range(1, 33))
 def test_a_rerun_ends_maintenance_mode_after_a_kill_at_any_call(number: int) -> None:
     with estate(every=60) as lab:

@@ -70,7 +70,6 @@ def test_after_a_broken_installer_the_member_serves_and_the_next_run_completes_a
         assert {each["build"] for name, each in final(lab).items() if name.startswith("ex")} == {"15.2.2562.56"}
 
 
-@pytest.mark.rehearsals
 def test_databases_of_a_finished_dag_fail_back_although_another_dag_has_stopped(tmp_path: Path) -> None:
     larger = {"members": ["ex1", "ex2", "ex5"], "databases": {"DB01": {"copies": ["ex1", "ex2"]}}}
     written = {
@@ -147,7 +146,6 @@ def test_a_mistyped_word_for_maintenance_changes_nothing(tmp_path: Path) -> None
 @pytest.mark.parametrize(
     ("number", "said", "outcome"), [(4, True, "done"), (4, False, "refused"), (3, True, "refused")]
 )
-@pytest.mark.rehearsals(3)
 def test_a_dag_is_updated_without_a_member_declared_dead_if_it_keeps_quorum(
     tmp_path: Path, number: int, said: bool, outcome: str
 ) -> None:

@@ -66,7 +66,6 @@ def test_a_dismounted_database_is_named_and_left_alone(tmp_path: Path) -> None:
     ],
     ids=["blocked member", "suspended copy", "no copy"],
 )
-@pytest.mark.rehearsals(3)
 def test_what_closes_a_gate_comes_with_what_opens_it(
     tmp_path: Path, found: dict[str, Any], line: str, settings: dict[str, Any]
 ) -> None:

@@ -19,8 +19,6 @@ from ansible_collections.mailops.exchange.tests.lab.driven.judge import try_esta
 from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
 from ansible_collections.mailops.exchange.tests.lab.support import ESTATES
 
-pytestmark = pytest.mark.rehearsals(14)
-
 LEVELS = {"5.5": 4, "2000": 3, "2003": 2}
 BUILDS = {"2013": "15.0.1497.48", "2016": "15.1.2507.77", "2019": "15.2.1748.55", "se": "15.2.2562.56"}
 

@@ -3,8 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """For every example estate, check mode equals the run without changes, and plans predict final state and outages.
 
-The runs are in this process, which is much faster than a rehearsal (see test_properties.py). With --all-rehearsals they
-are also rehearsed.
+They are updated in this process (see test_properties.py), and by a rehearsal, which takes much longer.
 """
 
 from __future__ import annotations
@@ -23,7 +22,7 @@ from ansible_collections.mailops.exchange.tests.lab.support import ESTATES, rehe
 OFFLINE_AT_FIRST = ("nodes_updated",)
 
 
-@pytest.mark.rehearsals
+@pytest.mark.explore(release=["demo", "example"])
 @pytest.mark.parametrize("name", EXAMPLES)
 def test_rehearsed(tmp_path: Path, name: str) -> None:
     check, run = (rehearse(tmp_path, ESTATES / f"{name}.yml", check=each) for each in (True, False))
@@ -36,7 +35,21 @@ def test_rehearsed(tmp_path: Path, name: str) -> None:
         assert seen == planned["times"] == len(run.record["virtual_servers"][server]["outages"]), server
 
 
-@pytest.mark.rehearsals(10)
+@pytest.mark.explore(
+    release=[
+        "active_active",
+        "connector_custom",
+        "dag_to_se",
+        "exchange2000_conferencing",
+        "exchange55_cluster_hotfix",
+        "management_tools",
+        "nodes_updated",
+        "several_clusters",
+        "small_business",
+        "sp_and_hotfixes",
+        "windows2000_nodes",
+    ]
+)
 @pytest.mark.parametrize("name", [name for name in EXAMPLES if not name.startswith(ONLY_REHEARSED)])
 def test_driven(tmp_path: Path, name: str) -> None:
     estate = load_estate(ESTATES / f"{name}.yml") | {"speed": 0}

@@ -13,10 +13,8 @@ This has to be fast enough for hundreds of estates, so the imitation of Ansible 
 procedure calls, and in some estates over the real wire. So an estate of Exchange 2003 takes one or two CPU seconds, one
 of 2000 or 5.5 two to six, and one of 2016 and later ten and more.
 
-``--random-estates N`` sets the number of estates (``make sweep``: thousands), and ``--first-estate N`` the first
-number. An estate and all that happens to it depend only on its number. A failure reports the number, and the smallest
-estate that fails. ``--exchange 2000`` and the like select one version. Of 200 estates, 80 have Exchange 2003, 45 have
-2000, 35 have 5.5, 30 have 2016 or later, and 10 have several versions in one organisation.
+An estate and all that happens to it depend only on its number, which is the name of its row. A failure reports the
+smallest estate that fails. ``--exchange 2000`` and the like select one version.
 """
 
 from __future__ import annotations
@@ -29,29 +27,21 @@ from ansible_collections.mailops.exchange.tests.lab.driven.cases import case, pr
 from ansible_collections.mailops.exchange.tests.lab.driven.estates import Case
 from ansible_collections.mailops.exchange.tests.lab.driven.judge import Broken, try_case
 
-CHUNK = 4
 #: Maximum number of attempts to find a smaller failing case.
 SHRINKS = 25
 
 
-def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
-    """Create a test for every few estates, so that they are spread over the workers."""
-    if "first" in metafunc.fixturenames:
-        begin, count = (int(metafunc.config.getoption(name)) for name in ("--first-estate", "--random-estates"))
-        metafunc.parametrize("first", range(begin, begin + count, CHUNK))
-
-
+# These have Exchange 2003, 2000, 2016 or later, 5.5, and several versions.
+@pytest.mark.explore(rows=lambda: map(str, range(10000)), release=["0", "1", "2", "3", "14"])
 def test_check_mode_equals_the_run_and_the_plan_predicts_it(
-    first: int, tmp_path: Path, pytestconfig: pytest.Config
+    row: str, tmp_path: Path, pytestconfig: pytest.Config
 ) -> None:
-    begin, count = (int(pytestconfig.getoption(name)) for name in ("--first-estate", "--random-estates"))
-    for seed in range(first, min(first + CHUNK, begin + count)):
-        found = case(seed, str(pytestconfig.getoption("--exchange")))
-        try:
-            try_case(found, tmp_path / str(seed), imitated=True)
-        except Broken as error:
-            found, error = _smallest(found, error, tmp_path)
-            pytest.fail(f"{error}\n\n{found.words()}", pytrace=False)
+    found = case(int(row), str(pytestconfig.getoption("--exchange")))
+    try:
+        try_case(found, tmp_path / row, imitated=True)
+    except Broken as error:
+        found, error = _smallest(found, error, tmp_path)
+        pytest.fail(f"{error}\n\n{found.words()}", pytrace=False)
 
 
 def _smallest(found: Case, error: Broken, folder: Path) -> tuple[Case, Broken]:

@@ -12,20 +12,11 @@ import pytest
 from ansible_collections.mailops.exchange.tests.lab.driven.topologies import ESTATES, QUICK
 from ansible_collections.mailops.exchange.tests.lab.support import rehearse
 
-ONLY_NIGHTLY = (
-    # These are the longest runs, and Microsoft no longer supports their versions.
-    *("2000 cluster", "5.5 cluster", "2013 client access"),
-    # For each change, other tests run these procedures.
-    *("availability group", "members at once"),  # tests/lab/guides/test_new_security_update.py
-    "today's server",  # test_silent_server.py
-    *("2003 front ends", "2003 server"),  # test_step_order.py: a front-end is updated like a single server
-    *("2000 front ends", "2000 server"),  # their roles only import those of Exchange 2003
-)
 
-
-@pytest.mark.parametrize(
-    "name", [pytest.param(name, marks=() if name in ONLY_NIGHTLY else pytest.mark.integration) for name in ESTATES]
-)
+# In `make ci`, test_new_security_update.py updates a DAG, test_silent_server.py a standalone server, and
+# test_step_order.py front-ends. The roles of Exchange 2000 mostly import those of 2003.
+@pytest.mark.release(ci=["2003 cluster", "5.5 server", "5.5 cluster", "cumulative update", "edge"])
+@pytest.mark.parametrize("name", ESTATES)
 def test_the_topology_is_updated_as_planned(tmp_path: Path, name: str) -> None:
     estate = {"speed": 0, "settings": QUICK, **ESTATES[name]}
     if "clusters" in estate:

@@ -25,6 +25,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors impo
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.transport import Endpoint
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.session import WindowsSession
 
+pytestmark = pytest.mark.ci
+
 KEY = "exchange2019-cu15"
 BEFORE = {"schema": 17003, "organization": 16762, "domain": 13243}
 AFTER = {**BEFORE, "organization": 16763}

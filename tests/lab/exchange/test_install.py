@@ -30,6 +30,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.cluste
 )
 from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import CLUSTER, LabSession, world_of
 
+pytestmark = pytest.mark.ci
+
 ACCOUNT = "CONTOSO\\exsetup"
 
 
@@ -300,7 +302,7 @@ def test_a_host_that_goes_down_meanwhile() -> None:
     assert run(session, update)["success"] is True
 
 
-@pytest.mark.rehearsals(2)
+@pytest.mark.release(ci=["12-drop", "18-refuse"])
 @pytest.mark.parametrize("do", ["drop", "refuse"])
 @pytest.mark.parametrize("call", [1, 4, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 18, 22])
 def test_a_lost_connection_never_starts_it_twice(do: str, call: int) -> None:

@@ -28,6 +28,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors impo
 from ansible_collections.mailops.exchange.plugins.plugin_utils.scenario_export import machines
 from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabSession, world_of
 
+pytestmark = pytest.mark.ci
+
 ESTATE: dict[str, Any] = {
     "update": "exchange2003-sp2",
     "hosts": {

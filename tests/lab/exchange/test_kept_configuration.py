@@ -19,6 +19,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock impor
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.session import Endpoint
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.session import WindowsSession
 
+pytestmark = pytest.mark.ci
+
 ROOT, NAME = r"C:\Program Files\Microsoft\Exchange Server\V15", r"FIP-FS\Data\Configuration.xml"
 SITE = "<Configuration><System><DatabaseUpdates>\\\\files\\engines</DatabaseUpdates></System></Configuration>"
 BUILD, UPDATE = "15.2.1544.25", "exchange2019-cu15"

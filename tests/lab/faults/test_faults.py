@@ -6,14 +6,12 @@
 A run that stops first returns all servers to service that can serve.
 
 The run is killed, a connection is lost, a call is refused, or a server crashes. If only an operator can complete the
-work after a crash, the run reports that. By default a few cases are tried, and with ``--night 7`` some more.
-``--all-rehearsals`` tries all of them, which takes days, and ``-k "edge and crash"`` some.
+work after a crash, the run reports that.
 """
 
 from __future__ import annotations
 
 from pathlib import Path
-from typing import Any
 
 import pytest
 
@@ -21,29 +19,12 @@ from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.tests.lab.driven.judge import final_as_planned
 from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
 from ansible_collections.mailops.exchange.tests.lab.driven.topologies import ESTATES, SIDE_BY_SIDE, extra
-from ansible_collections.mailops.exchange.tests.lab.fault_cases import cases, for_a_person, sample
+from ansible_collections.mailops.exchange.tests.lab.fault_cases import NAMED_ROWS, all_rows, for_a_person, read_row
 
 
-def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
-    """Create a test for each case."""
-    if "case" in metafunc.fixturenames:
-        config = metafunc.config
-        every = config.getoption("all_rehearsals") or any("::" in argument for argument in config.args)
-        night = config.getoption("night")
-        found = [(name, case) for name in ESTATES for case in cases(name)] if every else [*sample(night)]
-        ids = [f"{name}: {host} {do} {number}" for name, (host, do, number) in found]
-        metafunc.parametrize(("name", "case"), found, ids=ids)
-
-
-@pytest.mark.rehearsals(4)
-def test_the_next_run_completes_it(tmp_path: Path, name: str, case: tuple[str, str, int]) -> None:
-    host, do, number = case
-    fault: dict[str, Any] = {
-        "controller" if host == "run" else "host": host,
-        "on": f"call {number}",
-        "do": do,
-        "times": 1,
-    }
+@pytest.mark.explore(rows=all_rows, release=NAMED_ROWS)
+def test_the_next_run_completes_it(tmp_path: Path, row: str) -> None:
+    name, fault = read_row(row)
     estate = complete({"speed": 0, **ESTATES[name]})
     with bench(
         estate, tmp_path, faults=[fault], extra=extra(name), imitated=True, side_by_side=name in SIDE_BY_SIDE
@@ -58,11 +39,11 @@ def test_the_next_run_completes_it(tmp_path: Path, name: str, case: tuple[str, s
         lab.settle()
         report = lab.world.referee.report()
         assert report["violations"] == []
-        if do == "crash" and for_a_person(run):
+        if fault["do"] == "crash" and for_a_person(run):
             return
         assert run.outcome == "done", run.record["problems"]
         final_as_planned(lab, run)
-        if do == "kill":
+        if fault["do"] == "kill":
             updates = lab.world.estate["update"]
             once = 1 if isinstance(updates, str) else len(updates)
             assert set(report["installations"].values()) == {once}, "an installer was started again"

@@ -4,7 +4,7 @@
 """Setup of a cumulative update can fail at each of its stages, and the next run completes it.
 
 This is tested on a single server, and on a member of an availability group, whose Cluster service setup disables as
-well. By default each stage is tried on one of the two. ``--all-rehearsals`` tries both, and also a crash at each stage.
+well.
 """
 
 from __future__ import annotations
@@ -31,21 +31,14 @@ STAGES = {
     "front_end": (NEW, False),
     "restoring": (NEW, True),
 }
-#: Cases without ``--all-rehearsals``: whether the server is a member, the fault, and the stage.
-SAMPLE = [
-    *((number % 2 == 0, "exit", stage) for number, stage in enumerate(STAGES)),
-    *((True, "crash", "files"), (False, "crash", "restoring")),
+CASES = [
+    pytest.param(place == "member", do, stage, id=f"{place}-{do}-{stage}")
+    for place in ("standalone", "member")
+    for do in ("exit", "crash")
+    for stage in STAGES
+    # Setup has changed nothing at that stage, so the crash is like any other.
+    if (do, stage) != ("crash", "prerequisites")
 ]
-
-
-def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
-    """Create a test for each stage, or for all cases."""
-    if "stage" in metafunc.fixturenames:
-        every = [(member, do, stage) for member in (False, True) for do in ("exit", "crash") for stage in STAGES]
-        # Setup has changed nothing at that stage, so the crash is like any other.
-        every = [case for case in every if case[1:] != ("crash", "prerequisites")]
-        chosen = every if metafunc.config.getoption("all_rehearsals") else SAMPLE
-        metafunc.parametrize(("member", "do", "stage"), chosen)
 
 
 def estate(*others: str) -> dict[str, Any]:
@@ -72,7 +65,16 @@ def asked_of_it(lab: Bench) -> dict[str, Any]:
     return components
 
 
-@pytest.mark.rehearsals(4)
+@pytest.mark.explore(
+    release=[
+        "member-exit-prerequisites",
+        "standalone-exit-languages",
+        "member-crash-files",
+        "member-exit-transport",
+        "standalone-crash-restoring",
+    ]
+)
+@pytest.mark.parametrize(("member", "do", "stage"), CASES)
 def test_the_next_run_completes_it(tmp_path: Path, member: bool, do: str, stage: str) -> None:
     build, serves = STAGES[stage]
     others = ["ex2"] if member else []

@@ -28,7 +28,7 @@ FORCED = {"mailops_exchange_rehearsal": "true"}
     "playbook",
     [
         pytest.param(DAG_WITH_ROLE, id="a role"),
-        pytest.param(MODULES_ALONE, id="modules", marks=pytest.mark.integration),
+        pytest.param(MODULES_ALONE, id="modules", marks=pytest.mark.ci),
     ],
 )
 def test_the_playbooks_of_the_manual_need_check_mode(tmp_path: Path, playbook: str) -> None:

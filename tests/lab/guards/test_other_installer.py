@@ -38,7 +38,7 @@ ROLLED_BACK = {"host": "ex2", "on": "install", "do": "services_disabled"}
 @pytest.mark.parametrize(
     ("kind", "playbook", "extra"),
     [
-        pytest.param("security update", "apply", NOT_APPROVED, marks=pytest.mark.integration),
+        pytest.param("security update", "apply", NOT_APPROVED, marks=pytest.mark.ci),
         ("security update", "maintenance", {"maintenance": "left"}),
         ("Windows update", "apply", {}),
         ("Windows update", "maintenance", {"maintenance": "left"}),

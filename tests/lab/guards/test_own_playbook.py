@@ -46,9 +46,7 @@ def warnings(played: Any) -> str:
 
 @ACTS
 @MODES
-@pytest.mark.parametrize(
-    ("written", "rule"), [pytest.param(PAIR, "quorum", marks=pytest.mark.integration), (FIVE, "last-copy")]
-)
+@pytest.mark.parametrize(("written", "rule"), [pytest.param(PAIR, "quorum", marks=pytest.mark.ci), (FIVE, "last-copy")])
 def test_the_other_members_of_the_batch_count(
     tmp_path: Path, tasks: list[Any], check: bool, written: dict[str, Any], rule: str
 ) -> None:

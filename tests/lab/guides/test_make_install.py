@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """`make install` writes where docs/security.md says, works from the tarball, and upgrades.
 
-It downloads, so it is nightly.
+It downloads, so only the release check runs it.
 """
 
 from __future__ import annotations

@@ -27,7 +27,7 @@ from ansible_collections.mailops.exchange.tests.unit.files.programs import needs
 __all__ = ["installed"]
 
 
-@pytest.mark.integration
+@pytest.mark.ci
 @needs_osslsigncode
 def test_from_an_empty_folder_to_an_updated_dag(tmp_path: Path, installed: Path) -> None:
     folder = tmp_path / "exchange"

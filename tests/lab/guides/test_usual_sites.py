@@ -68,7 +68,6 @@ def failed_checks(folder):
     return {row["id"] for row in record["gates"] if row["result"] == "failed"}
 
 
-@pytest.mark.rehearsals
 @pytest.mark.parametrize("estate", sorted(ESTATES.glob("sites/*.yml")), ids=lambda path: path.stem)
 def test_one_ready_names_everything(tmp_path, estate):
     site = SITES[estate.stem]

@@ -18,7 +18,6 @@ ESTATE = {"speed": 0, "update": "exchange-2026-10-su", "hosts": {"ex1": {"produc
 
 
 @pytest.mark.parametrize("hooked", [True, False])
-@pytest.mark.rehearsals(2)
 def test_a_server_is_held_against_its_health_before_its_update(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, hooked: bool
 ) -> None:

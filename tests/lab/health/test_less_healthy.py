@@ -24,7 +24,6 @@ DISMOUNTED = {"host": "ex1", "on": "mount DB01", "do": "fail", "times": 99}
 @pytest.mark.parametrize(
     ("databases", "health"), [("stop", "continue"), ("continue", "continue"), ("continue", "stop")]
 )
-@pytest.mark.rehearsals(3)
 def test_the_next_server_waits_unless_the_site_wants_it(tmp_path: Path, databases: str, health: str) -> None:
     extra = {"mailops_exchange_databases_failure": databases, "mailops_exchange_health_failure": health}
     with bench(complete(ESTATE), tmp_path, faults=[DISMOUNTED], extra=extra) as lab:

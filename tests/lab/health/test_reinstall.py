@@ -29,7 +29,6 @@ from ansible_collections.mailops.exchange.tests.lab.states.terminal import TOMOR
 ROLLS_BACK = {"host": "ex1", "on": "install", "do": "services_disabled", "code": 1603}
 
 
-@pytest.mark.failures
 def test_the_advised_command_cures_a_dag_member_and_the_update_continues(tmp_path: Path) -> None:
     with bench(estate("ex1", "ex2", dag=True, load_balanced="owa", balancer="hardware"), tmp_path, extra=QUICK) as lab:
         first = lab.run()
@@ -104,6 +103,9 @@ COLLECTORS = {
 }
 
 
+@pytest.mark.explore(
+    release=["apply-ended", "before the window-running", "reinstall-running", "maintenance-ended", "own playbook-ended"]
+)
 @pytest.mark.parametrize("installer", ["ended", "running"])
 @pytest.mark.parametrize("collector", COLLECTORS)
 def test_whoever_collects_a_failed_installer_returns_the_server_and_fails(tmp_path, collector, installer):

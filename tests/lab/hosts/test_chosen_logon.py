@@ -24,6 +24,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.trans
 from ansible_collections.mailops.exchange.tests.unit.hosts.front import Front
 from ansible_collections.mailops.exchange.tests.unit.hosts.lab_support import OLD, TODAY, begin
 
+pytestmark = pytest.mark.ci
+
 
 class Renaming(Front):
     """Changes the version of Windows' web server in each answer, as an attacker between control node and host could."""

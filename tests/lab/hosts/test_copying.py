@@ -18,6 +18,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.copyi
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.session import Endpoint
 from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabClock
 
+pytestmark = pytest.mark.ci
+
 REMOTE = r"C:\Windows\update.msp"
 CONTENT = bytes(range(256)) * 64
 

@@ -15,6 +15,8 @@ from ansible_collections.mailops.exchange.tests.unit.action.runner import FakeSe
 from ansible_collections.mailops.exchange.tests.unit.hosts import lab_support
 from ansible_collections.mailops.exchange.tests.unit.up_to_2003.hosts.rpc_support import lab_of, leftovers, opened
 
+pytestmark = pytest.mark.ci
+
 KITS = "reg, sc, wmic, schtasks, tasklist"
 
 

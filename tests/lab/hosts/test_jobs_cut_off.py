@@ -19,6 +19,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.s
 from ansible_collections.mailops.exchange.tests.lab.hosts.counted_job import FOLDER, runs, start
 from ansible_collections.mailops.exchange.tests.unit.hosts.lab_support import OLD, TODAY, begin, opened
 
+pytestmark = pytest.mark.ci
+
 
 class Cut(BaseException):
     """The process of the playbook was killed here."""
@@ -54,9 +56,9 @@ def changing_calls(lab: Lab) -> int:
         return session.changed
 
 
+@pytest.mark.release(ci=["True-server2003"])
 @pytest.mark.parametrize("system", [TODAY, OLD])
 @pytest.mark.parametrize("before", [True, False])
-@pytest.mark.rehearsals(2)
 def test_cut_off_at_every_call_it_still_runs_once(tmp_path: Path, system: str, before: bool) -> None:
     first = begin(tmp_path, system=system)
     count = changing_calls(first)

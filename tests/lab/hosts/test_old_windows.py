@@ -9,7 +9,11 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
+
 from ansible_collections.mailops.exchange.tests.lab.support import LIMIT, ROOT
+
+pytestmark = pytest.mark.ci
 
 TESTS = (
     "test_logon.py::test_many_commands_in_one_shell",

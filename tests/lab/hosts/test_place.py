@@ -22,6 +22,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.s
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.rpc.session import open_files
 from ansible_collections.mailops.exchange.tests.unit.hosts.lab_support import OLD, TODAY, begin, opened
 
+pytestmark = pytest.mark.ci
+
 EVERYBODY = rights.Rights(own=(rights.Ace(identities.EVERYONE, rights.FULL, 3),))
 
 

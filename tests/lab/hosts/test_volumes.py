@@ -23,6 +23,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.sessi
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.session import WindowsSession
 from ansible_collections.mailops.exchange.plugins.plugin_utils.scenario_export import machines
 
+pytestmark = pytest.mark.ci
+
 MEGABYTE = 2**20
 FIRST, DATABASE = r"C:\ExchangeVolumes\Volume1", r"C:\ExchangeDatabases\DB01"
 

@@ -35,6 +35,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.sessi
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.transport import redirect_library_logs
 from ansible_collections.mailops.exchange.tests.unit.hosts.lab_support import begin, opened
 
+pytestmark = pytest.mark.ci
+
 TEXT = st.text(alphabet='ab%^&|<>()"!:=~ x/?\\.,;@0179äé', max_size=25)
 
 

@@ -46,6 +46,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.restart imp
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.session import WindowsSession
 from ansible_collections.mailops.exchange.tests.unit.hosts.lab_support import TODAY, begin, opened
 
+pytestmark = pytest.mark.ci
+
 PROGRAM = r"C:\Program Files\Microsoft\Exchange Server\V15\Bin\ExSetup.exe"
 
 

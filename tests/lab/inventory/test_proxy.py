@@ -75,7 +75,7 @@ def test_no_step_of_an_update_asks_the_proxy(proxy, tmp_path):
         assert (lab.run().outcome, proxy.asked) == ("done", [])
 
 
-@pytest.mark.integration
+@pytest.mark.ci
 def test_the_doctor_names_the_proxy(proxy, tmp_path, capsys):
     with bench(complete(ESTATE), tmp_path, extra=PSRP, wire=True) as lab:
         lab.run("doctor")
@@ -87,7 +87,7 @@ def test_the_doctor_names_the_proxy(proxy, tmp_path, capsys):
     assert "Authorization" not in headers
 
 
-@pytest.mark.integration
+@pytest.mark.ci
 def test_what_the_proxy_means_for_each_connection(proxy, monkeypatch):
     def check(name, updates_windows=True, scheme="http", **variables):
         theirs = connection_loader.get(name, PlayContext())

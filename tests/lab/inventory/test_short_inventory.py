@@ -13,8 +13,6 @@ import sys
 from pathlib import Path
 from typing import Any
 
-import pytest
-
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, bench
 from ansible_collections.mailops.exchange.tests.lab.support import ROOT
@@ -84,7 +82,6 @@ def test_the_cmdlets_are_asked_with_an_account_of_a_server_that_has_them(tmp_pat
         assert set(run.plan["turns"]) == {"ex1", "ex2"}
 
 
-@pytest.mark.integration
 def test_the_local_shell_of_the_first_server_is_not_started_on_another(tmp_path: Path) -> None:
     """The first server has no cmdlets, so another one is asked for the whole organization."""
     mixed = {**GROUP, "weather": "calm", "hosts": {"a1": {"product": "2019", "role": "edge"}, **GROUP["hosts"]}}

@@ -30,7 +30,6 @@ MIXED: dict[str, Any] = {
 }
 
 
-@pytest.mark.rehearsals
 def test_one_account_does_everything_on_servers_of_several_versions(tmp_path: Path) -> None:
     run = rehearse(tmp_path, MIXED, arguments=["-vvv"])
     assert (run.status, run.record["outcome"], run.referee["violations"]) == (0, "done", []), run.output[-3000:]
@@ -89,7 +88,6 @@ def test_a_mistake_in_the_settings_keeps_no_server_out_of_service(tmp_path: Path
             {"a1": {"product": "se"}, "a2": {"channel": "rpc"}},
             "exsetup@contoso.example",
             "",
-            marks=pytest.mark.rehearsals,
         ),
         ({"a2": {"channel": "rpc"}}, "exsetup", "no domain"),
     ],

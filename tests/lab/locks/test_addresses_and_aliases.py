@@ -57,7 +57,7 @@ def test_a_whole_update(tmp_path: Path, kind: str) -> None:
         assert (unavailable(lab), broken_rules(lab), locked(lab)) == ([], [], [])
 
 
-@pytest.mark.parametrize("kind", [pytest.param("addresses", marks=pytest.mark.failures), "aliases"])
+@pytest.mark.parametrize("kind", ["addresses", "aliases"])
 def test_one_server_does_not_release_the_hold_of_another(tmp_path: Path, kind: str) -> None:
     with estate(PAIR, tmp_path) as here:
         lab = here.bench
@@ -110,6 +110,15 @@ def test_the_manual_commands_for_a_server_that_goes_down_name_the_computer(tmp_p
         assert "Set-ServerComponentState EX2 " in " ".join(type_command(lab, "apply").last_lines.split())
 
 
+@pytest.mark.explore(
+    release=[
+        "being_updated-addresses",
+        "interrupted-aliases",
+        "activation_blocked-addresses",
+        "held-aliases",
+        "manual_maintenance-addresses",
+    ]
+)
 @both_kinds
 @pytest.mark.parametrize("state", ["being_updated", "interrupted", "activation_blocked", "held", "manual_maintenance"])
 def test_a_server_has_the_same_state(tmp_path: Path, kind: str, state: str) -> None:

@@ -49,7 +49,6 @@ def rewrite_lock(lab: Bench, **values: object) -> None:
     files.write(LOCK, json.dumps({key: value for key, value in lock.items() if value is not None}).encode())
 
 
-@pytest.mark.failures
 def test_the_rerun_after_a_restart_of_the_control_node_takes_over(lab: Bench) -> None:
     kill_during_the_installer(lab)
     assert (lab.run().status, unavailable(lab)) == (0, [])

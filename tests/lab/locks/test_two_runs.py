@@ -4,7 +4,7 @@
 """Two parallel runs, from any control nodes, never take more out of service than one would.
 
 The number of an example determines everything: the order of tasks, the estate, the purpose of both runs, the start of
-the second one, and whether the first one is killed. ``--two-runs N`` sets the number of examples.
+the second one, and whether the first one is killed.
 """
 
 from __future__ import annotations
@@ -65,12 +65,8 @@ def together(lab: Bench, draw: random.Random, *runs: Callable[..., Ended]) -> li
     return [ended[number] for number in sorted(ended)]
 
 
-def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
-    """Create a test for each example."""
-    if "seed" in metafunc.fixturenames:
-        metafunc.parametrize("seed", range(int(metafunc.config.getoption("--two-runs"))))
-
-
+@pytest.mark.explore(release=["0", "1", "2", "3"])
+@pytest.mark.parametrize("seed", range(400))
 def test_two_runs_take_no_more_out_of_service_than_one(seed: int, tmp_path: Path) -> None:
     draw = random.Random(seed)
     kind = list(KINDS)[seed % len(KINDS)]
@@ -294,7 +290,6 @@ def test_a_run_for_one_server_takes_no_second_one_out(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize(("member", "ended"), [("ex1", "done"), ("ex2", "stopped")])
-@pytest.mark.rehearsals(2)
 def test_members_that_leave_at_the_same_moment(tmp_path: Path, member: str, ended: str) -> None:
     """If neither run can write to the other's servers, they detect each other by Exchange's own state."""
     with bench(complete({"speed": 0, **group()}), tmp_path, extra=QUICK) as lab:

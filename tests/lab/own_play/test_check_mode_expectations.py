@@ -111,14 +111,9 @@ UNMENDABLE: dict[str, tuple[dict[str, Any], str, Task, str]] = {
     ),
     "database": (DAG, "ex1", task("database_move", moves=[{"database": "DB9", "to": "ex2"}]), "no database DB9"),
 }
-QUICK = ("service runs", "group")
 
 
-def cases(table: dict[str, Any]) -> list[Any]:
-    return [pytest.param(name, marks=[pytest.mark.integration] if name in QUICK else []) for name in table]
-
-
-@pytest.mark.parametrize("case", cases(MENDABLE))
+@pytest.mark.parametrize("case", MENDABLE)
 def test_check_mode_expects_what_a_real_run_refuses_without(tmp_path: Path, case: str) -> None:
     written, host, earlier, lacking, module = MENDABLE[case]
     with site(written, tmp_path) as here:
@@ -129,7 +124,7 @@ def test_check_mode_expects_what_a_real_run_refuses_without(tmp_path: Path, case
     assert checked.changes == real.changes == []
 
 
-@pytest.mark.parametrize("case", cases(UNMENDABLE))
+@pytest.mark.parametrize("case", UNMENDABLE)
 def test_what_no_task_can_mend_fails_in_check_mode(tmp_path: Path, case: str) -> None:
     written, host, wrong, message = UNMENDABLE[case]
     with site(written, tmp_path) as here:

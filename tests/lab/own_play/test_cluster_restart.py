@@ -28,9 +28,7 @@ CASES = {
 """The estate, the tasks for n1 and n2, the play's keywords, the nodes that restart, and whether a task is refused."""
 
 
-@pytest.mark.parametrize(
-    "case", [pytest.param(case, marks=[pytest.mark.integration] * (case == "both nodes")) for case in CASES]
-)
+@pytest.mark.parametrize("case", CASES)
 def test_a_node_stays_while_a_virtual_server_is_online(tmp_path, case) -> None:
     estate, tasks, keywords, restarted, is_refused = CASES[case]
     (tmp_path / "restart.yml").write_text(yaml.safe_dump([RESTART]), encoding="utf-8")

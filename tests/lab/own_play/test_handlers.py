@@ -25,7 +25,7 @@ def notifying(word: str, handler: str) -> dict[str, Any]:
 @pytest.mark.parametrize(
     ("hook", "in_play", "order"),
     [
-        pytest.param(say("hook"), False, "mute hook after unmute", id="no notify", marks=pytest.mark.failures),
+        pytest.param(say("hook"), False, "mute hook after unmute", id="no notify"),
         pytest.param(say("hook"), True, "mute hook after unmute", id="a hook of the play"),
         pytest.param(notifying("hook", "restart"), False, "mute hook restart unmute after", id="notify"),
     ],

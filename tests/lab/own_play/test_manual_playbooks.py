@@ -72,7 +72,6 @@ def changed(played: Played) -> list[str]:
     return [module for module, result in played.results if result["changed"]]
 
 
-@pytest.mark.integration
 def test_the_cluster_playbook_in_check_mode_for_real_and_a_second_time(tmp_path: Path) -> None:
     with site(CLUSTER, tmp_path) as here:
         checked = here.play(KB_328839, check=True).succeeded()

@@ -32,8 +32,6 @@ TASKS = {
     for position, task in enumerate(yaml.safe_load(text))
     if OURS + module in task
 }
-QUICK = {"cluster_group-0-0", "cluster_service-0-1", "database_move-0-0"}
-"""The tasks that run for each change."""
 EXPLAINED = {
     ("adc_schema_maps", "host: other case"): "spell it alike in both states",
     ("adc_schema_maps", "host: full name"): "spell it alike in both states",
@@ -64,9 +62,8 @@ LONGEST_RETRIES = 360
 """Seconds of the lab's clock."""
 
 
-@pytest.mark.parametrize(
-    "name", [pytest.param(name, marks=[pytest.mark.integration] * (name in QUICK)) for name in TASKS]
-)
+@pytest.mark.release(ci=["cluster_group-0-0", "database_move-0-0"])
+@pytest.mark.parametrize("name", TASKS)
 def test_a_task_of_an_example_keeps_the_contract(tmp_path: Path, name: str) -> None:
     with closing(Stage(*TASKS[name], tmp_path)) as stage:
         waits_for_host = bool(stage.arguments.get("boot_time"))

@@ -22,11 +22,8 @@ from ansible_collections.mailops.exchange.tests.lab.own_play.examples import (
 from ansible_collections.mailops.exchange.tests.lab.own_tasks import site
 from ansible_collections.mailops.exchange.tests.lab.support import ROOT
 
-QUICK = {("update_install", 1), ("cluster_service", 0), ("update_package", 1)}
-"""The examples that run for each change."""
 
-
-@pytest.mark.integration
+@pytest.mark.ci
 def test_every_example_of_every_public_module_has_an_estate() -> None:
     public = [path.stem for path in (ROOT / "plugins/modules").glob("*.py")]
     assert {name: len(examples(name)) for name in public} == {name: len(each) for name, each in WHERE.items()}
@@ -34,11 +31,7 @@ def test_every_example_of_every_public_module_has_an_estate() -> None:
 
 @pytest.mark.parametrize(
     ("name", "number"),
-    [
-        pytest.param(name, number, marks=[pytest.mark.integration] if (name, number) in QUICK else [])
-        for name, each in WHERE.items()
-        for number in range(len(each))
-    ],
+    [(name, number) for name, each in WHERE.items() for number in range(len(each))],
 )
 def test_an_example_runs_in_check_mode_and_for_real(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, name: str, number: int

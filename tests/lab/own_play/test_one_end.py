@@ -49,6 +49,9 @@ def take_over(lab: Bench, host: str) -> None:
     files.write(LOCK, json.dumps({**json.loads(files.read(LOCK)), "run": "theirs", "process": ""}).encode())
 
 
+@pytest.mark.explore(
+    release=["apply-a member is unreachable", "own play-no member can resume it", "apply-another run has a member"]
+)
 @pytest.mark.parametrize(
     ("mishap", "interval", "keeps_lock", "follow_ups"),
     [

@@ -54,7 +54,7 @@ def assert_ended_once(lab: Bench, run: Ended, failed: str) -> None:
     ("rescue", "keywords", "done"),
     [
         pytest.param([say("page"), FAILS_AGAIN], {}, "mute page unmute", id="the rescue fails"),
-        pytest.param([say("page")], {}, "mute page unmute post", id="the rescue succeeds", marks=pytest.mark.failures),
+        pytest.param([say("page")], {}, "mute page unmute post", id="the rescue succeeds"),
         pytest.param([], {}, "mute unmute", id="no rescue"),
         pytest.param([say("page")], {"section": "post_tasks"}, "mute page unmute", id="in post_tasks"),
         pytest.param([say("page")], {"section": "pre_tasks"}, "mute page unmute post", id="in pre_tasks"),

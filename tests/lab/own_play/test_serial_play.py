@@ -39,7 +39,7 @@ from ansible_collections.mailops.exchange.tests.lab.ways_back import FAILED, ins
 DELEGATED = {"role": "mailops.exchange.exchange2003_cluster"}
 
 
-@pytest.mark.integration
+@pytest.mark.ci
 def test_the_playbook_of_the_readme_updates_the_cluster(tmp_path: Path) -> None:
     (tmp_path / "site.yml").write_text(README_CLUSTER, encoding="utf-8")
     with lab_of(tmp_path, CLUSTER) as lab:
@@ -61,6 +61,7 @@ def test_in_check_mode_for_real_and_a_second_time(tmp_path: Path, role: str) -> 
         assert (again.status, again.steps, again.record["changed"], own_output(again)) == (0, [], False, [])
 
 
+@pytest.mark.explore(release=["exchange_dag", "exchange2003_cluster", "exchange55_server"])
 @pytest.mark.parametrize("role", ESTATES)
 def test_after_a_kill(tmp_path: Path, role: str) -> None:
     own = playbook(tmp_path, role, **KEYWORDS.get(role, {}))

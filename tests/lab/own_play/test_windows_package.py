@@ -8,11 +8,7 @@ from __future__ import annotations
 from pathlib import Path
 from typing import Any
 
-import pytest
-
 from ansible_collections.mailops.exchange.tests.lab.support import serving, write
-
-pytestmark = pytest.mark.rehearsals(1)
 
 ESTATE = {
     "update": "windows2019-kb5066586",

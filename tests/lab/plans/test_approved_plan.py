@@ -45,7 +45,7 @@ def times(run: Ended, group: str, *words: str) -> list[str]:
     ("estate", "small", "large", "home"),
     [
         # These are the same groups as below, where one database is not moved home.
-        pytest.param(SMALL_AND_LARGE, "SMALL", "LARGE", ("move_database_home",), marks=pytest.mark.rehearsals),
+        pytest.param(SMALL_AND_LARGE, "SMALL", "LARGE", ("move_database_home",)),
         (CLUSTERS, "small", "large", ("failover_test", "move_home")),
     ],
 )
@@ -64,7 +64,6 @@ def test_a_complete_group_does_not_wait_for_the_slowest(
         assert not lab.run(check=True).steps
 
 
-@pytest.mark.rehearsals
 def test_a_run_that_is_killed_on_the_way_home_goes_on_with_that_first(tmp_path: Path) -> None:
     with bench(complete(SMALL_AND_LARGE), tmp_path) as lab:
         moves: list[str] = []

@@ -9,11 +9,7 @@ import json
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
-import pytest
-
 from ansible_collections.mailops.exchange.tests.lab.support import rehearse, serving, two_nodes
-
-pytestmark = pytest.mark.rehearsals(8)
 
 PLACES = ("run", "wave", "turn", "installation")
 

@@ -7,8 +7,6 @@ from __future__ import annotations
 
 from pathlib import Path
 
-import pytest
-
 from ansible_collections.mailops.exchange.tests.lab.support import rehearse, two_nodes
 
 # The virtual server is taken offline by many remote procedure calls while an installation runs on another server.
@@ -18,7 +16,6 @@ HOSTS = {"mbx0": {**OLD, "setup": {"minutes": MINUTES}}, "n1": {**OLD, "service_
 ESTATE = two_nodes(hosts=HOSTS, clusters={"mail": {"virtual_servers": {"EVS1": {"owner": "n2"}}}})
 
 
-@pytest.mark.rehearsals
 def test_an_installation_takes_no_time_from_another_server(tmp_path: Path) -> None:
     run = rehearse(tmp_path, ESTATE)
     assert run.status == 0, run.output

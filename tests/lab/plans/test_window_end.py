@@ -64,7 +64,7 @@ def kill_in_maintenance_mode(lab: Bench, extra: Mapping[str, Any]) -> str:
     return str(name)
 
 
-@pytest.mark.integration
+@pytest.mark.ci
 def test_a_late_run_copies_nothing_prepares_nothing_and_runs_no_hook(tmp_path: Path) -> None:
     with bench(complete(CU), tmp_path) as lab:
         run = lab.run(extra=settings(tmp_path, CLOSED))

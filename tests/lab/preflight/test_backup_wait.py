@@ -32,7 +32,6 @@ def failed_checks(run):
     return {row["id"] for row in run.record["gates"] if row["result"] == "failed"}
 
 
-@pytest.mark.integration
 def test_the_run_starts_when_the_backup_has_completed(tmp_path, capsys):
     """The last full backup is too old until then."""
     shown = []

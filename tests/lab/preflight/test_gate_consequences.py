@@ -60,15 +60,15 @@ def assert_refused(run: Ended, gate: str) -> None:
     assert (run.outcome, changes(run), words(run)) == ("refused", [], [])
 
 
-@pytest.mark.rehearsals(4)
+@pytest.mark.explore(release=[name for name in CLOSED if "-" not in name])
 @pytest.mark.parametrize("name", CLOSED)
 def test_a_failed_preflight_check_stops_the_run_before_any_change(tmp_path: Path, name: str) -> None:
     with bench(load_estate(ESTATES / f"gate_{name}.yml"), tmp_path) as lab:
         assert_refused(lab.run(), name.partition("-")[0])
 
 
+@pytest.mark.explore(release=["cluster_nodes", "dag_copies"])
 @pytest.mark.parametrize("name", EVERYWHERE)
-@pytest.mark.rehearsals(2)
 def test_the_gates_say_the_same_wherever_they_are_judged(tmp_path: Path, name: str) -> None:
     """Preflight alone gives the same result as the first play of a run, with and without check mode."""
     with bench(load_estate(ESTATES / f"gate_{name}.yml"), tmp_path) as lab:

@@ -68,9 +68,8 @@ def failed(run: Run) -> set[str]:
 
 
 # The channel needs the wire. tests/lab/preflight/test_gate_consequences.py tests the other gates in one process.
-@pytest.mark.parametrize(
-    "gate", [pytest.param(gate, marks=[] if gate == "channel" else pytest.mark.rehearsals) for gate in CLOSED]
-)
+@pytest.mark.explore(release=["channel"])
+@pytest.mark.parametrize("gate", CLOSED)
 def test_the_gate_fails_alone_and_nothing_is_changed(tmp_path: Path, gate: str) -> None:
     (run,) = preflight(tmp_path, estate_of(gate))
     assert failed(run) == {gate}, run.output[-4000:]

@@ -36,9 +36,7 @@ def readings(calls: Iterable[dict[str, Any]]) -> set[str]:
     return {kind for call in calls if not call["changes"] for kind in kinds_of(call)}
 
 
-@pytest.mark.parametrize(
-    "written", [pytest.param(PAIR, marks=pytest.mark.integration), SINGLE, EDGE], ids=["DAG", "standalone", "Edge"]
-)
+@pytest.mark.parametrize("written", [PAIR, SINGLE, EDGE], ids=["DAG", "standalone", "Edge"])
 def test_the_doctor_makes_each_kind_of_reading_of_an_update(
     tmp_path: Path, capsys: pytest.CaptureFixture[str], written: dict[str, Any]
 ) -> None:

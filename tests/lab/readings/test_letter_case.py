@@ -63,6 +63,7 @@ def update(name: str) -> dict[str, Any]:
 usual_update = cache(update)
 
 
+@pytest.mark.explore(release=["standalone-references", "DAG-all names", "2003 cluster-all names"])
 @pytest.mark.parametrize("spelling", SPELLINGS)
 @pytest.mark.parametrize("name", UPDATES)
 def test_an_update_is_the_same(name: str, spelling: str) -> None:
@@ -73,9 +74,7 @@ def test_an_update_is_the_same(name: str, spelling: str) -> None:
 
 
 @pytest.mark.parametrize("spelling", SPELLINGS)
-@pytest.mark.parametrize(
-    "name", [pytest.param(name, marks=[pytest.mark.integration] if name == "standalone" else []) for name in ESTATES]
-)
+@pytest.mark.parametrize("name", ESTATES)
 def test_the_checks_find_the_same_faults(name: str, spelling: str) -> None:
     usual = usual_results(name)
     with other_letter_case(spelling), lab_of(ESTATES[name].estate) as lab:

@@ -94,7 +94,6 @@ def test_an_agents_update_when_the_window_opens_is_waited_for(tmp_path: Path, *,
 
 
 @pytest.mark.parametrize("mark", ["file", "key"])
-@pytest.mark.failures
 def test_an_update_without_an_msiexec_of_its_own_is_waited_for(tmp_path: Path, mark: str) -> None:
     """That is how Configuration Manager installs. The update stops WMI, so only the mark shows it."""
     with estate({**SINGLE, "hosts": {"ex2": {**SERVER, "setup": {"minutes": 20, "mark": mark}}}}, tmp_path) as here:
@@ -128,7 +127,6 @@ def test_an_update_whose_restart_is_prevented_returns_the_server(tmp_path: Path)
         assert "ex2 needs a restart" in report(run)
 
 
-@pytest.mark.failures
 def test_another_products_installer_allows_the_return_but_no_restart(tmp_path: Path) -> None:
     with estate(SINGLE, tmp_path) as here:
         lab, clock = here.bench, here.lab.world.clock

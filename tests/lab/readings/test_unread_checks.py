@@ -24,20 +24,16 @@ NOT_SWEPT = {
     "they read a state file, for which the lab has no failed reading": "earlier_health other_runs",
     "they are for other topologies": "connector server_monitors terminal_services",
 }
-SAMPLE = {("standalone", "Get-MailboxDatabase")}
-CASES = [
-    pytest.param(name, reading, marks=[pytest.mark.integration] if (name, reading) in SAMPLE else [])
-    for name, faulty in ESTATES.items()
-    for reading in faulty.readings
-]
+CASES = [(name, reading) for name, faulty in ESTATES.items() for reading in faulty.readings]
 
 
-@pytest.mark.integration
+@pytest.mark.ci
 def test_every_check_has_its_fault_or_a_reason() -> None:
     listed = " ".join([*NOT_SWEPT.values(), *(faulty.checks for faulty in ESTATES.values())])
     assert set(listed.split()) == set(gates())
 
 
+@pytest.mark.release(ci=["standalone-Get-MailboxDatabase"])
 @pytest.mark.parametrize(("name", "reading"), CASES)
 def test_a_failed_reading_hides_no_fault(name: str, reading: str) -> None:
     faulty = ESTATES[name]

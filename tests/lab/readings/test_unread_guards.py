@@ -13,14 +13,10 @@ from ansible_collections.mailops.exchange.tests.lab.guards.situations import ENT
 from ansible_collections.mailops.exchange.tests.lab.readings.faulty_estates import fail_reading
 from ansible_collections.mailops.exchange.tests.lab.readings.guarded_acts import ACTS
 
-SAMPLE = {("a second member leaves", "Get-ServerComponentState")}
-CASES = [
-    pytest.param(name, reading, marks=[pytest.mark.integration] if (name, reading) in SAMPLE else [])
-    for name, act in ACTS.items()
-    for reading in act.readings
-]
+CASES = [(name, reading) for name, act in ACTS.items() for reading in act.readings]
 
 
+@pytest.mark.release(ci=["a second member leaves-Get-ServerComponentState"])
 @pytest.mark.parametrize(("name", "reading"), CASES)
 def test_a_failed_reading_lets_no_act_pass_in_silence(tmp_path: Path, name: str, reading: str) -> None:
     act = ACTS[name]

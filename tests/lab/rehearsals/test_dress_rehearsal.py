@@ -4,8 +4,7 @@
 """The model of a real estate behaves like the estate: same plan, same gates, same final state.
 
 One lab replaces the real servers. The playbook reads them like those of any site, and a second lab serves the model
-that it writes. Every example estate is planned on both (some of them by default), and some random ones are updated on
-both. ``--random-estates 400`` updates ten times as many.
+that it writes. Every example estate is planned on both, and random ones are updated on both.
 """
 
 from __future__ import annotations
@@ -59,7 +58,20 @@ def planned_the_same(one: Ended, other: Ended) -> None:
     assert second == first, other.record["problems"]
 
 
-@pytest.mark.rehearsals(8)
+@pytest.mark.explore(
+    release=[
+        "connector",
+        "dag_cu",
+        "dag_windows_updates",
+        "edge",
+        "every_version",
+        "example",
+        "exchange2000_load_balanced",
+        "exchange55_cluster",
+        "gate_backup_databases",
+        "gate_dag_copies",
+    ]
+)
 @pytest.mark.parametrize("name", EXAMPLES)
 def test_the_model_of_an_example_has_its_plan_and_its_gates(tmp_path: Path, name: str) -> None:
     run, model = read(load_estate(ESTATES / f"{name}.yml") | {"speed": 0}, tmp_path, {}, imitated=True)
@@ -84,7 +96,6 @@ def test_the_rehearsal_assumes_that_failed_preflight_checks_are_resolved(tmp_pat
 
 
 @pytest.mark.parametrize("update", ["exchange-newest-su", "newest"])
-@pytest.mark.rehearsals(2)
 def test_the_newest_updates_are_played_to_their_end(tmp_path: Path, update: str) -> None:
     """``begin`` writes a name that stands for packages of all products. Each server gets its own package."""
     products = {"ex1": "2016", "ex2": "se", "mbx1": "2019", "mbx2": "2019"}
@@ -127,23 +138,21 @@ def test_a_setting_can_require_a_dress_rehearsal_before_the_run(tmp_path: Path) 
     assert not [call for call in refused.calls if call["changes"]]
 
 
-def test_the_run_has_the_same_result_on_the_model_as_on_the_servers(
-    tmp_path: Path, pytestconfig: pytest.Config
-) -> None:
-    first, count = (int(pytestconfig.getoption(name)) for name in ("--first-estate", "--random-estates"))
-    for seed in range(first, first + max(2, count // 20)):
-        found, folder = case(seed), tmp_path / str(seed)
-        run, model = read(found.estate, folder, found.extra, imitated=True)
-        ends = []
-        for estate, extra in ((found.estate, found.extra), (model, {})):
-            with bench(estate, folder / "roll", extra=extra, imitated=True) as lab:
-                night = lab.run()
-                lab.settle()
-                report = lab.world.referee.report()
-            times = {name: each["times"] for name, each in report["availability"].items()}
-            ends.append((night.outcome, night.steps, report["final"], report["violations"], times))
-            assert night.plan.get("steps_digest") == run.plan.get("steps_digest"), found.words()
-        assert ends[0] == ends[1], found.words()
+@pytest.mark.explore(release=["0", "1"])
+@pytest.mark.parametrize("seed", range(200))
+def test_the_run_has_the_same_result_on_the_model_as_on_the_servers(tmp_path: Path, seed: int) -> None:
+    found, folder = case(seed), tmp_path / str(seed)
+    run, model = read(found.estate, folder, found.extra, imitated=True)
+    ends = []
+    for estate, extra in ((found.estate, found.extra), (model, {})):
+        with bench(estate, folder / "roll", extra=extra, imitated=True) as lab:
+            night = lab.run()
+            lab.settle()
+            report = lab.world.referee.report()
+        times = {name: each["times"] for name, each in report["availability"].items()}
+        ends.append((night.outcome, night.steps, report["final"], report["violations"], times))
+        assert night.plan.get("steps_digest") == run.plan.get("steps_digest"), found.words()
+    assert ends[0] == ends[1], found.words()
 
 
 def test_a_user_rehearses_the_run_and_an_injected_fault(tmp_path: Path) -> None:

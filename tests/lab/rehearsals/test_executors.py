@@ -63,7 +63,6 @@ def changes(calls: list[dict[str, Any]]) -> dict[str, list[str]]:
     return found
 
 
-@pytest.mark.rehearsals(2)
 @pytest.mark.parametrize("fails", [True, False])
 def test_both_executors_do_what_ansible_playbook_does(tmp_path: Path, fails: bool) -> None:
     faults = FAILURE if fails else []
@@ -85,7 +84,6 @@ BY_WINRM = {"update": "exchange-2026-10-su", "hosts": {"ex1": {"product": "2019"
 
 
 @pytest.mark.parametrize("written", [OVER_SMB, BY_WINRM], ids=["smb", "winrm"])
-@pytest.mark.rehearsals(2)
 def test_messages_that_are_handed_over_do_what_those_on_the_wire_do(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, written: dict[str, Any]
 ) -> None:

@@ -41,7 +41,6 @@ def test_success_needs_exit_code_0_and_no_violation(tmp_path, task, status, line
     assert "Your own tasks in site.yml really run" in done.stdout
 
 
-@pytest.mark.integration
 def test_a_playbook_among_the_options_gets_a_pointer(tmp_path, capsys) -> None:
     assert main(["rehearse", "--out", str(tmp_path / "out"), "--", "site.yml", "-v"]) == 2
     assert "make rehearse PLAYBOOK=site.yml" in capsys.readouterr().err

@@ -9,7 +9,6 @@ import json
 import os
 import signal
 import sys
-import time
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any
@@ -176,21 +175,21 @@ def test_the_kill_fault_kills_everything_and_starts_again_once(
     """The run and its workers are killed at the second call. The next run finds the same estate and succeeds."""
     stand_in(
         r"""
-worker = subprocess.Popen([sys.executable, "-c", "import time; time.sleep(60)"], start_new_session=True)
+worker = subprocess.Popen([sys.executable, "-c", "import time; time.sleep(600)"], start_new_session=True)
 (folder / f"worker{number}").write_text(str(worker.pid))
 run("mbx1", "md C:\\one")
 run("mbx1", "md C:\\two")
 if number == 0:
-    time.sleep(30)
+    time.sleep(300)
+    (folder / "survived").touch()
 worker.kill()
 record("done")
 """
     )
     request = request_for(faults="- {controller: run, on: call 2, do: kill}\n")
     lines, say = said()
-    began = time.monotonic()
     assert rehearse(request, say) == 0
-    assert time.monotonic() - began < 20
+    assert not (request.out / "survived").exists()
     assert len((request.out / "runs").read_text().splitlines()) == 2
     assert any("Rerunning it" in line for line in lines)
     first = int((request.out / "worker0").read_text())

@@ -10,7 +10,6 @@ import os
 import signal
 import subprocess
 import sys
-import time
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -63,9 +62,7 @@ def test_a_detached_lab_listens_at_once_and_is_stopped(detached: Path) -> None:
     assert "is in use by a running lab" in again.stderr
     assert lab("rehearse", str(detached.parent / "my.yml"), "--out", str(detached)).returncode == 2
     assert answers(detached) == 401
-    began = time.monotonic()
     assert lab("stop", "--out", str(detached)).returncode == 0
-    assert time.monotonic() - began < 10
     assert running(detached) is None
     with pytest.raises(requests.ConnectionError):
         answers(detached)

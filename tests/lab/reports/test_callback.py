@@ -167,7 +167,6 @@ def test_unreachable_is_a_problem(site: Path) -> None:
 @pytest.mark.parametrize(
     ("rescue", "outcome"), [({"debug": {"msg": "mended"}}, "done"), ({"fail": {"msg": "Stop: It broke"}}, "stopped")]
 )
-@pytest.mark.rehearsals(2)
 def test_a_rescue_decides(site: Path, rescue: dict[str, Any], outcome: str) -> None:
     changed = say(
         result={"changed": True, "step": {"index": 0, "step": "note_owners", "phase": "prepare", "object": "n1"}}
@@ -249,7 +248,6 @@ def test_a_folder_that_cannot_be_written_leaves_the_summary(site: Path) -> None:
     [signal.SIGKILL, signal.SIGINT, signal.SIGTERM, signal.SIGHUP],
     ids=["killed", "interrupted", "ended", "hung up"],
 )
-@pytest.mark.rehearsals(2)
 def test_a_run_that_is_ended_says_stopped(site: Path, how: signal.Signals) -> None:
     plan, plays = roll(site)
     # Python ignores a Ctrl-C during a fork, so it is sent when the task has started.

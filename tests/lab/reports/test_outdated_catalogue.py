@@ -82,7 +82,6 @@ def test_the_file_voids_no_approval_and_what_it_knows_is_named(tmp_path, monkeyp
     assert f"{JUNE} is missing" in " ".join(run.record["due"])
 
 
-@pytest.mark.integration
 def test_apply_names_the_catalogues_age_and_a_package_for_another_cu(tmp_path, monkeypatch, capsys):
     guide.set_today(monkeypatch)
     (tmp_path / "other.msp").touch()

@@ -23,7 +23,6 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.re
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.times import seconds_between
 from ansible_collections.mailops.exchange.tests.lab.driven import topologies
 from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, Ended, bench
-from ansible_collections.mailops.exchange.tests.lab.driven.samples import case_numbers
 
 SCHEMA = Path(__file__).parents[3] / "docs/record.schema.json"
 SU = "exchange-2026-10-su"
@@ -46,15 +45,8 @@ ESTATES: dict[str, dict[str, Any]] = {
     },
     **{name: topologies.ESTATES[name] for name in ("2003 server", "2003 cluster", "2003 front ends", "5.5 cluster")},
 }
-SEEDS = 2
 SLACK = 120
 """Seconds by which an outage may differ. The record dates it by whole steps, also in an uninterrupted run."""
-
-
-def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
-    """Create a test for each seed: always the same ones, and those of a night."""
-    if "seed" in metafunc.fixturenames:
-        metafunc.parametrize("seed", list(case_numbers(SEEDS, metafunc.config.getoption("night"))))
 
 
 def lab_of(name: str, folder: Path) -> Any:
@@ -133,7 +125,11 @@ def assert_whole_change(name: str, lab: Bench, record: dict[str, Any], servers: 
     return usual_excess.keys() - excess.keys()
 
 
+@pytest.mark.explore(
+    release=["0-DAG", "0-with Windows updates", "0-2003 server", "0-2003 cluster", "0-2003 front ends", "0-5.5 cluster"]
+)
 @pytest.mark.parametrize("name", ESTATES)
+@pytest.mark.parametrize("seed", range(50))
 def test_the_last_record_has_the_whole_change(tmp_path: Path, name: str, seed: int) -> None:
     random = Random(f"{name} {seed}")
     calls = uninterrupted(name)[0].calls

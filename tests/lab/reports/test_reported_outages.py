@@ -45,7 +45,6 @@ def seconds(outages: list[dict[str, Any]]) -> list[float]:
 @pytest.mark.parametrize(
     ("update", "os", "product"), [("exchange2000-sp3", "2000", "2000"), ("exchange55-sp4", "nt4", "5.5")]
 )
-@pytest.mark.rehearsals(2)
 def test_record_and_referee_agree(tmp_path: Path, update: str, os: str, product: str) -> None:
     node = {"os": os, "product": product, "cluster": "mail"}
     written = {

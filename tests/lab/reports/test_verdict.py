@@ -71,7 +71,7 @@ def test_a_server_is_patched_after_its_windows_updates(tmp_path):
         assert (run.status, run.record["verdicts"]["ex1"]["verdict"]) == (0, "patched")
 
 
-@pytest.mark.integration
+@pytest.mark.ci
 def test_the_newest_alone_asks_windows_update_and_names_the_download(tmp_path, capsys):
     offers = [su("KB5999901"), {"kb": CU}]
     extra = {"mailops_exchange_update": NEWEST, "awx_job_id": 3}
@@ -215,10 +215,9 @@ def shown_verdicts(folder, run, terminal):
     }
 
 
+@pytest.mark.explore(release=["0", "1", "2"])
 @needs_osslsigncode
-@pytest.mark.parametrize(
-    "seed", [pytest.param(each, marks=[pytest.mark.integration] * (each < 3)) for each in range(40)]
-)
+@pytest.mark.parametrize("seed", range(40))
 def test_all_outputs_show_the_verdict_that_the_lab_expects(tmp_path, monkeypatch, capsys, seed):
     month, authority = Month(seed), Authority(tmp_path)
     monkeypatch.setattr(signatures, "_authorities", lambda: [authority.certificate])

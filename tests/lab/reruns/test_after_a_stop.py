@@ -47,7 +47,6 @@ def test_an_installer_that_hangs_on_the_only_server_is_waited_for_again(tmp_path
 
 
 @pytest.mark.parametrize("estate", [ALONE, EDGE], ids=["mailbox", "edge"])
-@pytest.mark.rehearsals(2)
 def test_a_security_update_that_was_cut_off_is_installed_again(tmp_path: Path, estate: dict[str, Any]) -> None:
     with bench(
         complete(estate), tmp_path, faults=[{"host": "ex1", "on": "install", "do": "crash"}], extra=QUICK
@@ -110,7 +109,6 @@ def test_a_health_problem_that_was_not_yet_checked_is_found_on_a_rerun(tmp_path:
 
 
 @pytest.mark.parametrize(("on", "thing"), [("start MSExchangeIS", "MSExchangeIS"), ("mount Mail A", "Mail A")])
-@pytest.mark.rehearsals(2)
 def test_a_failed_recovery_is_retried_and_reported_until_it_succeeds(tmp_path: Path, on: str, thing: str) -> None:
     fault = {"host": "ex1", "on": on, "do": "fail", "times": 99}
     estate = complete({**ALONE, "databases": {"Mail A": {"host": "ex1"}}})

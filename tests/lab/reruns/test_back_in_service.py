@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Each way in which a run returns a server to service, by Ansible itself.
 
-Each way runs for every change. `make failures` adds the further causes that lead to the same way.
+Each way runs for every change. The release check adds the further causes that lead to the same way.
 test_silent_server.py has those for a rerun that cannot read another server.
 """
 
@@ -35,16 +35,14 @@ from ansible_collections.mailops.exchange.tests.lab.ways_back import (
 from ansible_collections.mailops.exchange.tests.lab.windows_updates.monthly_updates import site_tool
 
 
-@pytest.mark.integration
+@pytest.mark.ci
 def test_each_role_that_restores_a_server_is_tested_here() -> None:
     shared = {"exchange_roll", "cluster_node"}
     assert {path.parts[-3] for path in ROOT.glob("roles/*/tasks/put_back.yml")} == {*ROLES, *shared}
 
 
-# The roles of Exchange 2000 only import the task files of Exchange 2003, so they are tested nightly.
-@pytest.mark.parametrize(
-    "role", [pytest.param(role, marks=() if "2000" in role else pytest.mark.integration) for role in ROLES]
-)
+# The roles of Exchange 2000 only import the task files of Exchange 2003, so the release check has them.
+@pytest.mark.parametrize("role", [pytest.param(role, marks=() if "2000" in role else pytest.mark.ci) for role in ROLES])
 def test_after_a_failed_installer(tmp_path: Path, role: str) -> None:
     estate, first = ROLES[role]
     with lab_of(tmp_path, estate, {"host": first, "on": "install", "do": "exit", "code": 1603}) as lab:
@@ -52,14 +50,14 @@ def test_after_a_failed_installer(tmp_path: Path, role: str) -> None:
         assert installations(lab) == {first: 1}
 
 
-@pytest.mark.integration
+@pytest.mark.ci
 def test_after_a_failed_upgrade_of_a_virtual_server(tmp_path: Path) -> None:
     fault = {"cluster": "mail", "on": "upgrade EVS1", "do": "error", "times": 99}
     with lab_of(tmp_path, topologies.ESTATES["2003 cluster"], fault) as lab:
         assert_restored(lab, lab.run(), "cluster_node", "put_back")
 
 
-@pytest.mark.integration
+@pytest.mark.ci
 def test_by_another_node_after_the_owner_of_a_virtual_server_has_crashed(tmp_path: Path) -> None:
     with lab_of(tmp_path, topologies.ESTATES["2003 cluster"]) as lab:
         after(lab, "owner", 5, lambda: lab.world.hosts["n2"].crash(comes_back=False))
@@ -68,7 +66,7 @@ def test_by_another_node_after_the_owner_of_a_virtual_server_has_crashed(tmp_pat
         assert [step["step"] for step in run.record["steps"] if step["status"] == "ok"][-1] == "bring_online"
 
 
-@pytest.mark.integration
+@pytest.mark.ci
 def test_after_a_failed_installer_on_one_front_end_of_a_pool(tmp_path: Path) -> None:
     """That one gets its services back, but stays out of the pool, because it has another version."""
     estate = merge(topologies.ESTATES["2003 front ends"], {"hosts": {"fe2": {"services": {"SNMP": "running"}}}})
@@ -80,7 +78,7 @@ def test_after_a_failed_installer_on_one_front_end_of_a_pool(tmp_path: Path) -> 
         }
 
 
-@pytest.mark.integration
+@pytest.mark.ci
 def test_after_a_front_end_could_not_leave_its_pool(tmp_path: Path) -> None:
     leave = {"name": "mailops.exchange.exchange_roll", "tasks_from": "steps/leave_rotation"}
     tasks = [
@@ -130,7 +128,7 @@ def test_after_a_hook_that_could_not_reach_its_delegate(tmp_path: Path) -> None:
         assert ("could not reach monitoring" in str(run.record["problems"]), installations(lab)) == (True, {})
 
 
-@pytest.mark.integration
+@pytest.mark.ci
 def test_by_a_rerun_that_finishes_the_update(tmp_path: Path) -> None:
     with lab_of(tmp_path, ALONE) as lab:
         interrupt(lab, "installer_started")
@@ -180,7 +178,7 @@ def test_by_a_rerun_after_the_window_that_cannot_finish_the_update(tmp_path: Pat
         assert installations(lab) == {}
 
 
-@pytest.mark.integration
+@pytest.mark.ci
 def test_by_a_rerun_that_starts_what_did_not_recover(tmp_path: Path) -> None:
     with lab_of(tmp_path, ALONE, {"host": "post", "on": "start MSExchangeIS", "do": "fail", "times": 99}) as lab:
         assert (lab.run().status, bool(unavailable(lab))) == (FAILED, True)
@@ -188,14 +186,14 @@ def test_by_a_rerun_that_starts_what_did_not_recover(tmp_path: Path) -> None:
         assert_restored(lab, lab.run(), "exchange_recovery", "recover_unhealthy", status=0)
 
 
-@pytest.mark.integration
+@pytest.mark.ci
 def test_by_the_playbook_maintenance(tmp_path: Path) -> None:
     with lab_of(tmp_path, ALONE) as lab:
         interrupt(lab, "out")
         assert_restored(lab, maintain(lab, "post", "left"), "exchange_maintenance", "main", status=0)
 
 
-@pytest.mark.integration
+@pytest.mark.ci
 def test_by_the_playbook_maintenance_after_its_restart_has_failed(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

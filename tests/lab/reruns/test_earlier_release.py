@@ -63,7 +63,6 @@ def as_before(files: Any, folder: str) -> bool:
 
 
 @pytest.mark.parametrize(("name", "moment", "place"), KILLS)
-@pytest.mark.rehearsals(3)
 def test_it_is_ended_where_it_was_killed(
     tmp_path: Path, name: str, moment: Callable[[Bench], Moment], place: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -70,7 +70,6 @@ def builds(lab: Bench) -> dict[str, str]:
     ("playbook", "role", "outcome"),
     [("verify", "mailbox", "refused"), ("plan", "edge", "planned"), ("apply", "mailbox", "planned")],
 )
-@pytest.mark.rehearsals(3)
 def test_a_read_only_run_does_not_wait_for_an_installer(
     tmp_path: Path, capsys: pytest.CaptureFixture[str], playbook: str, role: str, outcome: str
 ) -> None:
@@ -94,7 +93,6 @@ def test_a_read_only_run_does_not_wait_for_an_installer(
         ("release_notes", {"mailops_exchange_statements": []}),
     ],
 )
-@pytest.mark.rehearsals(3)
 def test_a_failed_check_of_another_server_keeps_no_server_out_of_service(
     tmp_path: Path, gate: str, closed: dict[str, Any]
 ) -> None:

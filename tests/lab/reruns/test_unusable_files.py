@@ -43,10 +43,7 @@ def with_folder(folder: Path) -> dict[str, Any]:
     return {"mailops_exchange_catalogue": [str(folder / name) for name in ("packages", CATALOGUE, "site.yml")]}
 
 
-@pytest.mark.parametrize(
-    "mishap",
-    [pytest.param(name, marks=[pytest.mark.integration] * (name == "cabinet")) for name in MISHAPS],
-)
+@pytest.mark.parametrize("mishap", MISHAPS)
 def test_the_server_comes_back_restarted_and_no_update_starts(tmp_path: Path, mishap: str) -> None:
     happen, word = MISHAPS[mishap]
     with lab_of(tmp_path, {**ALONE, "hosts": {"post": {**SE, "setup": {"exit_code": 3010}}}}) as lab:

@@ -64,7 +64,7 @@ def test_the_name_of_a_package_chooses_no_place_on_the_server(tmp_path: Path) ->
         assert_refused(lab, run, "in its name")
 
 
-@pytest.mark.parametrize("verify", [pytest.param("hash", marks=pytest.mark.integration), "size"])
+@pytest.mark.parametrize("verify", ["hash", "size"])
 def test_a_package_that_is_exchanged_after_the_plan_is_not_copied(tmp_path: Path, verify: str) -> None:
     with lab_of(tmp_path, ALONE) as lab:
         settings = supply(tmp_path) | {"mailops_exchange_verify_package": verify}
@@ -133,7 +133,7 @@ def test_the_plan_copies_media_again_that_have_changed_since_their_copy(tmp_path
 
 @pytest.mark.parametrize(
     "name",
-    [pytest.param("inner.yml", marks=pytest.mark.integration), "hook.yml", "role/install.ps1"],
+    ["inner.yml", "hook.yml", "role/install.ps1"],
 )
 def test_a_hook_that_is_exchanged_is_not_included_and_the_server_comes_back(tmp_path: Path, name: str) -> None:
     tasks = [{"include_tasks": "inner.yml"}, {"include_role": {"name": str(tmp_path / "role")}}]

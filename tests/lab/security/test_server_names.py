@@ -46,7 +46,6 @@ def changes(calls: list[dict[str, Any]]) -> list[str]:
     return [each["call"] for each in calls if each["changes"] and each["channel"] == "shell"]
 
 
-@pytest.mark.integration
 def test_a_run_stops_for_a_server_that_calls_itself_another_one(tmp_path: Path) -> None:
     with bench(estate(), tmp_path) as lab:
         lab.world.hosts["ex1"].registry.set(*NAME, "EX2")

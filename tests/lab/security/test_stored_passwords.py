@@ -23,7 +23,6 @@ def accounts(lab: Bench) -> list[str]:
 
 
 @pytest.mark.parametrize("do", [{"do": "exit", "code": 1603}, {"do": "crash"}], ids=["it fails", "Windows crashes"])
-@pytest.mark.rehearsals(2)
 def test_a_failed_night_leaves_none(tmp_path: Path, do: dict[str, object]) -> None:
     with bench(complete(ESTATE), tmp_path, faults=[{**SETUP, **do}]) as lab:
         assert (lab.run().outcome, accounts(lab)) == ("stopped", [])

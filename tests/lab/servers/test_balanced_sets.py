@@ -35,9 +35,9 @@ FAULTS = [
 ]
 
 
+@pytest.mark.explore(release=["hold-exit", "serve_with_updated-file_in_use"])
 @pytest.mark.parametrize("fault", FAULTS, ids=lambda fault: str(fault["do"]))
 @pytest.mark.parametrize("choice", ["hold", "serve_with_updated"])
-@pytest.mark.rehearsals(2)
 def test_the_next_run_puts_right_what_a_failure_has_left(tmp_path: Path, choice: str, fault: dict[str, Any]) -> None:
     faults = [{"host": "fe3", "on": "install", "times": 1, **fault}]
     with bench(estate(), tmp_path, faults=faults, extra={"mailops_exchange_set_failure": choice}) as lab:

@@ -8,7 +8,6 @@ from __future__ import annotations
 from pathlib import Path
 from typing import Any
 
-import pytest
 import yaml
 
 from ansible_collections.mailops.exchange.tests.lab.support import ESTATES, rehearse
@@ -23,7 +22,6 @@ def estate() -> dict[str, Any]:
     return {"update": whole["update"], "speed": 0, "hosts": hosts}
 
 
-@pytest.mark.rehearsals
 def test_somebody_of_the_set_always_serves(tmp_path: Path) -> None:
     run = rehearse(tmp_path, estate())
     assert (run.status, run.referee["violations"]) == (0, []), run.output[-3000:]

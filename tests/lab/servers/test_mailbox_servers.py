@@ -9,13 +9,10 @@ import json
 from pathlib import Path
 from typing import Any
 
-import pytest
 import yaml
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
-
-pytestmark = pytest.mark.rehearsals(8)
 
 ESTATE: dict[str, Any] = {
     **yaml.safe_load((Path(__file__).parents[3] / "lab/estates/exchange_se.yml").read_text(encoding="utf-8")),

@@ -46,7 +46,6 @@ WINDOWS = "windows2022-kb5066782"
 
 @pytest.mark.parametrize("update", [[WINDOWS, "exchange-2026-10-su"], ["exchange-2026-10-su", WINDOWS]])
 @pytest.mark.parametrize("killed", [False, True])
-@pytest.mark.rehearsals(2)
 def test_windows_is_updated_in_the_same_maintenance_with_one_restart(
     tmp_path: Path, update: list[str], killed: bool
 ) -> None:

@@ -58,7 +58,6 @@ def problem(run: Ended) -> str:
         ),
     ],
 )
-@pytest.mark.rehearsals(2)
 def test_an_upgrade_that_fails_ends_the_outage_at_once(
     tmp_path: Path, faults: list[dict[str, Any]], n2: dict[str, Any], said: str, remedy: str
 ) -> None:

@@ -78,7 +78,6 @@ SITUATIONS: dict[str, tuple[dict[str, Any], list[dict[str, Any]], str, str]] = {
 }
 
 
-@pytest.mark.rehearsals(4)
 @pytest.mark.parametrize("name", SITUATIONS)
 def test_a_situation_ends_as_it_should(tmp_path: Path, name: str) -> None:
     estate, faults, outcome, said = SITUATIONS[name]

@@ -88,7 +88,6 @@ def test_a_run_that_goes_on_waits_for_the_host_that_it_was_restarting(tmp_path: 
     ],
     ids=["mailbox", "edge", "2003", "again"],
 )
-@pytest.mark.rehearsals(2)
 def test_a_server_serves_again_though_its_restart_takes_long(
     tmp_path: Path, update: str, host: dict[str, Any], others: list[dict[str, Any]]
 ) -> None:
@@ -111,7 +110,6 @@ def test_a_restart_without_an_update_may_take_long(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize(("minutes", "times"), [(1, 2), (3, 1)])
-@pytest.mark.rehearsals(2)
 def test_windows_that_restarts_once_more_by_itself_is_waited_for(tmp_path: Path, minutes: int, times: int) -> None:
     """This can happen during the return to service or later. Manually started services are started again."""
     agent = {"SNMP": {"state": "running", "start_type": "manual"}}

@@ -17,8 +17,6 @@ from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
 from ansible_collections.mailops.exchange.tests.lab.support import Run, merge, serving, two_nodes
 from ansible_collections.mailops.exchange.tests.lab.support import rehearse as by_ansible
 
-pytestmark = pytest.mark.rehearsals(8)
-
 SERVICES = {"SNMP": "running", "TrendServer": "running", "UPS": {"state": "stopped", "start_type": "auto"}}
 
 
@@ -75,6 +73,7 @@ def test_the_operator_names_services_of_the_site(tmp_path: Path) -> None:
     assert set(state_of(run, "mbx1")) == {"AcmeScan", "TrendServer"}
 
 
+@pytest.mark.explore(release=["exit"])
 @pytest.mark.parametrize("do", ["exit", "file_in_use"])
 def test_services_are_restarted_when_the_update_fails(tmp_path: Path, do: str) -> None:
     fault = {"host": "mbx1", "on": "install", "do": do, **({"code": 1603} if do == "exit" else {"file": "store.exe"})}
@@ -97,6 +96,7 @@ def service_calls(tmp_path_factory: pytest.TempPathFactory) -> list[int]:
 
 
 # These are the note, disabling and stopping two services, restoring their start types and state, and removing the note.
+@pytest.mark.explore(release=["5"])
 @pytest.mark.parametrize("number", range(10))
 def test_killed_at_any_call_the_next_run_has_all_of_it_back(
     tmp_path: Path, service_calls: list[int], number: int

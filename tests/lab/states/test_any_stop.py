@@ -4,7 +4,7 @@
 """Wherever a run stops, the outputs agree with the lab's witness, and no rerun waits beside a server that is out.
 
 The table of states arranges the states that the collection knows. These tests come from the other side: a run is
-killed or fails at any call. ``make failures`` has a sample, and the night rotates through the rest.
+killed or fails at any call.
 """
 
 from __future__ import annotations
@@ -24,8 +24,6 @@ from ansible_collections.mailops.exchange.tests.lab.states.truth import false_st
 
 FAULTS = {"kill": 10, "refuse": 2, "crash": 2}
 """Kind of stop -> how many moments of each topology get it."""
-SAMPLE = ("5.5 server", "5.5 cluster", "2003 cluster", "today's server", "edge", "availability group")
-"""The topologies of which ``make failures`` has one kill."""
 FIRST_CHANGE = 0.3
 """The share of the calls in which a run only reads."""
 HOUR = 3600
@@ -42,9 +40,8 @@ def cases() -> list[object]:
             for part in range(count):
                 share = FIRST_CHANGE + (1 - FIRST_CHANGE) * (part + chance.random()) / count
                 host = "run" if do == "kill" else chance.choice(list(estate["hosts"]))
-                marks = [pytest.mark.failures] if name in SAMPLE and (do, part) == ("kill", count // 3) else []
                 label = f"{name}: {host} {do} {share:.0%}"
-                found.append(pytest.param(name, host, do, share, HOUR, id=label, marks=marks))
+                found.append(pytest.param(name, host, do, share, HOUR, id=label))
                 if do == "kill":
                     found.append(pytest.param(name, host, do, share, WEEKEND, id=f"{label}, two days later"))
     return found
@@ -73,6 +70,21 @@ def needs_a_person(run: Ended) -> bool:
     return "half_installed" in run.record["server_states"].values() or "manually" in remedies or "/moveto:" in remedies
 
 
+@pytest.mark.explore(
+    release=[
+        "2003 cluster: run kill 54%",
+        "5.5 server: run kill 56%",
+        "5.5 cluster: run kill 52%",
+        "today's server: run kill 57%",
+        "edge: run kill 57%",
+        "availability group: run kill 54%",
+        "2003 server: run kill 34%, two days later",
+        "2003 front ends: fe2 refuse 63%",
+        "2000 server: s1 crash 35%",
+        "cumulative update: s1 crash 63%",
+        "today's server: run kill 57%, two days later",
+    ]
+)
 @pytest.mark.parametrize(("name", "host", "do", "share", "pause"), cases())
 def test_the_outputs_are_true_and_no_rerun_waits_beside_an_outage(
     tmp_path: Path, name: str, host: str, do: str, share: float, pause: float

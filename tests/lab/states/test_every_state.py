@@ -37,22 +37,27 @@ COMMANDS = {
     "entered": "maintenance --limit ex2 -e maintenance=entered",
     "left": "maintenance --limit ex2 -e maintenance=left",
 }
-#: Each state once, for `make failures`
-SAMPLE = (
-    ("in_service", "standalone", "before window"),
-    ("being_updated", "standalone", "before window"),
-    ("interrupted", "partner down", "verify"),
-    ("partly_returned", "member", "refused"),
-    ("installer_running", "standalone", "left"),
-    ("setup_broken_off", "standalone", "refused"),
-    ("half_installed", "member", "before window"),
-    ("not_recovered", "standalone", "refused"),
-    ("activation_blocked", "member", "before window"),
-    ("held", "member", "verify"),
-    ("manual_maintenance", "member", "plan"),
-    ("unreachable", "standalone", "preflight"),
-    ("disabled", "standalone", "verify"),
-    ("stopped", "standalone", "verify"),
+#: Each state, place and command.
+NAMED_ROWS = (
+    "in_service-standalone-before_window",
+    "being_updated-standalone-before_window",
+    "interrupted-partner_down-verify",
+    "partly_returned-member-refused",
+    "installer_running-standalone-left",
+    "setup_broken_off-standalone-refused",
+    "half_installed-member-before_window",
+    "not_recovered-standalone-refused",
+    "activation_blocked-member-before_window",
+    "held-member-verify",
+    "manual_maintenance-member-plan",
+    "unreachable-standalone-preflight",
+    "disabled-standalone-verify",
+    "stopped-standalone-verify",
+    "interrupted-member-apply",
+    "interrupted-standalone-after_window",
+    "interrupted-member-limit",
+    "held-standalone-restarted",
+    "partly_returned-standalone-entered",
 )
 #: These need a load balancer or a setting. test_left_alone.py has them.
 ELSEWHERE = {"out_of_pool", "retired"}
@@ -60,7 +65,7 @@ ELSEWHERE = {"out_of_pool", "retired"}
 STANDALONE_ONLY = ("not_recovered", "disabled", "stopped")
 IMPOSSIBLE = (("activation_blocked", "standalone"), *product(STANDALONE_ONLY, ("member", "partner down")))
 CASES = [
-    pytest.param(*case, id="-".join(case).replace(" ", "_"), marks=[pytest.mark.failures] if case in SAMPLE else [])
+    pytest.param(*case, id="-".join(case).replace(" ", "_"))
     for case in product(STATES, PLACES, COMMANDS)
     # The playbook maintenance reads no services, so it names no server that somebody has stopped.
     if case[:2] not in IMPOSSIBLE and (case[0] not in ("disabled", "stopped") or "maintenance" not in COMMANDS[case[2]])
@@ -92,10 +97,14 @@ def assert_true(lab: Bench, screen: Screen, *, has_read_ex2: bool) -> None:
     assert ("Problems:" in screen.last_lines) == (screen.run.status != 0)
 
 
-def test_every_state_is_arranged_and_sampled() -> None:
-    assert set(STATES) == {case[0] for case in SAMPLE} == set(ServerState) - ELSEWHERE
+@pytest.mark.ci
+def test_the_release_check_has_every_state_place_and_command() -> None:
+    assert set(STATES) == set(ServerState) - ELSEWHERE
+    named = {word for row in NAMED_ROWS for word in row.split("-")}
+    assert named == {word.replace(" ", "_") for word in (*STATES, *PLACES, *COMMANDS)}
 
 
+@pytest.mark.explore(release=NAMED_ROWS)
 @pytest.mark.parametrize(("state", "place", "command"), CASES)
 def test_the_advice_brings_the_server_back(tmp_path: Path, state: str, place: str, command: str) -> None:
     with server_in(state, place, tmp_path) as lab:

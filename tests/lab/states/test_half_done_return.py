@@ -42,7 +42,6 @@ def kill_during_the_return(lab, name, **extra):
     assert lab.world.referee.witness.state(name) == "out_of_service"
 
 
-@pytest.mark.failures
 def test_the_rerun_on_monday_starts_transport_before_it_waits(tmp_path):
     with bench(complete({**SINGLE, "speed": 0}), tmp_path, extra=QUICK) as lab:
         kill_during_the_return(lab, "ex2")

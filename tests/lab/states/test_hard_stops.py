@@ -93,7 +93,6 @@ def test_a_server_that_has_been_held_for_days(tmp_path: Path) -> None:
             assert screen.waited == (BEFORE_WINDOW in typed) == ("leaves it alone" in " ".join(screen.run.said))
 
 
-@pytest.mark.failures
 def test_a_limit_that_omits_the_interrupted_member(tmp_path: Path) -> None:
     with server_in("interrupted", "member", tmp_path) as lab:
         for typed in ("verify", "apply", "maintenance", f"apply {BEFORE_WINDOW}"):
@@ -129,7 +128,7 @@ def test_a_newer_build_on_another_server(tmp_path: Path, typed: str) -> None:
 @pytest.mark.parametrize(
     "options",
     [
-        pytest.param("", marks=pytest.mark.failures),
+        "",
         "--limit '!ex1'",
         "--limit '!ex1' -e mailops_exchange_dead_members=EX1",
     ],
@@ -181,7 +180,6 @@ def test_a_member_that_has_lost_its_state_file_and_its_component_states(tmp_path
         assert (type_command(lab, screen.command).run.status, still_out(lab)) == (0, [])
 
 
-@pytest.mark.failures
 def test_a_run_that_stops_before_the_first_wave(tmp_path: Path) -> None:
     with server_in("interrupted", "standalone", tmp_path) as lab:
         run = lab.run(extra={"mailops_exchange_hooks": {"before_run": write_tasks(tmp_path, "hook", FAILS)}})
@@ -202,7 +200,6 @@ def test_a_directory_that_cannot_be_read(tmp_path: Path) -> None:
             "apply",
             {"mailops_exchange_start_after": TOMORROW},
             ["restart_host", "end_maintenance"],
-            marks=pytest.mark.failures,
         ),
         ("maintenance", {"maintenance": "left"}, ["end_maintenance"]),
         ("apply", {"approved_plan": "a" * 64}, []),

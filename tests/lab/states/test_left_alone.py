@@ -21,7 +21,6 @@ OFF = dict.fromkeys(
 SWITCHED_OFF = {"update": SU, "hosts": {"ex2": {**PATCHED, "start_types": OFF}}}
 
 
-@pytest.mark.failures
 def test_a_server_whose_exchange_is_disabled_is_not_patched(tmp_path: Path) -> None:
     with estate(SWITCHED_OFF, tmp_path) as here:
         lab = here.bench

@@ -47,6 +47,13 @@ def kill_when_stopped(lab: Bench, host: str, service: str) -> None:
     lab.world.observers.append(watch)
 
 
+@pytest.mark.explore(
+    release=[
+        "5.5 server-s1-MSExchangeIS-before Setup",
+        "5.5 cluster-n2-ClusSvc-during Setup",
+        "2003 cluster-n2-ClusSvc-during Setup",
+    ]
+)
 @pytest.mark.parametrize("moment", ["before Setup", "during Setup"])
 @pytest.mark.parametrize(
     ("topology", "host", "service"),
@@ -77,7 +84,6 @@ def test_a_late_rerun_fails_at_once_with_the_command_that_finishes_the_update(
         assert (unavailable(lab), false_statements(lab, screen.run.record), broken_rules(lab)) == ([], [], [])
 
 
-@pytest.mark.failures
 def test_a_member_that_could_not_be_resumed_is_resumed_before_the_wait(tmp_path: Path) -> None:
     with estate(PAIR, tmp_path, {"host": "ex2", "on": "restart", "do": "quarantine", "minutes": 120}) as here:
         lab = here.bench
@@ -138,7 +144,6 @@ def test_an_edge_server_that_takes_mail_again_is_not_out_of_service(tmp_path: Pa
         assert "UNFINISHED: ex2" in screen.last_lines
 
 
-@pytest.mark.failures
 def test_a_member_that_a_run_has_blocked_is_still_returned_next_month(tmp_path: Path) -> None:
     with server_in("activation_blocked", "member", tmp_path) as lab:
         wait(lab, MONTH)

@@ -9,13 +9,10 @@ import os
 import subprocess
 from pathlib import Path
 
-import pytest
-
 from ansible_collections.mailops.exchange.tests.lab.guards.situations import SINGLE
 from ansible_collections.mailops.exchange.tests.lab.support import LIMIT, TOOLS, serving
 
 
-@pytest.mark.failures
 def test_the_only_server_does_not_come_back_from_its_restart(tmp_path: Path) -> None:
     estate = {**SINGLE, "speed": 0, "settings": {"mailops_exchange_verify_package": "size"}}
     (tmp_path / "ansible.cfg").touch()

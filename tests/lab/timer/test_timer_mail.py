@@ -113,7 +113,6 @@ def test_a_broken_inventory_is_not_quoted(site):
     assert "hunter2" not in result.subject + result.body + "".join(result.attachments.values())
 
 
-@pytest.mark.integration
 def test_the_list_of_builds_cannot_be_read(site):
     (site.folder / "documents").mkdir()
     result = site.run("catalogue", site.unit("-e", "catalogue_source=documents"))

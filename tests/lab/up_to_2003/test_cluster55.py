@@ -223,7 +223,6 @@ def test_a_service_pack_on_both_nodes(tmp_path: Path) -> None:
         assert report["availability"]["mail/Exchange"]["times"] == 1
 
 
-@pytest.mark.rehearsals
 def test_a_hotfix_on_both_nodes(tmp_path: Path) -> None:
     with running(tmp_path, FIX, language="it") as estate:
         with pytest.raises(Refused, match="is online"):
@@ -262,7 +261,6 @@ def test_a_failed_service_pack_does_not_move_the_group(tmp_path: Path) -> None:
     ("at", "lost", "kill"),
     [(60, "question", False), (150, "answer", True), (240, "answer", False), (330, "question", True)],
 )
-@pytest.mark.rehearsals(2)
 def test_a_connection_that_breaks_anywhere_in_an_installation(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, at: int, lost: str, kill: bool
 ) -> None:

@@ -26,6 +26,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.
 from ansible_collections.mailops.exchange.tests.unit.gates.on_the_lab import judged, running
 from ansible_collections.mailops.exchange.tests.unit.gates.support import row
 
+pytestmark = pytest.mark.ci
+
 # The command prints to both outputs, and sets ERRORLEVEL.
 AUTORUN = "echo Welcome 4711& dir C:\\nowhere"
 ESTATE = """

@@ -21,8 +21,6 @@ from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, Ended, bench
 from ansible_collections.mailops.exchange.tests.lab.support import ESTATES, merge, rehearse
 
-pytestmark = pytest.mark.rehearsals(10)
-
 LANGUAGES = ["en", "it", "de"]
 # Reading back packages takes most of the time, and other tests cover it.
 QUICK = {"mailops_exchange_verify_package": "size"}
@@ -75,6 +73,7 @@ def levels(referee: dict[str, Any]) -> set[int]:
     return {host["service_pack"] for host in referee["final"].values() if "product" in host}
 
 
+@pytest.mark.explore(release=["it"])
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_b4_active_passive(tmp_path: Path, language: str) -> None:
     with driven(tmp_path, "active_passive", language=language) as lab:
@@ -89,6 +88,7 @@ def test_b4_active_passive(tmp_path: Path, language: str) -> None:
     assert second.steps == []
 
 
+@pytest.mark.explore(release=["de"])
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_b5_active_active(tmp_path: Path, language: str) -> None:
     with driven(tmp_path, "active_active", language=language) as lab:
@@ -101,6 +101,7 @@ def test_b5_active_active(tmp_path: Path, language: str) -> None:
     assert {s["host"] for s in over} == {first} and max(s["index"] for s in over) < begun[second]
 
 
+@pytest.mark.explore(release=["en"])
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_b1_servers_with_their_hotfixes(tmp_path: Path, language: str) -> None:
     with driven(tmp_path, "single", language=language) as lab:
@@ -110,6 +111,7 @@ def test_b1_servers_with_their_hotfixes(tmp_path: Path, language: str) -> None:
         assert sorted(referee["final"][name]["hotfixes"]) == ["KB870540", "KB931832"]
 
 
+@pytest.mark.explore(release=["en"])
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_b6_small_business_server_by_its_own_pack(tmp_path: Path, language: str) -> None:
     with driven(tmp_path, "sbs", language=language) as lab:
@@ -121,6 +123,7 @@ def test_b6_small_business_server_by_its_own_pack(tmp_path: Path, language: str)
     assert steps(run, "note_backup_due")["sbs1"]["changed"]
 
 
+@pytest.mark.explore(release=["it"])
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_b7_conferencing(tmp_path: Path, language: str) -> None:
     with driven(tmp_path, "conferencing", language=language) as lab:
@@ -129,6 +132,7 @@ def test_b7_conferencing(tmp_path: Path, language: str) -> None:
     assert levels(referee) == {3}
 
 
+@pytest.mark.explore(release=["it"])
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_b2_front_ends_first(tmp_path: Path, language: str) -> None:
     with driven(tmp_path, "front_ends", language=language) as lab:
@@ -138,6 +142,7 @@ def test_b2_front_ends_first(tmp_path: Path, language: str) -> None:
     assert max(fronts) < min(step["index"] for name, step in installed.items() if not name.startswith("fe"))
 
 
+@pytest.mark.explore(release=["de"])
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_b2_the_members_of_a_set_go_one_after_the_other(tmp_path: Path, language: str) -> None:
     with driven(tmp_path, "load_balanced", language=language) as lab:
@@ -149,6 +154,7 @@ def test_b2_the_members_of_a_set_go_one_after_the_other(tmp_path: Path, language
     assert referee["sets"]["web"] == {"seconds": 0, "times": 0}
 
 
+@pytest.mark.explore(release=["de"])
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_hotfixes_that_need_the_rollup(tmp_path: Path, language: str) -> None:
     with driven(tmp_path, "hotfixes", language=language) as lab:
@@ -176,6 +182,7 @@ def test_after_a_hotfix_of_the_store_no_older_node_may_own_the_virtual_server(tm
     assert set(steps(run, "limit_owners")) == {first} and set(steps(run, "restore_owners")) == {second}
 
 
+@pytest.mark.explore(release=["active_passive", "load_balanced"])
 @pytest.mark.parametrize("name", ["active_passive", "active_active", "sbs", "load_balanced"])
 def test_check_mode_tells_the_same_steps(tmp_path: Path, name: str) -> None:
     with driven(tmp_path, name) as lab:

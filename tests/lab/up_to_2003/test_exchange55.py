@@ -23,8 +23,6 @@ from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Ended
 from ansible_collections.mailops.exchange.tests.lab.driven.moments import at_command, during_setup
 from ansible_collections.mailops.exchange.tests.lab.support import ESTATES, Run, merge
 
-pytestmark = pytest.mark.rehearsals(18)
-
 SP4, FIX = "exchange55-sp4", "exchange55-kb894689"
 FULL = {
     "os": "nt4",
@@ -103,6 +101,7 @@ def test_check_mode_saves_no_values(tmp_path: Path) -> None:
         assert "save_tuning" in words(check.record) and list(tmp_path.rglob("tuning-*")) == []
 
 
+@pytest.mark.explore(release=["it-single", "de-hotfix", "de-sbs"])
 @pytest.mark.parametrize("name", ["single", "hotfix", "sbs"])
 @pytest.mark.parametrize("language", ["it", "de"])
 def test_in_other_languages(tmp_path: Path, name: str, language: str) -> None:
@@ -137,6 +136,7 @@ def test_settings_of_the_optimizer_that_mean_nothing(tmp_path: Path) -> None:
         assert "users is 9" in json.dumps(check.record["problems"])
 
 
+@pytest.mark.explore(release=["service pack-exit", "hotfix-file_in_use", "service pack-crash"])
 @pytest.mark.parametrize(
     "fault",
     [
@@ -178,6 +178,7 @@ def calls(tmp_path_factory: pytest.TempPathFactory) -> dict[str, int]:
     return {name: next(number for number, call in late if words in call) for name, words in MOMENTS.items()}
 
 
+@pytest.mark.explore(release=["stopping", "installer started", "optimizer started", "add-on copied"])
 @pytest.mark.parametrize("moment", MOMENTS)
 def test_killed_at_any_moment_the_next_run_ends_it(tmp_path: Path, calls: dict[str, int], moment: str) -> None:
     # A run with fewer checks may end before that call.
@@ -192,6 +193,7 @@ HOTFIX_MOMENTS = {
 }
 
 
+@pytest.mark.explore(release=["during setup"])
 @pytest.mark.parametrize("moment", HOTFIX_MOMENTS)
 def test_a_hotfix_killed_at_any_moment_is_installed_once(tmp_path: Path, moment: str) -> None:
     assert tried(tmp_path, fixed(), {"at": HOTFIX_MOMENTS[moment]}) == "killed"

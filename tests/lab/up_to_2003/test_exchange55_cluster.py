@@ -23,8 +23,6 @@ from ansible_collections.mailops.exchange.tests.lab.driven.moments import at_com
 from ansible_collections.mailops.exchange.tests.lab.support import ESTATES
 from ansible_collections.mailops.exchange.tests.unit.up_to_2003.exchange.support55 import end, on_host
 
-pytestmark = pytest.mark.rehearsals(50)
-
 PACK, HOTFIX = "exchange55_cluster", "exchange55_cluster_hotfix"
 RUNS = "C:\\WINNT\\mailops\\run"
 """Folder in which a session would leave its command files."""
@@ -92,6 +90,7 @@ def test_a_service_pack_the_active_node_first(tmp_path: Path) -> None:
     assert sum("Performance Optimizer" in due for due in run.record["due"]) == 2
 
 
+@pytest.mark.explore(release=["exchange55_cluster-it", "exchange55_cluster_hotfix-de"])
 @pytest.mark.parametrize("language", ["en", "it", "de"])
 @pytest.mark.parametrize("name", [PACK, HOTFIX])
 def test_in_each_language(tmp_path: Path, name: str, language: str) -> None:
@@ -149,6 +148,7 @@ def failed(folder: Path, name: str, strike: dict[str, Any]) -> tuple[Ended, Ende
         return first, second, lab
 
 
+@pytest.mark.explore(release=["exchange55_cluster-n1-exit", "exchange55_cluster_hotfix-n2-file_in_use"])
 @pytest.mark.parametrize("do", FAILS)
 @pytest.mark.parametrize("host", ["n1", "n2"])
 @pytest.mark.parametrize("name", [PACK, HOTFIX])
@@ -212,12 +212,21 @@ MOMENTS = {
 }
 
 
+@pytest.mark.explore(
+    release=["exchange55_cluster-during the first setup", "exchange55_cluster_hotfix-starting the second installer"]
+)
 @pytest.mark.parametrize("moment", MOMENTS)
 @pytest.mark.parametrize("name", [PACK, HOTFIX])
 def test_a_run_that_is_killed_is_gone_on_with(tmp_path: Path, name: str, moment: str) -> None:
     assert tried(tmp_path, name, "de", {"at": MOMENTS[moment]}) == "killed"
 
 
+@pytest.mark.explore(
+    release=[
+        "exchange55_cluster-copying the package-refuse",
+        "exchange55_cluster_hotfix-starting the first installer-drop",
+    ]
+)
 @pytest.mark.parametrize("do", ["drop", "refuse"])
 @pytest.mark.parametrize(
     ("name", "moment"), [(PACK, "locking"), (PACK, "copying the package"), (HOTFIX, "starting the first installer")]

@@ -34,7 +34,7 @@ def test_clusters_of_four_nodes_some_of_which_are_updated(ready: int) -> None:
     assert differing(islice(cases(4, 4, ready), 0, None, 127)) == []
 
 
-@pytest.mark.rehearsals(3)
+@pytest.mark.explore(release=["1-0", "2-1", "3-2"])
 @pytest.mark.parametrize("ready", [0, 1, 2, 3, 4])
 @pytest.mark.parametrize("servers", [1, 2, 3, 4])
 def test_the_ways_of_all_clusters_of_four_nodes(servers: int, ready: int) -> None:

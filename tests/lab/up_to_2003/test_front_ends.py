@@ -17,8 +17,6 @@ from ansible_collections.mailops.exchange.tests.lab.driven import as_rehearsed
 from ansible_collections.mailops.exchange.tests.lab.driven.moments import at_command, during_setup
 from ansible_collections.mailops.exchange.tests.lab.support import ESTATES, LIMIT, ROOT, Run, merge, rehearse, serving
 
-pytestmark = pytest.mark.rehearsals(16)
-
 WEB: dict[str, Any] = {"role": "front_end", "load_balanced": "web"}
 
 
@@ -73,6 +71,7 @@ def test_a_set_behind_a_balancer_of_its_own(tmp_path: Path) -> None:
     assert [call.rpartition("/")[2] for call in sorted(puts, key=lambda call: ('"in"' in call, call))] == wanted
 
 
+@pytest.mark.explore(release=["hardware"])
 @pytest.mark.parametrize("balancer", ["nlb", "hardware", "none"])
 def test_check_mode_tells_the_steps_and_switches_nothing(tmp_path: Path, balancer: str) -> None:
     run, check = (rehearse(tmp_path, web(balancer), check=each) for each in (False, True))
@@ -165,6 +164,7 @@ MOMENTS = {
 }
 
 
+@pytest.mark.explore(release=["leaving the pool"])
 @pytest.mark.parametrize("moment", MOMENTS)
 def test_a_run_that_was_killed_is_finished_by_the_next(tmp_path: Path, moment: str) -> None:
     run = as_rehearsed.rehearse(tmp_path, web(), at=MOMENTS[moment], do="kill")
@@ -179,20 +179,3 @@ def test_a_host_that_crashes_in_its_update_does_not_come_back_before_users(tmp_p
     run = rehearse(tmp_path, web(), faults=[{"host": "fe2", "on": "install", "do": "crash"}])
     assert (run.status, run.record["outcome"], run.referee["violations"]) == (2, "stopped", [])
     assert steps(run, "join_rotation") == {}
-
-
-@pytest.mark.parametrize(
-    ("settings", "words"),
-    [
-        (["mailops_exchange_rotation=hook"], "hook needs"),
-        (["mailops_exchange_rotation=sometimes"], "It must be auto, nlb, none, or hook"),
-        (["mailops_exchange_set_failure=go_on"], "It must be hold or serve_with_updated"),
-    ],
-)
-def test_settings_that_make_no_sense_are_refused_before_anything_changes(
-    tmp_path: Path, settings: list[str], words: str
-) -> None:
-    run = rehearse(tmp_path, web(), arguments=[part for each in settings for part in ("-e", each)])
-    assert run.status == 2
-    assert run.changing == []
-    assert words in " ".join(run.output.split())

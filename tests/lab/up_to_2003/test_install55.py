@@ -30,6 +30,8 @@ from ansible_collections.mailops.exchange.tests.unit.up_to_2003.exchange.support
 )
 from ansible_collections.mailops.exchange.tests.unit.up_to_2003.hosts.rpc_support import Breaks, Cut
 
+pytestmark = pytest.mark.ci
+
 
 def installed(lab: Lab, key: str, package: str, **options: Any) -> dict[str, Any]:
     with opened(lab) as session:

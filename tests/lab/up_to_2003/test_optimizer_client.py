@@ -41,6 +41,8 @@ from ansible_collections.mailops.exchange.tests.unit.up_to_2003.exchange.support
 )
 from ansible_collections.mailops.exchange.tests.unit.up_to_2003.hosts.rpc_support import Breaks, Cut
 
+pytestmark = pytest.mark.ci
+
 SYSTEM = r"SYSTEM\CurrentControlSet\Services\MSExchangeIS\ParametersSystem"
 
 

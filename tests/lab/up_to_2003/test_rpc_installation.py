@@ -3,8 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Wherever an installation over the rpc channel loses its connection, it happens once and leaves nothing behind.
 
-The installation and the end of its job are called directly, as a turn does. ``--all-rehearsals`` interrupts all
-different calls. By default it is a sample.
+The installation and the end of its job are called directly, as a turn does.
 """
 
 from __future__ import annotations
@@ -24,25 +23,24 @@ from ansible_collections.mailops.exchange.tests.unit.up_to_2003.hosts.installing
 )
 from ansible_collections.mailops.exchange.tests.unit.up_to_2003.hosts.rpc_support import Cut
 
-STRIDE = 89
+#: A row interrupts one of so many calls.
+STRIDE = 43
 #: Kind of installation -> numbers of calls that represent all others, found by an undisturbed installation.
 _NUMBERS: dict[str, list[int]] = {}
 
 
+@pytest.mark.explore(
+    release=["nt4-question_killed-2", "nt4_hotfix-answer_killed-3", "2000-question-38", "server2003-answer-39"]
+)
+@pytest.mark.parametrize("first", range(STRIDE))
 @pytest.mark.parametrize("lost", ["question_killed", "answer_killed", "question", "answer"])
 @pytest.mark.parametrize("kind", KINDS)
-def test_one_installation_and_nothing_behind_it(
-    tmp_path: Path, request: pytest.FixtureRequest, kind: str, lost: str
-) -> None:
+def test_one_installation_and_nothing_behind_it(tmp_path: Path, kind: str, lost: str, first: int) -> None:
     """The connection is lost at a call, and the run may be killed with it. The next attempt completes the work."""
     if kind not in _NUMBERS:
         _NUMBERS[kind] = chosen(calls_of(tmp_path, kind), 2)
-    numbers = _NUMBERS[kind]
-    if not request.config.getoption("--all-rehearsals"):
-        # Each kind of installation and of loss starts at another call.
-        first = (7 * list(KINDS).index(kind) + 3 * len(lost)) % 43
-        numbers = numbers[first::STRIDE]
-        assert numbers
+    numbers = _NUMBERS[kind][first::STRIDE]
+    assert numbers
     for number in numbers:
         with site(tmp_path, kind) as place:
             with pytest.MonkeyPatch.context() as patch:

@@ -127,7 +127,6 @@ def count_messages(lab: Lab, line: str) -> int:
         return breaks.count
 
 
-@pytest.mark.rehearsals(2)
 @pytest.mark.parametrize("lost", ["question", "answer"])
 def test_a_connection_that_breaks_at_any_call(lab: Lab, lost: str) -> None:
     """The line is run once, the caller gets its result, and the host is clean."""
@@ -274,7 +273,6 @@ def count_job_messages(folder: Path) -> int:
         return breaks.count
 
 
-@pytest.mark.rehearsals(2)
 @pytest.mark.parametrize("lost", ["question", "answer"])
 def test_a_job_runs_once_wherever_its_start_is_cut_off(tmp_path: Path, lost: str) -> None:
     total = count_job_messages(tmp_path)

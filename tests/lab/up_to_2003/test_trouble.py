@@ -14,8 +14,6 @@ from ansible_collections.mailops.exchange.tests.lab.driven.as_rehearsed import r
 from ansible_collections.mailops.exchange.tests.lab.driven.moments import at_command, during_setup
 from ansible_collections.mailops.exchange.tests.lab.support import Run, two_nodes
 
-pytestmark = pytest.mark.rehearsals(8)
-
 
 def installations(run: Run) -> dict[str, int]:
     """Return the number of installations on each host, as counted by the lab."""
@@ -34,7 +32,7 @@ MOMENTS = {
 }
 
 
-@pytest.mark.rehearsals(100)
+@pytest.mark.explore(release=["during setup", "moving the virtual server"])
 @pytest.mark.parametrize("moment", MOMENTS)
 def test_a_run_that_is_killed_and_started_again_ends_as_if_nothing_had_happened(tmp_path: Path, moment: str) -> None:
     estate = two_nodes(hosts={"n2": {"setup": {"exit_code": 3010}}})
@@ -49,6 +47,7 @@ def test_a_run_that_is_killed_and_started_again_ends_as_if_nothing_had_happened(
     }
 
 
+@pytest.mark.explore(release=["starting the installer-drop"])
 @pytest.mark.parametrize("do", ["drop", "refuse"])
 @pytest.mark.parametrize("moment", ["locking", "copying the package", "starting the installer", "during setup"])
 def test_a_connection_that_breaks_never_starts_an_installer_twice(tmp_path: Path, do: str, moment: str) -> None:
@@ -71,6 +70,7 @@ FAULTS: dict[str, dict[str, Any]] = {
 }
 
 
+@pytest.mark.explore(release=["installer fails", "host goes down", "move fails", "upgrade fails"])
 @pytest.mark.parametrize("fault", FAULTS)
 def test_a_failure_stops_the_roll_with_mail_online(tmp_path: Path, fault: str) -> None:
     run = rehearse(tmp_path, two_nodes(), faults=[FAULTS[fault]])

@@ -93,7 +93,7 @@ def test_a_kill_costs_no_second_restart_and_no_second_search(tmp_path: Path, mom
         assert [state for _host, state, _new, out in seen.calls if out and state != "installed"] in ([], ["searched"])
 
 
-@pytest.mark.integration
+@pytest.mark.ci
 def test_windows_updates_are_repeated_until_nothing_is_left(tmp_path: Path) -> None:
     offers = [{"kb": "KB9900101", "replaces": "KB9900001"}, {"kb": "KB9900102", "after": "KB9900101"}]
     offers += [{"kb": "KB9900103", "title": "Preview"}, {"kb": "KB9900104", "title": "Update For Exchange Server 2019"}]

@@ -14,6 +14,8 @@ from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.action import dag_info, database_info, layout_info, organization_info
 from ansible_collections.mailops.exchange.tests.unit.action.small_estates import dag, lab_of, perform
 
+pytestmark = pytest.mark.ci
+
 
 @pytest.fixture(scope="module", name="lab")
 def lab_with_a_broken_dag() -> Iterator[Lab]:

@@ -17,6 +17,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogu
 
 from ..exchange.guide import JUNE, RTM, TUESDAYS, WINDOWS, document, guide_of, half_year, refresh, service, set_today
 
+pytestmark = pytest.mark.ci
+
 TEXT = as_text(guide_of(half_year()))
 ROWS = [*JUNE, (WINDOWS, "9900106", "10.0.20348.6600")]
 

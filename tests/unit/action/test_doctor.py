@@ -45,6 +45,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.scrub imp
 
 from .runner import FakeSession, make
 
+pytestmark = pytest.mark.ci
+
 ESTATE = {"speed": 0, "update": "exchange2003-sp2", "hosts": {"mbx1": {"clock_skew": 400}, "mbx2": None}}
 ON_HOST = ("rights", "windows", "clock", "code_page", "tools", "exchange", "setup_account", "share")
 

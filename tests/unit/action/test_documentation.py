@@ -19,6 +19,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.options i
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.directory_requirements import PREPARATION_METHODS
 from ansible_collections.mailops.exchange.tests.unit.action.specifications import NAMES, PLUGINS, ROOT, specification
 
+pytestmark = pytest.mark.ci
+
 PUBLIC = sorted(path.stem for path in (ROOT / "plugins/modules").glob("*.py"))
 # The specification and the documentation of an option must agree on these.
 RULES = ("type", "elements", "required", "default", "choices")

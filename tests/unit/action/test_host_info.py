@@ -35,6 +35,8 @@ from ansible_collections.mailops.exchange.tests.unit.action.runner import on
 from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import CLUSTER, LabSession, world_of
 from ansible_collections.mailops.exchange.tests.unit.gates.on_the_lab import example, running, session_to
 
+pytestmark = pytest.mark.ci
+
 SP2 = "exchange2003-sp2"
 # These differ between any two reads.
 MOVING = ("started", "ended", "msg")

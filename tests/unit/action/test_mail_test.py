@@ -19,6 +19,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock impor
 from ansible_collections.mailops.exchange.tests.unit.action.mail_runner import RECIPIENT, on
 from ansible_collections.mailops.exchange.tests.unit.gates.on_the_lab import running, session_to, written
 
+pytestmark = pytest.mark.ci
+
 ESTATE = f"""
 mail_test: {RECIPIENT}
 hosts:

@@ -30,6 +30,8 @@ from ansible_collections.mailops.exchange.tests.unit.action.small_estates import
     unchanged,
 )
 
+pytestmark = pytest.mark.ci
+
 SINGLE = {"ex1": {"product": "2019"}}
 DRAINING = {"HubTransport": {"Maintenance": "Draining"}}
 

@@ -34,6 +34,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.fa
 
 from .runner import run
 
+pytestmark = pytest.mark.ci
+
 HOSTS = {
     "adm1": {"product": "2019", "role": "tools", "os": "windows11"},
     "adm2": {"product": "2013", "role": "tools", "build": "15.0.1497.2"},

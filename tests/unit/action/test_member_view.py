@@ -13,6 +13,8 @@ from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.action import server_maintenance
 from ansible_collections.mailops.exchange.tests.unit.action.small_estates import lab_of, perform, unchanged
 
+pytestmark = pytest.mark.ci
+
 STEP = {"step": "begin_maintenance", "host": "ex2", "object": "ex2"}
 BLOCKED, OWN_SITE = {"activation_policy": "Blocked"}, {"activation_policy": "IntrasiteOnly", "site": "Rome"}
 NO_SETTINGS = {"on": "answer Get-MailboxDatabaseCopyStatus AutoActivationPolicy", "do": "missing"}

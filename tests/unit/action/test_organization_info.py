@@ -26,6 +26,8 @@ from ansible_collections.mailops.exchange.tests.benchmarks import sizes
 from ..lab.exchange_site import ADMIN, PASSWORD, READER, Site, contoso, served
 from .runner import run
 
+pytestmark = pytest.mark.ci
+
 NOW = datetime.now(UTC)
 
 

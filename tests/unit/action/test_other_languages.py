@@ -17,6 +17,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers 
 from ansible_collections.mailops.exchange.tests.unit.action.small_estates import dag, lab_of, perform, session_to
 from ansible_collections.mailops.exchange.tests.unit.cmdlets.serialised import sent
 
+pytestmark = pytest.mark.ci
+
 
 @pytest.mark.parametrize("cmdlets", ["remote", "local"])
 def test_a_german_dag_member_leaves_maintenance_mode(cmdlets: str) -> None:

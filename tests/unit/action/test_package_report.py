@@ -82,6 +82,7 @@ def test_a_missing_folder_is_named(folder):
     assert result["failed"] and "package_sources" in result["msg"]
 
 
+@pytest.mark.ci
 def test_the_playbook_needs_no_inventory_and_writes_no_record(folder):
     (folder / NAME).write_bytes(program({"FileDescription": TITLE}))
     (folder / "notes.txt").touch()

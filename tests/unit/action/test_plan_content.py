@@ -26,6 +26,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.updates i
 from ansible_collections.mailops.exchange.tests.unit.action.site import UPDATE, Site, servers
 from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
 
+pytestmark = pytest.mark.ci
+
 SAY = [{"ansible.builtin.debug": {"msg": "a"}}]
 OTHER = [{"ansible.builtin.debug": {"msg": "b"}}]
 DIGEST_OF_1_2_0 = "a3a454f7c40394eb89067c1680b68cc47752e75bf9cae4a51381de60bb01cf4a"

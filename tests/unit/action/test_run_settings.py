@@ -11,6 +11,10 @@ import sys
 from pathlib import Path
 from typing import Any
 
+import pytest
+
+pytestmark = pytest.mark.ci
+
 DIRECTORY = {"uri": "ldap://dc1", "user": "reader@contoso.example", "password": "{{ vault_password }}"}
 SHOWN = ("directory", "copies_left | int", "hooks", "update")
 

@@ -21,6 +21,8 @@ from ansible_collections.mailops.exchange.tests.lab.driven.winrm_messages import
 
 from .runner import run
 
+pytestmark = pytest.mark.ci
+
 RELEASE = "exchange-2026-10-su"
 EXE = "ExchangeSubscriptionEdition-KB5128895-x64-en.exe"
 LOGS = r"Logging\Update\msi"

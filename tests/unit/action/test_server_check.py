@@ -24,6 +24,8 @@ from ansible_collections.mailops.exchange.tests.unit.action.runner import make
 from ansible_collections.mailops.exchange.tests.unit.gates.on_the_lab import running, written
 from ansible_collections.mailops.exchange.tests.unit.lab.world_builder import install
 
+pytestmark = pytest.mark.ci
+
 ESTATE = """
 update: exchange-2026-10-su
 hosts:

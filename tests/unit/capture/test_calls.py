@@ -29,6 +29,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.cluste
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.rpc.session import Endpoint, RpcSession
 from ansible_collections.mailops.exchange.tests.unit.up_to_2003.hosts.rpc_support import lab_of, opened
 
+pytestmark = pytest.mark.ci
+
 WINDOWS = r"HKLM\SOFTWARE\Microsoft\Windows NT\CurrentVersion"
 CONTROL = r"HKLM\SYSTEM\CurrentControlSet\Control"
 STORE = r"C:\Program Files\Exchsrvr\bin\store.exe"

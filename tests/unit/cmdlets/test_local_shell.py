@@ -34,6 +34,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors impo
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.transport import Endpoint
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.session import WindowsSession
 
+pytestmark = pytest.mark.ci
+
 ROOT = Path(__file__).parents[3]
 PLACE = r"C:\Windows\mailops\cmdlets"
 DRAIN = {"Identity": "EX1", "Component": "HubTransport", "Requester": "Maintenance", "State": "Draining"}

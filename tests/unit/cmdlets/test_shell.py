@@ -40,6 +40,8 @@ from ansible_collections.mailops.exchange.tests.unit.cmdlets.lab_shell import DR
 
 from ..lab.exchange_site import ADMIN, NOW, READER, Site, served
 
+pytestmark = pytest.mark.ci
+
 
 @pytest.fixture(scope="module")
 def site() -> Iterator[Site]:

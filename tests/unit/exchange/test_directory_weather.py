@@ -22,6 +22,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.director
 from ansible_collections.mailops.exchange.tests.unit.action.runner import StandingClock
 from ansible_collections.mailops.exchange.tests.unit.exchange.lab_forest import forest
 
+pytestmark = pytest.mark.ci
+
 ESTATE: dict[str, Any] = {"speed": 0, "hosts": {name: {"product": "2019"} for name in ("ex1", "ex2")}}
 #: Number of undisturbed requests between two disturbances, so that a query that starts anew can be completed.
 KINDS = {weather.PAGES: 0, weather.REFERRED: 0, weather.RANGES: 0, weather.AWAY: 12, weather.ENGAGED: 8}
@@ -54,7 +56,6 @@ def calm(lab: Lab) -> dict[str, Any]:
     return look(lab)
 
 
-@pytest.mark.rehearsals(2)
 @pytest.mark.parametrize("kind", KINDS)
 def test_nothing_is_told_otherwise(lab: Lab, calm: dict[str, Any], monkeypatch: pytest.MonkeyPatch, kind: str) -> None:
     assert calm["servers"]["EX1"]["fqdn"] and calm["groups"][0][0]

@@ -30,6 +30,8 @@ from ansible_collections.mailops.exchange.tests.unit.rolling.single_servers impo
 from ansible_collections.mailops.exchange.tests.utils import next_month
 from ansible_collections.mailops.exchange.tests.utils.quick import last_release
 
+pytestmark = pytest.mark.ci
+
 ROOT = Path(__file__).resolve().parents[3]
 # This reader refuses a duplicate key, which would replace a release in silence.
 RELEASES = yaml_text.parse((ROOT / next_month.FILE).read_text(encoding="utf-8")).data["releases"]

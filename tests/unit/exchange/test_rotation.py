@@ -296,6 +296,7 @@ def test_a_damaged_state_file_stops_the_run(text: str) -> None:
         nlb.join(host, 300)
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize("do", ["drop", "refuse"])
 def test_a_connection_lost_at_any_call_is_made_good_by_the_next_try(do: str) -> None:
     for number in range(1, 20):

@@ -17,6 +17,8 @@ from ansible_collections.mailops.exchange.tests.unit.gates.on_the_lab import (
 )
 from ansible_collections.mailops.exchange.tests.unit.gates.support import failing, row
 
+pytestmark = pytest.mark.ci
+
 NT4 = "speed: 0\nupdate: exchange55-sp4\nhosts:\n  mbx1: {os: nt4, service_pack: 3%s}\n"
 CLUSTER = """
 speed: 0

@@ -29,6 +29,8 @@ from ansible_collections.mailops.exchange.tests.unit.action.runner import FakeSe
 from ansible_collections.mailops.exchange.tests.unit.gates import on_the_lab
 from ansible_collections.mailops.exchange.tests.unit.gates.support import RELEASE_NOTES, estate
 
+pytestmark = pytest.mark.ci
+
 # Output of `net localgroup`: headings and the last sentence are translated, dashes and positions are the same.
 ENGLISH = """Alias name     Administrators
 Comment        Administrators have complete and unrestricted access to the computer/domain

@@ -27,6 +27,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.legacy_fold
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.session import WindowsSession
 from ansible_collections.mailops.exchange.tests.unit.hosts.lab_support import OLD, TODAY, begin, opened
 
+pytestmark = pytest.mark.ci
+
 PLACE = r"C:\Windows\mailops"
 SCANNER = r"CONTOSO\scanner"
 NOTE = '{"SNMP": {"start_type": "auto", "state": "running", "order": 0}}'

@@ -8,6 +8,8 @@ from __future__ import annotations
 import random
 from collections.abc import Iterator
 
+import pytest
+
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.console.commands import secret
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.session import hide
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.scrub import scrub
@@ -22,6 +24,7 @@ def passwords(number: int) -> Iterator[str]:
         yield "".join(chance.choices(SIGNS, k=chance.randint(1, 14))) + "xYz" + chance.choice(SIGNS)
 
 
+@pytest.mark.ci
 def test_twenty_thousand_awkward_passwords() -> None:
     for value in passwords(20000):
         task = f"schtasks /create /tn x /ru y /rp {secret(value)} /f"

@@ -29,7 +29,7 @@ def states(shell: PowerShell) -> set[str]:
 
 
 # With a running clock, the second client has to ask before the move is over.
-@pytest.mark.parametrize("speed", [0, pytest.param(20, marks=pytest.mark.long)])
+@pytest.mark.parametrize("speed", [0, 20])
 def test_a_long_move_goes_on_while_others_are_answered(speed: float) -> None:
     with group(speed) as lab, ExitStack() as stack:
         moving, asking = client(lab, "ex2", stack), client(lab, "ex3", stack)

@@ -1,7 +1,7 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""`.ci/run`, `make nightly` and the hosted workflows run the same targets, and fail if one of them fails."""
+"""A check fails if one of its targets fails, and the hosted workflows can do no harm."""
 
 from __future__ import annotations
 
@@ -16,7 +16,6 @@ from typing import Any
 import pytest
 import yaml
 
-from ansible_collections.mailops.exchange.tests.lab.driven.samples import case_numbers
 from ansible_collections.mailops.exchange.tests.versions.cores import LEAST
 
 ROOT = Path(__file__).resolve().parents[3]
@@ -31,22 +30,11 @@ def workflow(name: str) -> dict[str, Any]:
     return yaml.safe_load(text(f".github/workflows/{name}"))
 
 
-def targets_in(name: str) -> list[str]:
-    """Return the targets that a file gives to .ci/targets."""
-    (lanes,) = re.findall(r'\.ci/targets ((?:"[^"]+"[\s\\]*)+)', text(name))
-    return re.findall(r"[\w.-]+", lanes)
-
-
 def run_targets(folder: Path, *lanes: str) -> subprocess.CompletedProcess[str]:
     (folder / "Makefile").write_text("good better:\n\ttouch $@.ran\nbad:\n\techo the reason; false\n")
     command = [str(ROOT / ".ci/targets"), *lanes]
     environment = {"PATH": os.environ["PATH"]}
     return subprocess.run(command, cwd=folder, env=environment, capture_output=True, text=True, timeout=60, check=False)
-
-
-@pytest.mark.parametrize(("local", "hosted"), [(".ci/run", "change.yml"), ("Makefile", "nightly.yml")])
-def test_a_workflow_has_the_same_targets(local: str, hosted: str) -> None:
-    assert targets_in(local) == workflow(hosted)["jobs"]["check"]["strategy"]["matrix"]["target"]
 
 
 @pytest.mark.parametrize("name", WORKFLOWS)
@@ -57,29 +45,8 @@ def test_a_workflow_only_reads_and_pins_its_actions(name: str) -> None:
     assert used and [each for each in used if not re.fullmatch(r"\./\S+|\S+@[0-9a-f]{40}", each)] == []
 
 
-def test_each_supported_python_is_tested_nightly() -> None:
-    ((first, last),) = re.findall(r"\(3, (\d+)\) <= sys.version_info\[:2\] <= \(3, (\d+)\)", text("scripts/install.sh"))
-    supported = [f"3.{minor}" for minor in range(int(first), int(last) + 1)]
-    assert re.findall(r"python-(\S+)", " ".join(targets_in("Makefile"))) == supported
-    assert workflow("make.yml")["jobs"]["make"]["steps"][1]["with"]["python-version"].split() == supported
-    assert f"OLDEST_PYTHON := {supported[0]}\n" in text("Makefile")
-
-
-def test_the_hosted_job_with_peers_can_start_slapd_and_a_domain_controller() -> None:
-    with_peers = re.findall(r"^([\w-]+): peers\b", text("Makefile"), re.MULTILINE)
-    (target,) = set(with_peers) & set(targets_in("Makefile"))
-    assert workflow("nightly.yml")["jobs"]["check"]["with"]["peers"] == f"${{{{ matrix.target == '{target}' }}}}"
-    steps = workflow("make.yml")["jobs"]["make"]["steps"]
-    unload, run = (step["run"] for step in steps if step.get("if") == "inputs.peers")
-    assert "apparmor_parser --remove" in unload and re.fullmatch(r'sudo .* make "\$TARGET"', run)
-
-
 def test_the_oldest_tested_ansible_core_is_the_oldest_supported_one() -> None:
     assert yaml.safe_load(text("meta/runtime.yml"))["requires_ansible"] == f">={LEAST}"
-
-
-def test_each_night_adds_other_faults() -> None:
-    assert [case_numbers(2, night) for night in (0, 1, 2)] == [[0, 1], [0, 1, 2, 3], [0, 1, 4, 5]]
 
 
 def test_targets_that_pass_end_with_zero(tmp_path: Path) -> None:

@@ -14,6 +14,8 @@ from pathlib import Path
 
 import pytest
 
+from ansible_collections.mailops.exchange.tests.unit.sources import make_targets
+
 ROOT = Path(__file__).resolve().parents[3]
 PAGES = [*ROOT.glob("*.md"), *ROOT.glob("docs/**/*.md"), *ROOT.glob("roles/*/README.md")]
 NAMED = {
@@ -48,7 +50,7 @@ def test_everything_that_a_page_refers_to_exists(page: Path) -> None:
         lost += [
             name for name in re.findall(pattern, text) if name != "NAME" and not (ROOT / place.format(name)).exists()
         ]
-    targets = set(re.findall(r"^([\w-]+):", (ROOT / "Makefile").read_text(encoding="utf-8"), re.MULTILINE))
+    targets = make_targets()
     lost += [name for name in re.findall(r"(?:`|^\$? ?)make ([a-z][\w-]*)", text, re.MULTILINE) if name not in targets]
     assert lost == []
 

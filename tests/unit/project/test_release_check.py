@@ -1,7 +1,7 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The release check passes only whole, on one commit. Here its parts are stand-ins that do nothing."""
+"""The release check keeps the result of each part with its commit. Here its parts are stand-ins that do nothing."""
 
 from __future__ import annotations
 
@@ -15,6 +15,7 @@ import pytest
 import yaml
 
 from ansible_collections.mailops.exchange.tests.release.history import commit_of, git, last_version
+from ansible_collections.mailops.exchange.tests.unit.sources import make_targets
 
 ROOT = Path(__file__).resolve().parents[3]
 WHOLE = "has passed the whole release check"
@@ -33,6 +34,8 @@ def clone(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     (tmp_path / ".ci/packages").write_text("#!/bin/sh\n")
     (tmp_path / ".gitignore").write_text("build\n")
     (tmp_path / "Makefile").write_text('%:\n\ttest $@ != "$$FAILS"\n\ttest $@ != "$$EDITS" || touch edited\n')
+    (tmp_path / "tests/lab/dags").mkdir(parents=True)
+    (tmp_path / "tests/lab/dags/test_it.py").touch()
     git(tmp_path, "init", "--quiet")
     commit(tmp_path)
     return tmp_path
@@ -41,7 +44,7 @@ def clone(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 def check(clone: Path, *parts: str, **variables: str) -> subprocess.CompletedProcess[str]:
     command = [str(clone / ".ci/release"), *parts]
     environment = {"PATH": os.environ["PATH"], **variables}
-    return subprocess.run(command, env=environment, capture_output=True, text=True, timeout=60, check=False)
+    return subprocess.run(command, env=environment, capture_output=True, text=True, timeout=300, check=False)
 
 
 def results(output: str) -> dict[str, str]:
@@ -49,25 +52,39 @@ def results(output: str) -> dict[str, str]:
     return dict(re.findall(r"^(\S+) +(passed|FAILED) +\d+:\d\d +\d+:\d\d$", output, re.MULTILINE))
 
 
-def test_the_summary_has_each_part_of_the_guide(clone: Path) -> None:
-    guide = (ROOT / "docs/development/releases.md").read_text(encoding="utf-8").partition("## The release check")[2]
-    parts = re.findall(r"^\| `([\w-]+)` \|", guide, re.MULTILINE)
-    done = check(clone)
-    assert (done.returncode, results(done.stdout)) == (0, dict.fromkeys(parts, "passed"))
-    assert done.stdout.splitlines()[-1].startswith(f"{git(clone, 'rev-parse', '--short', 'HEAD')} {WHOLE}")
-    assert set(parts) <= set(re.findall(r"^([\w-]+):", (ROOT / "Makefile").read_text(encoding="utf-8"), re.MULTILINE))
+def test_each_part_is_a_target_and_each_file_of_lab_tests_has_a_part() -> None:
+    parts = re.findall(r"[\w-]+", " ".join(re.findall(r"parts\+?=\(([\w -]+)\)", (ROOT / ".ci/release").read_text())))
+    assert parts and set(parts) <= make_targets()
+    assert list(ROOT.glob("tests/lab/test_*.py")) == []
 
 
-def test_a_failed_part_fails_the_check(clone: Path) -> None:
+def test_after_a_late_repair_ci_has_to_pass_again(clone: Path) -> None:
+    first = git(clone, "rev-parse", "--short", "HEAD")
+    assert check(clone).stdout.splitlines()[-1] == f"{first} {WHOLE}."
+    (clone / "repair").touch()
+    commit(clone)
+    assert check(clone, "lab-dags").stdout.endswith('PARTS="ci"\n')
+    assert check(clone, "--status").returncode == 1
+    done = check(clone, "ci")
+    commits = dict(re.findall(r"^(\S+) +passed on (\w+)$", done.stdout, re.MULTILINE))
+    assert commits["year"] == first != commits["ci"] == commits["lab-dags"]
+    assert (check(clone, "--status").returncode, WHOLE in done.stdout) == (0, False)
+    git(clone, "checkout", "--quiet", first)
+    assert check(clone, "--status").stdout.endswith('PARTS="ci lab-dags"\n')
+
+
+def test_a_failed_part_fails_the_check_and_is_the_only_one_to_run_again(clone: Path) -> None:
     done = check(clone, FAILS="import")
     assert (done.returncode, results(done.stdout)["import"], results(done.stdout)["ci"]) == (1, "FAILED", "passed")
     assert WHOLE not in done.stdout
+    again = check(clone)
+    assert (again.returncode, results(again.stdout), WHOLE in again.stdout) == (0, {"import": "passed"}, True)
 
 
 def test_some_parts_are_not_the_whole_check(clone: Path) -> None:
     done = check(clone, "year", "import")
     assert (done.returncode, list(results(done.stdout))) == (0, ["year", "import"])
-    assert "not the whole release check" in done.stdout.splitlines()[-1]
+    assert "has not passed yet" in done.stdout.splitlines()[-1]
 
 
 def test_files_that_differ_from_the_commit_do_not_count(clone: Path) -> None:

@@ -15,7 +15,14 @@ import pytest
 from ansible_collections.mailops.exchange import plugins
 
 ROOT = Path(__file__).resolve().parents[3]
-FILES = (".gitattributes", "Makefile", "scripts/install.sh", "plugins/filter/run.py")
+FILES = (
+    ".gitattributes",
+    "Makefile",
+    "scripts/install.sh",
+    "scripts/environment.mk",
+    "scripts/checks.mk",
+    "plugins/filter/run.py",
+)
 ENVIRONMENT = {"PATH": os.environ["PATH"], "GIT_CONFIG_GLOBAL": os.devnull, "LC_ALL": "C"}
 
 

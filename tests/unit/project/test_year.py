@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import pytest
 
+from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.backup import _BACK_UP_SYSTEM_STATE_MODERN
 from ansible_collections.mailops.exchange.tests.year import on_call, rules
 from ansible_collections.mailops.exchange.tests.year.control_node import Mail
 from ansible_collections.mailops.exchange.tests.year.months import WORDS, draw
@@ -75,6 +76,11 @@ def test_whatever_is_left_after_a_calm_month_breaks_a_rule(truth, differences):
 )
 def test_ready_must_miss_the_security_update(result, downloaded, broken):
     assert len([*rules.broken_by_ready(mail_with("ready", result, ""), "KB5999901", downloaded=downloaded)]) == broken
+
+
+def test_the_operator_lives_with_the_warning_about_the_system_state():
+    mail = Mail("apply", "exit-code", "Action needed", RERUN, f"    do: {_BACK_UP_SYSTEM_STATE_MODERN}")
+    assert on_call.read(mail) == on_call.Advice([], "ready")
 
 
 def test_the_operator_takes_the_commands_from_the_mail():

@@ -31,6 +31,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.run.server_summar
 from ansible_collections.mailops.exchange.plugins.plugin_utils.run.way_back import Attempt, Occasion, way_back
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.server_state import ServerState, server_state
 
+pytestmark = pytest.mark.ci
+
 AT = "2026-10-14T22:54:00.000Z"
 IDLE = {"installing": "", "restart_pending": True}
 OUT = {"maintenance": {"offline": True}, "unfinished_work": IDLE}

@@ -131,6 +131,7 @@ def test_changed_waves_differ_from_the_approved_plan() -> None:
     assert "the reverse order was approved" in plan_differences(plan, turned)[0]
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize("make", [two_groups, one_group, mail])
 def test_a_run_that_goes_on_after_any_step_has_its_approval(make: Callable[[], DagWorld | World]) -> None:
     def planned(world: DagWorld | World) -> dict[str, Any]:

@@ -36,6 +36,7 @@ def carried_out(world: DagWorld, plan: dict[str, Any]) -> DagWorld:
     return world
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize(("limited", "databases", "groups"), [(False, 4, 100), (True, 4, 100), (True, 7, 12)])
 def test_no_order_needs_fewer_moves(limited: bool, databases: int, groups: int) -> None:
     for seed in range(groups):
@@ -90,7 +91,7 @@ def larger(chosen: random.Random) -> DagWorld:
     return world
 
 
-@pytest.mark.rehearsals(3)
+@pytest.mark.ci
 @pytest.mark.parametrize("seed", range(40))
 def test_a_run_that_is_cut_off_anywhere_comes_to_the_same_end(seed: int) -> None:
     """The world checks each step: one member is out of service, every database is active, and no limit is exceeded."""

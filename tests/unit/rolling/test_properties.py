@@ -31,6 +31,8 @@ from ansible_collections.mailops.exchange.tests.unit.rolling.support import (
     two_nodes,
 )
 
+pytestmark = pytest.mark.ci
+
 PRODUCTS = pytest.mark.parametrize("product", ["2003", "2000"])
 
 

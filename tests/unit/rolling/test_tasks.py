@@ -16,6 +16,8 @@ from ansible_collections.mailops.exchange.tests.lab.driven.in_process import InP
 from ansible_collections.mailops.exchange.tests.lab.driven.stand_ins import run_plays
 from ansible_collections.mailops.exchange.tests.unit.rolling.world_dags import two_groups
 
+pytestmark = pytest.mark.ci
+
 NAMES = ("n1", "n2")
 ROSSI = {"failed": True, "details": {"taken_over": True}, "msg": "Another run has taken over the server."}
 

@@ -76,6 +76,7 @@ def test_an_upgraded_virtual_server_is_held_to_the_updated_nodes() -> None:
     assert note["possible_owners"]["EVS2"] == ["N2", "N3", "N4"]
 
 
+@pytest.mark.ci
 def test_the_hold_survives_every_moment_at_which_a_run_is_cut_off() -> None:
     """The world checks after each step that the cluster cannot move an upgraded virtual server to an older node."""
     first = make_plan(four_nodes().estate(), [SP2], {})

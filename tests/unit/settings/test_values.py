@@ -80,6 +80,8 @@ def test_strings_are_converted_to_the_expected_type(name: str, value: Any, expec
 @pytest.mark.parametrize(
     ("name", "value", "what", "remedy"),
     [
+        ("rotation", "sometimes", "_rotation is 'sometimes'", "It must be auto, nlb, none, or hook."),
+        ("set_failure", "go_on", "_set_failure is 'go_on'", "It must be hold or serve_with_updated."),
         ("home", "west", "_home is 'west'", "It must be preferred, as_found, or stay."),
         ("connector", False, "_connector is false (YAML's reading of an unquoted no or off)", "upgrade or leave"),
         ("members_at_once", 0, "_members_at_once is 0", "a whole number from 1, or most"),

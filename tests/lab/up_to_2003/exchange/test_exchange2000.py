@@ -28,6 +28,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers.
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import CommandFailed, Refused, WaitTimeout
 from ansible_collections.mailops.exchange.tests.unit.up_to_2003.exchange.lab2000 import SP3, Setup, lab_of, opened
 
+pytestmark = pytest.mark.ci
+
 SUITE = "sbs2000-sp1"
 
 

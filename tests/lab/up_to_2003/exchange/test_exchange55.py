@@ -45,6 +45,8 @@ from ansible_collections.mailops.exchange.tests.unit.up_to_2003.exchange.support
 )
 from ansible_collections.mailops.exchange.tests.unit.up_to_2003.hosts.rpc_support import Breaks, Cut
 
+pytestmark = pytest.mark.ci
+
 
 @pytest.fixture
 def lab(tmp_path: Path) -> Iterator[Lab]:

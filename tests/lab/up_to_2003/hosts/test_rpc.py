@@ -33,6 +33,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.
 )
 from ansible_collections.mailops.exchange.tests.unit.up_to_2003.hosts.rpc_support import Breaks, lab_of, opened
 
+pytestmark = pytest.mark.ci
+
 WINDOWS = {"nt4": "4.0", "2000": "5.0", "server2003": "5.2"}
 LANGUAGES = {"nt4": "de", "2000": "it", "server2003": "en"}
 
@@ -220,7 +222,7 @@ def test_the_doctor_where_nobody_answers(lab: Lab) -> None:
     assert findings["logon"] == "skipped"
 
 
-@pytest.mark.rehearsals(3)
+@pytest.mark.release(ci=["2000"])
 def test_reading_goes_on_after_a_break(lab: Lab) -> None:
     """Wherever the connection breaks, the request is repeated and the answer is complete."""
     with pytest.MonkeyPatch.context() as patch, opened(lab) as session:

@@ -22,6 +22,8 @@ from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import CommandFailed, Unreachable
 from ansible_collections.mailops.exchange.tests.unit.up_to_2003.hosts.rpc_support import SPEED, lab_of
 
+pytestmark = pytest.mark.ci
+
 PLUGIN = "mailops.exchange.rpc"
 
 

@@ -19,6 +19,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors impo
 from ansible_collections.mailops.exchange.tests.unit.lab.smb_clients import run, samba
 from ansible_collections.mailops.exchange.tests.unit.up_to_2003.hosts.rpc_support import lab_of, opened
 
+pytestmark = pytest.mark.ci
+
 PORT = 139
 NAME = "HKLM\\SOFTWARE\\Microsoft\\Windows NT\\CurrentVersion"
 

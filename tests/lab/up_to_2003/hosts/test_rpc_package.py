@@ -25,6 +25,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.
 from ansible_collections.mailops.exchange.tests.unit.hosts import lab_support
 from ansible_collections.mailops.exchange.tests.unit.up_to_2003.hosts import rpc_support
 
+pytestmark = pytest.mark.ci
+
 DATA = os.urandom(1_200_000)
 FOLDER = "C:\\mailops\\exchange2003-sp2"
 PLACE = f"{FOLDER}\\E3SP2ENG.EXE"

@@ -33,6 +33,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.rpc.smb_errors import SmbFailed
 from ansible_collections.mailops.exchange.tests.unit.up_to_2003.hosts.rpc_support import Cut, lab_of, opened
 
+pytestmark = pytest.mark.ci
+
 PLACES = {"nt4": r"C:\WINNT\mailops", "2000": r"C:\WINNT\mailops", "server2003": r"C:\WINDOWS\mailops"}
 SCANNER = r"CONTOSO\scanner"
 

@@ -14,6 +14,8 @@ from ansible_collections.mailops.exchange.lab.protocols import weather
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.tests.unit.up_to_2003.hosts.rpc_support import lab_of, leftovers, opened
 
+pytestmark = pytest.mark.ci
+
 #: Kind of weather -> number of occasions between two events. Clients that have to start again still finish.
 KINDS = {
     weather.ENDED: 90,
@@ -62,7 +64,9 @@ def calm(lab: Lab) -> dict[str, Any]:
     return look(lab)
 
 
-@pytest.mark.rehearsals(2)
+@pytest.mark.release(
+    ci=["server2003-remote calls answered in pieces", "server2003-lists of services that grew while they were read"]
+)
 @pytest.mark.parametrize("kind", KINDS)
 def test_nothing_is_told_otherwise(lab: Lab, calm: dict[str, Any], monkeypatch: pytest.MonkeyPatch, kind: str) -> None:
     assert (calm["service"], calm["left"]) == ([True, "stopped", True, "running"], [])

@@ -39,6 +39,8 @@ from ansible_collections.mailops.exchange.tests.unit.up_to_2003.exchange.support
 
 from ...action.runner import run
 
+pytestmark = pytest.mark.ci
+
 SERVICES, OPTIMIZER, ADDON = (
     exchange_services.ActionModule,
     performance_optimizer.ActionModule,

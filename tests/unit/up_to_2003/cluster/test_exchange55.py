@@ -34,6 +34,7 @@ ATTENDANT = "Microsoft Exchange System Attendant"
 SERVICES = ["MSExchangeSA", "MSExchangeDS", "MSExchangeIS", "MSExchangeMTA"]
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize(("language", "os"), [("en", "nt4"), ("it", "nt4"), ("de", "nt4"), ("de", "2000")])
 def test_the_group_is_read_and_driven(tmp_path: Path, language: str, os: str) -> None:
     with cluster55(tmp_path, FIX, language=language, os=os, wire=False) as estate, estate.session("n2") as session:
@@ -82,6 +83,7 @@ TABLES = {
 }
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize("change", TABLES)
 def test_a_table_that_cannot_be_read_for_certain_stops(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, change: str

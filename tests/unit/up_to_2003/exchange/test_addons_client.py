@@ -23,6 +23,8 @@ from ansible_collections.mailops.exchange.tests.unit.up_to_2003.hosts.rpc_suppor
 
 from .support55 import account, down, lab_of, on_host, opened, staged, update_of
 
+pytestmark = pytest.mark.ci
+
 MORE = "    addons: [mailbox_manager, interorg_replication]\n"
 SITE = r'"{folder}\setup.exe" /unattend'
 NAMES = ["mailbox_manager", "interorg_replication"]

@@ -214,6 +214,7 @@ def test_by_a_person() -> None:
     assert session.read_text(f"{FOLDER}\\WAITING-FOR-OPERATOR.txt") is None
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize("do", ["drop", "refuse"])
 def test_a_connection_that_breaks_never_runs_the_setup_twice(do: str) -> None:
     number = 0

@@ -1,0 +1,23 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Ansible updates the cluster of KB 328839, so that `make test` also shows that roles and modules fit together."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+from ansible_collections.mailops.exchange.lab.estate.loader import complete
+from ansible_collections.mailops.exchange.tests.lab.driven.judge import final_as_planned
+from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
+from ansible_collections.mailops.exchange.tests.lab.driven.topologies import ESTATES, extra
+
+
+def test_the_cluster_of_the_article_is_updated_as_planned(tmp_path: Path) -> None:
+    with bench(complete({"speed": 0, **ESTATES["2003 cluster"]}), tmp_path, extra=extra("2003 cluster")) as lab:
+        run = lab.run()
+        assert (run.status, run.outcome) == (0, "done"), run.record["problems"]
+        lab.settle()
+        final_as_planned(lab, run)
+        report = lab.world.referee.report()
+    assert (report["violations"], report["installations"]) == ([], {"n1": 1, "n2": 1})
