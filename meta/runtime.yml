@@ -58,6 +58,7 @@ action_groups:
     - server_check
     - server_lock
     - server_maintenance
+    - service_start
     - settings
     - setup_log_info
     - setup_trial

@@ -13,6 +13,8 @@ from ..plugin_utils.actions.health_action import HealthAction
 from ..plugin_utils.actions.health_messages import TITLES, describe_problems, remedies
 from ..plugin_utils.exchange.catalogue.modern_exchange import read_installed
 from ..plugin_utils.exchange.maintenance import incomplete_recovery, obsolete_state
+from ..plugin_utils.exchange.maintenance.incomplete_recovery import IncompleteRecovery
+from ..plugin_utils.exchange.servers.service_health import SERVICES
 from ..plugin_utils.exchange.state_files.server_record import MAINTENANCE, UNRECOVERED
 from ..plugin_utils.formats.health import FailedHealth, unknown_health
 from ..plugin_utils.formats.results import Result
@@ -42,29 +44,54 @@ class ActionModule(HealthAction):
         return {"health": health, "msg": f"The health of {session.host} was read again."}
 
     def _recheck(self, session: Session, options: dict[str, Any]) -> FailedHealth | None:
-        entries = obsolete_state.evaluate_record(session).entries
-        recovery = incomplete_recovery.IncompleteRecovery.read(entries.get(UNRECOVERED))
-        saved = recovery.before_installer or {}
-        stops = [aspect for aspect in health_baseline.HOLDING_ASPECTS if options[f"{aspect}_failure"] == "stop"]
-        aspects = health_baseline.aspects_to_recheck(saved, stops)
-        if not aspects or not health_baseline.is_current(saved, session.host_time()):
+        record = obsolete_state.evaluate_record(session)
+        recovery = incomplete_recovery.read_current(session)
+        if UNRECOVERED in record.obsolete:
             return None
-        if MAINTENANCE in entries:
+        health = self._read_again(session, options, recovery, in_maintenance=MAINTENANCE in record.entries)
+        if not recovery.mail or not options["tests_mail"]:
+            return health
+        health = health or unknown_health(session.host, "")
+        return {
+            **health,
+            "build": health["build"] or _read_build(session),
+            "updates": sorted({*health["updates"], *recovery.mail["updates"]}),
+            "failed_mail": recovery.mail["servers"],
+        }
+
+    def _read_again(
+        self, session: Session, options: dict[str, Any], recovery: IncompleteRecovery, *, in_maintenance: bool
+    ) -> FailedHealth | None:
+        saved = recovery.before_installer or {}
+        # The services have no setting.
+        stops = [aspect for aspect in health_baseline.HOLDING_ASPECTS if options.get(f"{aspect}_failure") != "continue"]
+        aspects = health_baseline.aspects_to_recheck(saved, stops)
+        if not aspects or not incomplete_recovery.is_current(saved, session.host_time()):
+            return None
+        if in_maintenance:
             # Without ``last`` its update is not finished, and the check follows that.
             return unknown_health(session.host, "it is in maintenance mode") if saved.get("last") else None
-        installed = read_installed(session)
         with self.health_check(session, options) as check:
             check.reached = health_baseline.was_silent(saved)
+            check.baseline = saved
             found = check.read_status(aspects, since=0)
         problems = health_baseline.lasting_problems(saved, found)
         has_failed_before = not problems.keys().isdisjoint(saved.get("last", {}))
         reinstallable = saved.get("reinstallable", False)
         return {
             "host": session.host,
-            "build": str(installed.build) if installed else "",
+            "build": _read_build(session),
             "updates": saved.get("updates", []),
             "problem": "; ".join(describe_problems(problems)),
             "remedy": remedies(problems, check.name, stops, reinstallable=reinstallable) if problems else "",
             "unknown": "; ".join(f"{TITLES[aspect]} ({why})" for aspect, why in check.unknown.items()),
-            "may_recover": bool(recovery.services or recovery.databases) or not has_failed_before,
+            "may_recover": bool(recovery.services or recovery.databases)
+            or SERVICES in problems
+            or not has_failed_before,
         }
+
+
+def _read_build(session: Session) -> str:
+    """Return the build of Exchange 2013 or later. For earlier versions, the saved keys always name the updates."""
+    installed = read_installed(session)
+    return str(installed.build) if installed else ""

@@ -13,8 +13,10 @@ from ..plugin_utils.actions.action import HostAction, Session
 from ..plugin_utils.actions.health_messages import describe_problems, remedies
 from ..plugin_utils.exchange.maintenance import incomplete_recovery
 from ..plugin_utils.exchange.maintenance.maintenance_base import identify_server
+from ..plugin_utils.exchange.servers import service_health
 from ..plugin_utils.exchange.servers.health_pages import check_pages
 from ..plugin_utils.exchange.servers.server_health import WEB, Aspect
+from ..plugin_utils.exchange.servers.service_health import NOT_RUNNING, SERVICES
 from ..plugin_utils.formats.action_results import PoolResult
 from ..plugin_utils.hosts.addresses import without_brackets
 from ..plugin_utils.hosts.errors import WaitTimeout
@@ -39,6 +41,9 @@ class ActionModule(HostAction):
         if options["in_service"]:
             return self._report_pages(session, options["web_port"])
         may_join: PoolResult = {"kept_out": False, "msg": f"{session.host} may join its pool."}
+        if session.is_legacy:
+            # These versions have no health pages.
+            return self._refusal_for_services(session, options["members"]) or may_join
         if options["web_failure"] != "stop" or not options["web_port"]:
             return may_join
         saved = incomplete_recovery.read_current(session).before or {}
@@ -67,6 +72,29 @@ class ActionModule(HostAction):
         if options["refuse"]:
             return {**result, "failed": True, "remedy": remedy}
         return result if was_reported else {**result, "warnings": [message], "due": [f"{message} {remedy}"]}
+
+    def _refusal_for_services(self, session: Session, members: dict[str, str | None]) -> PoolResult | None:
+        """Start the services of a front-end, and return a failure if one that its clients need does not run."""
+        service_health.start_what_ran(session)
+        saved = incomplete_recovery.read_current(session).before or {}
+        stopped: list[str] = []
+
+        def are_running() -> bool | None:
+            server = service_health.read_services(session, front_end=True)
+            stopped[:] = health_baseline.services_against_pool(saved, server, members)
+            return None if stopped else True
+
+        with suppress(WaitTimeout):
+            session.wait(are_running, what="the Exchange services to start", timeout=_TIMEOUT_AGAIN, interval=_INTERVAL)
+        if not stopped:
+            return None
+        failing = {SERVICES: dict.fromkeys(stopped, NOT_RUNNING)}
+        return {
+            "failed": True,
+            "kept_out": True,
+            "msg": f"{session.host} {KEPT_OUT}: {'; '.join(describe_problems(failing))}.",
+            "remedy": f"{remedies(failing, session.host, ())} The next run then puts the server back into its pool.",
+        }
 
     def _report_pages(self, session: Session, port: int) -> PoolResult:
         """Return a follow-up task if a server that gets clients has pages that worked only before its update."""

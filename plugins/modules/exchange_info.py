@@ -47,7 +47,9 @@ options:
     description:
       - Version that the host must have. With O(step), it defaults to the version after that step.
       - The file version of C(store.exe) must also match, if the host returns one.
-      - All automatic Exchange services must also be running.
+      - The automatic services that mail needs must also be running. On a front-end, W3SVC is one of them.
+      - Up to Exchange 2003, a run saves which services ran before the update. With that list, those count that ran and
+        are automatic, and the automatic System Attendant, store and SMTP service of a back-end.
     type: dict
     suboptions:
       service_pack:
@@ -73,6 +75,11 @@ options:
         description:
           - Minimum Small Business Server service pack.
         type: int
+  services:
+    description:
+      - RV(exchange.services) from a task before the update. With O(expect), it counts like the list that a run saves.
+    type: dict
+    version_added: 1.7.0
   unfinished_work:
     description:
       - Also reads what an interrupted or failed update has left on a server with Exchange 2013 or later, whichever

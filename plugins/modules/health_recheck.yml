@@ -57,6 +57,12 @@ DOCUMENTATION:
         - stop
         - continue
       default: stop
+    tests_mail:
+      description:
+        - Whether a mailbox is set and a failed mail test stops a run. Otherwise an earlier failure does not count.
+      type: bool
+      default: false
+      version_added: 1.7.0
   extends_documentation_fragment:
     - mailops.exchange.attributes
     - mailops.exchange.attributes.READS

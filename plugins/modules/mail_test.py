@@ -65,6 +65,14 @@ options:
       - stop
       - continue
     default: stop
+  updates:
+    description:
+      - Catalogue keys of the updates that the server has got. The collection's roles set this.
+      - With it, a failure is saved in the server's state file until a later test passes. Meanwhile, no run installs
+        these updates on another server.
+    type: list
+    elements: str
+    version_added: 1.7.0
   timeout:
     description:
       - Seconds to wait for the server to accept the message, and again for the message to leave the queue.

@@ -15,6 +15,8 @@ description:
   - Runs the checks that an administrator would run before updating the next server. On Exchange 2013 and later, they
     cover client access over the web, mounted databases, database copies, component states, health sets, and event log
     errors. On earlier versions and Edge Transport servers, they cover only event log errors.
+  - On every version, the automatic services that mail needs and that ran before are checked (V(services)). With
+    O(remember), the module first starts the services of Exchange 2003 or earlier that did not come back.
   - With the result of an earlier task as a baseline, the module waits until the server is as healthy as it was then.
     Existing problems are reported, but not waited for.
   - Anything that cannot be read is reported as unknown, and does not fail the task.
@@ -78,6 +80,7 @@ options:
     elements: str
     aliases: [fail_on]
     choices:
+      - services
       - web
       - databases
       - copies
@@ -147,6 +150,7 @@ look:
       C(copies), C(components), C(health) and C(events). Each item has its problem, an empty string if it is healthy, or
       null if it is unknown, with the reason in C(unknown). C(certificate) is the thumbprint of the certificate
       presented to clients.
+    - C(found) also has C(services). Without O(before), C(ran) has the running services with their start types.
     - With O(before), the result also lists new problems (C(since)), and problems that existed or may have existed
       earlier (C(before)).
   returned: success

@@ -20,17 +20,17 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.security 
 
 def to_recheck(host: str, facts: Mapping[str, Any], estate: Estate | None) -> list[str]:
     """Return the host if it has a saved health check. With ``estate``, add the excluded servers that cover for any."""
-    saved_health = (facts.get("unwell") or {}).get("before")
-    hosts = [host] if saved_health else []
+    unrecovered = facts.get("unwell") or {}
+    saved_health = unrecovered.get("before") or {}
+    # Services are stopped during an update. The run that finishes it checks them.
+    jobs = facts["installations"].values() if saved_health and not is_modern(facts["exchange"]) else ()
+    is_unfinished = any(job.get("phase") == "running" or job.get("restart_pending") for job in jobs)
+    hosts = [host] if (saved_health and not is_unfinished) or unrecovered.get("mail_failed") else []
     if not estate:
         return hosts
     estate = with_complete_facts(estate)
-    modern = [
-        name
-        for name, host_facts in estate["hosts"].items()
-        if "exchange" in host_facts and is_modern(host_facts["exchange"])
-    ]
-    return hosts + [name for name in servers_to_lock(modern, estate) if name not in estate["hosts"]]
+    readable = [name for name, host_facts in estate["hosts"].items() if "exchange" in host_facts]
+    return hosts + [name for name in servers_to_lock(readable, estate) if name not in estate["hosts"]]
 
 
 def shows_cover(reading: Mapping[str, object], partner: str, host: str, servers: Iterable[ClientServer]) -> bool:

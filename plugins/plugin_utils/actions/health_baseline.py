@@ -11,17 +11,18 @@ is there while the server stays out of its pool. The argument ``stops`` has the 
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
-from datetime import UTC, datetime
 
+from ..exchange.maintenance.incomplete_recovery import is_current
 from ..exchange.servers.health_pages import NO_ANSWER, PAGES
 from ..exchange.servers.server_health import COMPONENTS, COPIES, DATABASES, WEB, Aspect, HealthReading, compare_health
+from ..exchange.servers.service_health import SERVICES, still_wanted
 from ..formats.state_files import SavedHealth
 from ..formats.states import PoolState
 from ..rolling.data_format import Step
-from ..updates.catalogue_age import is_same_patch_month
 from ..updates.security import build_numbers
+from ..updates.service_rules import WEB_SERVICE, ServerServices
 
-HOLDING_ASPECTS = (WEB, DATABASES, COPIES, COMPONENTS)
+HOLDING_ASPECTS = (SERVICES, WEB, DATABASES, COPIES, COMPONENTS)
 """The checks that count until they pass. Errors stay in the event log for good, and health sets come and go."""
 
 
@@ -67,14 +68,6 @@ def _ends_with_security_update(packages: Sequence[Step]) -> bool:
     return before[:3] == after[:3]
 
 
-def is_current(saved: SavedHealth, now: float) -> bool:
-    """Return whether no Patch Tuesday has passed since the health was saved."""
-    saved_at = saved.get("at")
-    if not saved_at:
-        return False
-    return is_same_patch_month(datetime.fromtimestamp(saved_at, UTC), datetime.fromtimestamp(now, UTC))
-
-
 def after_check(baseline: SavedHealth, health: HealthReading, stops: Collection[str]) -> SavedHealth:
     """Return what stays in the state file after a check: the earlier health of each aspect that is worse now."""
     before = baseline.get("found", {})
@@ -94,6 +87,21 @@ def after_check(baseline: SavedHealth, health: HealthReading, stops: Collection[
     if WEB not in saved["found"]:
         saved.pop("kept_out", None)
     return saved
+
+
+def with_services_to_retry(saved: SavedHealth, baseline: SavedHealth, stopped: Collection[str]) -> SavedHealth:
+    """Return the result of ``after_check`` with the list of the automatic services, as long as one has not come back.
+
+    ``stopped``: those that mail does not need. A manual one is reported once, and then left to the administrator.
+    """
+    automatic = {name: start_type for name, start_type in baseline.get("ran", {}).items() if start_type == "auto"}
+    remaining = saved.copy()
+    remaining.pop("ran", None)
+    if SERVICES in saved["found"] or any(name in automatic for name in stopped):
+        remaining["ran"] = automatic
+        remaining["found"] = {SERVICES: {}, **saved["found"]}
+        remaining["last"] = {SERVICES: {}, **saved["last"]}
+    return remaining
 
 
 def aspects_to_recheck(saved: SavedHealth, stops: Collection[str]) -> list[str]:
@@ -130,6 +138,19 @@ def pages_for_pool(saved: SavedHealth) -> list[str]:
     # A page that fails since an earlier change counts only if the server has been out of its pool since then.
     excused = () if "kept_out" in saved else saved.get("excused", {}).get(WEB, ())
     return [page for page in PAGES if pages.get(page) == "" and page not in excused]
+
+
+def services_against_pool(saved: SavedHealth, server: ServerServices, states: Mapping[str, str | None]) -> list[str]:
+    """Return the stopped services that keep a front-end out of its pool. ``states``: of the other members.
+
+    A pool without a member in service takes one that serves at least the web.
+    """
+    if "ran" in saved:
+        ran = still_wanted(saved, server)
+        stopped = [name for name in server.for_mail(ran) if name in server.not_back(ran)]
+    else:
+        stopped = server.failed(None)
+    return stopped if "in" in states.values() or not server.runs(WEB_SERVICE) else []
 
 
 def pool_has_other_member(saved: SavedHealth, states: Mapping[str, PoolState | None]) -> bool:

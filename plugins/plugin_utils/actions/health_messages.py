@@ -13,10 +13,12 @@ from ..exchange.maintenance.components import ACTIVE
 from ..exchange.servers.certificates import Certificate
 from ..exchange.servers.health_pages import PAGES
 from ..exchange.servers.server_health import COMPONENTS, COPIES, DATABASES, EVENTS, HEALTH, WEB
+from ..exchange.servers.service_health import SERVICES
 from ..updates.reinstall import OWA_REPAIR_ADVICE, REINSTALL_ADVICE
 from ..wording.counts import format_count
 
 TITLES = {
+    SERVICES: "the services that mail needs",
     WEB: "client access over the web",
     DATABASES: "whether the databases are mounted",
     COPIES: "the database copies",
@@ -25,6 +27,7 @@ TITLES = {
     EVENTS: "errors in the event logs",
 }
 _PROBLEM_TEXTS = {
+    SERVICES: "the service {} is {}",
     WEB: "clients cannot reach {} ({})",
     DATABASES: "the database {} is {}",
     COPIES: "its copy of {} {}",
@@ -76,6 +79,7 @@ def remedies(
     """
     first_by_aspect = {aspect: next(iter(things)) for aspect, things in problems.items()}
     remedy_by_aspect = {
+        SERVICES: "check the System and Application logs, then net start {thing}, or disable it if it is not needed",
         WEB: "open https://{name}/{thing}/healthcheck.htm, and check the Application log",
         DATABASES: "check the Application log (MSExchangeIS, ESE), then Mount-Database {quoted}",
         COPIES: "Get-MailboxDatabaseCopyStatus -Server {server} shows what is wrong with a copy",
@@ -98,7 +102,8 @@ def remedies(
         sentences.append(REINSTALL_ADVICE)
     if WEB in problems:
         sentences.append(OWA_REPAIR_ADVICE)
-    stopping = [aspect for aspect in problems if aspect in stops]
+    # The services have no setting.
+    stopping = [aspect for aspect in problems if aspect in stops and aspect != SERVICES]
     if not stopping:
         return " ".join(sentences)
     settings = " and ".join(f"mailops_exchange_{aspect}_failure: continue" for aspect in stopping)

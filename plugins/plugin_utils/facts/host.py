@@ -271,7 +271,7 @@ def _read_remaining_facts(
         "rotation": read_rotation(session, pool, request.pool_method, request.hook_state) if pool else None,
         "interfering": read_interfering(session, request.extra_services, request.kept_services, services),
         "backup_due": read_backup_due(session, request.catalogue),
-        "unwell": incomplete_recovery.observe(session, member=exchange["member"]) if is_modern else None,
+        "unwell": incomplete_recovery.observe(session, member=exchange["member"]),
         "gate_facts": None,
     }
     if (rotation := facts["rotation"]) and incomplete_recovery.is_kept_out(facts) and not is_in_maintenance(facts):
@@ -302,11 +302,9 @@ def _ask_ahead(session: Session, facts: HostFacts, request: HostRequest) -> None
     exchange = facts["exchange"]
     state_files = (backups_due.STATE_FILE, lock_file.STATE_FILE, pending_hooks.STATE_FILE)
     commands = [json_files.read_command(session, name) for name in state_files]
+    commands += server_record.commands_to_prefetch(session, OTHER_SERVICES, UNRECOVERED)
     if security.is_modern(exchange):
-        commands += server_record.commands_to_prefetch(session, OTHER_SERVICES, UNRECOVERED)
         commands += ended_jobs.commands_to_prefetch(session)
-    else:
-        commands += server_record.commands_to_prefetch(session, OTHER_SERVICES)
     legacy = legacy_for_host(session)
     connector = legacy.connector_queries() if legacy else {"values": [], "services": []}
     keys = list(connector["values"])

@@ -35,6 +35,8 @@ class CheckResult(TypedDict, total=False):
     """Only for a refused plan: the servers of ``holds`` that wait even if their pool is under way."""
     holds_unless_healthy: list[str]
     """Only if ``host`` fails a health check, and the run starts all the same: servers that wait for it to recover."""
+    unproven: bool
+    """With ``holds_unless_healthy``: only a test message shows whether the server still fails."""
     holds: list[str]
     """Only if an earlier run has begun: servers that are not updated because of it."""
     puts_back: list[str]

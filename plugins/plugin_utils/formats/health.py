@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from typing import TypedDict
+from typing import NotRequired, TypedDict
 
 
 class FailedHealth(TypedDict):
@@ -22,6 +22,8 @@ class FailedHealth(TypedDict):
     """What could not be read, and why."""
     may_recover: bool
     """True if a run has something to start or mount there, or no run has waited for the server to recover."""
+    failed_mail: NotRequired[list[str]]
+    """The host or its virtual servers, if their mail test has failed. Only ``apply`` can repeat it."""
 
 
 def unknown_health(host: str, why: str) -> FailedHealth:

@@ -289,6 +289,8 @@ class Unrecovered(TypedDict, total=False):
     """The server's health before the update."""
     member: SavedMember | None
     """A DAG member before its maintenance."""
+    mail_failed: bool
+    """Only if its mail test has failed, and has not passed since."""
 
 
 class Reinstallation(TypedDict):

@@ -116,6 +116,19 @@ class SavedHealth(TypedDict, total=False):
     """True from the beginning of a second installation until the check after it."""
     kept_out: Annotated[str, Check.UNCHECKED]
     """If the server is kept out of its load balancer's pool: its boot time when that was decided."""
+    ran: dict[str, str]
+    """The services of Exchange that ran -> their start types. Releases up to 1.6.0 have not saved them."""
+
+
+class SavedMailFailure(TypedDict):
+    """A mail test that has failed after an update, and has stopped the run."""
+
+    at: Annotated[float, Check.ESSENTIAL]
+    """When it failed first, in epoch seconds."""
+    updates: Annotated[list[str], Check.ESSENTIAL]
+    """The keys of the updates that the server has got."""
+    servers: Annotated[list[str], Check.ESSENTIAL]
+    """The host, or its virtual servers."""
 
 
 class SavedRecovery(TypedDict, total=False):
@@ -126,6 +139,7 @@ class SavedRecovery(TypedDict, total=False):
     before: SavedHealth | None
     member: SavedMember | None
     """The member before its maintenance, while its copies are unhealthy."""
+    mail: SavedMailFailure
 
 
 class SavedRotation(TypedDict):

@@ -18,6 +18,8 @@ from .model import FAILED, PASSED, WARNING, Finding, View
 
 EARLIER_HEALTH = "earlier_health"
 _CHECK_MANUALLY = "Check that server before the others get the same update."
+_MAIL_IS_TESTED = "Repair the mail flow. The playbook apply repeats the test before another server gets the update."
+_MAIL_IS_NOT_TESTED = "Add the server to --limit, so that apply repeats the test before the others get the update."
 
 
 def earlier_health(view: View) -> Iterator[Finding]:
@@ -31,6 +33,10 @@ def earlier_health(view: View) -> Iterator[Finding]:
             if waiting:
                 observed += f". The same update is not begun on {join_names(waiting)}"
             yield Finding(host, FAILED, observed, health["remedy"], tuple(waiting))
+        elif "failed_mail" in health:
+            observed = f"since its update, the mail test of {join_names(health['failed_mail'])} has not passed"
+            remedy = _MAIL_IS_TESTED if host in view.hosts else _MAIL_IS_NOT_TESTED
+            yield Finding(host, FAILED, observed, remedy, tuple(_waiting_hosts(view, health)))
         elif health["unknown"]:
             observed = f"it has not passed its health checks yet, and cannot be checked now: {health['unknown']}"
             yield Finding(host, WARNING, observed, _CHECK_MANUALLY)
@@ -42,7 +48,9 @@ def changes_for_work_on_server(view: View, finding: Finding) -> CheckResult:
     """Return the changes to a failed row if the run starts, because it works on the server or on no other."""
     host = finding.host
     waiting = list(finding.members)
-    if waiting and host in view.hosts_to_update:
+    if not view.failed_health[host]["problem"]:
+        return {"result": WARNING, "holds_unless_healthy": waiting, "unproven": True}
+    if waiting and host in view.hosts_to_update and not view.only_connector_remains(host):
         return {"result": WARNING, "holds": waiting}
     if not waiting or (view.failed_health[host]["may_recover"] and host in view.hosts):
         return {"result": WARNING, "holds_unless_healthy": waiting}
@@ -71,10 +79,17 @@ def _waiting_hosts(view: View, health: FailedHealth) -> list[str]:
         host
         for host in view.hosts_to_update
         if host != health["host"]
-        and view.is_modern(host)
+        and not _users_wait_for(view, host)
         and not _has_begun(view, host)
         and any(release_name(update) in suspects for update in view.chain(host))
     ]
+
+
+def _users_wait_for(view: View, host: str) -> bool:
+    """Return whether the host is in a cluster with an offline group, or in a pool without a member in service."""
+    has_offline_group = any(cluster.offline and host in cluster.members for cluster in view.clusters)
+    # Since Exchange 2013, a server returns to its pool without the update.
+    return has_offline_group or (host in view.hosts_of_drained_pools and not view.is_modern(host))
 
 
 def _has_begun(view: View, host: str) -> bool:

@@ -101,7 +101,7 @@ def _stops_update(row: CheckResult) -> bool:
     """Return whether a check will keep a server from being updated in the window, although it may only warn now."""
     expires_before_window = row["result"] == WARNING and row["id"] in EXPIRING_CHECKS and bool(row["statement"])
     is_refused_later = row["result"] == WARNING and row["id"] in gates() and gates()[row["id"]].deferred
-    is_held = bool(row.get("holds")) or "holds_unless_healthy" in row
+    is_held = bool(row.get("holds")) or ("holds_unless_healthy" in row and not row.get("unproven"))
     return _has_failed(row) or expires_before_window or is_refused_later or is_held
 
 

@@ -149,8 +149,10 @@ def not_recovered(facts: HostFacts) -> list[str]:
     """Return the services, databases and virtual servers that a server needs, and that an update has left missing."""
     faults = find_service_faults(facts)
     unhealthy = facts["unwell"]
+    if facts["note"]:
+        return list(faults.virtual_servers)
     if not unhealthy:
-        return list(faults.virtual_servers) if facts["note"] else []
+        return []
     services = [name for name in unhealthy["services"] if is_among(name, faults.services)]
     # The server itself does not show its databases. Those of a member are active elsewhere.
     return [*services, *(unhealthy["databases"] if unhealthy.get("no_mail") else ())]

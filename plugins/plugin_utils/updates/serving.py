@@ -34,8 +34,8 @@ MAIL_SERVICES = frozenset(
 )
 """Services of Exchange 2013 and later without which no mail flows through a server, or none reaches its mailboxes
 [V, Microsoft's overview of services]. Each role has only some of them."""
-_MAIL_SERVICES_IN_5_5 = ("MSExchangeSA", "MSExchangeDS", "MSExchangeIS", "MSExchangeMTA", "MSExchangeIMC")
-_MAIL_SERVICES_IN_2000_AND_2003 = ("MSExchangeSA", "MSExchangeIS", "SMTPSVC")
+MAIL_SERVICES_IN_5_5 = ("MSExchangeSA", "MSExchangeDS", "MSExchangeIS", "MSExchangeMTA", "MSExchangeIMC")
+MAIL_SERVICES_IN_2000_AND_2003 = ("MSExchangeSA", "MSExchangeIS", "SMTPSVC")
 """With the one above: System Attendant, directory, store and transport, in the order in which they start."""
 _NEVER_DISABLED = {
     "mailbox": ("MSExchangeADTopology", "MSExchangeServiceHost", "MSExchangeTransport", "MSExchangeIS", "W3SVC"),
@@ -69,7 +69,7 @@ class ServiceFaults:
         return [
             name
             for name in self.services
-            if name in {*MAIL_SERVICES, *_MAIL_SERVICES_IN_5_5, *_MAIL_SERVICES_IN_2000_AND_2003}
+            if name in {*MAIL_SERVICES, *MAIL_SERVICES_IN_5_5, *MAIL_SERVICES_IN_2000_AND_2003}
         ]
 
     def describe(self) -> str:
@@ -171,7 +171,7 @@ def _needed_services(facts: HostFacts, exchange: Exchange) -> Iterator[str]:
         yield from (name for name in sorted(MAIL_SERVICES) if is_meant_to_run(facts, name))
     elif not exchange.get("clustered"):
         stopped_by_run = (facts["exchange55"] or {}).get("note") or ()
-        for name in _MAIL_SERVICES_IN_5_5 if facts["exchange55"] else _MAIL_SERVICES_IN_2000_AND_2003:
+        for name in MAIL_SERVICES_IN_5_5 if facts["exchange55"] else MAIL_SERVICES_IN_2000_AND_2003:
             # A front-end may do without store and SMTP, which are disabled then. So they are during Setup.
             is_automatic = ByName(exchange["services"]).get(name, {}).get("start_type") == "auto"
             if is_automatic or is_among(name, stopped_by_run) or _is_installing(facts):

@@ -60,6 +60,10 @@
     rolespec_validate: false
   when: exchange_roll_todo.start_services_first is defined
 
+- name: Start the Exchange services that ran before, and did not come back
+  mailops.exchange.service_start:
+  when: exchange_roll_todo.verify_host is defined and not exchange_roll_check_mode
+
 # The store upgrades its databases before it mounts them, which can take hours.
 - name: Check the version in the registry, and wait for the services
   mailops.exchange.exchange_info:

@@ -95,6 +95,10 @@
     step: "{{ exchange_roll_todo.start_cluster_service }}"
   when: exchange_roll_todo.start_cluster_service is defined
 
+- name: Start the Exchange services that ran before, and did not come back
+  mailops.exchange.service_start:
+  when: exchange_roll_todo.verify_host is defined and not exchange_roll_check_mode
+
 - name: Check the version in the registry
   mailops.exchange.exchange_info:
     updates: "{{ exchange_roll_updates }}"

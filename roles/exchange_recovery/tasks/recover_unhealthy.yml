@@ -32,6 +32,7 @@
         copies_timeout: 60
         tell_only: "{{ ['databases', 'copies'] | difference(exchange_roll_stop_on) }}"
       register: exchange_recovery_repaired
+      when: exchange_roll_server.modern # Earlier versions have no maintenance mode. The next task starts their services.
 
     - name: Check whether the server is as healthy as before its update
       mailops.exchange.server_check:
@@ -40,6 +41,12 @@
         remember: true
         settle_timeout: 60
       when: exchange_roll_facts.unwell.before | default(none, true) is mapping
+
+    - name: Repeat the mail test that has failed
+      ansible.builtin.import_tasks: ../../exchange_roll/tasks/mail.yml
+      when:
+        - exchange_roll_facts.unwell.mail_failed | default(false)
+        - exchange_recovery_repairs and exchange_roll_mail_failure == 'stop'
 
     # Only in a run that changes nothing.
     - name: Check that nothing is missing

@@ -11,6 +11,7 @@
   mailops.exchange.exchange_info:
     updates: "{{ exchange_roll_updates }}"
     expect: "{{ item.after }}"
+    services: "{{ exchange_roll_facts.exchange.services }}"
   loop: "{{ exchange_roll_turn.steps | selectattr('step', 'eq', 'verify_host') }}"
   loop_control:
     label: "{{ item.object }}"

@@ -17,6 +17,7 @@
     - name: Check the version of the server (KB 328839)
       mailops.exchange.exchange_info:
         expect: "{{ exchange_roll_due_at_end.version }}"
+        services: "{{ exchange_roll_facts.exchange.services if exchange_roll_current.changes else omit }}"
       when: exchange_roll_due_at_end.version | length > 0
 
     - name: Check the version in the directory (KB 328839)

@@ -21,12 +21,12 @@
     unfinished_work: wait
   when: exchange_roll_step.step | default('') == 'end_maintenance' and not exchange_roll_check_mode
 
-- name: Check that clients can reach a server with Exchange 2013 or later
+- name: Check that clients can reach the server
   ansible.builtin.include_tasks: run/pool_check.yml
   when:
     - exchange_roll_step.step | default('') == 'join_rotation'
     - exchange_roll_return is undefined # The way back has checked it.
-    - exchange_roll_turn.shells is defined
+    - exchange_roll_step.phase | default('') != 'put_back' # A front-end returns as it has left.
 
 - name: Run the custom tasks for this step
   ansible.builtin.include_tasks: run/custom_tasks.yml

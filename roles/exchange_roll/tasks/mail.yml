@@ -10,6 +10,7 @@
   mailops.exchange.mail_test:
     recipient: "{{ exchange_roll_mail_test }}"
     failure: "{{ exchange_roll_mail_failure }}"
+    updates: "{{ exchange_roll_turn.updates | default([]) }}"
     queues: "{{ exchange_roll_servers.keys() | mailops.exchange.of_hosts(exchange_roll_servers, 'queues', []) }}"
     closed: "{{ exchange_roll_progress.refusing_mail }}"
     shell: "{{ exchange_roll_shell if exchange_roll_shell.servers else omit }}"

@@ -35,6 +35,7 @@ def test_the_next_server_is_not_begun_unless_the_site_wants_it(tmp_path: Path, f
         assert run.outcome == "stopped" and "The update itself is installed" in run.record["problems"][0]["remedy"]
         assert run.record["standing"]["away"] == []
         assert (final["mbx1"]["hotfixes"], final["mbx2"]["hotfixes"]) == (["KB912442"], [])
-        # The operator has checked it, so the other servers follow, and the first one is not changed.
+        # The operator has repaired it, so the repeated test passes, and the other servers follow.
+        lab.world.faults.faults.clear()
         again = lab.run()
-        assert (again.outcome, list(again.record["mail"])) == ("done", ["mbx2"])
+        assert (again.outcome, list(again.record["mail"])) == ("done", ["mbx1", "mbx2"])

@@ -11,6 +11,9 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import health_baseline as baseline
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance.incomplete_recovery import (
+    is_current,
+)
 
 SATURDAY = datetime(2026, 10, 17, 22, tzinfo=UTC).timestamp()
 DAY = 86400
@@ -62,7 +65,7 @@ def test_damage_of_an_earlier_change_holds_nobody(step: Any, days: int, lasting:
 
 @pytest.mark.parametrize(("days", "counts"), [(0, True), (23, True), (24, False)])
 def test_a_failure_counts_until_the_next_patch_tuesday(days: int, counts: bool) -> None:
-    assert baseline.is_current(FAILED, SATURDAY + days * DAY) is counts
+    assert is_current(FAILED, SATURDAY + days * DAY) is counts
 
 
 @pytest.mark.parametrize(

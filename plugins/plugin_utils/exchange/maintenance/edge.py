@@ -147,7 +147,9 @@ class EdgeMaintenance:
         stopped_services: list[str] = []
         deferred.attempt(lambda: stopped_services.extend(snapshot.wait(self.timeout if wait else 0)))
         deferred.add_services(self.name, stopped_services)
-        unrecovered = IncompleteRecovery(tuple(stopped_services), before=last_recovery.before_installer)
+        unrecovered = IncompleteRecovery(
+            tuple(stopped_services), before=last_recovery.before_installer, mail=last_recovery.mail
+        )
         unrecovered.save(snapshot, deferred, stopped_services)
         deferred.raise_if_any(
             f"{self.name} is back in service, but not everything was restored", no_mail=unrecovered.stops_mail

@@ -10,20 +10,32 @@ from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace
+from datetime import UTC, datetime
 from typing import Final
 
 from ...formats.host import HostFacts, Unrecovered
-from ...formats.state_files import RecordChanges, SavedHealth, SavedMaintenance, SavedMember, SavedRecovery
+from ...formats.state_files import (
+    RecordChanges,
+    SavedHealth,
+    SavedMailFailure,
+    SavedMaintenance,
+    SavedMember,
+    SavedRecovery,
+)
 from ...formats.states import OUT_OF_POOL
 from ...hosts.session import Session
+from ...updates.catalogue_age import is_same_patch_month
 from ...wording.names import is_among
 from ..catalogue.modern_exchange import MAIL
-from ..state_files.server_record import MAINTENANCE, SERVICES, UNRECOVERED, read_record, write_entries
+from ..state_files.server_record import MAINTENANCE, SERVICES, UNRECOVERED, read_entry, read_record, write_entries
 from .deferred_errors import DeferredErrors
 from .service_snapshot import ServiceSnapshot
 
 NO_INSTALLER_YET: Final = "idle"
 """Key in the saved health that exists until an installer starts. It has the health before the previous update."""
+EXPIRY_SECONDS = 21 * 86400.0
+"""Seconds after which an entry expires that the server can neither confirm nor contradict: longer than a run that is
+spread over weekly maintenance windows, and shorter than the time until the next month's update."""
 
 
 @dataclass(frozen=True)
@@ -42,10 +54,11 @@ class IncompleteRecovery:
     """
     member: SavedMember | None = None
     """Saved state of a DAG member from before its maintenance, if its copies are still unhealthy."""
+    mail: SavedMailFailure | None = None
 
     def __bool__(self) -> bool:
         """Return whether anything is missing."""
-        return bool(self.before) or self.has_unrecovered
+        return bool(self.before or self.mail) or self.has_unrecovered
 
     @property
     def has_unrecovered(self) -> bool:
@@ -73,18 +86,20 @@ class IncompleteRecovery:
             databases=tuple(saved.get("databases") or ()),
             before=saved.get("before") or None,
             member=saved.get("member"),
+            mail=saved.get("mail"),
         )
 
     def plain(self) -> SavedRecovery | None:
         """Return the contents as plain data, or None if nothing is missing."""
         if not self:
             return None
-        return {
+        saved: SavedRecovery = {
             "services": list(self.services),
             "databases": list(self.databases),
             "before": self.before,
             "member": self.member,
         }
+        return {**saved, "mail": self.mail} if self.mail else saved
 
     def with_services(self, session: Session, names: Sequence[str]) -> IncompleteRecovery:
         """Return a copy that also has those of these services that do not run.
@@ -125,13 +140,33 @@ def save_health_baseline(session: Session, before: SavedHealth | None) -> None:
     """Save the previous health of everything that is worse now, or None if nothing is worse any more."""
     if session.read_only:
         return
-    saved = IncompleteRecovery.read(read_record(session).get(UNRECOVERED))
-    write_entries(session, {UNRECOVERED: replace(saved, before=before).plain()})
+    saved = IncompleteRecovery.read(read_entry(session, UNRECOVERED))
+    write_entries(session, {UNRECOVERED: replace(without_expired(session, saved), before=before).plain()})
+
+
+def save_mail_failure(session: Session, failure: SavedMailFailure | None) -> None:
+    """Save a failed mail test, or None if it no longer counts."""
+    saved = IncompleteRecovery.read(read_entry(session, UNRECOVERED))
+    write_entries(session, {UNRECOVERED: replace(saved, mail=failure).plain()})
+
+
+def is_current(saved: SavedHealth, now: float) -> bool:
+    """Return whether no Patch Tuesday has passed since something was saved."""
+    saved_at = saved.get("at")
+    if not saved_at:
+        return False
+    return is_same_patch_month(datetime.fromtimestamp(saved_at, UTC), datetime.fromtimestamp(now, UTC))
+
+
+def without_expired(session: Session, recovery: IncompleteRecovery) -> IncompleteRecovery:
+    """Return the state file without a mail test that failed before the last Patch Tuesday."""
+    has_expired = recovery.mail and not is_current({"at": recovery.mail["at"]}, session.host_time())
+    return replace(recovery, mail=None) if has_expired else recovery
 
 
 def reset_health_baseline(session: Session) -> None:
     """Forget the health before earlier updates, because an installer starts."""
-    saved = IncompleteRecovery.read(read_record(session).get(UNRECOVERED))
+    saved = IncompleteRecovery.read(read_entry(session, UNRECOVERED))
     if saved.before and NO_INSTALLER_YET in saved.before:
         before = saved.before.copy()
         del before[NO_INSTALLER_YET]
@@ -141,12 +176,23 @@ def reset_health_baseline(session: Session) -> None:
 
 def read_current(session: Session) -> IncompleteRecovery:
     """Return the contents of a server's state file, with the health that counts now."""
+    if session.is_legacy:
+        return _read_without_maintenance(session)
     entries = read_record(session)
-    recovery = IncompleteRecovery.read(entries.get(UNRECOVERED))
+    recovery = without_expired(session, IncompleteRecovery.read(entries.get(UNRECOVERED)))
     if recovery.before and NO_INSTALLER_YET in recovery.before and MAINTENANCE not in entries:
         # The server's update has ended without starting an installer.
         return replace(recovery, before=recovery.before_installer)
     return recovery
+
+
+def _read_without_maintenance(session: Session) -> IncompleteRecovery:
+    """Return the same up to Exchange 2003, where no run deletes the health of an update that was given up."""
+    recovery = without_expired(session, IncompleteRecovery.read(read_entry(session, UNRECOVERED)))
+    health = recovery.before_installer
+    if health and not health.get("last") and session.local_time() - (health.get("at") or 0) > EXPIRY_SECONDS:
+        health = None
+    return replace(recovery, before=health)
 
 
 def is_kept_out(facts: HostFacts) -> bool:
@@ -165,10 +211,11 @@ def observe(session: Session, *, member: bool = False) -> Unrecovered | None:
     recovery = read_current(session)
     if not recovery:
         return None
-    return {
+    unrecovered: Unrecovered = {
         "services": list(recovery.services),
         "databases": list(recovery.databases),
         "before": recovery.before,
         "member": recovery.member,
         "no_mail": recovery.stops_mail and not member,
     }
+    return {**unrecovered, "mail_failed": True} if recovery.mail else unrecovered

@@ -47,7 +47,7 @@ from ..state_files.server_record import (
 )
 from .components import HUB_TRANSPORT, SERVER_WIDE_OFFLINE
 from .draining import SERVICE as TRANSPORT_SERVICE
-from .incomplete_recovery import NO_INSTALLER_YET, IncompleteRecovery
+from .incomplete_recovery import EXPIRY_SECONDS, NO_INSTALLER_YET, IncompleteRecovery
 from .installer_wait import wait_before_return
 from .restore_services import SERVICE_ERRORS
 from .service_snapshot import RETURNED_TO_SERVICE, TIMEOUT
@@ -62,9 +62,6 @@ _TICKS_PER_SECOND = 10_000_000
 _SECONDS_FROM_YEAR_1_TO_1970 = 62_135_596_800
 _RECENT_SECONDS = 86400.0
 """Seconds for which a maintenance that has ended is still completed. A run may have been killed in its last steps."""
-_EXPIRY_SECONDS = 21 * 86400.0
-"""Seconds after which an entry expires that the server can neither confirm nor contradict: longer than a run that is
-spread over weekly maintenance windows, and shorter than the time until the next month's update."""
 _MAINTENANCE_ENTRIES = (MAINTENANCE, SERVICES, OTHER_SERVICES, UNRECOVERED)
 """Entries that describe the server before a maintenance, and become obsolete with it."""
 _RUNNING_TRANSPORT: ServiceEntry = {"start_type": "auto", "state": "running", RETURNED_TO_SERVICE: True}
@@ -142,7 +139,7 @@ def evaluate_record(session: Session) -> EvaluatedRecord:
 
     obsolete_names = set()
     for name, written_at in _times_of_expiring_entries(entries).items():
-        if written_at and session.host_time() - written_at > _EXPIRY_SECONDS:
+        if written_at and session.host_time() - written_at > EXPIRY_SECONDS:
             obsolete_names.add(name)
     if seconds_since_end is not None and seconds_since_end > _RECENT_SECONDS:
         obsolete_names.update(_MAINTENANCE_ENTRIES)
@@ -179,7 +176,7 @@ def _entries_for_transport(state_file: SavedMaintenance) -> ServerRecord:
 
 
 def _times_of_expiring_entries(entries: ServerRecord) -> dict[str, float | None]:
-    """Return when the entries were written that expire after ``_EXPIRY_SECONDS``, or None if that is unknown.
+    """Return when the entries were written that expire after ``EXPIRY_SECONDS``, or None if that is unknown.
 
     The health before an update expires only if no run has compared it with the health afterwards.
     """

@@ -18,6 +18,7 @@ from ...cmdlets.shell import ExchangeShell
 from ...formats.components import (
     MAINTENANCE_REQUESTER,
 )
+from ...formats.state_files import SavedHealth
 from ...hosts.errors import HostError, Unreadable
 from ...hosts.session import Session
 from ...wording.names import ByName, is_among
@@ -25,7 +26,8 @@ from ...wording.servers import short
 from ..maintenance import dags, standalone_databases
 from ..maintenance.components import ACTIVE, Components
 from ..maintenance.database_moves import copy_not_ready_reason, suspended_copy_message
-from . import certificates, event_errors, health_pages
+from . import certificates, event_errors, health_pages, service_health
+from .service_health import SERVICES
 
 Aspect = dict[str, str]
 HealthReading = dict[str, Aspect | None]
@@ -37,7 +39,7 @@ COPIES = "copies"
 HEALTH = "health"
 EVENTS = "events"
 COMPONENTS = "components"
-ASPECTS = (WEB, DATABASES, COPIES, COMPONENTS, HEALTH, EVENTS)
+ASPECTS = (SERVICES, WEB, DATABASES, COPIES, COMPONENTS, HEALTH, EVENTS)
 _OPTIONAL_COMPONENTS = {"ImapProxy": "MSExchangeImap4", "PopProxy": "MSExchangePop3"}
 """Components that count only if the site runs their service, which does not start by default [V]."""
 UNHEALTHY_STATES = ("Unhealthy", "Degraded")
@@ -70,12 +72,16 @@ class HealthCheck:
     """When Windows was started. Errors of that start count as well."""
     unknown: dict[str, str] = field(default_factory=dict)
     """Aspect -> why it is unknown."""
+    baseline: SavedHealth = field(default_factory=SavedHealth)
+    """The health before the update. It names the services to check."""
 
     def read_status(self, aspects: Iterable[str], since: float) -> HealthReading:
         """Check these aspects. One that cannot be read is unknown, and no error. ``since``: for errors in the logs."""
         readers: dict[str, Callable[[], Aspect]] = {
             EVENTS: lambda: event_errors.read(self.session, since, self.started)
         }
+        if self.baseline.get("found", {}).get(SERVICES):
+            readers[SERVICES] = self._services
         if (shell := self.shell) is not None:
             readers |= {
                 DATABASES: partial(self._databases, shell),
@@ -94,6 +100,9 @@ class HealthCheck:
         except HostError as error:
             self.unknown[aspect] = error.message
             return None
+
+    def _services(self) -> Aspect:
+        return service_health.mail_problems(self.baseline, service_health.read_services(self.session))
 
     def _web(self) -> Aspect:
         pages = health_pages.check_pages(self.address, self.port)

@@ -29,6 +29,8 @@ UPGRADED = 1185
 # The sources are [V] for 5.5 (Q244976: MSExchangeIS Private, MSExchangeIS Public), [R] for 2000, as is the number.
 SOURCES = ("MSExchangeIS Mailbox Store", "MSExchangeIS Public Store", "MSExchangeIS Private", "MSExchangeIS Public")
 STORE = "MSExchangeIS"
+_KEY_MANAGEMENT = "MSExchangeKMS"
+"""It may wait for its password, so it is not waited for as long as a store."""
 _CLOCK_TOLERANCE = 300.0
 DATABASE_UPGRADE_REMEDY = (
     "This is normal while the service is starting and its databases show disk activity. Let it finish. "
@@ -39,9 +41,8 @@ DATABASE_UPGRADE_REMEDY = (
 def starting_services(services: Mapping[str, ServiceFacts]) -> list[str]:
     """Return the services of Exchange that are starting, from the result of ``read_exchange``."""
     of_exchange = ByName(exchange_services())
-    return sorted(
-        name for name, service in services.items() if name in of_exchange and service["state"] == "start_pending"
-    )
+    starting = [name for name, service in services.items() if service["state"] == "start_pending"]
+    return sorted(name for name in starting if name in of_exchange and not is_among(name, [_KEY_MANAGEMENT]))
 
 
 def read_after_startup(

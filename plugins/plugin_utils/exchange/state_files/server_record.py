@@ -97,9 +97,15 @@ def read_entry(session: Session, name: Literal["rotation"]) -> SavedRotation | N
 def read_entry(session: Session, name: str) -> object:
     """Return an entry, or None if there is none. Raises Unreadable if the record is not valid.
 
-    Servers up to Windows Server 2003 have only ``other_services`` and ``rotation``, which their readers check.
+    Servers up to Windows Server 2003 have only ``missing``, and two entries that their readers check:
+    ``other_services`` and ``rotation``.
     """
-    return read_json(session, FORMAT_1_FILES[name]) if session.is_legacy else read_record(session).get(name)
+    if not session.is_legacy:
+        return read_record(session).get(name)
+    entry = read_json(session, FORMAT_1_FILES[name])
+    if name == UNRECOVERED and entry is not None:
+        _check_entries(session, {name: entry})
+    return entry
 
 
 def select_entries(session: Session, record: ServerRecord, names: Container[str]) -> ServerRecord:

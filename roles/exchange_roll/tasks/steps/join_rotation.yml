@@ -2,13 +2,13 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Parameters: exchange_roll_return, exchange_roll_steps.
+# Parameters: exchange_roll_return, exchange_roll_step, exchange_roll_steps.
 
-- name: Check that clients can reach a server with Exchange 2013 or later
+- name: Check that clients can reach the server
   ansible.builtin.include_tasks: run/pool_check.yml
   when:
     - exchange_roll_return is undefined # The way back has checked it.
-    - exchange_roll_turn.shells is defined
+    - exchange_roll_step.phase | default('') != 'put_back' # A front-end returns as it has left.
 
 - name: Put the server back into its load balancer's pool
   ansible.builtin.import_role:

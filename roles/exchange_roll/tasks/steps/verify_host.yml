@@ -4,6 +4,11 @@
 ---
 # Parameters: exchange_roll_step.
 
+# Since Exchange 2013, the end of maintenance mode does this.
+- name: Start the Exchange services that ran before, and did not come back
+  mailops.exchange.service_start:
+  when: exchange_roll_turn.shells is undefined and not exchange_roll_check_mode
+
 # Since Exchange 2013, the build alone shows the update.
 - name: Check that the server has the update and its services run
   mailops.exchange.exchange_info:

@@ -1,0 +1,24 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Action: start the services of Exchange 2003 or earlier that ran before an update, and did not come back."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from ..plugin_utils.actions.action import HostAction, Session
+from ..plugin_utils.exchange.maintenance import incomplete_recovery
+from ..plugin_utils.exchange.servers.service_health import start_what_ran
+from ..plugin_utils.formats.results import Result
+
+
+class ActionModule(HostAction):
+    """Tries each service. The checks that follow decide which of them have to run."""
+
+    def perform(self, session: Session, options: dict[str, Any]) -> Result:
+        """Start the services of the saved list."""
+        # The list counts now, even if no run has seen the installer start.
+        incomplete_recovery.reset_health_baseline(session)
+        started = start_what_ran(session)
+        return {"changed": bool(started), "msg": f"Services that had to be started: {', '.join(started) or 'none'}."}

@@ -1,0 +1,117 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Read the services of Exchange, and start those that ran before an update.
+
+Since Exchange 2013 the end of maintenance mode starts them (``service_snapshot``). Earlier versions have no such mode.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Mapping
+from contextlib import suppress
+from typing import Final
+
+from ...formats.host import ServiceFacts
+from ...formats.state_files import SavedHealth
+from ...formats.states import INACTIVE_STATES
+from ...hosts.errors import Unreadable
+from ...hosts.process_names import running_on
+from ...hosts.session import Session
+from ...updates.service_rules import ServerServices
+from ...updates.serving import CLUSTER_SERVICE, MAIL_SERVICES
+from ...wording.names import is_among
+from ..maintenance import incomplete_recovery
+from ..maintenance.restore_services import SERVICE_ERRORS
+from ..state_files.server_record import OTHER_SERVICES, read_entry
+from .exchange_info import exchange_services
+
+SERVICES: Final = "services"
+"""The aspect of a server's health with the services that mail needs."""
+NOT_RUNNING = "not running"
+_START_SECONDS = 120.0
+"""Seconds after which the next service is started. The checks wait longer for those that have to run."""
+_INSTALLERS = ("setup.exe", "update.exe")
+
+
+def read_services(session: Session, *, front_end: bool = False) -> ServerServices:
+    """Return the services of Exchange. Since Exchange 2013, only those that mail needs."""
+    names = [*exchange_services(), CLUSTER_SERVICE] if session.is_legacy else sorted(MAIL_SERVICES)
+    services: dict[str, ServiceFacts] = {
+        name: {"state": service.state, "start_type": service.start_type}
+        for name, service in session.services(names).items()
+    }
+    return ServerServices(services, modern=not session.is_legacy, front_end=front_end)
+
+
+def was_checked(saved: SavedHealth) -> bool:
+    """Return whether a run has enabled the services since the update, so that a disabled one is somebody's choice."""
+    return SERVICES in saved.get("last", {})
+
+
+def still_wanted(saved: SavedHealth, server: ServerServices) -> dict[str, str]:
+    """Return the saved list of the services that ran, without those that an administrator has disabled since."""
+    ran = saved.get("ran", {})
+    return server.without_disabled(ran) if was_checked(saved) or server.modern else ran
+
+
+def list_to_save(saved: SavedHealth, server: ServerServices, updates: Collection[str]) -> dict[str, str]:
+    """Return the services that run before ``updates``. A rerun keeps those that ran before the first attempt."""
+    is_rerun = not was_checked(saved) or any(key in updates for key in saved.get("updates", ()))
+    return {**server.running(), **(still_wanted(saved, server) if is_rerun else {})}
+
+
+def mail_problems(saved: SavedHealth, server: ServerServices) -> dict[str, str]:
+    """Return the aspect ``SERVICES`` for the services that it had before the update."""
+    not_back = server.not_back(still_wanted(saved, server))
+    return {name: NOT_RUNNING if name in not_back else "" for name in saved.get("found", {}).get(SERVICES) or ()}
+
+
+def start_what_ran(session: Session) -> list[str]:
+    """Enable and start the services of the saved list that did not come back, and return them. Some may have failed."""
+    if session.read_only or not session.is_legacy:
+        return []
+    saved = incomplete_recovery.read_current(session).before
+    if not saved:
+        return []
+    server = read_services(session)
+    ran = still_wanted(saved, server)
+    not_back = server.not_back(ran)
+    if not not_back or _installer_is_running(session):
+        return []
+    stopped_by_run = read_entry(session, OTHER_SERVICES) or {}
+    # The state file is sorted by name, and the table begins with the System Attendant and the store.
+    names = [name for name in exchange_services() if name in not_back and not is_among(name, stopped_by_run)]
+    _enable(session, {name: ran[name] for name in names if server.start_type(name) == "disabled"})
+    started = start_each(session, names)
+    if not was_checked(saved):
+        last = {**saved.get("last", {}), SERVICES: mail_problems(saved, read_services(session))}
+        incomplete_recovery.save_health_baseline(session, {**saved, "last": last})
+    return started
+
+
+def start_each(session: Session, names: Iterable[str]) -> list[str]:
+    """Try to start those of these services that are stopped, one after the other, and return them."""
+    stopped = [name for name, service in session.services(list(names)).items() if service.state in INACTIVE_STATES]
+    for name in stopped:
+        session.progress(f"starting {name}, which ran before the update")
+        try:
+            session.start_service(name, _START_SECONDS)
+        except SERVICE_ERRORS as error:
+            session.progress(error.message)
+    return stopped
+
+
+def _enable(session: Session, start_types: Mapping[str, str]) -> None:
+    for name, start_type in start_types.items():
+        session.progress(f"{name} was left disabled by an installer, and gets its start type back")
+        session.set_start_type(name, "auto" if start_type == "auto" else "manual")
+
+
+def _installer_is_running(session: Session) -> bool:
+    """Return whether an installer runs. It may have stopped the services itself."""
+    with suppress(Unreadable):
+        if programs := running_on(session, _INSTALLERS):
+            session.progress(f"no service is started while {', '.join(programs)} is running")
+            return True
+    return False

@@ -1,0 +1,96 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Decide which services of Exchange have to run after an update: those that ran before it.
+
+The argument ``ran`` is that list: service -> its start type before the update.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+
+from ..formats.host import ServiceFacts
+from ..formats.states import STARTED_STATES
+from ..wording.names import ByName, is_among
+from .serving import CLUSTER_SERVICE, MAIL_SERVICES, MAIL_SERVICES_IN_5_5, MAIL_SERVICES_IN_2000_AND_2003
+
+WEB_SERVICE = "W3SVC"
+_DIRECTORY_OF_5_5 = "MSExchangeDS"
+_MAIL_PROTOCOLS = ("POP3Svc", "IMAP4Svc")
+_STARTED_BY_CLUSTER = (*MAIL_SERVICES_IN_5_5, "MSExchangeES", "MSExchangeKMS")
+"""On a node, these follow their virtual server."""
+
+
+@dataclass(frozen=True)
+class ServerServices:
+    """The services of a server as they are now."""
+
+    services: Mapping[str, ServiceFacts]
+    modern: bool = False
+    front_end: bool = False
+    """True for a front-end of Exchange 2000 or 2003."""
+
+    @property
+    def is_node(self) -> bool:
+        """True for a cluster node up to Exchange 2003."""
+        if self.modern or not is_among(CLUSTER_SERVICE, self.services):
+            return False
+        return self.runs(CLUSTER_SERVICE) or self.start_type(CLUSTER_SERVICE) != "disabled"
+
+    def start_type(self, name: str) -> str | None:
+        """Return the start type of a service, or None if it is unknown."""
+        return ByName(self.services).get(name, {}).get("start_type")
+
+    def runs(self, name: str) -> bool:
+        """Return whether a service runs. Somebody may have paused it."""
+        return ByName(self.services).get(name, {}).get("state") in STARTED_STATES
+
+    def running(self) -> dict[str, str]:
+        """Return the list to save before an update. On a node, only the cluster starts the manual services."""
+        start_types = ("auto",) if self.is_node else ("auto", "manual")
+        left_out = (CLUSTER_SERVICE, *(_STARTED_BY_CLUSTER if self.is_node else ()))
+        return {
+            name: str(self.start_type(name))
+            for name in self.services
+            if self.runs(name) and self.start_type(name) in start_types and not is_among(name, left_out)
+        }
+
+    def for_mail(self, ran: Mapping[str, str]) -> list[str]:
+        """Return the services of the list whose failure keeps the same update off other servers."""
+        needed = (*self._mail_services(), *(_MAIL_PROTOCOLS if self.front_end else ()))
+        return [name for name, start_type in ran.items() if start_type == "auto" and is_among(name, needed)]
+
+    def not_back(self, ran: Mapping[str, str]) -> list[str]:
+        """Return the services of the list that still exist, and do not run."""
+        return [name for name in ran if is_among(name, self.services) and not self.runs(name)]
+
+    def without_disabled(self, ran: Mapping[str, str]) -> dict[str, str]:
+        """Return the list without the services that are disabled now."""
+        return {name: start_type for name, start_type in ran.items() if self.start_type(name) != "disabled"}
+
+    def failed(self, ran: Mapping[str, str] | None) -> list[str]:
+        """Return the automatic services that have to run, and do not. ``ran``: None if no list is known."""
+        demanded = list(self._mail_services())
+        # Since Exchange 2013, the end of maintenance mode evaluates its own, longer list.
+        if ran is not None and not self.modern:
+            in_any_case = () if self.front_end else MAIL_SERVICES_IN_2000_AND_2003
+            demanded = [name for name in demanded if name in in_any_case]
+            demanded += [name for name, start_type in ran.items() if start_type == "auto"]
+        if self.is_node:
+            demanded.append(CLUSTER_SERVICE)
+        return sorted(
+            name
+            for name, service in self.services.items()
+            if is_among(name, demanded) and service["start_type"] == "auto" and service["state"] != "running"
+        )
+
+    def _mail_services(self) -> tuple[str, ...]:
+        if self.modern:
+            return tuple(MAIL_SERVICES)
+        is_5_5 = is_among(_DIRECTORY_OF_5_5, self.services)
+        names = MAIL_SERVICES_IN_5_5 if is_5_5 else MAIL_SERVICES_IN_2000_AND_2003
+        if self.is_node:
+            return tuple(name for name in names if name not in _STARTED_BY_CLUSTER)
+        return (*names, WEB_SERVICE) if self.front_end else names

@@ -1,0 +1,115 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What ran before an update runs after it, and a dead service or a failed mail test counts until it is repaired."""
+
+from __future__ import annotations
+
+from contextlib import AbstractContextManager
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from ansible_collections.mailops.exchange.lab.estate.loader import complete
+from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, Ended, bench
+from ansible_collections.mailops.exchange.tests.lab.health.damaged_estates import in_pool, problems
+
+SP2 = "exchange2003-sp2"
+STORE = "MSExchangeIS"
+RESTARTS = {"setup": {"exit_code": 3010}}
+FRONT_END = {"role": "front_end", "load_balanced": "web"}
+STOPPED = {"state": "stopped", "start_type": "auto"}
+MANUAL = {"state": "running", "start_type": "manual"}
+VERSIONS = pytest.mark.parametrize(
+    ("server", "update"), [(RESTARTS, SP2), ({"product": "se"}, "exchange-2026-10-su")], ids=["2003", "se"]
+)
+
+
+def lab_of(folder: Path, update: str, *faults: dict[str, Any], **hosts: Any) -> AbstractContextManager[Bench]:
+    estate = complete({"update": update, "speed": 0, "weather": "calm", "hosts": hosts})
+    return bench(estate, folder, faults=list(faults), imitated=True)
+
+
+def never_starts(host: str, service: str) -> dict[str, Any]:
+    return {"host": host, "on": f"start {service}", "do": "fail", "times": 999}
+
+
+def watch_installers(lab: Bench) -> list[str]:
+    """Return a list that gets each host on which an installer starts."""
+    hosts: list[str] = []
+    lab.world.observers.append(
+        lambda kind, facts: hosts.append(facts["host"].name) if kind == "installer_started" else None
+    )
+    return hosts
+
+
+def results(run: Ended, check: str) -> list[str]:
+    return [row["result"] for row in run.record["gates"] if row["id"] == check]
+
+
+def test_a_disabled_store_and_a_manual_service_run_again_and_a_stopped_one_stays(tmp_path: Path) -> None:
+    services = {"POP3Svc": MANUAL, "IMAP4Svc": {**MANUAL, "state": "stopped"}}
+
+    def disable_store(kind: str, facts: dict[str, Any]) -> None:
+        if kind == "installer_ended":
+            facts["host"].services[STORE].start_type = "disabled"
+
+    with lab_of(tmp_path, SP2, mbx1={**RESTARTS, "services": services}) as lab:
+        lab.world.observers.append(disable_store)
+        run = lab.run()
+        assert run.outcome == "done", problems(run)
+        assert [lab.world.hosts["mbx1"].service_running(name) for name in (STORE, *services)] == [True, True, False]
+
+
+@VERSIONS
+def test_a_dead_store_holds_the_next_server_until_it_starts(tmp_path: Path, server: Any, update: str) -> None:
+    with lab_of(
+        tmp_path, update, never_starts("ex1", STORE), never_starts("ex2", STORE), ex1=server, ex2=server
+    ) as lab:
+        updated = watch_installers(lab)
+        for _attempt in range(2):
+            run = lab.run()
+            assert run.outcome != "done" and len(updated) == 1, problems(run)
+        lab.world.faults.faults.clear()
+        run = lab.run()
+        assert (run.outcome, sorted(updated)) == ("done", ["ex1", "ex2"]), problems(run)
+        assert lab.world.hosts[updated[0]].service_running(STORE)
+
+
+def test_a_service_that_mail_does_not_need_fails_the_update_and_holds_no_rerun(tmp_path: Path) -> None:
+    with lab_of(tmp_path, SP2, never_starts("mbx2", "MSExchangeMTA"), mbx1={}, mbx2=RESTARTS) as lab:
+        updated = watch_installers(lab)
+        assert (lab.run().outcome, updated) == ("stopped", ["mbx2"])
+        assert (lab.run().outcome, updated) == ("stopped", ["mbx2", "mbx1"])
+        lab.world.hosts["mbx2"].services["MSExchangeMTA"].start_type = "disabled"
+        run = lab.run()
+        assert run.outcome == "done", problems(run)
+
+
+def test_a_front_end_joins_its_pool_only_when_iis_runs(tmp_path: Path) -> None:
+    member = {**FRONT_END, **RESTARTS, "os": "2000", "service_pack": 2}
+    with lab_of(tmp_path, "exchange2000-sp3", never_starts("fe1", "W3SVC"), fe1=member, fe2=member) as lab:
+        updated = watch_installers(lab)
+        for _attempt in range(2):
+            lab.run()
+            assert (in_pool(lab), updated) == (["fe2"], ["fe1"])
+        lab.world.faults.faults.clear()
+        run = lab.run()
+        assert (run.outcome, in_pool(lab)) == ("done", ["fe1", "fe2"]), problems(run)
+
+
+@VERSIONS
+def test_a_failed_mail_test_is_repeated_before_the_next_server(tmp_path: Path, server: Any, update: str) -> None:
+    hosts = {"ex1": server, "ex2": server}
+    estate = {"update": update, "speed": 0, "weather": "calm", "mail_test": "mailtest@contoso.example", "hosts": hosts}
+    faults = [{"host": host, "on": "mail", "do": "stay", "times": 99} for host in hosts]
+    with bench(complete(estate), tmp_path, faults=faults, imitated=True) as lab:
+        updated = watch_installers(lab)
+        for _attempt in range(2):
+            run = lab.run()
+            assert run.outcome != "done" and len(updated) == 1, problems(run)
+        assert results(run, "earlier_health") == ["warning"]
+        lab.world.faults.faults.clear()
+        run = lab.run()
+        assert (run.outcome, sorted(updated)) == ("done", ["ex1", "ex2"]), problems(run)
