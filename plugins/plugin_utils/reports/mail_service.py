@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping
 from typing import Any
 
+from ..dag.dead_partner import stranded_in
 from ..formats.dag import DagFacts
 from ..formats.host import DirectoryServer, HostFacts
 from ..updates.security import is_modern
@@ -45,6 +46,10 @@ class MailService:
         self._databases: dict[str, tuple[str, bool | None]] = {}
         """Database -> the server on which it is active, and whether it is mounted."""
         self._down_members: set[str] = set()
+        """The members whose cluster node or replication service is down."""
+        self._node_states: dict[str, str | None] = {}
+        self._stranded: set[str] = set()
+        """The databases that the run has failed to move off a dead member."""
 
     @property
     def without_stand_in(self) -> set[str]:
@@ -53,8 +58,21 @@ class MailService:
 
     @property
     def dismounted_databases(self) -> list[str]:
-        """The databases that were last read as not mounted, for whatever reason."""
-        return sorted(name for name, (_server, mounted) in self._databases.items() if mounted is False)
+        """The databases that were last read as not mounted, for whatever reason, or as active on a dead member."""
+        return sorted(
+            name
+            for name, (server, mounted) in self._databases.items()
+            if mounted is False or (mounted is None and server in self._down_nodes)
+        )
+
+    @property
+    def has_none_mounted(self) -> bool:
+        """True if databases were read, and none of them is mounted."""
+        return bool(self._databases) and len(self.dismounted_databases) == len(self._databases)
+
+    @property
+    def _down_nodes(self) -> set[str]:
+        return {name for name, state in self._node_states.items() if state == "down"}
 
     def server(self, host: str) -> Server:
         """Return a host with its computer name, if that was read."""
@@ -74,6 +92,7 @@ class MailService:
             self._standalone.add(host)
         if exchange.get("member"):
             self.members.add(host)
+            self._node_states |= {short(name): state for name, state in (facts["nodes"] or {}).items()}
         elif exchange.get("clustered"):
             self.nodes.add(host)
         elif exchange["product"] and not is_modern(exchange):
@@ -107,6 +126,8 @@ class MailService:
             self.databases_read(
                 {name: database for name, database in dag["databases"].items() if not database.get("recovery")}
             )
+            self._node_states |= {name: member.get("node") for name, member in dag["members"].items()}
+            self._down_members -= dag["members"].keys()
             self._down_members |= {name for name, member in dag["members"].items() if member.get("up") is False}
 
     def databases_read(self, databases: Mapping[str, Mapping[str, Any]]) -> None:
@@ -114,6 +135,14 @@ class MailService:
         self._databases |= {
             name: (short(database["active"]), database["mounted"]) for name, database in databases.items()
         }
+        for name, database in databases.items():
+            if database["mounted"]:
+                self._node_states[short(database["active"])] = "up"
+                self._stranded.discard(name)
+
+    def problem_reported(self, message: str) -> None:
+        """Record what a member has found at its return. A refused run reads no database after that."""
+        self._stranded.update(stranded_in(message))
 
     def has_mounted_all(self, host: str) -> bool:
         """Return whether a server was read to have active databases, and all of them mounted."""
@@ -152,13 +181,14 @@ class MailService:
         retired = [host for host, state in states.items() if state is ServerState.RETIRED]
         explained = {self.server(name).computer for name in (*reasons, *retired)}
         failed = {self.server(host).computer for host, state in states.items() if state.is_alarming}
-        failed |= self._down_members
+        failed |= self._down_members | self._down_nodes
         # A single dismounted database on a healthy server may have no users.
-        none_mounted = len(self.dismounted_databases) == len(self._databases)
+        none_mounted = self.has_none_mounted
         for name in self.dismounted_databases:
             server = self._databases[name][0]
             if server not in explained and (none_mounted or server in failed):
                 reasons[name] = _NOT_MOUNTED
+        reasons |= dict.fromkeys(sorted(self._stranded), _NOT_MOUNTED)
         if status and status["none_mounted"] and not reasons:
             reasons = dict.fromkeys(status["dismounted"], _NOT_MOUNTED)
         return reasons

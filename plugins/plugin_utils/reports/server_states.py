@@ -236,10 +236,11 @@ class ServerStates:
         out_since = {host: self._out_since[host] for host in states if self.is_out(host)}
         in_manual_maintenance = _hosts_in(states, ServerState.MANUAL_MAINTENANCE)
         lacks = {host: of_host for host, of_host in self._lacks.items() if of_host and host in states}
+        serving = {host: state for host, state in states.items() if not (status and host in status["away"])}
         covered = [
             host
-            for host in lacks
-            if self._lacks_only_incoming_mail(host, status) and self.mail.has_partner_for_incoming_mail(host, states)
+            for host in states
+            if self._lacks_only_incoming_mail(host, status) and self.mail.has_partner_for_incoming_mail(host, serving)
         ]
         unrecovered = {
             host: self._not_recovered[host]
@@ -279,9 +280,12 @@ class ServerStates:
 
     def _lacks_only_incoming_mail(self, host: str, status: EstateStatus | None) -> bool:
         """Return whether every reading of a server shows Front End Transport as its only fault."""
-        if self._states[host] not in (ServerState.STOPPED, ServerState.NOT_RECOVERED):
+        if self._states[host] is ServerState.IN_SERVICE:
+            missing = []
+        elif self._states[host] in (ServerState.STOPPED, ServerState.NOT_RECOVERED) and self._lacks.get(host):
+            missing = [*self._lacks[host].services, *filter(None, [self._not_recovered[host]])]
+        else:
             return False
-        missing = [*self._lacks[host].services, *filter(None, [self._not_recovered[host]])]
         if at_end := status and status["servers"].get(host):
             if at_end["service"] == "out":
                 return False

@@ -117,11 +117,12 @@ def _gaps_outside_pool(steps: Iterable[Step], spans: Mapping[int, Span], run_sta
     since = None if plans_to_leave else run_started
     for step in steps:
         span = spans.get(step["index"])
-        if span is None or not span.done:
+        if span is None:
             continue
         if step["step"] == "leave_rotation":
-            since = span.ended
-        elif step["step"] == JOIN_POOL and since is not None:
+            # A member that is left draining gets no new clients, either.
+            since = span.ended if span.done else span.began
+        elif step["step"] == JOIN_POOL and since is not None and span.done:
             return [Gap(since, span.ended)]
     return [] if since is None else [Gap(since, None)]
 

@@ -176,11 +176,11 @@ def test_a_partner_whose_service_is_stopped_is_no_cover(tmp_path: Path) -> None:
 
 
 def test_a_service_that_stops_after_the_plan_counts_too(tmp_path: Path) -> None:
-    with lab_of(pair({}), tmp_path) as lab:
+    with lab_of(pair({}, dags={}), tmp_path) as lab:
         when_partner_is_read(lab, 1, lambda: stop_service(lab, "ex1", FRONT_END))
         run = lab.run()
         type_commands(lab, "ex1", [f"Start-Service {FRONT_END}"])
-        assert check_of(run) == "passed"
+        assert (check_of(run), run.record["no_mail"]) == ("passed", {})
         assert_stays_in_service(lab, run, FRONT_END)
 
 

@@ -209,3 +209,14 @@ def test_the_digest_of_the_first_installation_does_not_approve_the_second(tmp_pa
 def test_a_maintenance_without_a_limit_is_not_advised_again(tmp_path: Path) -> None:
     with operator_of(SINGLE, tmp_path) as operator:
         assert operator.type("maintenance").command == "maintenance --limit SERVER"
+
+
+def test_an_advised_limit_hides_no_database_on_a_dead_member(tmp_path: Path) -> None:
+    with server_in("interrupted", "member", tmp_path) as lab:
+        with lab.world.clock.lock:
+            lab.world.hosts["ex1"].crash(comes_back=False)
+        wait(lab, 1200)
+        record = lab.run(limit=["ex2"]).record
+        with lab.world.clock.lock:
+            dismounted = [database.name for database in lab.world.referee.witness.without_mail()]
+        assert dismounted and sorted(record["no_mail"]) == sorted(dismounted)

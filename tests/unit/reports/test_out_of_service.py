@@ -12,6 +12,7 @@ from typing import Any
 
 import pytest
 
+from ansible_collections.mailops.exchange.plugins.plugin_utils.dag.dead_partner import StrandedDatabase
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import read_host_facts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.data_format import read_record
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.folder import RecordFolder
@@ -252,3 +253,29 @@ def test_a_server_that_is_not_read_keeps_its_state_from_the_last_record(tmp_path
         LATER, out_of_service_since=folder.out_of_service_since(), earlier_states=folder.out_of_service_states()
     )
     assert record.to_dict()["server_states"] == {"ex2": state}
+
+
+@pytest.mark.parametrize(
+    ("readings", "no_mail"),
+    [
+        pytest.param([("down", None)], ["A"], id="dead"),
+        pytest.param([("up", None)], [], id="only_replication_is_stopped"),
+        pytest.param([("down", None), ("up", True)], [], id="returned"),
+    ],
+)
+def test_a_database_has_no_mail_while_its_server_is_down(readings: list[Any], no_mail: list[str]) -> None:
+    record = Record(AT)
+    for node, mounted in readings:
+        databases = {"A": {"active": "EX1", "mounted": mounted}, "B": {"active": "EX2", "mounted": True}}
+        members = {"EX1": {"up": bool(mounted), "node": node}}
+        record.servers.dags_read({"DAG1": {"members": members, "databases": databases}})
+    assert list(record.to_dict()["no_mail"]) == no_mail
+
+
+def test_a_stranded_database_has_no_mail_until_it_is_read_as_mounted() -> None:
+    record = Record(AT)
+    problems = [StrandedDatabase(name, "EX1", "EX2", 3, "refused").problem for name in ("A", "Sales 2")]
+    record.follow_up_tasks_reported("; ".join(problems))
+    assert list(record.to_dict()["no_mail"]) == ["A", "Sales 2"]
+    record.databases_seen({"A": {"active": "EX1", "mounted": True}})
+    assert list(record.to_dict()["no_mail"]) == ["Sales 2"]

@@ -5,10 +5,12 @@
 
 from __future__ import annotations
 
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
 
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.recording.running_tasks import RunningTasks
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.last_lines.summary import summary
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.documents import render_plan_files
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.runbook import runbook
@@ -197,3 +199,48 @@ def test_a_step_has_its_time_its_server_and_its_number() -> None:
     assert step_announcement(step, "22:48", ["mailbox1"]) == "22:48 ex1       3/10 Restart ex1"
     assert step_announcement(step, "") == "ex1  3/10 Restart ex1"
     assert step_announcement({"host": "ex1", "step": "restart_host"}, "22:48") == ""
+
+
+def before_the_pool_drains() -> Record:
+    record = rolled(with_set(World(), "in", "in"), steps=0)
+    for step in record.plan["steps"]:
+        if step["phase"] == "prepare":
+            record.step_done(step["host"], result_of(step, 0), BEGIN)
+    return record
+
+
+@pytest.mark.parametrize(
+    "task",
+    [
+        SimpleNamespace(action="mailops.exchange.nlb_node", args={"state": "out"}),
+        SimpleNamespace(action="ansible.builtin.uri", get_vars=lambda: {"load_balancing_hook": "leave"}),
+    ],
+    ids=["nlb", "custom_tasks"],
+)
+def test_a_pool_is_out_if_the_run_ends_while_all_members_drain(task: Any) -> None:
+    record = before_the_pool_drains()
+    running = RunningTasks()
+    running.started("web1", task, at(1))
+    running.started("web2", task, at(2))
+    running.cut_off(record)
+    assert record.to_dict()["sets"]["web"]["outages"] == [{"from": at(2), "to": None}]
+    assert record.to_dict()["out_of_service"] == {"web1": at(1), "web2": at(2)}
+
+
+def test_a_member_that_is_back_in_its_pool_does_not_drain() -> None:
+    record = rolled(with_set(World(), "in"))
+    record.cut_off_while_draining("web1", at(1))
+    assert record.to_dict()["out_of_service"] == {}
+
+
+def test_a_failed_drain_is_an_outage() -> None:
+    record = before_the_pool_drains()
+    for step in record.plan["steps"]:
+        if step["step"] == "leave_rotation":
+            record.step_done(step["host"], result_of(step, 1), BEGIN, status="failed")
+    assert ended(record)["sets"]["web"]["outages"] == [{"from": at(1), "to": None}]
+
+
+def test_after_a_kill_the_downtime_is_unknown_unless_packages_were_still_copied() -> None:
+    assert before_the_pool_drains().to_dict()["sets"]["web"]["not_known"]
+    assert "not_known" not in rolled(with_set(World(), "in", "in"), steps=0).to_dict()["sets"]["web"]

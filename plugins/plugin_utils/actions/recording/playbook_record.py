@@ -132,6 +132,7 @@ class PlaybookRecord:
             return []
         if status in ("failed", "unreachable"):
             self._failed_in_play.add(host)
+            self.running.failed(host)
         if failed_items := self._failed_items.pop(task_of_host(result), []):
             return [(item, "ignored" if status == "ok" else status) for item in failed_items]
         has_loop = bool(getattr(result_attribute(result, "task"), "loop", None))

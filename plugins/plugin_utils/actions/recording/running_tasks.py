@@ -27,6 +27,8 @@ class RunningTasks:
         # Host -> when it has begun
         self._entering_maintenance: dict[str, str] = {}
         self._installing: dict[str, str] = {}
+        # Leaving a pool may take several tasks, so this outlasts them. The record knows whether the step has ended.
+        self._draining: dict[str, str] = {}
 
     def started(self, host: str, task: Any, at: str) -> None:
         """Save what a task does. Ansible also starts the tasks that it then skips."""
@@ -39,6 +41,12 @@ class RunningTasks:
             self._entering_maintenance[host] = at
         if action == "update_install" and task.args.get("state") not in ("observed", "cleared"):
             self._installing[host] = at
+        if _leaves_pool(action, task):
+            self._draining.setdefault(host, at)
+
+    def failed(self, host: str) -> None:
+        """Leave it to the results of the way back to show whether a host is in its pool."""
+        self._draining.pop(host, None)
 
     def ended(self, host: str) -> None:
         """Forget the task of a host."""
@@ -48,7 +56,16 @@ class RunningTasks:
 
     def cut_off(self, record: Record) -> None:
         """Add to a record what the tasks may have done already."""
+        for host, at in self._draining.items():
+            record.cut_off_while_draining(host, record.time(at))
         for host, at in self._entering_maintenance.items():
             record.cut_off_while_leaving(host, record.time(at))
         for host, at in self._installing.items():
             record.cut_off_while_installing(host, record.time(at))
+
+
+def _leaves_pool(action: str, task: Any) -> bool:
+    """Return whether a task takes its host out of a pool: by our module, or as one of the site's tasks for that."""
+    if action:
+        return action == "nlb_node" and task.args.get("state") == "out"
+    return bool(task.get_vars().get("load_balancing_hook") == "leave")

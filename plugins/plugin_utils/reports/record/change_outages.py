@@ -167,6 +167,12 @@ def track_pool(members: Iterable[str], servers: Mapping[str, OutageHistory]) -> 
     return pool
 
 
+def find_doubt_in_pool(members: Iterable[str], servers: Mapping[str, OutageHistory]) -> str:
+    """Return why all members of a pool may be out of service without a step that says so, or an empty text."""
+    histories = [servers.get(host, OutageHistory()) for host in members]
+    return NO_RESULT if all(history.is_out or history.not_known == NO_RESULT for history in histories) else ""
+
+
 def track_clients(name: str, runs: Sequence[ChangeRecord], servers: Mapping[str, OutageHistory]) -> OutageHistory:
     """Return when the last servers for some clients were out of service, in the runs that found no cover for them."""
     entries = [run["clients"][name] for run in runs if name in run["clients"]]

@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Mapping
 from typing import Any
 
+from ...formats.states import OUT_OF_POOL
 from ...updates.serving import ServiceFaults
 from ...wording.lists import summarise_names
 from ..data_format import EstateStatus, GroupStatus, ServerStatus
@@ -155,7 +156,7 @@ def _may_be_in_service(servers: Mapping[str, ServerStatus], host: str) -> bool:
     server = servers.get(host)
     if server is None or server["problem"]:
         return True
-    return server["exchange"] == "running" and server["rotation"] != "out" and server["service"] != "out"
+    return server["exchange"] == "running" and server["rotation"] not in OUT_OF_POOL and server["service"] != "out"
 
 
 def estate_status_lines(status: EstateStatus | None) -> list[str]:
@@ -239,7 +240,7 @@ def _describe_server(server: ServerStatus) -> str:
         parts.append("IN MAINTENANCE MODE")
     if server.get("unreached"):
         parts.append(f"clients cannot reach {', '.join(server['unreached'])}")
-    if server["rotation"] == "out":
+    if server["rotation"] in OUT_OF_POOL:
         parts.append("out of the rotation")
     if server["stopped"]:
         parts.append(f"still stopped: {', '.join(server['stopped'])}")

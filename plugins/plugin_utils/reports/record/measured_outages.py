@@ -35,6 +35,8 @@ class RunSoFar:
     """All steps, also those of earlier plans."""
     steps_of_plan: Sequence[RecordedStep]
     """The steps since the current plan was made."""
+    cut_off_steps: Mapping[int, Span]
+    """The steps that have taken effect, but have no result, by their indexes."""
     seen_running: Mapping[str, str]
     """Server -> when the status after a stop has shown it running."""
 
@@ -134,7 +136,7 @@ def _step_spans(run: RunSoFar) -> dict[int, Span]:
         for step in run.plan["steps"]
         if step["step"] in (END_MAINTENANCE, JOIN_POOL)
     }
-    spans = {}
+    spans = dict(run.cut_off_steps)
     for step in run.steps_of_plan:
         index = step.get("index")
         if index is None:

@@ -143,6 +143,8 @@ def _find_next_steps(plan: Plan, taken: Iterable[RecordedStep]) -> dict[str, lis
         last_index[step["host"]] = max(last_index.get(step["host"], -1), step.get("index", -1))
     next_steps: dict[str, list[str]] = {}
     for wave in plan["waves"]:
+        if _waits_for_copy(plan, wave, last_index):
+            return next_steps
         is_complete = True
         for host in wave:
             for planned in turn_steps(plan["turns"][host]):
@@ -159,6 +161,15 @@ def _find_next_steps(plan: Plan, taken: Iterable[RecordedStep]) -> dict[str, lis
         if planned["phase"] == "finish" and planned["index"] > last_index.get(planned["host"], -1):
             next_steps.setdefault(planned["host"], []).append(planned["step"])
     return next_steps
+
+
+def _waits_for_copy(plan: Plan, wave: Sequence[str], last_index: Mapping[str, int]) -> bool:
+    """Return whether a wave cannot have begun, because one of its servers is still getting its package."""
+    first = min((step["index"] for host in wave for step in turn_steps(plan["turns"][host])), default=0)
+    if any(index >= first for index in last_index.values()):
+        return False
+    copies = (step for step in plan["steps"][:first] if step["step"] == "stage_package" and step["host"] in wave)
+    return any(step["index"] > last_index.get(step["host"], -1) for step in copies)
 
 
 def _find_locations(plan: Plan, taken: Iterable[RecordedStep]) -> dict[str, Location]:

@@ -45,7 +45,7 @@ from ..recorded_steps import short_turns, step_from_result, step_sort_key, unpla
 from ..rollback import describe_rollback, planned_hosts_by_update, updated_hosts_by_update
 from ..scrub import scrub
 from ..server_states import UNKNOWN_TIME, ServerStates, maintenance_step
-from ..service_gaps import STOPPING_STEPS, Gap, tools_only_hosts
+from ..service_gaps import STOPPING_STEPS, Gap, Span, tools_only_hosts
 from ..times import parse_time, timestamp_or_default, to_timestamp
 from . import final_state
 from .earlier_runs import History
@@ -147,6 +147,7 @@ class Record:
         """The steps since the current plan was made."""
         self._service_steps: list[RecordedStep] = []
         """The steps, and between them each begin and end of maintenance mode that is no step of a plan."""
+        self._cut_off_steps: dict[int, Span] = {}
         self._has_unplanned_change = False
         self._problems = RunProblems()
         self._reported_tasks: list[str] = []
@@ -297,6 +298,14 @@ class Record:
             self._outages.found_out_since[host] = at
             self.servers.taken_out(host, at, for_update=bool(self._plan["steps"]))
 
+    def cut_off_while_draining(self, host: str, at: str) -> None:
+        """Record that the run ends while a server leaves its pool. It has got no new client since ``at``."""
+        for step in self._plan["steps"]:
+            is_leaving = step["host"] == host and step["step"] == "leave_rotation"
+            if is_leaving and step["index"] not in self.taken_steps and not self.check_mode:
+                self._cut_off_steps[step["index"]] = Span(at, at, done=False)
+                self.servers.taken_out(host, at, for_update=True)
+
     def cut_off_while_installing(self, host: str, at: str) -> None:
         """Record that the run ends during an installation. Up to Exchange 2003, that may be what stops a server."""
         if not self.check_mode and host in self.servers.mail.stopped_by_setup:
@@ -388,6 +397,7 @@ class Record:
 
         refusal: the run has refused to begin (no plan, or a failed check). rule: the rule that holds the host back.
         """
+        self.servers.mail.problem_reported(msg)
         failure = {"host": host, "what": msg or "A task failed without a message.", "remedy": remedy, "rule": rule}
         return self._problems.add_failure(failure, problems, is_refusal=refusal)
 
@@ -401,6 +411,7 @@ class Record:
             task = scrub(str(text))
             if task and task not in self._reported_tasks:
                 self._reported_tasks.append(task)
+                self.servers.mail.problem_reported(task)
 
     def mail_tested(self, rows: Any, at: str) -> None:
         """Record the results of test messages. A later result of a server replaces an earlier one."""
@@ -478,7 +489,8 @@ class Record:
                 # It may have upgraded itself since the directory was read.
                 virtual_servers[name].pop("version_shown", None)
         if status:
-            status = {**status, "away": list(states["no_mail"])}
+            none_mounted = status["none_mounted"] or self.servers.mail.has_none_mounted
+            status = {**status, "away": list(states["no_mail"]), "none_mounted": none_mounted}
         record: ChangeRecord = {
             "format": FORMAT,
             "outcome": outcome,
@@ -545,6 +557,7 @@ class Record:
             check_mode=self.check_mode,
             steps=self._steps,
             steps_of_plan=self._steps_of_plan,
+            cut_off_steps=self._cut_off_steps,
             seen_running={
                 host: at for host, at in self._statuses.seen_running().items() if not self.servers.is_out(host)
             },

@@ -162,6 +162,8 @@ def _join_outages(
                 history = OutageHistory(outages, server_histories[name].not_known)
             else:
                 history = OutageHistory(entries[-1]["outages"])
+                if kind == "sets" and not history.is_out:
+                    history.mark_incomplete(change_outages.find_doubt_in_pool(entries[-1]["hosts"], server_histories))
             if whole["missing_before"]:
                 history.not_known = change_outages.NO_RECORD
             joined[name] = change_outages.join_availability(entries, history)
