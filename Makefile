@@ -82,10 +82,11 @@ lint: .venv/dev.ready ## ruff, mypy, and shellcheck and actionlint where they ar
 	@! command -v shellcheck >/dev/null || shellcheck $(SCRIPTS)
 	@! command -v actionlint >/dev/null || actionlint .github/workflows/*.yml
 
-generate: .venv/dev.ready ## Write the settings into the manual and the roles' pages, and the list of steps into the record's schema
+generate: .venv/dev.ready ## Write the lists of settings, steps, roles and modules into the pages and the schema
 	@$(PY) tests/utils/settings_table.py
 	@$(PY) tests/utils/role_pages.py
 	@$(PY) tests/utils/step_list.py
+	@$(PY) tests/utils/folder_indexes.py
 
 build: copy ## The artifact and its SHA-256, in build/
 	@rm -f build/mailops-exchange-*

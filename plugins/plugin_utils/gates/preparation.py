@@ -1,10 +1,7 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The preflight check on the preparation of Active Directory for cumulative updates of Exchange 2013 and later.
-
-Requirement: D8 in docs/development/exchange-today.md.
-"""
+"""The preflight check on the preparation of Active Directory for cumulative updates of Exchange 2013 and later."""
 
 from __future__ import annotations
 

@@ -4,8 +4,6 @@
 """The preflight checks on prerequisites of updates for Exchange 2013 and later, without which setup fails.
 
 The prerequisites are in data/setup.yml.
-
-Requirement: D12 in docs/development/exchange-today.md.
 """
 
 from __future__ import annotations

@@ -2,10 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The first step of a plan, if Active Directory has to be prepared for a cumulative update.
-
-Requirement: D8 in docs/development/exchange-today.md.
-"""
+"""The first step of a plan, if Active Directory has to be prepared for a cumulative update."""
 
 from __future__ import annotations
 

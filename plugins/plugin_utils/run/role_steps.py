@@ -119,7 +119,7 @@ class Section(TypedDict):
 class _Slot(NamedTuple):
     """The place of a step in a procedure. The same step of another host has the same slot."""
 
-    step: StepName
+    step: str
     update: str
     repetition: int
 

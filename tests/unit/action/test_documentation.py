@@ -81,12 +81,6 @@ def test_the_group_shell_has_the_modules_that_take_the_options_of_the_shell() ->
     assert runtime["action_groups"]["shell"] == [name for name in NAMES if options <= specification(name).keys()]
 
 
-def test_the_reference_lists_all_modules_that_are_not_internal() -> None:
-    page = (ROOT / "docs/reference.md").read_text(encoding="utf-8").partition("\n## Modules\n")[2].partition("\n## ")[0]
-    listed = re.findall(r"`(\w+)`", "".join(line for line in page.splitlines() if line.startswith("|")))
-    assert sorted(listed) == PUBLIC
-
-
 @pytest.mark.parametrize("name", NAMES)
 def test_options_are_the_same(name: str) -> None:
     assert rules_of(documented_options(name), "suboptions") == rules_of(specification(name), "options")

@@ -15,9 +15,16 @@ from pathlib import Path
 import pytest
 
 from ansible_collections.mailops.exchange.tests.unit.sources import make_targets
+from ansible_collections.mailops.exchange.tests.utils.folder_indexes import indexes
 
 ROOT = Path(__file__).resolve().parents[3]
-PAGES = [*ROOT.glob("*.md"), *ROOT.glob("docs/**/*.md"), *ROOT.glob("roles/*/README.md")]
+PAGES = [
+    *ROOT.glob("*.md"),
+    *ROOT.glob("docs/**/*.md"),
+    *ROOT.glob("roles/**/README.md"),
+    ROOT / "playbooks/README.md",
+    ROOT / "plugins/README.md",
+]
 NAMED = {
     r"ansible-playbook (?:[^|`\n]* )?mailops\.exchange\.(\w+)": "playbooks/{}.yml",
     r"ansible-doc (?:-t module )?mailops\.exchange\.(\w+)": "plugins/modules/{}.py",
@@ -66,6 +73,16 @@ def test_the_readme_leads_to_every_page() -> None:
             links = re.findall(r"\]\(\s*([^)#\s:]+\.md)", page.read_text(encoding="utf-8"))
             ahead += [(page.parent / link).resolve() for link in links]
     assert sorted(set(ROOT.glob("docs/**/*.md")) - seen) == []
+
+
+def test_the_indexes_of_roles_and_modules_are_current() -> None:
+    for path, text in indexes().items():
+        assert path.read_text(encoding="utf-8") == text, "run make generate"
+
+
+def test_the_index_of_playbooks_is_complete() -> None:
+    index = (ROOT / "playbooks/README.md").read_text(encoding="utf-8")
+    assert [path.stem for path in ROOT.glob("playbooks/*.yml") if f"`{path.stem}`" not in index] == []
 
 
 def test_the_list_of_gates_is_complete() -> None:

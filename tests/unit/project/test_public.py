@@ -33,7 +33,7 @@ def load(path: Path) -> Any:
 
 PUBLIC = load(ROOT / "docs/public.yml")
 RELEASES = {path.stem: load(path) for path in sorted((Path(__file__).parent / "released").glob("*.yml"))}
-ROLES = sorted(path.name for path in (ROOT / "roles").iterdir())
+ROLES = sorted(path.name for path in ROOT.glob("roles/*/"))
 each_release = pytest.mark.parametrize("release", RELEASES.values(), ids=list(RELEASES))
 
 
