@@ -22,7 +22,7 @@ SPECS = ROOT / "roles" / "exchange_roll" / "meta" / "argument_specs.yml"
 # Pages for settings of all versions, and for those of Exchange 5.5, 2000 and 2003 only.
 GUIDES = (ROOT / "docs" / "reference.md", ROOT / "docs" / "exchange-2003" / "reference.md")
 PUBLIC = ROOT / "docs" / "public.yml"
-ROW = re.compile(r"^[|*] `(mailops_exchange_\w+)` [|(].*$", re.MULTILINE)
+ROW = re.compile(r"^\* `(mailops_exchange_\w+)` \(.*$", re.MULTILINE)
 SENTENCE_END = re.compile(r"(?<=\.) ")
 
 
@@ -49,19 +49,14 @@ def scope(name: str) -> str:
     )
 
 
-def row(line: str, name: str, option: dict[str, Any]) -> str:
+def row(name: str, option: dict[str, Any]) -> str:
     """Return the line of a setting anew: name, default, scope and description."""
     default = option.get("default")
     written = f"[{', '.join(default)}]" if isinstance(default, list) else default
     shown = "none" if default is None else f"`{str(default).lower() if isinstance(default, bool) else written}`"
     text = re.sub(r"[CMV]\(([^)]*)\)", r"`\1`", option["description"])
-    if line.startswith("*"):
-        facts = scope(name) if default in (None, []) else f"{shown}, {scope(name)}"
-        return f"* `{name}` ({facts}): {SENTENCE_END.split(text)[0]}"
-    others = [f"`{choice}`" for choice in option.get("choices", ()) if choice != default and f"`{choice}`" not in text]
-    if others:
-        text += f" Also {' or '.join(filter(None, [', '.join(others[:-1]), others[-1]]))}."
-    return f"| `{name}` | {shown} | {scope(name)} | {text} |"
+    facts = scope(name) if default in (None, []) else f"{shown}, {scope(name)}"
+    return f"* `{name}` ({facts}): {SENTENCE_END.split(text)[0]}"
 
 
 def without_row() -> set[str]:
@@ -81,10 +76,10 @@ def renewed(guides: list[str]) -> list[str]:
         if name in without_row():
             continue
         if not any(name in ROW.findall(guide) for guide in guides):
-            place = re.compile(rf"^([|*]) `{before}` ([|(]).*\n", re.MULTILINE)
-            guides = [place.sub(rf"\g<0>\1 `{name}` \2\n", each) for each in guides]
+            place = re.compile(rf"^\* `{before}` \(.*\n", re.MULTILINE)
+            guides = [place.sub(rf"\g<0>* `{name}` (\n", each) for each in guides]
         before = name
-    return [ROW.sub(lambda at: row(at[0], at[1], known[at[1]]) if at[1] in known else "", each) for each in guides]
+    return [ROW.sub(lambda at: row(at[1], known[at[1]]) if at[1] in known else "", each) for each in guides]
 
 
 def with_public_settings(text: str) -> str:
