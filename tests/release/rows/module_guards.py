@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from dataclasses import replace
 
 from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench
 from ansible_collections.mailops.exchange.tests.lab.driven.topologies import ESTATES
@@ -40,11 +41,9 @@ def stop_iis_of_fe2(start_type: str) -> Callable[[Bench], None]:
 ROWS = {
     "a_node_of_each_cluster_stops": row(TWO_CLUSTERS, "n2,m2", [STOP]),
     "a_condition_selects_one_node": row(THREE_NODES, "n2,n3", [{**STOP, "when": "inventory_hostname == 'n3'"}]),
-    "two_nodes_are_to_stop": row(
-        THREE_NODES,
-        "n2,n3",
-        [{**STOP, "check_mode": True}],
-        Intended("1.6.0", "Both nodes would have left their cluster.", {"own: exit": 2}),
+    "two_nodes_are_to_stop": replace(
+        row(THREE_NODES, "n2,n3", [{**STOP, "check_mode": True}]),
+        intended=[Intended("1.6.0", "Both nodes would have left their cluster.", {"own: exit": 2})],
     ),
     "windows_installer_is_idle": row(
         {**SERVER, "hosts": {"mbx1": {"services": {"MSIServer": "running"}}}},
