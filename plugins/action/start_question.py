@@ -11,11 +11,12 @@ from typing import Any
 from ansible import context
 from ansible.utils.vars import load_extra_vars
 
-from ..plugin_utils.actions import questions, reinstall_request
+from ..plugin_utils.actions import reinstall_request
 from ..plugin_utils.actions.action import ControlAction
 from ..plugin_utils.actions.awx import awx_variable
 from ..plugin_utils.actions.playbook_starts import is_our_playbook
 from ..plugin_utils.actions.run_window import window_of_run
+from ..plugin_utils.actions.terminal import Terminal, foreground_terminal
 from ..plugin_utils.actions.user import scheduler
 from ..plugin_utils.formats.host import read_hosts
 from ..plugin_utils.formats.incoming import read_as
@@ -30,30 +31,36 @@ class ActionModule(ControlAction):
 
     def perform_here(self, options: dict[str, Any]) -> dict[str, Any]:
         """Ask, if a person has started a new update."""
-        is_decided = options["settled"] or options["approved_digest"] or options["returned"]
-        question = "" if is_decided or not self._is_typed_at_terminal() else self._question(options)
-        if question:
-            answer = questions.ask_once(question, start_question.SECONDS_TO_ANSWER)
-            if refusal := start_question.refusal_for(answer):
-                return {"failed": True, "refused": True, "msg": refusal}
+        is_decided = options["settled"] or options["approved_digest"]
+        terminal = foreground_terminal()
+        if terminal and not is_decided and self._is_started_by_person() and (refusal := self._ask(terminal, options)):
+            return {"failed": True, "refused": True, "msg": refusal}
         return {"settled": True, "msg": "The update may start."}
 
-    def _is_typed_at_terminal(self) -> bool:
-        """Return whether a person has started playbooks of this collection, and can answer."""
+    def _is_started_by_person(self) -> bool:
+        """Return whether a person has started playbooks of this collection."""
         extra_vars = load_extra_vars(self._loader)
         # A job of AWX has a pseudo-terminal, too.
         if awx_variable(extra_vars, "job_id") or scheduler(extra_vars) or os.environ.get(run_folder.VARIABLE):
             return False
-        return questions.has_terminal() and all(is_our_playbook(str(name)) for name in context.CLIARGS["args"])
+        return all(is_our_playbook(str(name)) for name in context.CLIARGS["args"])
 
-    def _question(self, options: dict[str, Any]) -> str:
-        """Return the question, or an empty text if this run does not ask."""
+    def _ask(self, terminal: Terminal, options: dict[str, Any]) -> str:
+        """Ask, or say why not. Return why the run does not start, or an empty text."""
         hosts = read_hosts(options["hosts"], "hosts")
-        if start_question.has_unfinished_server(hosts):
-            return ""
+        is_unfinished = options["returned"] or start_question.has_unfinished_server(hosts)
         if planned := options["planned"]:
-            schedule = read_as(Schedule, planned["schedule"], "schedule")
-            return start_question.about_plan(read_plan(planned["plan"], "plan"), schedule)
-        start, _end, _length = window_of_run(self._task_variables).texts()
-        again = reinstall_request.is_requested(self._task_variables)
-        return start_question.before_wait(list(hosts), options["updates"], start, again=again)
+            plan = read_plan(planned["plan"], "plan")
+            is_unfinished = is_unfinished or plan["resumes"]
+            question = start_question.about_plan(plan, read_as(Schedule, planned["schedule"], "schedule"))
+        else:
+            start, _end, _length = window_of_run(self._task_variables).texts()
+            again = reinstall_request.is_requested(self._task_variables)
+            question = start_question.before_wait(list(hosts), options["updates"], start, again=again)
+        if question is None:
+            return ""
+        if not is_unfinished and (terminal.shows_output or options["always"]):
+            return start_question.ask(question, terminal.read_answer)
+        reason = start_question.UNFINISHED if is_unfinished else start_question.REDIRECTED
+        terminal.write(f"{question.describe_skipping(reason)}\n")
+        return ""

@@ -33,6 +33,11 @@ DOCUMENTATION:
       description:
         - The digest of the approved plan, which takes the place of the answer.
       type: str
+    always:
+      description:
+        - Whether to ask although the output is redirected.
+      type: bool
+      default: false
     settled:
       description:
         - Whether an earlier task of this command has asked, or has decided not to.

@@ -12,15 +12,13 @@ import os
 import subprocess
 import sys
 from collections.abc import Callable
-from contextlib import suppress
-from pathlib import Path
 from typing import TypeVar
 
 from ansible.errors import AnsiblePromptInterrupt, AnsiblePromptNoninteractive
 from ansible.utils.display import Display
 
 from ..hosts.errors import HostError, Refused
-from ..wording.wrapping import wrap_text
+from .terminal import Terminal, foreground_terminal
 
 _Answer = TypeVar("_Answer")
 
@@ -28,6 +26,7 @@ MOST_ATTEMPTS = 10
 _SECONDS_TO_ANSWER = 3600
 _CANCELLED = "the questions were cancelled, and nothing was changed"
 # Ctrl-C and the alarm raise KeyboardInterrupt, after which readline restores the terminal.
+# Ctrl-Z is turned off: it would stop only Ansible, and readline would take the keys of the shell.
 _READ_LINE = """
 import contextlib, os, signal, sys, termios
 with contextlib.suppress(ImportError):
@@ -37,39 +36,19 @@ signal.signal(signal.SIGALRM, signal.default_int_handler)
 signal.alarm(int(seconds))
 sys.stdin.reconfigure(errors="surrogateescape")
 termios.tcflush(0, termios.TCIFLUSH)
-print(text)
+modes = termios.tcgetattr(0)
+keys = list(modes[-1])
+keys[termios.VSUSP] = os.fpathconf(0, "PC_VDISABLE")
 try:
+    termios.tcsetattr(0, termios.TCSANOW, [*modes[:-1], keys])
+    print(text)
     os.write(int(pipe), os.fsencode(input(prompt))[:50_000])
 except (KeyboardInterrupt, EOFError):
     print()
     sys.exit(1)
+finally:
+    termios.tcsetattr(0, termios.TCSANOW, modes)
 """
-
-
-def _keep_terminal() -> tuple[int, int] | None:
-    """Return copies of the input and the output, if both are the terminal in whose foreground Ansible runs."""
-    with suppress(OSError):
-        if os.tcgetpgrp(0) == os.tcgetpgrp(1) == os.getpgrp():
-            return os.dup(0), os.dup(1)
-    return None
-
-
-# ansible-playbook loads an action before it forks the worker, which then gives up its standard streams.
-_TERMINAL = _keep_terminal()
-_ANSIBLE_PROCESS = os.getpid()
-
-
-def has_terminal() -> bool:
-    """Return whether input and output are the terminal, and Ansible still runs in its foreground."""
-    return _TERMINAL is not None and not _is_in_background(_TERMINAL[0])
-
-
-def ask_once(question: str, seconds: int) -> str | None:
-    """Return the line that the user types after the question is shown. None if none comes in time."""
-    if _TERMINAL:
-        with suppress(Refused):
-            return _edit_line(question, *_TERMINAL, seconds)
-    return None
 
 
 def ask(question: str, read: Callable[[str], _Answer], default: str = "", *, private: bool = False) -> _Answer | None:
@@ -106,8 +85,9 @@ def _check_characters(line: str) -> None:
 
 def _read_line(text: str, *, private: bool) -> str | None:
     """Return the line that the user types, or None without a terminal. Raises Refused."""
-    if _TERMINAL and not private and not _is_in_background(_TERMINAL[0]):
-        return _edit_line(text, *_TERMINAL, _SECONDS_TO_ANSWER)
+    terminal = foreground_terminal()
+    if terminal and terminal.shows_output and not private:
+        return _edit_line(text, terminal)
     try:
         return os.fsdecode(Display().prompt_until(text, private=private))
     except AnsiblePromptNoninteractive:
@@ -116,26 +96,15 @@ def _read_line(text: str, *, private: bool) -> str | None:
         raise Refused(_CANCELLED) from None
 
 
-def _is_in_background(terminal: int) -> bool:
-    """Return whether the keyboard now belongs to another program, as after Ctrl-Z and bg."""
-    with suppress(OSError):
-        return os.tcgetpgrp(terminal) != os.getpgrp()
-    # A worker with a session of its own cannot ask the terminal.
-    with suppress(OSError):
-        after_name = Path(f"/proc/{_ANSIBLE_PROCESS}/stat").read_bytes().rpartition(b")")[2]
-        _state, _parent, group, _session, _device, foreground_group = after_name.split()[:6]
-        return group != foreground_group
-    return False
-
-
-def _edit_line(text: str, keyboard: int, screen: int, seconds: int) -> str:
-    width = os.get_terminal_size(screen).columns or 80
-    wrapped = "\n".join(wrap_text(line, width - 1, hang=0) for line in text.split("\n"))
-    above, _newline, prompt = wrapped.rpartition("\n")
+def _edit_line(text: str, terminal: Terminal) -> str:
+    above, _newline, prompt = terminal.wrap(text).rpartition("\n")
+    screen = terminal.screen
     reading, writing = os.pipe()
     with os.fdopen(reading, "rb") as answer, os.fdopen(writing, "wb") as pipe:
-        command = [sys.executable, "-I", "-c", _READ_LINE, above, f"{prompt} ", str(seconds), str(writing)]
-        process = subprocess.run(command, stdin=keyboard, stdout=screen, stderr=screen, pass_fds=[writing], check=False)
+        command = [sys.executable, "-I", "-c", _READ_LINE, above, f"{prompt} ", str(_SECONDS_TO_ANSWER), str(writing)]
+        process = subprocess.run(
+            command, stdin=terminal.keyboard, stdout=screen, stderr=screen, pass_fds=[writing], check=False
+        )
         pipe.close()
         if process.returncode:
             raise Refused(_CANCELLED)

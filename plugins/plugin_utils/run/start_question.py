@@ -5,7 +5,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass
 
 from ..files import printable
 from ..formats.host import HostFacts
@@ -17,6 +18,10 @@ from ..wording.durations import format_estimate
 from .server_summary import must_return
 
 SECONDS_TO_ANSWER = 600
+_MOST_ATTEMPTS = 10
+REDIRECTED = "the output is redirected, and mailops_exchange_ask is not always"
+UNFINISHED = "an interrupted update has to be finished"
+"""The reasons not to ask that a person may not expect."""
 _OFF_SWITCH = "To turn this question off, set mailops_exchange_ask to false."
 _PROMPT = "Type yes to continue:"
 
@@ -29,31 +34,60 @@ def has_unfinished_server(hosts: Mapping[str, HostFacts]) -> bool:
     )
 
 
-def about_plan(plan: Plan, schedule: Schedule) -> str:
-    """Return the question for a run that starts at once. Empty if the plan begins nothing new."""
-    if not plan["changes"] or plan["resumes"]:
-        return ""
+@dataclass(frozen=True)
+class Question:
+    """What a run is about to do."""
+
+    title: str
+    servers: Sequence[str]
+    start: str
+    impact: Sequence[str] = ()
+
+    @property
+    def text(self) -> str:
+        """The lines up to the prompt."""
+        lines = [
+            "",
+            f"About to install: {self.title}",
+            f"  Servers: {', '.join(self.servers)}",
+            f"  Start: {self.start}",
+        ]
+        lines += [f"  {line}" for line in self.impact if line]
+        return "\n".join(printable.line(line) for line in (*lines, _OFF_SWITCH, _PROMPT))
+
+    def describe_skipping(self, reason: str) -> str:
+        """Return the line that is shown in place of the question."""
+        return printable.line(f"Updating {', '.join(self.servers)} without asking, because {reason}.")
+
+
+def about_plan(plan: Plan, schedule: Schedule) -> Question | None:
+    """Return the question for a run that starts at once. None if the plan changes nothing."""
+    if not plan["changes"]:
+        return None
     servers = [host for wave in plan["waves"] for host in wave] or sorted({step["host"] for step in plan["steps"]})
     start = f"now, for about {format_estimate(schedule['seconds'])}"
-    return _question(plan["title"], servers, start, user_impact_lines(plan, schedule) or ["User impact: none expected"])
+    return Question(plan["title"], servers, start, user_impact_lines(plan, schedule) or ["User impact: none expected"])
 
 
-def before_wait(servers: Sequence[str], updates: Sequence[str], start: str, *, again: bool) -> str:
+def before_wait(servers: Sequence[str], updates: Sequence[str], start: str, *, again: bool) -> Question:
     """Return the question for a run that makes its plan in the maintenance window. ``again``: it reinstalls."""
     title = "the installed security update, again" if again else ", ".join(updates)
-    return _question(title, servers, f"{start}. The run waits until then, and does not ask again.", [])
+    return Question(title, servers, f"{start}. The run waits until then, and does not ask again.")
 
 
-def _question(title: str, servers: Sequence[str], start: str, impact: Sequence[str]) -> str:
-    lines = ["", f"About to install: {title}", f"  Servers: {', '.join(servers)}", f"  Start: {start}"]
-    lines += [f"  {line}" for line in impact if line]
-    return "\n".join(printable.line(line) for line in (*lines, _OFF_SWITCH, _PROMPT))
-
-
-def refusal_for(answer: str | None) -> str:
-    """Return why the run does not start, or an empty text after yes. ``answer``: None if there was none."""
-    if answer is None:
-        return (
-            f"The question got no answer, so nothing was changed. It waits for up to {SECONDS_TO_ANSWER // 60} minutes."
-        )
-    return "" if answer.strip().lower() == "yes" else 'The answer was not "yes", so nothing was changed.'
+def ask(question: Question, read_answer: Callable[[str, float], str | None]) -> str:
+    """Ask until the answer is yes or no. Return why the run does not start, or an empty text after yes."""
+    text = question.text
+    for _attempt in range(_MOST_ATTEMPTS):
+        try:
+            answer = read_answer(text, SECONDS_TO_ANSWER)
+        except TimeoutError:
+            return f"The question got no answer within {SECONDS_TO_ANSWER // 60} minutes, so nothing was changed."
+        if answer is None:
+            return "The question was cancelled, so nothing was changed."
+        if answer.lower() == "yes":
+            return ""
+        if answer.lower() == "no":
+            break
+        text = f"Please answer yes or no. {_PROMPT}"
+    return 'The answer was not "yes", so nothing was changed.'

@@ -93,7 +93,7 @@ def inventory(
         ("ansible_user", _with_realm(user), "-k prompts for the password; it is not stored"),
         ("mailops_exchange_update", *update),
         ("mailops_exchange_catalogue", [PACKAGES], "Microsoft's packages, as they were downloaded"),
-        ("mailops_exchange_ask", True, "at a terminal, apply asks before it changes anything"),
+        ("mailops_exchange_ask", "always", "at a terminal, apply asks before it changes anything"),
         ("mailops_exchange_directory", directory, ""),
     )
     return "\n".join(

@@ -351,11 +351,20 @@ def _read_count_at_once(text: str) -> str:
     return word
 
 
+def _read_when_to_ask(value: object) -> bool | str:
+    word = str(value).strip().casefold()
+    if is_boolean(word):
+        return word in _TRUE_WORDS
+    if word != "always":
+        raise _InvalidValue
+    return word
+
+
 @dataclass(frozen=True)
 class _Form:
     """The form of a setting beyond its type."""
 
-    read: Callable[[str], str]
+    read: Callable[[str], object]
     """The function that converts a text."""
     expected: str = ""
     """The description of accepted values."""
@@ -370,6 +379,7 @@ _FORMS: dict[str, _Form] = {
         f"{PREFIX}{name}_at_once": _Form(_read_count_at_once, f"a whole number from 1, or {_MOST}")
         for name in ("members", "sites")
     },
+    f"{PREFIX}ask": _Form(_read_when_to_ask, "true, false, or always"),
     f"{PREFIX}update": _Form(_read_update_key),
     f"{PREFIX}statements.update": _Form(_read_update_key),
     f"{PREFIX}approved_plan": _Form(_read_digest),

@@ -18,7 +18,7 @@ import pexpect
 import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import questions
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import terminal as terminals
 from ansible_collections.mailops.exchange.plugins.plugin_utils.run import start_question
 from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
 from ansible_collections.mailops.exchange.tests.lab.guards.situations import PAIR, SERVER, SINGLE, interrupt
@@ -79,7 +79,27 @@ def test_only_yes_after_the_question_starts_the_update(tmp_path):
 def test_a_run_that_is_piped_into_tee_does_not_ask(tmp_path):
     with shell(tmp_path) as (_lab, bash):
         bash.sendline(f"{APPLY} | tee log")
+        assert bash.expect(["ex2 without asking", FIRST_STEP, PROMPT]) == 0
         assert bash.expect([FIRST_STEP, PROMPT]) == 0
+
+
+def test_always_asks_under_tee_and_takes_no_keys_after_ctrl_z(tmp_path):
+    with shell(tmp_path) as (lab, bash):
+        bash.sendline(f"{APPLY.replace('=true', '=always')} 2>&1 | tee log")
+        bash.expect(PROMPT)
+        bash.sendline("y")
+        bash.expect(PROMPT)
+        bash.sendcontrol("z")
+        bash.expect("Stopped")
+        # This line waits unread for a while, so that any other reader would get it.
+        bash.sendline("echo code=$((6 * 7)); sleep 2; read word; echo shell=$word; fg")
+        assert exit_code(bash) == 42
+        bash.sendline("yes")
+        bash.expect("shell=yes")
+        bash.expect(PROMPT)
+        assert not [call for call in lab.calls if call["changes"]]
+        bash.sendline("yes")
+        bash.expect(FIRST_STEP)
 
 
 def test_a_run_that_was_sent_to_the_background_does_not_ask(tmp_path):
@@ -95,10 +115,10 @@ def test_a_run_that_was_sent_to_the_background_does_not_ask(tmp_path):
 @pytest.fixture
 def operator(monkeypatch):
     """Give the runs in this process a terminal, at which somebody types ``answer``."""
-    person = SimpleNamespace(answer="no\n", questions=[])
+    person = SimpleNamespace(answer="no\n", questions=[], screen="")
     screen, terminal = os.openpty()
-    monkeypatch.setattr(questions, "_TERMINAL", (terminal, terminal))
-    monkeypatch.setattr(questions, "_ANSIBLE_PROCESS", 0)
+    monkeypatch.setattr(terminals, "_TERMINAL", terminals.Terminal(terminal, terminal, True, os.getpid()))
+    monkeypatch.setattr(terminals.Terminal, "is_in_foreground", True)
     ended = threading.Event()
 
     def watch():
@@ -106,6 +126,7 @@ def operator(monkeypatch):
         while not ended.is_set():
             if select.select([screen], [], [], 0.2)[0]:
                 shown += os.read(screen, 4096).decode()
+                person.screen = shown
             if PROMPT in shown:
                 person.questions.append(shown)
                 shown = ""
@@ -164,6 +185,7 @@ def test_a_rerun_after_a_kill_does_not_ask(tmp_path, operator, window):
     with site(tmp_path) as lab:
         interrupt(lab)
         assert lab.run(extra={**ASK, **window}).status == 0
+    assert "ex2 without asking" in operator.screen
     assert not operator.questions
 
 

@@ -34,7 +34,7 @@ def test_the_output_is_a_valid_inventory() -> None:
         "ansible_user": "exadmin@CONTOSO.EXAMPLE",
         "mailops_exchange_update": "exchange-newest-su",
         "mailops_exchange_catalogue": ["packages"],
-        "mailops_exchange_ask": True,
+        "mailops_exchange_ask": "always",
         "mailops_exchange_directory": {"uri": "ldaps://dc1", "ca_file": "authority.pem"},
     }
 

@@ -13,6 +13,7 @@
     updates: "{{ exchange_roll_updates }}"
     planned: "{{ exchange_roll_planned }}"
     approved_digest: "{{ exchange_roll_approved_plan }}"
+    always: "{{ mailops_exchange_ask | default(none) | mailops.exchange.setting('ask') == 'always' }}"
     settled: "{{ exchange_roll_question.settled | default(false) }}"
   vars:
     ends_playbook: true
@@ -20,5 +21,5 @@
   register: exchange_roll_question
   run_once: true
   when:
-    - mailops_exchange_ask | default(none) | mailops.exchange.setting('ask')
+    - mailops_exchange_ask | default(none) | mailops.exchange.setting('ask') in [true, 'always']
     - not exchange_roll_check_mode

@@ -1,0 +1,48 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What each answer to the question before an update does, and the values of its setting."""
+
+from __future__ import annotations
+
+import pytest
+
+from ansible_collections.mailops.exchange.plugins.plugin_utils.run.start_question import UNFINISHED, Question, ask
+from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.spec import settings
+from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.values import read
+
+QUESTION = Question("KB1", ["ex1", "ex2"], "now")
+NOT_YES = 'The answer was not "yes", so nothing was changed.'
+
+
+@pytest.mark.parametrize(
+    ("answers", "refusal"),
+    [
+        (["y", "", "ja", "Yes"], ""),
+        (["n", "NO"], NOT_YES),
+        (["y"] * 10, NOT_YES),
+        ([None], "The question was cancelled, so nothing was changed."),
+    ],
+)
+def test_it_asks_until_the_answer_is_clear(answers: list[str | None], refusal: str) -> None:
+    typed = iter(answers)
+    assert (ask(QUESTION, lambda text, seconds: next(typed)), list(typed)) == (refusal, [])
+
+
+def test_a_skipped_question_names_the_servers() -> None:
+    line = QUESTION.describe_skipping(UNFINISHED)
+    assert line == "Updating ex1, ex2 without asking, because an interrupted update has to be finished."
+
+
+def test_the_values_of_the_setting() -> None:
+    setting = settings()["mailops_exchange_ask"]
+    for written, meant in (
+        (True, True),
+        ("yes", True),
+        (False, False),
+        ("false", False),
+        (None, False),
+        ("Always", "always"),
+    ):
+        assert read(setting, written) == (meant, [])
+    assert [mistake.remedy for mistake in read(setting, "never")[1]] == ["It must be true, false, or always."]
