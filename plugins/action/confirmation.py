@@ -70,9 +70,8 @@ class ActionModule(UpdateAction):
             for update in updates
             if article_number(update) and update not in articles
         ]
-        lines.append(
-            "Next, repeat your command with mailops.exchange.ready. It shows whether anything else is missing."
-        )
+        lines.append("Next, see whether anything else is missing. Add your usual options, such as -k:")
+        lines.append("  ansible-playbook mailops.exchange.ready")
         self._show(wrap_text("\n".join(lines), self._page_width(DEFAULT_WIDTH)))
         return {"changed": changed, "msg": " ".join(lines)}
 

@@ -276,7 +276,8 @@ def _single_copy_objection(dag: Dag, database: Database, member: str) -> Objecti
     """
     what = f"{database.name} has its only copy on {member}: its users have no mail while {member} is down."
     options = [
-        "Accept that, as with a single server (mailops_exchange_copies_left: 0); all other databases keep a copy.",
+        "Accept that, as with a single server (mailops_exchange_copies_left: 0); all other databases keep a copy."
+        " In the inventory, that line goes under vars, indented like mailops_exchange_update.",
         remedies.add_copy(dag, database),
         remedies.move_mailboxes(dag, database),
     ]

@@ -212,7 +212,11 @@ def test_a_maintenance_without_a_limit_is_not_advised_again(tmp_path: Path) -> N
 
 
 def test_an_advised_limit_hides_no_database_on_a_dead_member(tmp_path: Path) -> None:
-    with server_in("interrupted", "member", tmp_path) as lab:
+    with operator_of({**PAIR, "weather": "calm"}, tmp_path) as operator:
+        lab = operator.lab
+        after(lab, "installer_started", 60)
+        assert lab.run().killed
+        lab.settle()
         with lab.world.clock.lock:
             lab.world.hosts["ex1"].crash(comes_back=False)
         wait(lab, 1200)
@@ -220,3 +224,9 @@ def test_an_advised_limit_hides_no_database_on_a_dead_member(tmp_path: Path) -> 
         with lab.world.clock.lock:
             dismounted = [database.name for database in lab.world.referee.witness.without_mail()]
         assert dismounted and sorted(record["no_mail"]) == sorted(dismounted)
+
+
+def test_the_first_update_of_a_dag_begins_with_a_pilot(tmp_path: Path) -> None:
+    with operator_of(PAIR, tmp_path) as operator:
+        ready = operator.type("ready").run
+        assert [ready.situation.pilot] == ready.plan["waves"][0]

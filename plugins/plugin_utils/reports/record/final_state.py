@@ -132,7 +132,7 @@ def _describe_client_access(pages: Mapping[str, str] | None) -> str:
     if not pages:
         return "not tested"
     failing = [page for page, problem in pages.items() if problem]
-    return f"not {', '.join(failing)}" if failing else "all"
+    return f"not {', '.join(failing)}" if failing else "all protocols work"
 
 
 def _describe_downtime(server: FinalServer) -> str:

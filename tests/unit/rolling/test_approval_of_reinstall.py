@@ -1,0 +1,24 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Which plans approve a second installation."""
+
+from __future__ import annotations
+
+import pytest
+
+from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.approval import plan_differences
+from ansible_collections.mailops.exchange.tests.unit.rolling.world_dags import DagWorld
+
+
+@pytest.mark.parametrize(
+    ("approved", "begun", "is_accepted"), [("first", [], False), ("first", ["ex1"], True), ("second", [], True)]
+)
+def test_it_needs_its_own_approval_unless_it_has_begun(approved: str, begun: list[str], is_accepted: bool) -> None:
+    world = DagWorld()
+    world.server("ex1")
+    world.server("ex2")
+    first = world.plan()
+    second = {**first, "steps": [{**step, "again": step["step"] == "install_update"} for step in first["steps"]]}
+    current = {**second, "digest": "0" * 64, "begun": begun}
+    assert (plan_differences(first if approved == "first" else second, current) == []) is is_accepted
