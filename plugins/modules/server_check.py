@@ -14,7 +14,9 @@ version_added: 1.0.0
 description:
   - Runs the checks that an administrator would run before updating the next server. On Exchange 2013 and later, they
     cover client access over the web, mounted databases, database copies, component states, health sets, and event log
-    errors. On earlier versions and Edge Transport servers, they cover only event log errors.
+    errors. On earlier versions and Edge Transport servers, they cover event log errors.
+  - On Exchange 2000 and 2003, the event log also shows which stores are mounted. A store fails V(databases) if the log
+    of the last week proves that it was mounted, and it now reports a failure to mount.
   - On every version, the automatic services that mail needs and that ran before are checked (V(services)). With
     O(remember), the module first starts the services of Exchange 2003 or earlier that did not come back.
   - With the result of an earlier task as a baseline, the module waits until the server is as healthy as it was then.
@@ -92,6 +94,12 @@ options:
       - databases
       - copies
       - components
+  only_databases:
+    description:
+      - Whether to check only V(databases), as around the move of a virtual server.
+    type: bool
+    default: false
+    version_added: 1.7.0
   remember:
     description:
       - Whether to save the health baseline in the server's state file. With O(before), the file keeps the earlier state

@@ -104,6 +104,18 @@ def with_services_to_retry(saved: SavedHealth, baseline: SavedHealth, stopped: C
     return remaining
 
 
+def with_partial_check(saved: SavedHealth, checked: SavedHealth) -> SavedHealth:
+    """Return the state file with the result of ``after_check`` for only some aspects. The others stay as they are."""
+    merged = saved.copy()
+    merged.pop("idle", None)
+    merged["at"] = checked.get("at")
+    merged["updates"] = sorted({*saved.get("updates", ()), *checked.get("updates", ())})
+    merged["found"] = {**saved.get("found", {}), **checked["found"]}
+    merged["last"] = {**saved.get("last", {}), **checked["last"]}
+    merged["excused"] = {**saved.get("excused", {}), **checked["excused"]}
+    return merged
+
+
 def aspects_to_recheck(saved: SavedHealth, stops: Collection[str]) -> list[str]:
     """Return the aspects that may hold other servers."""
     before = saved.get("found", {})

@@ -12,7 +12,7 @@ from ..dag.names import quote
 from ..exchange.maintenance.components import ACTIVE
 from ..exchange.servers.certificates import Certificate
 from ..exchange.servers.health_pages import PAGES
-from ..exchange.servers.server_health import COMPONENTS, COPIES, DATABASES, EVENTS, HEALTH, WEB
+from ..exchange.servers.server_health import COMPONENTS, COPIES, DATABASES, EVENTS, FAILED_IN_LOG, HEALTH, WEB
 from ..exchange.servers.service_health import SERVICES
 from ..updates.reinstall import OWA_REPAIR_ADVICE, REINSTALL_ADVICE
 from ..wording.counts import format_count
@@ -86,6 +86,10 @@ def remedies(
         HEALTH: "Get-ServerHealth {server} -HealthSet {quoted} lists the monitors",
         EVENTS: "check the errors in the event logs",
     }
+    if FAILED_IN_LOG in problems.get(DATABASES, {}).values():
+        remedy_by_aspect[DATABASES] = (
+            "check the Application log (MSExchangeIS, ESE), then mount the store in Exchange System Manager"
+        )
     server = quote(name)
     actions = [
         remedy_by_aspect[aspect].format(name=name, server=server, thing=thing, quoted=quote(thing))

@@ -15,6 +15,12 @@
   loop_control:
     label: "{{ item.words }}"
 
+- name: Read which stores are mounted
+  mailops.exchange.server_check:
+    only_databases: true
+  register: exchange2003_cluster_stores
+  when: exchange_roll_todo.move_group is defined and not exchange_roll_check_mode
+
 - name: Test the failover of each virtual server, and move every group to its preferred node
   mailops.exchange.cluster_group:
     name: "{{ item.object }}"
@@ -36,3 +42,12 @@
   vars:
     exchange_roll_steps: "{{ exchange_roll_todo.remove_note }}"
   when: exchange_roll_todo.remove_note is defined
+
+# These moves are the first to mount them on the node that was updated last.
+- name: Check that the stores have mounted again
+  mailops.exchange.server_check:
+    only_databases: true
+    before: "{{ exchange2003_cluster_stores.look | combine({'updates': exchange_roll_updates}) }}"
+    stop_on: "{{ exchange_roll_stop_on }}"
+    remember: true
+  when: exchange2003_cluster_stores.look is defined

@@ -21,6 +21,7 @@ from ...formats.components import (
 from ...formats.state_files import SavedHealth
 from ...hosts.errors import HostError, Unreadable
 from ...hosts.session import Session
+from ...legacy_loader import legacy_for_host
 from ...wording.names import ByName, is_among
 from ...wording.servers import short
 from ..maintenance import dags, standalone_databases
@@ -40,6 +41,9 @@ HEALTH = "health"
 EVENTS = "events"
 COMPONENTS = "components"
 ASPECTS = (SERVICES, WEB, DATABASES, COPIES, COMPONENTS, HEALTH, EVENTS)
+FAILED_IN_LOG = "not mounted (event 9519 or 9518)"
+DISMOUNTED_IN_LOG = "dismounted (event 9539)"
+"""The problems of a store of Exchange 2000 or 2003, whose state is read from the event log."""
 _OPTIONAL_COMPONENTS = {"ImapProxy": "MSExchangeImap4", "PopProxy": "MSExchangePop3"}
 """Components that count only if the site runs their service, which does not start by default [V]."""
 UNHEALTHY_STATES = ("Unhealthy", "Degraded")
@@ -91,6 +95,8 @@ class HealthCheck:
             }
             if self.port:
                 readers[WEB] = self._web
+        elif legacy := legacy_for_host(self.session):
+            readers[DATABASES] = partial(legacy.read_stores, self.session, self.baseline.get("at") or since)
         return {aspect: self._read_or_none(aspect, readers[aspect]) for aspect in aspects if aspect in readers}
 
     def _read_or_none(self, aspect: str, read: Callable[[], Aspect]) -> Aspect | None:
@@ -180,6 +186,9 @@ def compare_health(before: Mapping[str, Mapping[str, str] | None], now: HealthRe
                 category = difference.unsure
             elif ByName(earlier_results).get(thing):
                 category = difference.already
+            elif why == DISMOUNTED_IN_LOG or (why == FAILED_IN_LOG and not is_among(thing, earlier_results)):
+                # The log proves no failure, or not that the store was mounted before.
+                category = difference.unsure
             else:
                 category = difference.since
             category.setdefault(aspect, {})[thing] = why

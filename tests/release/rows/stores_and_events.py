@@ -1,0 +1,55 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Stores of Exchange 2003 that are dismounted for good reasons, and backups in the event logs."""
+
+from __future__ import annotations
+
+from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench
+from ansible_collections.mailops.exchange.tests.lab.driven.topologies import ESTATES, extra
+from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, USUAL, Row
+
+SERVER, CLUSTER = ESTATES["2003 server"], ESTATES["2003 cluster"]
+READY = {"ready": USUAL["ready"]}
+
+
+def keep_a_store_for_recovery(lab: Bench) -> None:
+    lab.world.stores.mounted_by_hand.add(lab.world.hosts["s1"].databases[-1])
+
+
+def try_to_mount_the_public_store(lab: Bench) -> None:
+    host = lab.world.hosts["s1"]
+    lab.world.stores.mount(host, host.databases[-1])
+
+
+def log_backups_under_the_virtual_server(lab: Bench) -> None:
+    for host in lab.world.hosts.values():
+        for event in host.events:
+            if event.source.startswith("ESE"):
+                event.computer = "EVS1"
+
+
+def keep_only_the_copies_of_the_backup_events(lab: Bench) -> None:
+    owner = lab.world.hosts["n1"]
+    owner.events = [event for event in owner.events if not event.source.startswith("ESE")]
+
+
+def log_226_without_a_backup(lab: Bench) -> None:
+    host = lab.world.hosts["s1"]
+    begin = next(event for event in host.events if event.id == 210)
+    host.log_event("Application", "ESE", 226, "error", "The backup has been stopped prematurely.", begin.strings)
+
+
+ROWS = {
+    "recovery_storage_group": Row(SERVER, keep_a_store_for_recovery, APPLY, extra("2003 server")),
+    "store_that_never_mounts": Row(
+        SERVER,
+        try_to_mount_the_public_store,
+        APPLY,
+        extra("2003 server"),
+        faults=[{"host": "s1", "on": "mount Public Folder Store", "do": "fail", "times": 99}],
+    ),
+    "backup_under_the_virtual_server": Row(CLUSTER, log_backups_under_the_virtual_server, READY, extra("2003 cluster")),
+    "backup_on_the_other_node": Row(CLUSTER, keep_only_the_copies_of_the_backup_events, READY, extra("2003 cluster")),
+    "event_226_after_a_good_backup": Row(SERVER, log_226_without_a_backup, READY, extra("2003 server")),
+}

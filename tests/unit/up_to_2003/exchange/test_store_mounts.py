@@ -1,0 +1,90 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What the event log proves about the stores of Exchange 2000 and 2003, and what of that an update is blamed for."""
+
+from __future__ import annotations
+
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.health_messages import remedies
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers.server_health import (
+    DATABASES,
+    DISMOUNTED_IN_LOG,
+    FAILED_IN_LOG,
+    Difference,
+    compare_health,
+)
+from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.models import Event
+from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.servers.store_mounts import (
+    store_problems,
+)
+
+# The first store and the storage group are named as in KB 307242.
+MAIL = r"First Storage Group\Mailbox Store (MAIL1)"
+GROUP = "/DC=COM/CN=FIRST ADMINISTRATIVE GROUP/CN=SERVERS/CN=MAIL1/CN=INFORMATIONSTORE/CN=FIRST STORAGE GROUP"
+PUBLIC = r"First Storage Group\Public Folder Store (MAIL1)"
+SALES = r"First Storage Group\Sales"
+NEIGHBOR = r"First Storage Group\Mailbox Store (MAIL2)"
+GERMAN = r"Erste Speichergruppe\Informationsspeicher für Öffentliche Ordner (MAIL1)"
+
+LOGS = {
+    "maintained": ([(1221, "3", GERMAN)], {GERMAN: ""}),
+    "restarted": ([(9539, MAIL), (9523, r"E:\priv1.edb", MAIL)], {MAIL: ""}),
+    "dismounted": ([(1221, "3", MAIL), (9539, MAIL)], {MAIL: DISMOUNTED_IN_LOG}),
+    "one store fails": ([(9523, PUBLIC), (9518, "0x1", GROUP), (9519, "0x1", MAIL)], {PUBLIC: "", MAIL: FAILED_IN_LOG}),
+    "stopped after failing": ([(9519, "0x1", MAIL), (9539, MAIL)], {MAIL: FAILED_IN_LOG}),
+    "repaired": ([(9519, "0x1", MAIL), (9523, MAIL)], {MAIL: ""}),
+    "repaired without 9523": ([(9519, "0x1", MAIL), (1221, "3", MAIL)], {MAIL: ""}),
+    "the group fails": (
+        [(1221, "3", MAIL), (9539, SALES), (9523, NEIGHBOR), (9539, GERMAN), (9518, "0x1", GROUP)],
+        {MAIL: FAILED_IN_LOG, SALES: FAILED_IN_LOG, NEIGHBOR: "", GERMAN: DISMOUNTED_IN_LOG},
+    ),
+    "no names": ([(1221, "3"), (9518, "0x1"), (9519,)], {}),
+}
+
+
+def newest_first(rows):
+    events = [Event(time, "MSExchangeIS", row[0], "unknown", "", tuple(row[1:])) for time, row in enumerate(rows)]
+    return events[::-1]
+
+
+@pytest.mark.parametrize(("rows", "problems"), LOGS.values(), ids=LOGS)
+def test_the_newest_event_of_each_store_counts(rows, problems):
+    assert store_problems(newest_first(rows)) == problems
+
+
+def test_an_event_without_strings_names_its_store_in_its_sentence():
+    text = f'Error 0xfffff745 starting database "{MAIL}" on the Microsoft Exchange Information Store.'
+    assert store_problems([Event(0, "MSExchangeIS", 9519, "error", text)]) == {MAIL: FAILED_IN_LOG}
+
+
+@given(
+    st.lists(st.tuples(st.sampled_from([1221, 9518, 9519, 9523, 9539, 1]), st.sampled_from([MAIL, GROUP]) | st.text()))
+)
+def test_a_mount_ends_whatever_came_before(rows):
+    assert store_problems(newest_first([*rows, (9523, MAIL)]))[MAIL] == ""
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "verdict"),
+    [
+        ({MAIL: ""}, FAILED_IN_LOG, "since"),
+        ({MAIL: ""}, DISMOUNTED_IN_LOG, "unsure"),
+        ({PUBLIC: ""}, FAILED_IN_LOG, "unsure"),
+        (None, FAILED_IN_LOG, "unsure"),
+        ({MAIL: FAILED_IN_LOG}, FAILED_IN_LOG, "already"),
+        ({MAIL: DISMOUNTED_IN_LOG}, FAILED_IN_LOG, "already"),
+        ({MAIL: DISMOUNTED_IN_LOG}, DISMOUNTED_IN_LOG, "already"),
+    ],
+)
+def test_only_a_store_that_was_mounted_and_has_failed_is_blamed_on_the_update(before, after, verdict):
+    now = {DATABASES: {MAIL: after}}
+    assert compare_health({DATABASES: before}, now) == Difference(**{verdict: now})
+
+
+def test_the_remedy_needs_no_cmdlet():
+    remedy = remedies({DATABASES: {MAIL: FAILED_IN_LOG}}, "MAIL1", [DATABASES])
+    assert "mount the store in Exchange System Manager" in remedy and "databases_failure: continue" in remedy
