@@ -28,7 +28,7 @@ from ..plugin_utils.updates import task_updates
 from ..plugin_utils.updates.saved_progress import SETUP_AT_WORK
 from ..plugin_utils.updates.security import is_modern
 from ..plugin_utils.updates.server_state import lock_remedy, not_recovered
-from ..plugin_utils.updates.serving import disabled_services
+from ..plugin_utils.updates.serving import disabled_services, has_disabled_store
 from ..plugin_utils.updates.updates import with_required
 
 
@@ -117,7 +117,11 @@ class ActionModule(UpdateAction, ServerNameAction):
         # The preflight checks report a mistake in the setting.
         with suppress(Refused):
             overrides = read_overrides(self._setting(self._task_variables, "overrides"))
-            return is_retired(self._host_name, overrides, has_disabled_services=bool(disabled_services(exchange)))
+            return is_retired(
+                self._host_name,
+                overrides,
+                has_disabled_services=bool(disabled_services(exchange) or has_disabled_store(exchange)),
+            )
         return False
 
     def _read_when_reachable(self, session: Session, seconds: float, read: Any) -> Any:

@@ -11,8 +11,12 @@ from typing import Any
 from ansible_collections.mailops.exchange.plugins.filter.settings import setting
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.guards.client_cover import covers_alone
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.clients import ClientServer
-from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.estate import Estate, with_complete_facts
-from ansible_collections.mailops.exchange.plugins.plugin_utils.run.locked_servers import servers_to_lock
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.estate import (
+    Estate,
+    directory_servers,
+    with_complete_facts,
+)
+from ansible_collections.mailops.exchange.plugins.plugin_utils.run.locked_servers import computer_names, servers_to_lock
 from ansible_collections.mailops.exchange.plugins.plugin_utils.run.progress import ROTATION, STATE
 from ansible_collections.mailops.exchange.plugins.plugin_utils.run.run_state import HostState
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.security import is_modern
@@ -30,7 +34,16 @@ def to_recheck(host: str, facts: Mapping[str, Any], estate: Estate | None) -> li
         return hosts
     estate = with_complete_facts(estate)
     readable = [name for name, host_facts in estate["hosts"].items() if "exchange" in host_facts]
-    return hosts + [name for name in servers_to_lock(readable, estate) if name not in estate["hosts"]]
+    related = dict.fromkeys([*servers_to_lock(readable, estate), *_with_same_older_product(readable, estate)])
+    return hosts + [name for name in related if name not in estate["hosts"]]
+
+
+def _with_same_older_product(hosts: Iterable[str], estate: Estate) -> list[str]:
+    """Return the servers that the directory lists with the Exchange 2003 or earlier of one of these hosts."""
+    installed = [estate["hosts"][host]["exchange"] for host in hosts]
+    products = {exchange["product"] for exchange in installed if not is_modern(exchange)}
+    computers = {name for name, entry in directory_servers(estate).items() if entry["product"] in products}
+    return [host for host, computer in computer_names(estate).items() if computer in computers]
 
 
 def shows_cover(reading: Mapping[str, object], partner: str, host: str, servers: Iterable[ClientServer]) -> bool:

@@ -258,8 +258,14 @@ def _choose_step(situation: Situation) -> NextStep | None:
     return _with_stopped_servers(_step_without_urgent_state(situation), situation)
 
 
+def _state_for_advice(host: str, situation: Situation) -> ServerState:
+    """Return the state whose row applies. The playbook maintenance enables no service of Exchange 2003 or earlier."""
+    state = situation.states[host]
+    return ServerState.STOPPED if state is ServerState.DISABLED and host in situation.units else state
+
+
 def _servers_in(state: ServerState, situation: Situation) -> list[str]:
-    servers = [host for host, own_state in situation.states.items() if own_state is state]
+    servers = [host for host in situation.states if _state_for_advice(host, situation) is state]
     if state is ServerState.HELD and not servers and situation.cause is Cause.LOCKED:
         # The locks outlast a maintenance mode that somebody has ended manually.
         return sorted(situation.locked_for)

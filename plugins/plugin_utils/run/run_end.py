@@ -12,7 +12,9 @@ from ..dag.manual_commands import failback_command
 from ..formats.checks import CheckResult
 from ..formats.states import StepName
 from ..rolling.data_format import Plan, Step
+from ..updates.security import is_modern
 from ..updates.server_state import ServerState, describe_disabled, server_state
+from ..updates.serving import unchecked_services
 from .places import HOOK, last_hooks
 from .progress import FACTS, GATES, RESUMED, Hosts, Progress, progress, unique
 from .role_stop import why_role_was_missed
@@ -211,8 +213,9 @@ def _may_be_out_of_service(hosts: Hosts) -> bool:
 def _disabled_problems(hosts: Hosts) -> list[str]:
     """Return a problem if the run has found Exchange disabled on the host, and has left it alone."""
     facts = hosts.host_facts(hosts.name)
-    # A run enables the services of a server that has not recovered.
-    has_not_recovered = bool(facts["unwell"])
+    # A run enables the services of a server that has not recovered. Up to Exchange 2003, it does that only once.
+    unrecovered = facts["unwell"]
+    has_not_recovered = unrecovered and (is_modern(facts["exchange"]) or unchecked_services(facts))
     text = "" if has_not_recovered or hosts.own_state.status == "updated" else describe_disabled(facts)
     return [f"{hosts.name}: {text}"] if text else []
 

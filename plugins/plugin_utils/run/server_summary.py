@@ -10,6 +10,7 @@ from typing import Any, TypedDict
 
 from ..formats.host import DirectoryServer, Exchange, HostFacts, Installation, no_exchange
 from ..formats.states import BUSY_PHASES, ENDED_PHASES
+from ..updates.procedures import procedure_of
 from ..updates.saved_progress import is_in_maintenance, saved_progress
 from ..updates.security import is_modern
 from ..updates.server_state import CAUSES, ServerState, is_out_of_service, lock_remedy, server_state
@@ -48,6 +49,8 @@ class Summary(TypedDict):
     """The health check that an interrupted run has saved."""
     database_files: list[str]
     """Files of its own databases, if the directory has them. Those of a cluster belong to its virtual servers."""
+    listed_role: Mapping[str, bool]
+    """``front_end`` for its facts, if it has Exchange 2000 or 2003 without a cluster, and only the directory tells."""
     backup_open: bool
     """A full backup or the Performance Optimizer was due after an earlier service pack."""
 
@@ -76,8 +79,17 @@ def summarise(facts: HostFacts, listed: Mapping[str, DirectoryServer] | None = N
         "restart_pending": saved_progress(facts).restart_pending,
         "saved_health": saved_health or {},
         "database_files": [database["file"] for database in databases or ()],
+        "listed_role": _listed_role(facts, directory_entry),
         "backup_open": bool((facts["backup_due"] or {}).get("noted") or facts["optimizer_by_hand"]),
     }
+
+
+def _listed_role(facts: HostFacts, entry: DirectoryServer | None) -> dict[str, bool]:
+    exchange = facts.get("exchange")
+    if not exchange or not entry or entry["front_end"] is None or facts.get("front_end") is not None:
+        return {}
+    may_be_front_end = procedure_of(exchange["product"]).front_end_role and not exchange["clustered"]
+    return {"front_end": entry["front_end"]} if may_be_front_end else {}
 
 
 def _has_to_be_finished(job: Installation, exchange: Exchange) -> bool:

@@ -20,6 +20,7 @@ from .saved_progress import is_in_maintenance
 from .security import is_modern
 
 CLUSTER_SERVICE = "ClusSvc"
+STORE = "MSExchangeIS"
 FRONT_END_TRANSPORT = "MSExchangeFrontEndTransport"
 MAIL_SERVICES = frozenset(
     {
@@ -91,7 +92,7 @@ def find_service_faults(facts: HostFacts) -> ServiceFaults:
     cluster = facts["cluster"]
     nodes = {name: node["state"] for name, node in cluster["nodes"].items()} if cluster else facts["nodes"] or {}
     offline = virtual_servers_without_mail(facts)
-    disabled = disabled_services(exchange)
+    disabled = [STORE] if is_back_end_without_store(facts) else disabled_services(exchange)
     stopped = find_stopped_services(exchange, _needed_services(facts, exchange)) or []
     return ServiceFaults(
         services=tuple(dict.fromkeys([*stopped, *disabled])),
@@ -106,6 +107,30 @@ def disabled_services(exchange: Exchange) -> list[str]:
     services = ByName(exchange["services"])
     needed = _NEVER_DISABLED.get(str(exchange["role"]), ())
     return [name for name in needed if services.get(name, {}).get("start_type") == "disabled"]
+
+
+def has_disabled_store(exchange: Exchange) -> bool:
+    """Return whether the store of Exchange 2003 or earlier is disabled. On a node, its cluster resource counts."""
+    is_disabled = ByName(exchange["services"]).get(STORE, {}).get("start_type") == "disabled"
+    return is_disabled and not is_modern(exchange) and not exchange.get("clustered")
+
+
+def is_back_end_without_store(facts: HostFacts) -> bool:
+    """Return whether the store is disabled on a server that is known to be no front-end. Exchange 5.5 has none."""
+    return has_disabled_store(facts["exchange"]) and (facts.get("front_end") is False or bool(facts["exchange55"]))
+
+
+def unchecked_services(facts: HostFacts) -> list[str]:
+    """Return the services that ran before an update, if no run has tried to start them since."""
+    saved_health = (facts["unwell"].get("before") if facts["unwell"] else None) or {}
+    return [] if saved_health.get("last") else list(saved_health.get("ran", ()))
+
+
+def command_to_enable(exchange: Exchange, name: str) -> str:
+    """Return how to make a service automatic. Windows NT 4.0 and 2000 have no sc.exe."""
+    if exchange["os"].get("name") in ("nt4", "2000"):
+        return f"control (there, set {name} to Automatic under Services)"
+    return f"sc.exe config {name} start= auto"
 
 
 def virtual_servers_without_mail(facts: HostFacts) -> dict[str, str]:
@@ -129,7 +154,7 @@ def commands_to_start(facts: HostFacts) -> list[str]:
     commands = []
     for name in faults.services:
         if ByName(exchange["services"])[name].get("start_type") == "disabled":
-            commands.append(f"sc.exe config {name} start= auto")
+            commands.append(command_to_enable(exchange, name))
         commands.append(f"net start {name}")
     if faults.node_is_paused:
         node = str(exchange["computer_name"])

@@ -48,6 +48,7 @@ def results(run: Ended, check: str) -> list[str]:
     return [row["result"] for row in run.record["gates"] if row["id"] == check]
 
 
+@pytest.mark.ci
 def test_a_disabled_store_and_a_manual_service_run_again_and_a_stopped_one_stays(tmp_path: Path) -> None:
     services = {"POP3Svc": MANUAL, "IMAP4Svc": {**MANUAL, "state": "stopped"}}
 
@@ -113,3 +114,46 @@ def test_a_failed_mail_test_is_repeated_before_the_next_server(tmp_path: Path, s
         lab.world.faults.faults.clear()
         run = lab.run()
         assert (run.outcome, sorted(updated)) == ("done", ["ex1", "ex2"]), problems(run)
+
+
+def test_a_dead_store_also_holds_a_server_that_is_named_alone(tmp_path: Path) -> None:
+    with lab_of(tmp_path, SP2, never_starts("mbx1", STORE), mbx1=RESTARTS, mbx2={}) as lab:
+        lab.run(limit=["mbx1"])
+        run = lab.run(limit=["mbx2"])
+        assert (run.outcome, results(run, "earlier_health")) == ("refused", ["failed"])
+
+
+def test_services_that_were_stopped_before_are_a_warning_and_stay_stopped(tmp_path: Path) -> None:
+    member = {**FRONT_END, "services": {"MSExchangeMTA": STOPPED, STORE: STOPPED}}
+    with lab_of(tmp_path, SP2, never_starts("fe1", "MSExchangeMTA"), never_starts("fe1", STORE), fe1=member) as lab:
+        run = lab.run()
+        assert (run.outcome, in_pool(lab)) == ("done", ["fe1"]), problems(run)
+        assert results(run, "services_enabled") == ["warning"]
+
+
+@pytest.mark.parametrize(
+    ("server", "update", "service"),
+    [
+        ({"product": "5.5", "os": "nt4", "service_pack": 3}, "exchange55-sp4", "MSExchangeKMS"),
+        ({"product": "se"}, "exchange-2026-10-su", "MSExchangeEdgeSync"),
+    ],
+    ids=["5.5", "se"],
+)
+def test_a_manual_service_that_fails_is_a_follow_up_task(
+    tmp_path: Path, server: Any, update: str, service: str
+) -> None:
+    with lab_of(tmp_path, update, never_starts("ex1", service), ex1={**server, "services": {service: MANUAL}}) as lab:
+        run = lab.run()
+        assert run.outcome == "done", problems(run)
+        assert sum(service in task for task in run.record["due"]) == 1
+
+
+def test_a_back_end_with_a_disabled_store_is_not_in_service_unless_it_is_retired(tmp_path: Path) -> None:
+    server = {"service_pack": 2, "services": {STORE: {**STOPPED, "start_type": "disabled"}}}
+    retired = [{"gate": "services_enabled", "hosts": ["mbx1"], "reason": "It is retired."}]
+    with lab_of(tmp_path, SP2, mbx1=server, fe1={**server, "role": "front_end"}) as lab:
+        run = lab.run("verify")
+        assert run.outcome != "done" and list(run.record["out_of_service"]) == ["mbx1"], problems(run)
+        assert f"net start {STORE}" in run.record["next_step"]
+        run = lab.run("verify", extra={"mailops_exchange_overrides": retired})
+        assert (run.outcome, list(run.record["out_of_service"])) == ("done", []), problems(run)

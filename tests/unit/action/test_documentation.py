@@ -129,7 +129,7 @@ def test_secrets_are_marked(name: str) -> None:
 def test_head(name: str) -> None:
     documentation = read_documentation(name)
     assert documentation["module"] == name
-    assert documentation["version_added"] in ("1.0.0", "1.1.0", "1.2.0", "1.3.0", "1.4.0", "1.5.0", "1.6.0")
+    assert documentation["version_added"] in [f"1.{minor}.0" for minor in range(8)]
     assert documentation["author"] == ["the mailops.exchange contributors (@mailops-exchange)"]
     assert not documentation["short_description"].endswith(".")
 

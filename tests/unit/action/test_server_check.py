@@ -115,7 +115,7 @@ def test_health_regressions_since_the_update_fail_the_check(lab: Lab) -> None:
 
 def test_an_older_server_has_its_event_logs(lab: Lab) -> None:
     before = on(lab, "old")
-    assert [*before["look"]["found"]] == ["events"]
+    assert [*before["look"]["found"]] == ["databases", "events", "services"]
     updated(lab, "old")
     assert on(lab, "old", before=before["look"], stop_on=["events"])["look"]["since"] == {
         "events": {"MSExchangeIS 9518": "MSExchangeIS has met a problem"}
@@ -128,7 +128,8 @@ def test_the_server_keeps_how_it_was_until_it_is_so_again(lab: Lab) -> None:
     kept = json.loads(files.read(path))["missing"]["before"]
     assert kept.pop("idle") == {}, "nothing of an earlier update counts until an installer begins"
     found = {name: before["found"][name] for name in kept["found"]}
-    assert kept == {"at": before["at"], "found": found, "updates": [], "excused": {}, "reinstallable": False}
+    change = {"updates": [], "excused": {}, "reinstallable": False}
+    assert kept == {"at": before["at"], "found": found, "ran": before["ran"], **change}
     assert {*kept["found"]} == {*before["found"]} - {"events"}
     assert not on(lab, before=kept, remember=True)["failed"] and not files.exists(path)
 
@@ -187,10 +188,27 @@ def test_a_health_problem_between_two_updates_is_reported(lab: Lab) -> None:
     files.delete(path)
 
 
-def test_the_baseline_file_is_not_read_on_a_legacy_server(lab: Lab) -> None:
-    begun = len(lab.world.journal.entries)
-    on(lab, "old", servers=[], remember=True)
-    assert "unwell" not in str(lab.world.journal.entries[begun:])
+def test_an_older_server_keeps_its_services_until_they_run_again(lab: Lab) -> None:
+    host, path = lab.world.hosts["old"], r"C:\Windows\mailops\roll\unwell.json"
+    on(lab, "old", remember=True, own_installer=True)
+    host.service_manager.set_at_once("MSExchangeMTA", "stopped", "boot")
+    rerun = on(lab, "old", remember=True, own_installer=True)["look"]
+    assert json.loads(host.files.read(path))["before"]["ran"]["MSExchangeMTA"] == "auto"
+    on(lab, "old", before=rerun, remember=True)
+    assert host.service_running("MSExchangeMTA") and not host.files.exists(path)
+
+
+def test_a_state_file_of_release_1_7_holds_its_services_and_a_damaged_one_is_named(lab: Lab) -> None:
+    host, path = lab.world.hosts["old"], r"C:\Windows\mailops\roll\unwell.json"
+    frozen = b"""{"before": {"at": 1798000000.0, "found": {"services": {}}, "last": {"services": {}},
+        "ran": {"MSExchangeMTA": "auto"}}, "databases": [], "member": null, "services": [],
+        "mail": {"at": 1.0, "servers": ["old"], "updates": ["exchange2003-sp2"]}}"""
+    host.files.write(path, frozen.replace(b'"auto"', b"[]"))
+    assert "is not a valid state file entry" in on(lab, "old", remember=True)["msg"]
+    host.files.write(path, frozen)
+    host.service_manager.set_at_once("MSExchangeMTA", "stopped", "boot")
+    on(lab, "old", before={}, remember=True)
+    assert host.service_running("MSExchangeMTA") and not host.files.exists(path)
 
 
 def test_silence_is_trouble_where_the_web_was_reached_before(lab: Lab) -> None:

@@ -11,6 +11,7 @@ import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue import load as catalogue
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.health import unknown_health
+from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.earlier_health import earlier_health
 from ansible_collections.mailops.exchange.plugins.plugin_utils.readiness.answer import Findings, assess
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.kinds import kind_of
 from ansible_collections.mailops.exchange.tests.unit.gates.support import estate, exchange, judged, row, view_of
@@ -95,3 +96,28 @@ def test_a_setup_that_has_broken_off_does_not_wait() -> None:
     broken_off["exchange"]["unfinished_setup"] = "upgrade"
     found = check(ex3=broken_off)
     assert (found["holds"], found["puts_back"]) == (["ex2"], [])
+
+
+def test_a_failed_mail_test_only_warns_until_apply_repeats_it() -> None:
+    health = {"problem": "", "failed_mail": ["ex1"]}
+    found: Any = check(health)
+    assert (found["result"], found["holds_unless_healthy"]) == ("warning", ["ex2"])
+    readiness, _problems = assess(Findings(view_of(**given(health)), [found]))
+    assert readiness["fix"] == []
+
+
+def waiting_with_2003(servers: dict[str, Any]) -> list[str]:
+    """Return the servers that wait for an excluded one, which the service pack has damaged."""
+    health = {**BROKEN, "build": "", "updates": [update["id"] for update in servers["updates"]]}
+    (finding,) = earlier_health(view_of(**servers, failed_health={"ex1": health}))
+    return sorted(finding.members)
+
+
+def test_older_versions_wait_too_unless_their_users_wait_for_the_update() -> None:
+    servers = estate()
+    assert waiting_with_2003(servers) == sorted(servers["hosts"])
+    servers["hosts"]["mbx1"]["rotation"] = {"set": "web", "method": "nlb", "state": "out", "held": True}
+    nodes = [name for name, facts in servers["hosts"].items() if facts.get("cluster")]
+    for name in nodes:
+        servers["hosts"][name]["cluster"]["groups"]["EVS1"]["state"] = "offline"
+    assert nodes and {"mbx1", *nodes}.isdisjoint(waiting_with_2003(servers))

@@ -146,6 +146,7 @@ class EdgeMaintenance:
             deferred.attempt(self._resume_transport)
         stopped_services: list[str] = []
         deferred.attempt(lambda: stopped_services.extend(snapshot.wait(self.timeout if wait else 0)))
+        stopped_services = snapshot.report_manual(self.name, stopped_services, deferred)
         deferred.add_services(self.name, stopped_services)
         unrecovered = IncompleteRecovery(
             tuple(stopped_services), before=last_recovery.before_installer, mail=last_recovery.mail
@@ -157,7 +158,7 @@ class EdgeMaintenance:
         if state_file is None:
             return {"changed": has_started_services, "served": state == RUNNING, "lifted": []}
         result: MaintenanceResult = {"changed": True, "served": state == RUNNING, "lifted": []}
-        if follow_ups := configuration_backup.find_settings_lost_in_setup(self.session):
+        if follow_ups := configuration_backup.find_settings_lost_in_setup(self.session) + deferred.warnings:
             result["due"] = follow_ups
         return result
 

@@ -22,13 +22,14 @@ from typing import Final, TypeGuard
 
 from ...formats.state_files import SavedService, ServiceEntry
 from ...formats.states import ACTIVE_STATES, START_TYPES, STARTED_STATES
+from ...hosts.computer import CLUSTER_SERVICE
 from ...hosts.console.commands import LINE_LIMIT, command, quote
 from ...hosts.console.service_control import WORDS
 from ...hosts.errors import WaitTimeout
 from ...hosts.models import Service
 from ...hosts.session import Session
 from ...wording.names import ByName, is_among
-from ..catalogue.modern_exchange import NOT_WAITED_FOR, ON_DEMAND_SERVICES, stopped_by_installers
+from ..catalogue.modern_exchange import MAIL, NOT_WAITED_FOR, ON_DEMAND_SERVICES, stopped_by_installers
 from ..state_files.json_files import has_legacy_file
 from ..state_files.server_record import (
     FORMAT_1_FILES,
@@ -38,6 +39,7 @@ from ..state_files.server_record import (
     read_record,
     write_entries,
 )
+from .deferred_errors import DeferredErrors, start_services_advice
 from .installer_wait import is_left_by_installer, wait_before_return
 from .start_types import delayed_services, entry_to_save, saved_start_type
 
@@ -230,6 +232,16 @@ class ServiceSnapshot:
         not_waited_for = NOT_WAITED_FOR | ON_DEMAND_SERVICES
         waited_for = [name for name in stopped if not is_among(name, not_waited_for)]
         return [name for name in waited_for if only is None or is_among(name, only)]
+
+    def report_manual(self, server: str, stopped: Sequence[str], deferred: DeferredErrors) -> list[str]:
+        """Add a warning for the manual ones of these services that mail does not need, and return the others."""
+        manual = [name for name, saved in (self.state_file or {}).items() if saved["start_type"] == "manual"]
+        optional = [name for name in stopped if name in manual and not is_among(name, [*MAIL, CLUSTER_SERVICE])]
+        deferred.warnings += [
+            f"{server}: {name} ran before, but is not running now; {start_services_advice(server, [name])}"
+            for name in optional
+        ]
+        return [name for name in stopped if name not in optional]
 
     def no_longer_running(self, services: Mapping[str, Service]) -> list[str]:
         """Return the services that ran when the state file was written, and do not run now."""

@@ -18,7 +18,6 @@
         exchange_roll_state: "{{ hostvars[exchange_roll_other].exchange_roll_state }}"
         exchange_roll_load_balanced: "{{ hostvars[exchange_roll_other].exchange_roll_rotation.set | default('', true) }}"
         exchange_roll_rotation_method: "{{ hostvars[exchange_roll_other].exchange_roll_rotation.method | default('auto', true) }}"
-        exchange_roll_front_end: "{{ exchange_roll_other | mailops.exchange.host_setting('front_end') }}"
         exchange_roll_web_port: "{{ exchange_roll_other | mailops.exchange.host_setting('web_port') }}"
         exchange_roll_step_tasks: "{{ exchange_roll_other | mailops.exchange.host_setting('step_tasks') }}"
         exchange_roll_impossible_steps: "{{ exchange_roll_step_tasks | list }}"

@@ -13,7 +13,7 @@
     verify: size
     set: "{{ exchange_roll_load_balanced }}"
     method: "{{ exchange_roll_rotation_method }}"
-    front_end: "{{ omit if exchange_roll_front_end in [none, ''] else exchange_roll_front_end }}"
+    front_end: "{{ hostvars[exchange_roll_subject].exchange_roll_facts.front_end | default(omit) }}"
     reach_timeout: 0
     only_state: true
   register: exchange_roll_last_reading

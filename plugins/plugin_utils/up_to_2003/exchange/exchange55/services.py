@@ -17,6 +17,7 @@ from collections.abc import Iterable, Mapping
 from fnmatch import fnmatchcase
 
 from ....exchange.maintenance.restore_services import SERVICE_ERRORS, restore_after_error, restore_each
+from ....exchange.servers.exchange_info import exchange_services
 from ....exchange.state_files.json_files import path_of, remove_json, write_json
 from ....formats.results import RestoredServices, ServiceChanges
 from ....formats.state_files import SavedService
@@ -25,6 +26,8 @@ from ....hosts.console.commands import Raw, command
 from ....hosts.errors import CommandFailed, Refused, WaitTimeout
 from ....hosts.models import Output, Service
 from ....hosts.session import Session
+from ....updates.serving import MAIL_SERVICES_IN_5_5
+from ....wording.names import is_among
 from .server import SERVICES_FILE, exchange55_data, in_start_order, is_exchange_service, read_saved_services
 
 _NET_STOP_ATTEMPTS = 3
@@ -140,6 +143,7 @@ def restore(session: Session, timeout: float) -> RestoredServices:
     before, missing_services = start_again(session, saved, timeout, SERVICES_FILE)
     remove_json(session, SERVICES_FILE)
     after = {name: entry["state"] for name, entry in saved.items() if name not in missing_services}
+    after |= current_states(session, [name for name in after if _may_stay_stopped(name, saved[name])])
     return {"changed": True, "before": before, "after": after, "gone": missing_services}
 
 
@@ -156,7 +160,12 @@ def start_again(
 
     def start(name: str) -> None:
         session.progress(f"starting {name} again")
-        session.start_service(name, timeout)
+        try:
+            session.start_service(name, timeout)
+        except SERVICE_ERRORS as error:
+            if not _may_stay_stopped(name, saved[name]):
+                raise
+            session.progress(f"{error.message}; continuing, because its start type is manual")
 
     to_start = [
         name
@@ -173,6 +182,12 @@ def start_again(
     for name in missing_services:
         session.progress(f"the service {name} no longer exists and is skipped")
     return {name: _running_or_stopped(service) for name, service in services.items()}, missing_services
+
+
+def _may_stay_stopped(name: str, saved: SavedService) -> bool:
+    """Return whether the health check reports a service instead. Key Management Server may await its password."""
+    is_optional = is_among(name, exchange_services()) and not is_among(name, MAIL_SERVICES_IN_5_5)
+    return is_optional and saved["start_type"] == "manual"
 
 
 def current_states(session: Session, names: Iterable[str]) -> dict[str, ServiceState]:
