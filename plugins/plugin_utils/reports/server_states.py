@@ -10,7 +10,7 @@ from typing import Any
 
 from ..dag.state import BLOCKED
 from ..formats.dag import DagFacts
-from ..formats.host import HostFacts, OtherRun, UnfinishedWork
+from ..formats.host import DirectoryServer, HostFacts, OtherRun, UnfinishedWork
 from ..formats.states import OUT_OF_POOL, PoolState, StepName
 from ..updates.saved_progress import saved_progress
 from ..updates.server_state import (
@@ -21,7 +21,13 @@ from ..updates.server_state import (
     server_state,
     state_by_obstacle,
 )
-from ..updates.serving import FRONT_END_TRANSPORT, ServiceFaults, commands_to_start, find_service_faults
+from ..updates.serving import (
+    FRONT_END_TRANSPORT,
+    ServiceFaults,
+    commands_to_start,
+    find_service_faults,
+    has_disabled_store,
+)
 from ..wording.servers import Server, same_server
 from .data_format import EstateStatus, RecordedStep, ServerStatesPart
 from .half_updated import HalfUpdatedClusters
@@ -70,6 +76,8 @@ class ServerStates:
         """Server -> its state if it lacks only its pool. Only custom tasks can read most load balancers."""
         self._stopped_at: dict[str, str] = {}
         self._read_at_end: set[str] = set()
+        self._awaiting_role: dict[str, HostFacts] = {}
+        """Servers with a disabled store. That is a fault if the directory lists them as back-ends."""
 
     def is_out(self, host: str) -> bool:
         """Return whether any run has taken a server out of service, and none has returned it."""
@@ -77,6 +85,9 @@ class ServerStates:
 
     def server_read(self, host: str, facts: HostFacts) -> None:
         """Record the facts of a server."""
+        self._awaiting_role.pop(host, None)
+        if "exchange" in facts and has_disabled_store(facts["exchange"]) and facts.get("front_end") is None:
+            self._awaiting_role[host] = facts
         state = server_state(host, facts)
         progress = saved_progress(facts)
         is_out_by_run = (progress.out_of_service or is_stopped_by_run(facts)) and is_out_of_service(host, facts)
@@ -106,6 +117,13 @@ class ServerStates:
         self.units.server_read(host, facts)
         if state is not ServerState.UNREACHABLE:
             self._refused_logons.pop(host, None)
+
+    def directory_read(self, servers: Mapping[str, DirectoryServer]) -> None:
+        """Record the servers of Active Directory, which a run reads right after the servers themselves."""
+        self.mail.directory_read(servers)
+        for host, facts in list(self._awaiting_role.items()):
+            if entry := servers.get(str(facts["exchange"]["computer_name"])):
+                self.server_read(host, {**facts, "front_end": entry["front_end"]})
 
     def server_read_at_end(self, host: str, facts: HostFacts) -> None:
         """Record the facts of a server after everything was restored that the run could restore."""

@@ -321,7 +321,7 @@ class Record:
         """Record the version of each server and virtual server from the directory."""
         versions = {name: str(server.get("serial_number")) for name, server in servers.items()}
         self._virtual_server_versions.add_directory_versions(scrub(versions))
-        self.servers.mail.directory_read(servers)
+        self.servers.directory_read(servers)
 
     def step_done(
         self, host: str, result: Mapping[str, Any], at: str, *, status: str = "ok", delegated: str | None = None
