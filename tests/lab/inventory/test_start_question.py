@@ -7,26 +7,22 @@ from __future__ import annotations
 
 import json
 import os
-import select
-import threading
 from contextlib import contextmanager
 from copy import deepcopy
 from datetime import UTC, datetime, timedelta
-from types import SimpleNamespace
 
 import pexpect
 import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import terminal as terminals
 from ansible_collections.mailops.exchange.plugins.plugin_utils.run import start_question
 from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
 from ansible_collections.mailops.exchange.tests.lab.guards.situations import PAIR, SERVER, SINGLE, interrupt
+from ansible_collections.mailops.exchange.tests.lab.inventory.person import PROMPT, person_at_terminal, starts
 from ansible_collections.mailops.exchange.tests.lab.support import LIMIT, TOOLS, serving, write
 
 ASK = {"mailops_exchange_ask": True}
 TOMORROW = {"mailops_exchange_start_after": f"{datetime.now(UTC) + timedelta(days=1):%Y-%m-%d %H:%M} UTC"}
-PROMPT = "Type yes to continue:"
 APPLY = "ansible-playbook mailops.exchange.apply -e mailops_exchange_ask=true"
 FIRST_STEP = r"ex2 +1/\d+ "
 
@@ -113,45 +109,14 @@ def test_a_run_that_was_sent_to_the_background_does_not_ask(tmp_path):
 
 
 @pytest.fixture
-def operator(monkeypatch):
+def operator():
     """Give the runs in this process a terminal, at which somebody types ``answer``."""
-    person = SimpleNamespace(answer="no\n", questions=[], screen="")
-    screen, terminal = os.openpty()
-    monkeypatch.setattr(terminals, "_TERMINAL", terminals.Terminal(terminal, terminal, True, os.getpid()))
-    monkeypatch.setattr(terminals.Terminal, "is_in_foreground", True)
-    ended = threading.Event()
-
-    def watch():
-        shown = ""
-        while not ended.is_set():
-            if select.select([screen], [], [], 0.2)[0]:
-                shown += os.read(screen, 4096).decode()
-                person.screen = shown
-            if PROMPT in shown:
-                person.questions.append(shown)
-                shown = ""
-                os.write(screen, person.answer.encode())
-
-    thread = threading.Thread(target=watch)
-    thread.start()
-    yield person
-    ended.set()
-    thread.join()
-    os.close(screen)
-    os.close(terminal)
+    with person_at_terminal() as person:
+        yield person
 
 
 def site(folder, estate=SINGLE):
     return bench(complete({**deepcopy(estate), "speed": 0, "weather": "calm"}), folder)
-
-
-def starts(lab, playbook="apply", **extra):
-    """Return whether a run gets as far as its lock, where it is cancelled."""
-    calls = lab.world.journal.entries
-    before = len(calls)
-    return lab.run(
-        playbook, extra=extra, between=lambda kill: any(call["changes"] for call in calls[before:]) and kill()
-    ).killed
 
 
 def test_no_answer_fails_and_changes_nothing(tmp_path, operator, monkeypatch):

@@ -13,6 +13,7 @@ import pytest
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import restarts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import Clock
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Unreachable, WaitTimeout
+from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.models import Event, RegistryReading
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.wait import wait_for
 
 FIRST, SECOND = "20261122101500.500000+000", "20261122103000.500000+000"
@@ -37,9 +38,11 @@ class Leaping(Clock):
 class Host:
     """Stand-in for a session. ``starts`` are its boot times, one for each query; None means that it is unreachable."""
 
+    host = "ex1"
     poll_interval = 10.0
 
-    def __init__(self, *starts: str | None, going_down: int = 0) -> None:
+    def __init__(self, *starts: str | None, going_down: int = 0, logged_on: str = "EX1") -> None:
+        self.logged_on = logged_on
         self.starts, self.going_down = [*starts], going_down
         self.clock, self.said = Leaping(), list[str]()
 
@@ -49,9 +52,13 @@ class Host:
             raise Unreachable("it does not answer")
         return found
 
-    def events(self, log: str, **unused: Any) -> list[str]:
+    def events(self, log: str, **unused: Any) -> list[Event]:
         self.going_down -= 1
-        return ["ordered"] if self.going_down >= 0 else []
+        return [Event(0, "USER32", 1074, "information", "", computer=self.logged_on)] if self.going_down >= 0 else []
+
+    def registry_read(self, values: list[str], trees: list[str]) -> RegistryReading:
+        nodes = {number: {"NodeName": ("REG_SZ", f"EX{number}")} for number in "12"}
+        return RegistryReading({values[0]: {"ComputerName": ("REG_SZ", "EX1")}}, {trees[0]: nodes})
 
     def wait(self, probe: Any, **given: Any) -> Any:
         return wait_for(probe, clock=self.clock, **{"interval": 10.0, **given})
@@ -92,6 +99,12 @@ def test_a_further_restart_is_waited_for_and_reported_once() -> None:
 def test_a_server_that_is_about_to_restart_is_waited_for() -> None:
     restarts.remember_restart("ex1", FIRST)
     assert came_back(Host(FIRST, FIRST, None, SECOND, going_down=2))
+
+
+def test_the_shutdown_of_another_node_is_not_waited_for() -> None:
+    restarts.remember_restart("ex1", FIRST)
+    host = Host(FIRST, going_down=2, logged_on="EX2")
+    assert not came_back(host) and host.clock.time == 0
 
 
 def test_a_server_that_stays_unreachable_is_waited_for_once() -> None:

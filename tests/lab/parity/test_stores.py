@@ -1,0 +1,53 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Stores of Exchange 2003 that fail at the failback, without proof of their past, or with a sparser log."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+
+from ansible_collections.mailops.exchange.tests.lab.guards.situations import report
+from ansible_collections.mailops.exchange.tests.lab.parity.stage import Stage
+from ansible_collections.mailops.exchange.tests.lab.parity.table import Topology
+
+SINGLE, CLUSTER = Topology("2003", "single"), Topology("2003", "cluster")
+
+
+def test_a_store_that_fails_only_on_the_last_node_counts_until_it_is_mounted(tmp_path: Path) -> None:
+    with Stage(CLUSTER, tmp_path) as stage:
+        stage.build(imitated=False)
+        stage.fault(stage.hosts["ex1"], "mount Mailbox Store")
+        run = stage.run()
+        assert (run.outcome, stage.unserved()) == ("stopped", ["EVS1"])
+        assert "Mailbox Store (EVS1)" in report(run)
+        assert stage.run("verify").status != 0
+        stage.repair()
+        assert stage.run().status == 0
+
+
+@pytest.mark.parametrize(("copies_events", "outcome"), [(True, "stopped"), (False, "done")])
+def test_the_proof_that_a_store_was_mounted_comes_from_the_other_node(
+    tmp_path: Path, copies_events: bool, outcome: str
+) -> None:
+    with Stage(CLUSTER, tmp_path) as stage:
+        stage.build()
+        stage.group.cluster.copies_events = copies_events
+        node = stage.hosts["ex2"]
+        node.events = [event for event in node.events if copies_events or not event.computer]
+        stage.fault(node, "mount Mailbox Store")
+        run = stage.run()
+        assert (run.outcome, "Mailbox Store (EVS1)" in report(run)) == (outcome, True)
+
+
+def test_a_store_that_logs_no_mounts_is_still_judged_and_the_setting_leads_past_it(tmp_path: Path) -> None:
+    with Stage(SINGLE, tmp_path) as stage:
+        stage.build()
+        stage.world.stores.logs_mounts = False
+        stage.fault(stage.hosts["ex1"], "mount Mailbox Store")
+        assert (stage.run().outcome, stage.installations) == ("stopped", ["ex1"])
+        stage.repair()
+        rerun = stage.run(extra={"mailops_exchange_databases_failure": "continue"})
+        assert (rerun.outcome, stage.installations) == ("done", ["ex1", "ex2"])
