@@ -68,6 +68,12 @@ exchange2003: WORDS := not (55 or 2000 or rpc or front_ends)
 exchange55 exchange2000 rpc front-ends exchange2003: .venv/dev.ready
 	@$(RELEASE) tests/lab/up_to_2003 -k "$(WORDS)" $(ARGS)
 
+module-contract: WORDS := module_contract
+module-examples: WORDS := (module or check_mode_expectations) and not module_contract
+own-plays: WORDS := not (module or check_mode_expectations)
+module-contract module-examples own-plays: .venv/dev.ready
+	@$(RELEASE) tests/lab/own_play -k "$(WORDS)" $(ARGS)
+
 same-estates: WORDS := example- or random_estate-
 same-habits: WORDS := habit and not (example- or random_estate-)
 same-others: WORDS := not (example- or random_estate- or habit)

@@ -56,7 +56,6 @@ def assert_stays_in_service(lab: Bench, run: Ended, cause: str) -> None:
     assert {step["phase"] for step in run.record["steps"] if step["changed"]} <= {"prepare", "finish"}
 
 
-@pytest.mark.failures
 def test_the_only_server_with_outlook_stays_until_its_partner_is_repaired(tmp_path: Path) -> None:
     with lab_of(pair(NO_OUTLOOK), tmp_path, imitated=False) as lab:
         ready = lab.run("ready")
@@ -164,7 +163,6 @@ def test_in_a_playbook_of_ones_own_the_module_warns_and_the_referee_objects(tmp_
 FRONT_END = "MSExchangeFrontEndTransport"
 
 
-@pytest.mark.failures
 def test_a_partner_whose_service_is_stopped_is_no_cover(tmp_path: Path) -> None:
     with lab_of(pair({}, dags={}), tmp_path, imitated=False) as lab:
         stop_service(lab, "ex1", FRONT_END)

@@ -51,7 +51,6 @@ def approve(operator: Operator, folder: Path, options: str = "") -> str:
     return f"-e approved_plan={plan['digest']}"
 
 
-@pytest.mark.failures
 def test_an_interrupted_reinstall_stays_with_its_server(tmp_path: Path) -> None:
     with operator_of(PILOT_IS_DONE, tmp_path, **WEEKLY_WINDOW) as operator:
         typed = "reinstall --limit ex2 -e mailops_exchange_start_after= -e mailops_exchange_stop_after="
@@ -62,6 +61,7 @@ def test_an_interrupted_reinstall_stays_with_its_server(tmp_path: Path) -> None:
         assert (done.command, "ex1" in done.heading) == (typed.replace("reinstall", "verify"), True)
 
 
+@pytest.mark.explore(release=["verify-weekly", "apply --limit '!ex2'-now", "maintenance --limit ex1 --check-weekly"])
 @pytest.mark.parametrize("standing", [{}, WEEKLY_WINDOW], ids=["now", "weekly"])
 @pytest.mark.parametrize("typed", ["verify", "apply --limit '!ex2'", "maintenance --limit ex1 --check"])
 def test_only_the_interrupted_member_is_touched(tmp_path: Path, typed: str, standing: dict[str, str]) -> None:
