@@ -389,6 +389,10 @@ DOCUMENTATION:
         - Number of hosts on which Ansible works at a time. The task fails if the plan updates more servers at once.
       type: int
       version_added: 1.2.0
+    late_copies:
+      description: Whether interrupted servers return before packages are copied to others. It needs the plays of C(apply).
+      type: bool
+      default: false
     predict:
       description:
         - Whether check mode returns the predicted result of each step in C(steps). The change record uses these results,

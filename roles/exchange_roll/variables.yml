@@ -76,6 +76,7 @@ facts:
   exchange_roll_plan: {type: Plan, set_by: [plan]}
   exchange_roll_front_waves: {type: list of list of str, set_by: [plan]}
   exchange_roll_back_waves: {type: list of list of str, set_by: [plan]}
+  exchange_roll_late_waves: {type: list of list of str, set_by: [plan]}
   exchange_roll_batches: {type: list of int, set_by: [run/servers_to_update]}
   exchange_roll_interrupted_servers: {type: list of str, set_by: [preflight/before_own_tasks]}
   exchange_roll_remaining: {type: list of str, set_by: [plan, run/early_end]}

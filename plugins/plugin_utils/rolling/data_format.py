@@ -245,6 +245,15 @@ class Refusal(TypedDict, total=False):
     msg: str
 
 
+class LateCopies(TypedDict):
+    """The packages that a rerun copies only after it has returned the interrupted servers."""
+
+    wave: int
+    """It begins when all are copied. A server of an earlier wave gets its packages right before its own update."""
+    steps: dict[str, list[Step]]
+    """By host."""
+
+
 class Order(TypedDict):
     """The first stage of a plan: its steps, and when each of them is due."""
 
@@ -257,6 +266,7 @@ class Order(TypedDict):
     turns: dict[str, Turn]
     prepare: dict[str, list[Step]]
     """Host -> its steps before the first wave."""
+    late_copies: NotRequired[LateCopies]
     finish: dict[str, Failback]
     """By cluster or DAG."""
     steps: list[Step]

@@ -65,6 +65,8 @@ class TaskProgress(TypedDict):
     failed_or_dropped_out: list[str]
     failed_in_pool: list[str]
     """The other members of the host's pool on which an installation has failed."""
+    gets_late_copies: bool
+    """The plan has postponed this host's copies, and nothing so far keeps it from its update."""
     fails_back_now: bool
     """The host has to finish its DAG or cluster now."""
     refusing_mail: list[str]
@@ -246,6 +248,11 @@ def progress(hosts: Hosts) -> Progress:
     broken_earlier = [host for host in waited_for(incomplete) if host not in postponed]
     own_finisher = finisher_of_unit.get(str(own_unit))
     has_failback_to_do = own_finisher == name and name in failback_open and name not in failback_failed
+    late = plan.get("late_copies") or {"wave": 0, "steps": {}}
+    not_back = [host for host in incomplete if turns[host]["wave"] < late["wave"]]
+    copied_before = late["steps"] if own_wave >= late["wave"] else ()
+    lost_in_copy = hosts_where(copied_before, lambda state: not state.late_copies_ended)
+    has_stopped = bool(unstarted or waited_for(unprepared + not_back + failing))
     lock_details = (hosts.fact(host, LOCK).get("details") or {} for host in dag_members)
     return {
         "host": name,
@@ -261,13 +268,14 @@ def progress(hosts: Hosts) -> Progress:
         "postponed": postponed,
         "failback_open": failback_open,
         "failback_waits_for": failback_waits_for,
+        "gets_late_copies": name in late["steps"] and not (has_stopped or hosts.own_state.failed_checks),
         "fails_back_now": has_failback_to_do and not failback_waits_for,
         "unfinished_dag": plan["members"].get(name, "") if own_finisher in failback_open else "",
         "dag_taken_over": any(details.get("taken_over") for details in lock_details),
         "updated_but_unhealthy": [host for host in unfinished if _is_verified(hosts, host)],
         "failed_earlier": unique(unstarted, waited_for(unprepared), broken_earlier, failback_failed),
         "blockers": unique(
-            unstarted, waited_for(unprepared + incomplete + failing + dropped), failback_failed, holding
+            unstarted, waited_for(unprepared + lost_in_copy + incomplete + failing + dropped), failback_failed, holding
         ),
         "has_begun": bool(failing or still_updating or set(stopping) - set(unprepared)) or len(unfinished) < len(turns),
         "with_open_work": unstarted + unfinished + failback_open + stopping,

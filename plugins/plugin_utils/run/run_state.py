@@ -90,6 +90,8 @@ class HostState(_Fact):
     problems: Sequence[str] = ()
     """The host fails with these at the end."""
     prepared: bool = False
+    late_copies_ended: bool = False
+    """It stays False on a server that was lost during the copies which a rerun has postponed."""
     failback: Literal["open", "done", "failed"] = "open"
     """It counts only for the host that the plan names for the failback."""
     healthy: bool = False
@@ -234,7 +236,7 @@ def _in_wave(
     host = progress["host"]
     if taken_over:
         return _with_failure(state, f"{host} is skipped: {taken_over}")
-    if progress["failed_earlier"] or host not in plan["turns"]:
+    if progress["failed_earlier"] or host not in plan["turns"] or state.status == "failed":
         return state
     turn = plan["turns"][host]
     checks = ", ".join(state.failed_checks)
@@ -283,6 +285,7 @@ HOST_EVENTS: Mapping[str, Callable[..., HostState]] = {
     "not_recovered": _not_recovered,
     "directory_left": lambda state: replace(state, directory_left=True),
     "prepared": lambda state: replace(state, prepared=True),
+    "late_copies_ended": lambda state: replace(state, late_copies_ended=True),
     "unprepared": lambda state, text: replace(_with_problem(state, text), status="unprepared"),
     "in_wave": _in_wave,
     "wave_begun": lambda state: replace(state, wave_begun=True),

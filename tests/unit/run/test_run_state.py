@@ -46,6 +46,7 @@ EVENTS: list[tuple[list[Any], dict[str, Any], dict[str, Any]]] = [
     (["prepared"], {}, {"prepared": True}),
     (["unprepared", "Second."], EARLIER, {"status": "unprepared", **BOTH}),
     (["wave_begun"], {}, {"wave_begun": True}),
+    (["late_copies_ended"], {}, {"late_copies_ended": True}),
     (["custom_begun", "step"], {"custom": ["hook before_turn"]}, {"custom": ["hook before_turn", "step"]}),
     (["custom_begun", "hook always"], {}, {"custom": ["hook always"], "always_begun": True}),
     (["custom_begun", "step"], {"always_begun": True}, {"custom": ["step"]}),

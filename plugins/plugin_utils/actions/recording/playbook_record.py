@@ -146,7 +146,8 @@ class PlaybookRecord:
             return []
         has_ended = time.time() >= self._window_closes
         left_out = [host for host, state in self._host_states.items() if state.is_left_out(window_has_ended=has_ended)]
-        lines = describe_next_steps(record.plan, self._schedule, record.taken_steps, record.time(now()), left_out)
+        out = [host for host in record.plan["turns"] if record.servers.is_out(host)]
+        lines = describe_next_steps(record.plan, self._schedule, record.taken_steps, record.time(now()), left_out, out)
         if not lines or lines[1:] == self._announced_steps:
             return []
         self._announced_steps = lines[1:]

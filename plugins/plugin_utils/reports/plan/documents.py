@@ -19,6 +19,7 @@ from ...rolling.approval import plan_differences
 from ...rolling.content import used_content
 from ...rolling.data_format import Plan, Step
 from ...rolling.digest import same_steps
+from ...rolling.late_copies import copies_at
 from ...wording.durations import format_duration, format_estimate
 from ...wording.lists import summarise_names
 from ..data_format import Activity, Availability, CheckSummary, PlanOrigin, RecordedStep, Schedule
@@ -163,6 +164,8 @@ def _list_parts(plan: Plan, schedule: Schedule) -> list[_Part]:
         steps = [step for of_host in plan["prepare"].values() for step in of_host]
         parts.append(_make_part("Preparation", "It takes no server out of service.", steps, schedule))
     for number, wave in enumerate(plan["waves"], 1):
+        if copies := copies_at(plan, number - 1):
+            parts.append(_make_part("Preparation", "No interrupted server waits for it.", copies, schedule))
         for host in wave:
             turn = plan["turns"][host]
             membership = describe_membership(turn, plan["databases"])

@@ -13,6 +13,7 @@ from typing import NamedTuple
 from ...formats.rules import describe_wait
 from ...formats.states import StepName
 from ...rolling.data_format import Failback, Plan, Step, Turn
+from ...rolling.late_copies import copies_at
 from ...updates.kinds import kind_of
 from ...updates.rollback import rollback_plans
 from ...wording.counts import format_count
@@ -36,6 +37,7 @@ _SERVICE_PACK_CONDITIONS = (
     "You need full backups of all databases and system state backups of the servers and domain controllers, and you"
     " have to read the release notes. Make new full backups as soon as the update is complete."
 )
+LATE_COPIES = "Preparation of further servers"
 PREPARATION = "Preparation, which takes no server out of service"
 _WHERE_ALL_STEPS_ARE = "For all steps with their reasons, open plan.html next to the change record, or add -v."
 
@@ -158,6 +160,9 @@ class _PlanText:
             lines.append(Line("", f"{PREPARATION}{self._describe_period(self.schedule['prepare'])}"))
             lines += self._shared_step_lines(step for steps in self.plan["prepare"].values() for step in steps)
         for number, wave in enumerate(self.plan["waves"]):
+            if copies := copies_at(self.plan, number):
+                lines.append(Line("", f"{LATE_COPIES}{self._describe_period(period_of_steps(copies, self.schedule))}"))
+                lines += self._shared_step_lines(copies)
             lines.append(Line("", self._wave_heading(number, wave)))
             for host in wave:
                 lines += self._turn_lines(self.plan["turns"][host])

@@ -12,9 +12,12 @@ estimate.
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
+from itertools import groupby
+from operator import itemgetter
 
 from ...formats.states import StepName
 from ...rolling.data_format import Plan, Step, Turn
+from ...rolling.late_copies import copies_at, waits_for_copies
 from ...rolling.steps import MOVES
 from ..data_format import Completion, OperatorTime, Period, Schedule, ScheduledOutage
 from ..databases import dags_of, database_outages
@@ -42,11 +45,15 @@ def make_schedule(
     prepare: Period = {"from": began, "to": ended}
     waves: list[Period] = []
     for number, wave in enumerate(plan["waves"]):
+        copies = {host: list(steps) for host, steps in groupby(copies_at(plan, number), itemgetter("host"))}
+        if waits_for_copies(plan, number):
+            ended = timer.in_parallel(copies.values(), ended)
+            copies = {}
         began = ended
         finishing_steps = {
             finish.get("by", finish["host"]): finish["steps"] for finish in groups_finished_after(plan, number).values()
         }
-        ended = timer.wave([plan["turns"][host] for host in wave], plan["sets"], began, finishing_steps)
+        ended = timer.wave([plan["turns"][host] for host in wave], plan["sets"], began, copies, finishing_steps)
         waves.append({"from": began, "to": ended})
     finishing_periods = [timer.times[step["index"]] for finish in plan["finish"].values() for step in finish["steps"]]
     steps = sorted(plan["steps"], key=lambda step: (timer.times[step["index"]]["from"], step["index"]))
@@ -102,14 +109,17 @@ class _StepTimer:
         turns: Sequence[Turn],
         pools: Collection[str],
         began: float,
+        copies: Mapping[str, Sequence[Step]],
         finishing_steps: Mapping[str, Sequence[Step]],
     ) -> float:
         """Set the times of the steps of a wave, and return its end.
 
         pools: those whose members are updated together. They join again when all of them are updated. finishing_steps:
-        host -> the steps that finish its cluster or DAG, which follow its update.
+        host -> the steps that finish its cluster or DAG, which follow its update. copies: those before it.
         """
-        parts = [[*turn_steps(turn), *finishing_steps.get(turn["host"], [])] for turn in turns]
+        parts = [
+            [*copies.get(turn["host"], []), *turn_steps(turn), *finishing_steps.get(turn["host"], [])] for turn in turns
+        ]
         if not any(turn["set"] in pools for turn in turns):
             return self.in_parallel(parts, began)
         joining = [[step for step in part if step["step"] == "join_rotation"] for part in parts]

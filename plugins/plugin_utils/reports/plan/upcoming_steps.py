@@ -11,12 +11,13 @@ from typing import Any, NamedTuple
 
 from ...formats import run_clock
 from ...rolling.data_format import Plan, Step
+from ...rolling.late_copies import copies_at, waits_for_copies
 from ...rolling.steps import DATABASE_MOVES, MOVES
 from ..data_format import Period, Schedule
 from ..expected_outages import SWITCHOVER_IMPACT, expected_outages, outage_events
 from ..times import local_time
 from .group_completion import groups_finished_after, period_of_steps
-from .runbook import PREPARATION, describe_finishing
+from .runbook import LATE_COPIES, PREPARATION, describe_finishing
 from .schedule import turn_steps
 from .window_fit import Clock
 
@@ -52,6 +53,11 @@ def plan_parts(plan: Plan, schedule: Schedule) -> list[Part]:
     add_part(PREPARATION, preparing, schedule["prepare"])
     for number, wave in enumerate(plan["waves"]):
         steps = [step for host in wave for step in turn_steps(plan["turns"][host])]
+        copies = copies_at(plan, number)
+        if copies and waits_for_copies(plan, number):
+            add_part(LATE_COPIES, copies, period_of_steps(copies, schedule))
+        else:
+            steps += copies
         finishing_steps = [step for finish in groups_finished_after(plan, number).values() for step in finish["steps"]]
         is_last_wave = number + 1 == len(plan["waves"])
         name = f"wave {number + 1} of {len(plan['waves'])}: {', '.join(wave)}"
@@ -65,12 +71,18 @@ def plan_parts(plan: Plan, schedule: Schedule) -> list[Part]:
 
 
 def describe_next_steps(
-    plan: Plan, schedule: Schedule, done: Collection[int], now: str, left_out: Collection[str] = ()
+    plan: Plan,
+    schedule: Schedule,
+    done: Collection[int],
+    now: str,
+    left_out: Collection[str] = (),
+    out_of_service: Sequence[str] = (),
 ) -> list[str]:
     """Return the next part as lines for the terminal, or none if nothing is left.
 
     done: indexes of the steps that have been taken. A part with one of them is over, because this is called when the
     next one begins. now: ISO 8601. left_out: the servers on which nothing starts in this run.
+    out_of_service: those that are so now.
     """
     all_parts = plan_parts(plan, schedule)
     begun = [number for number, part in enumerate(all_parts) if not set(part.steps).isdisjoint(done)]
@@ -98,6 +110,10 @@ def describe_next_steps(
         outage for outage in outage_events(expected_outages(plan, schedule)) if outage["to"] > part.begin
     ]
     outages_of_part = [outage for outage in remaining_outages if outage["from"] < part.end]
+    if out_of_service:
+        lines.append(f"  Still out of service: {', '.join(out_of_service)}.")
+    # The plan shows only its own outages, and not what an earlier run has left.
+    all_clear = "" if out_of_service or plan["resumes"] else "No user impact. "
     if outages_of_part:
         lines.append("  User impact:")
         lines += [f"    about {clock_time(outage['from'])}  {outage['words']}" for outage in outages_of_part]
@@ -106,8 +122,8 @@ def describe_next_steps(
             lines.append("    A database that the DAG has failed back by itself may need no switchover.")
     elif remaining_outages:
         outage = remaining_outages[0]
-        lines.append(f"  No user impact. Next outage, at about {clock_time(outage['from'])}: {outage['words']}")
-    else:
+        lines.append(f"  {all_clear}Next outage, at about {clock_time(outage['from'])}: {outage['words']}")
+    elif all_clear:
         lines.append("  No user impact, and no more outages.")
     return lines
 

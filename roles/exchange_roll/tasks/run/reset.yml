@@ -13,6 +13,7 @@
     exchange_roll_plan: {}
     exchange_roll_front_waves: []
     exchange_roll_back_waves: []
+    exchange_roll_late_waves: []
     exchange_roll_interrupted_servers: []
     exchange_roll_failed_servers: []
     exchange_roll_remaining: "{{ ansible_play_hosts_all }}"
