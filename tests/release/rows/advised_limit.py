@@ -1,0 +1,44 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""An operator who follows the advice after a kill, to the end of the night."""
+
+from __future__ import annotations
+
+from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench
+from ansible_collections.mailops.exchange.tests.lab.guards.situations import PAIR, interrupt
+from ansible_collections.mailops.exchange.tests.lab.states.terminal import next_step
+from ansible_collections.mailops.exchange.tests.release.comparison import Command, Intended, Row
+
+
+def follow_the_advice(lab: Bench) -> None:
+    interrupt(lab)
+    playbook = "verify"
+    limit = None
+    for _command in range(5):
+        step = next_step(lab.run(playbook, limit=limit).situation)
+        playbook = step.playbook
+        if step.limit is not None:
+            limit = step.limit or None
+        if playbook not in ("apply", "verify"):
+            return
+
+
+ROWS = {
+    "the_other_member_is_not_forgotten": Row(
+        PAIR,
+        follow_the_advice,
+        {"verify": Command("verify")},
+        intended=[
+            Intended(
+                "1.6.0",
+                "The advised limit stayed, so ex1 never got its update.",
+                {
+                    "verify: exit": 0,
+                    "verify: verdicts": {"ex1": "patched", "ex2": "patched"},
+                    "verify: digest": "eb39605f16cd009c4cc42f56bcc5942b57bc2fe9d9fcd784c7ca00fdc90705a1",
+                },
+            )
+        ],
+    ),
+}
