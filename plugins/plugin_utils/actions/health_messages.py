@@ -79,7 +79,7 @@ def remedies(
     """
     first_by_aspect = {aspect: next(iter(things)) for aspect, things in problems.items()}
     remedy_by_aspect = {
-        SERVICES: "check the System and Application logs, then net start {thing}, or disable it if it is not needed",
+        SERVICES: "check the System and Application logs, then net start {thing}",
         WEB: "open https://{name}/{thing}/healthcheck.htm, and check the Application log",
         DATABASES: "check the Application log (MSExchangeIS, ESE), then Mount-Database {quoted}",
         COPIES: "Get-MailboxDatabaseCopyStatus -Server {server} shows what is wrong with a copy",
