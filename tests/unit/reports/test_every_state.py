@@ -60,7 +60,7 @@ STOPPED_STORE = {"not_recovered": "auto", "stopped": "auto", "disabled": "disabl
 PARTNERS = {"standalone": None, "member": "up", "partner down": "down"}
 COMMANDS = (
     *("preflight", "plan", "verify", "apply", "apply --check", "apply --limit ex1"),
-    *(f"apply -e {why}" for why in ("window=ahead", "window=ended", "refused=yes")),
+    *(f"apply -e {why}" for why in ("what=early", "what=late", "what=refused")),
     *(f"maintenance --limit ex2 -e maintenance={form}" for form in ("restarted", "entered", "left")),
 )
 #: The beginning of a heading -> the state that this work of a person ends, and the next state
@@ -92,7 +92,7 @@ class Server:
         record = Record(AT, check_mode=playbook not in ("apply", "maintenance") or "--check" in typed)
         record.invocation.playbook = playbook
         record.invocation.hosts = {"ex1"} if "--limit ex1" in typed else {"ex1", "ex2"}
-        record.invocation.window_has_ended = "window=ended" in typed
+        record.invocation.window_has_ended = "what=late" in typed
         if self.partner == "down":
             record.servers.not_reached("ex1")
         record.server_state_seen("ex2", self.facts)

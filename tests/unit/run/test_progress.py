@@ -177,5 +177,5 @@ def test_the_filter_keeps_its_released_keys() -> None:
     released = """host unstarted unprepared directory_left incomplete unfinished failing stopping dropped lost left
         open_finish finish_waits finishes held taken_over updated broken blockers begun open set_left set_under_way
         set_failing mail_closed wave_first wave_begun wave_pending"""
-    assert set(stands("fe1")) == set(released.split())
+    assert set(stands("fe1")) == {*released.split(), "gets_late_copies"}
     assert host_after({}, "in_wave", stands("fe1"), PLAN, {}, closed_at="", taken_over="")["status"] == "updating"

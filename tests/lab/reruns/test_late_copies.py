@@ -1,0 +1,58 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""After an interrupted pilot, a run for all servers returns the pilot before it copies packages to the others."""
+
+from __future__ import annotations
+
+from contextlib import contextmanager
+
+from ansible_collections.mailops.exchange.lab.estate.loader import complete
+from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.runbook import LATE_COPIES
+from ansible_collections.mailops.exchange.tests.lab.driven.administrator import after, unavailable, wait
+from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
+
+HOSTS = ("ex1", "ex2", "ex3")
+ONE_BY_ONE = {"update": "exchange-2026-10-su", "hosts": {name: {"product": "se"} for name in HOSTS}}
+SIDE_BY_SIDE = {"hosts": {"ex1": {}, "ex2": {}}, "settings": {"mailops_exchange_canary": False}}
+
+
+@contextmanager
+def interrupted_pilot(estate, folder, **options):
+    with bench(complete({**estate, "speed": 0, "weather": "calm"}), folder, **options) as lab:
+        after(lab, "installer_started", 30)
+        assert lab.run(limit=["ex1"]).killed
+        wait(lab, 1800)
+        yield lab
+
+
+def test_all_copies_come_between_the_return_and_the_next_outage(tmp_path):
+    with interrupted_pilot(ONE_BY_ONE, tmp_path, imitated=True) as lab:
+        run = lab.run()
+        assert (run.outcome, lab.world.referee.report()["violations"]) == ("done", [])
+    steps = [(step["host"], step["step"]) for step in sorted(run.record["steps"], key=lambda step: step["started"])]
+    for host in ("ex2", "ex3"):
+        copied = steps.index((host, "stage_package"))
+        assert steps.index(("ex1", "end_maintenance")) < copied < steps.index(("ex2", "begin_maintenance"))
+
+
+def test_a_server_of_the_same_wave_gets_its_package_in_that_wave(tmp_path):
+    with interrupted_pilot(SIDE_BY_SIDE, tmp_path, imitated=True) as lab:
+        run = lab.run()
+        assert (run.outcome, run.record["plan"]["waves"]) == ("done", [["ex1", "ex2"]])
+    assert LATE_COPIES in run.record["plan_text"]
+
+
+def test_after_a_failed_copy_the_pilot_is_back_and_no_other_server_leaves(tmp_path):
+    def switch_off_ex3(_kind, _facts):
+        hosts = lab.world.hosts
+        is_pilot_restarting = not hosts["ex1"].up
+        if is_pilot_restarting and hosts["ex3"].up:
+            hosts["ex3"].crash(comes_back=False)
+
+    with interrupted_pilot(ONE_BY_ONE, tmp_path) as lab:
+        lab.world.observers.append(switch_off_ex3)
+        run = lab.run()
+        assert (run.outcome, run.record["out_of_service"]) == ("stopped", {}), run.record["problems"]
+        assert {step["host"] for step in run.record["steps"] if step["phase"] != "prepare"} == {"ex1"}
+        assert not [text for text in unavailable(lab) if text.startswith(("ex1", "ex2"))]
