@@ -85,7 +85,9 @@ def plan_differences(approved: Plan, current: Plan) -> list[str]:
 
 def unapproved_reinstallations(approved: Plan, current: Plan) -> list[str]:
     """Return the second installations that the approved plan lacks, in words. Work that has begun is finished."""
-    if current["begun"]:
+    # A DAG still counts as begun after its first installation has failed a health check. So look for maintenance mode.
+    leaving = {step["host"] for step in current["steps"] if step["step"] == "begin_maintenance"}
+    if any(step["step"] == "end_maintenance" and step["host"] not in leaving for step in current["steps"]):
         return []
     approved_keys = {_step_key(step) for step in approved["steps"] if step.get("again")}
     unapproved = [step for step in current["steps"] if step.get("again") and _step_key(step) not in approved_keys]

@@ -12,13 +12,14 @@ from ansible_collections.mailops.exchange.tests.unit.rolling.world_dags import D
 
 
 @pytest.mark.parametrize(
-    ("approved", "begun", "is_accepted"), [("first", [], False), ("first", ["ex1"], True), ("second", [], True)]
+    ("approved", "out", "is_accepted"), [("first", [], False), ("first", ["ex1"], True), ("second", [], True)]
 )
-def test_it_needs_its_own_approval_unless_it_has_begun(approved: str, begun: list[str], is_accepted: bool) -> None:
+def test_it_needs_its_own_approval_unless_it_has_begun(approved: str, out: list[str], is_accepted: bool) -> None:
     world = DagWorld()
     world.server("ex1")
     world.server("ex2")
     first = world.plan()
     second = {**first, "steps": [{**step, "again": step["step"] == "install_update"} for step in first["steps"]]}
-    current = {**second, "digest": "0" * 64, "begun": begun}
+    left = [step for step in second["steps"] if step["host"] not in out or step["step"] != "begin_maintenance"]
+    current = {**second, "digest": "0" * 64, "begun": ["ex1"], "steps": left}
     assert (plan_differences(first if approved == "first" else second, current) == []) is is_accepted
