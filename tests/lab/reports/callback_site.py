@@ -49,6 +49,7 @@ def site(tmp_path: Path) -> Path:
     root.mkdir(parents=True)
     for name in ("callback", "plugin_utils"):
         (root / name).symlink_to(PLUGINS / name)
+    root.with_name("roles").symlink_to(PLUGINS.with_name("roles"))
     (root / "action").mkdir()
     (root / "modules").mkdir()
     for name in ("say", "rolling_plan"):
