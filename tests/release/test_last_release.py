@@ -32,8 +32,11 @@ INSTALLATIONS = {
     "availability group": {"ex1": 1, "ex2": 1, "ex3": 1},
     "cumulative update": {"s1": 2},
     "2003 cluster": {"n1": 1, "n2": 1},
+    "2000 front ends": {"fe1": 1, "fe2": 1},
     "5.5 server": {"s1": 1},
 }
+SCANNED = ("2003 cluster", "2000 front ends")
+"""Topologies whose servers have a mail scanner. Releases start it at different steps."""
 
 
 @pytest.fixture(scope="module", params=[COMMIT], ids=[f"{VERSION} at {COMMIT[:8]}"])
@@ -98,7 +101,9 @@ def kill_during_first_installer(lab: Lab) -> None:
 
 @pytest.mark.parametrize("topology", INSTALLATIONS)
 def test_the_update_is_finished_under_its_old_approval(tmp_path: Path, released_tree: Path, topology: str) -> None:
-    with Lab(complete({"speed": 0, **ESTATES[topology]})) as lab:
+    scanner = {"services": {"SMSMSE": "running"}} if topology in SCANNED else {}
+    hosts = {name: host | scanner for name, host in ESTATES[topology]["hosts"].items()}
+    with Lab(complete({"speed": 0, **ESTATES[topology], "hosts": hosts})) as lab:
         node = ControlNode(lab, tmp_path)
         found = lab.world.referee.report()["final"]
         settings = ["-e", json.dumps(extra(topology))]
@@ -121,3 +126,5 @@ def test_the_update_is_finished_under_its_old_approval(tmp_path: Path, released_
         judgement = write_judgement(lab, tmp_path, found)
         assert judgement["violations"] == judgement["not_back"] == lab.trouble == []
         assert judgement["installations"] == INSTALLATIONS[topology]
+        if scanner:
+            assert {step["host"] for step in record["steps"] if step["step"] == "start_services"} == set(hosts)
