@@ -249,6 +249,12 @@ exchange:
       type: list
       elements: str
       returned: always
+    failed_setup:
+      description:
+        - Path of the file which records that Setup of RV(exchange.service_pack) has failed. The service pack is
+          unfinished until Setup succeeds, or you delete this file after a manual repair.
+      type: str
+      returned: when O(updates) is specified, and the collection has seen Setup fail
     unproven_hotfixes:
       description:
         - Hotfixes that appear in the registry, although a file was in use when the collection installed them. They must

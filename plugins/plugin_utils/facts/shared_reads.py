@@ -10,7 +10,7 @@ from functools import partial
 from typing import Any, TypedDict
 
 from ..exchange.catalogue.modern_exchange import describe_version
-from ..exchange.installer import install, package
+from ..exchange.installer import failed_setup, install, package
 from ..exchange.installer.outcome import shows_exchange_update
 from ..exchange.maintenance import interfering_services
 from ..exchange.servers.exchange_info import read_version_facts
@@ -75,6 +75,7 @@ def read_updates(
 
     Adds ``unproven_hotfixes`` to ``exchange``: hotfixes whose installation met a file in use. Only the registry shows
     them, and they have to be installed again. Therefore they are removed from ``hotfixes``.
+    Adds ``failed_setup``, too, whatever the updates are.
     """
     updates = {key: update for key, update in updates.items() if may_concern(update, exchange, updates.values())}
     packages = {
@@ -89,6 +90,8 @@ def read_updates(
     unproven = {update["result"].get("hotfix") for update in unproven_updates}
     exchange["unproven_hotfixes"] = sorted(set(exchange["hotfixes"]) & unproven)
     exchange["hotfixes"] = [hotfix for hotfix in exchange["hotfixes"] if hotfix not in unproven]
+    if path := failed_setup.find(session, exchange):
+        exchange["failed_setup"] = path
     return {"packages": packages, "installations": installations, "note": state_file}
 
 

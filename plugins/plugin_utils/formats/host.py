@@ -75,6 +75,8 @@ class Exchange(TypedDict):
     hotfixes: list[str]
     earlier_hotfixes: list[str]
     """Hotfixes that were installed for an earlier service pack, and prove nothing for this one."""
+    failed_setup: NotRequired[str]
+    """The path of the state file which says that Setup of ``service_pack`` has failed. Missing if there is none."""
     unproven_hotfixes: NotRequired[list[str]]
     """Hotfixes that have to be installed again, because files were in use. They are not in ``hotfixes``."""
     edition: str | None

@@ -233,6 +233,10 @@ def install_update(draft: Draft, name: str, key: str, **extra: Any) -> Step:
     }.get(host.installation_phases.get(key, ""), "")
     if host.installation_phases.get(key) == "finished" and levels.has_update(entry, host.level):
         reason = "The server has the update; the hook after_installation has not finished."
+    if levels.repeats_setup(entry, host.level):
+        extra |= {"changed": True}
+        if host.installation_phases.get(key) != "running":
+            reason = "The registry shows the service pack, but its Setup has failed."
     if host.reinstalls:
         reason = "The server has the update, and gets it again on request."
         extra |= {"again": True, "changed": True}

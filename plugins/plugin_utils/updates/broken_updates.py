@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from ..formats.host import BrokenUpdate, HostFacts
+from ..formats.host import BrokenUpdate, Exchange, HostFacts
 
 
 def half_installed_updates(facts: HostFacts) -> list[BrokenUpdate]:
@@ -32,4 +32,13 @@ def manual_repair_advice(folder: str) -> str:
     return (
         "Run the update's package on the server, from an elevated command prompt, until it succeeds. If it "
         f"has succeeded, but the Application log no longer shows that, delete the folder {folder}."
+    )
+
+
+def describe_failed_setup(exchange: Exchange) -> tuple[str, str]:
+    """Return the problem of a server that has ``failed_setup``, and what to do."""
+    return (
+        f"Service pack {exchange['service_pack']} is unfinished: the registry shows it, but its Setup has failed.",
+        "A run with this service pack repeats Setup. If you have completed Setup manually, for example with Retry, "
+        f"delete {exchange['failed_setup']} on the server instead.",
     )

@@ -13,7 +13,7 @@ from ..formats.host import Exchange, HostFacts, Windows
 from ..formats.states import JOB_PHASES, JobPhase
 from ..formats.update import Requirement, Update
 from . import cumulative, levels, reinstall, security, task_updates
-from .broken_updates import describe_broken_update, half_installed_updates
+from .broken_updates import describe_broken_update, describe_failed_setup, half_installed_updates
 from .kinds import kind_of
 from .levels import Level
 from .not_upgraded import has_no_update_for
@@ -98,6 +98,8 @@ def find_needs(host: str, facts: HostFacts, updates: Updates, problems: Problems
     if not before_packages and task_updates.PENDING_RESTART in updates.by_id and needs_restart_first(facts):
         before_packages = [task_updates.PENDING_RESTART]
     packages = chain.find()
+    if chain.level.has_failed_setup:
+        problems.add(host, *describe_failed_setup(exchange))
     _check_half_installed(host, facts, [updates.by_id[key] for key in packages], problems)
     return Needs(
         level, phases, (*before_packages, *packages, *after_packages), frozenset(chain.required), chain.missing
@@ -168,7 +170,7 @@ def _effective_level(facts: HostFacts, updates: Updates, phases: Mapping[str, Jo
     level = updates.level_of(facts["exchange"])
     for key, installation in sorted(facts["installations"].items()):
         entry = updates.by_id.get(key)
-        if not entry or not installation:
+        if not entry or not installation or levels.repeats_setup(entry, level):
             continue
         waits_for_restart = phases.get(key) == "finished" and installation.get("restart_pending")
         if waits_for_restart and levels.is_suite(entry) and level.service_pack >= int(entry["result"]["service_pack"]):

@@ -43,6 +43,8 @@ class Level:
     """
     has_unfinished_setup: bool = False
     """True if the setup of a cumulative update has failed halfway, so that the build proves nothing."""
+    has_failed_setup: bool = False
+    """True if Setup of ``service_pack`` has failed, and has to be repeated."""
 
     @classmethod
     def of(cls, exchange: Exchange, *, suite: bool = False) -> Level:
@@ -59,11 +61,14 @@ class Level:
             hotfixes=frozenset(str(hotfix).upper() for hotfix in exchange["hotfixes"]),
             suite=suite_service_packs,
             has_unfinished_setup=bool(exchange.get("unfinished_setup")),
+            has_failed_setup=bool(exchange.get("failed_setup")),
         )
 
     @property
     def description(self) -> str:
         """The level as text."""
+        if self.has_failed_setup:
+            return f"{describe_service_pack(self.service_pack)}, whose Setup has failed"
         if self.has_unfinished_setup:
             return f"build {self.build}, and an interrupted Setup"
         return f"build {self.build}" if security.build_numbers(self.build) else describe_service_pack(self.service_pack)
@@ -151,6 +156,8 @@ def has_update(update: Update, level: Level) -> bool:
     """Return whether a server of this level has the update or a later service pack."""
     match kind_of(update).shown_by:
         case "service_pack":
+            if repeats_setup(update, level):
+                return False
             has_service_pack = level.service_pack >= int(update["result"]["service_pack"])
             return has_service_pack and level.suite == _suite_service_packs_after(update, level)
         case "version":
@@ -161,6 +168,12 @@ def has_update(update: Update, level: Level) -> bool:
             return hotfix_number(update) in level.hotfixes
         case "tasks" | "restart":
             return update["kb"] in level.hotfixes
+
+
+def repeats_setup(update: Update, level: Level) -> bool:
+    """Return whether the update is the service pack that a server shows, although its Setup has failed."""
+    is_own = kind_of(update).is_service_pack and int(update["result"]["service_pack"]) == level.service_pack
+    return is_own and level.has_failed_setup
 
 
 def later_hotfixes(update: Update, hotfixes: Iterable[str]) -> list[str]:
@@ -246,7 +259,7 @@ def level_after(update: Update, level: Level, exchange_hotfixes: frozenset[str] 
         build = result.get("build", level.build)
         if pack == level.service_pack and is_suite(update):
             # Only Windows and the suite are updated.
-            return replace(level, suite=_suite_service_packs_after(update, level))
+            return replace(level, suite=_suite_service_packs_after(update, level), has_failed_setup=False)
         return Level(pack, build, level.hotfixes - exchange_hotfixes, _suite_service_packs_after(update, level))
     if kind.is_shown_by_build:
         return replace(level, build=update["result"]["build"], has_unfinished_setup=False)
@@ -262,6 +275,8 @@ def describe_service_pack(service_pack: int | None) -> str:
 
 def not_installable_reason(update: Update, level: Level) -> tuple[str, str] | None:
     """Return why a server of this level cannot get the update, and what to do, or None if it can."""
+    if repeats_setup(update, level):
+        return None
     name = update["id"]
     start_levels = update["from"]
     service_packs = [int(start["service_pack"]) for start in start_levels if "service_pack" in start]

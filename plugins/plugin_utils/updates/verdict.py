@@ -15,7 +15,7 @@ from ..formats.host import HostFacts
 from ..formats.update import Update
 from ..formats.verdict import Reason, Verdict
 from . import levels, security, windows_notices
-from .broken_updates import describe_broken_update
+from .broken_updates import describe_broken_update, describe_failed_setup
 from .catalogue_age import missed_patch_tuesday
 from .chain import find_needs
 from .empty_offer import empty_offer, has_searched
@@ -148,6 +148,8 @@ def _earlier_run_reasons(facts: HostFacts) -> _Reasons:
     progress = saved_progress(facts)
     if facts["exchange"].get("unfinished_setup"):
         yield "unfinished", "Exchange Setup has broken off on it."
+    if facts["exchange"].get("failed_setup"):
+        yield "unfinished", " ".join(describe_failed_setup(facts["exchange"]))
     for broken in facts.get("broken_updates", ()):
         yield "unfinished", " ".join(describe_broken_update(broken))
     if progress.in_maintenance:
@@ -178,6 +180,8 @@ def _specified_update_reasons(facts: HostFacts, baseline: PatchBaseline) -> _Rea
         article_list = f": {', '.join(articles)}" if articles else ""
         yield "specified", f"It needs {release_name(entry)}{article_list}."
     already_reported = [describe_broken_update(broken)[0] for broken in facts.get("broken_updates", ())]
+    if facts["exchange"].get("failed_setup"):
+        already_reported.append(describe_failed_setup(facts["exchange"])[0])
     yield from (("unchecked", problem["what"]) for problem in problems.found if problem["what"] not in already_reported)
     level = baseline.updates.level_of(facts["exchange"])
     for entry in baseline.updates.for_product(str(facts["exchange"]["product"])):

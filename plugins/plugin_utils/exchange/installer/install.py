@@ -37,6 +37,7 @@ from ..state_files.json_files import put_legacy_folder_away
 from . import (
     broken_jobs,
     edge_setup,
+    failed_setup,
     installer_backup,
     installer_processes,
     medium,
@@ -257,7 +258,7 @@ def install(
         setup.forget()
         state = JobState("none")
     was_started_before = state.phase not in UNSTARTED_PHASES
-    is_done = installer.is_installed_on(before) and not again
+    is_done = installer.is_installed_on(before) and not again and not failed_setup.must_repeat(session, update, before)
     if not was_started_before and is_done and not read_files_in_use(session, installer):
         # The update is there, but this job has not installed it: an operator has, perhaps after an earlier call.
         boot_time_at_call = session.read_text(setup_session.path(installer))
@@ -288,7 +289,7 @@ def install(
                 installer,
                 before,
                 manual.after,
-                manual.outcome,
+                failed_setup.save(session, update, manual.outcome, manual.after),
                 JobState("none"),
                 manual.lines,
                 changed=True,
@@ -405,6 +406,7 @@ def _evaluate_ended_job(
     if proved_state != state:
         return _evaluate_ended_job(setup, installer, before, proved_state, limit, database_timeout, began_at)
     outcome = evaluate_job(installer, state, lines, before, after)
+    outcome = failed_setup.save(session, installer.update, outcome, after)
     if is_msu(installer.update):
         later_updates = superseded_by(installer.update, state.exit_code, after)
         superseded.save(session, installer.update["result"]["hotfix"], superseded=bool(later_updates))

@@ -19,6 +19,7 @@ from typing import Protocol, TypedDict
 
 from ....exchange.directory.entries import has_service_pack
 from ....exchange.directory.ldap_errors import DirectoryError
+from ....exchange.installer import failed_setup
 from ....exchange.installer.operator_call import Call, OperatorOptions, wait_for_operator
 from ....exchange.installer.outcome import has_update
 from ....exchange.installer.setup_job import Limit, SetupJob, check_account
@@ -141,6 +142,7 @@ def upgrade(
         )
     node = computer_name(session)
     node_level = read_version_facts(session)
+    failed_setup.refuse_if_found(session, node_level)
     preconditions = unmet_preconditions(state, name, node, has_update(update, node_level))
     if preconditions:
         refusal = Refused(

@@ -1,0 +1,66 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The state file of a service pack whose Setup has failed, although the registry shows its version.
+
+Only the file's existence counts. It is named after the version, so that a run with any updates finds it, and a later
+service pack makes it void. It does not expire: only a successful Setup or an operator deletes it.
+"""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from ...formats.host import Exchange
+from ...formats.update import Update
+from ...hosts.caller import Expected
+from ...hosts.errors import Refused
+from ...hosts.session import Session
+from ...updates.broken_updates import describe_failed_setup
+from ...updates.kinds import kind_of
+from .outcome import Outcome
+
+
+def find(session: Session, exchange: Exchange) -> str:
+    """Return the path of the state file if Setup of the host's service pack has failed, or else an empty text."""
+    if not session.is_legacy or not exchange["service_pack"]:
+        return ""
+    path = _path(session, exchange)
+    return "" if session.read_text(path) is None else path
+
+
+def must_repeat(session: Session, update: Update, exchange: Exchange) -> bool:
+    """Return whether the update is the host's service pack, and its Setup has failed there."""
+    return _is_own_service_pack(update, exchange) and bool(find(session, exchange))
+
+
+def refuse_if_found(session: Session, exchange: Exchange) -> None:
+    """Raise Refused if the host's service pack is unfinished. In check mode an earlier task may repeat its Setup."""
+    if path := find(session, exchange):
+        what, remedy = describe_failed_setup({**exchange, "failed_setup": path})
+        repeated = Expected(f"Setup has succeeded on {session.host}", "update_install")
+        session.caller.refuse(Refused(what, remedy=remedy), repeated)
+
+
+def save(session: Session, update: Update, outcome: Outcome, after: Exchange) -> Outcome:
+    """Save or forget the failure of a service pack. Return the outcome, with the way on after a saved failure."""
+    if not _is_own_service_pack(update, after):
+        return outcome
+    path = _path(session, after)
+    if outcome.success:
+        if find(session, after):
+            session.delete(path)
+        return outcome
+    session.write_text(path, ["Setup of this service pack has failed. Delete this file after a manual repair."])
+    what, remedy = describe_failed_setup({**after, "failed_setup": path})
+    return replace(outcome, problems=[*outcome.problems, {"what": what.rstrip("."), "remedy": remedy}])
+
+
+def _is_own_service_pack(update: Update, exchange: Exchange) -> bool:
+    return kind_of(update).is_service_pack and update["result"]["service_pack"] == exchange["service_pack"]
+
+
+def _path(session: Session, exchange: Exchange) -> str:
+    product = str(exchange["product"]).replace(".", "")
+    return session.run_path(f"exchange{product}-sp{exchange['service_pack']}-failed.txt")
