@@ -112,6 +112,11 @@ PLANNED = {
         NO_MAIL,
         0,
     ),
+    "a retired partner was not read again": (
+        Site([[HEALTHY]], planned_stop={"is_fault": True, "is_disabled": False}, is_retired=True),
+        NO_MAIL,
+        0,
+    ),
     "a service runs again": (stopped(("running", "auto")), [], 0),
     "a service was not read again": (stopped(None), [], 0),
     "a service is off on purpose": (stopped(None, is_fault=False), NO_MAIL, 0),

@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
-from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.runbook import runbook
+from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.runbook import remarks_for_verdicts, runbook
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan import NoPlan
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.update_keys import update_keys
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.saved_progress import SETUP_AT_WORK
@@ -234,6 +234,7 @@ def test_a_server_with_a_running_installer_is_not_planned_yet() -> None:
     made = make_plan(found, UPDATES, {})
     assert made["waves"] == [["s1"]]
     assert [words.partition(":")[0] for words in made["setup_at_work"]] == ["ex01", "ex00"]
+    assert remarks_for_verdicts(made) == made["setup_at_work"]
     made = make_plan({"hosts": {"ex01": busy}}, UPDATES, {})
     assert (made["changes"], made["setup_at_work"]) == (False, ["ex01: an installer works there."])
     assert "Nothing can be planned yet" in runbook(made)

@@ -10,6 +10,8 @@ import pytest
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.caller import Caller
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.computer import COMPUTER_NAME_KEY
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Refused
+from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.run_folder import RunFacts
+from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.cluster.joint_stop import Batch
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.cluster.service import (
     start_cluster_service,
     stop_cluster_service,
@@ -72,11 +74,25 @@ def test_start(before, later, words):
     assert words in outcome
 
 
-def test_a_paused_node_fails_the_start_in_a_role():
-    session = ScriptedNode([node("N2", "paused")], host="n2")
-    session.caller = Caller(is_ours=True)
+@pytest.mark.parametrize(
+    ("state", "in_role", "fails", "warns"),
+    [("paused", True, True, False), ("paused", False, False, True), ("up", True, False, False)],
+)
+def test_a_paused_node_fails_the_start_in_a_role_and_warns_elsewhere(state, in_role, fails, warns):
+    session = ScriptedNode([node("N2", state)], host="n2")
+    session.caller = Caller(is_ours=in_role)
     outcome, _events = session.attempt(start_cluster_service)
-    assert "/resume" in outcome
+    assert ("/resume" in outcome, bool(session.caller.warnings)) == (fails, warns)
+
+
+def test_one_task_stops_only_one_of_two_nodes_that_see_each_other_up(tmp_path):
+    def stop(host, other):
+        session = ScriptedNode(host=host)
+        session.run_facts = RunFacts(tmp_path)
+        return session.attempt(stop_cluster_service, batch=Batch("stop", host, [other]))[0]
+
+    assert stop("n2", "n3") == "changed"
+    assert "serial: 1" in stop("n3", "n2")
 
 
 @pytest.mark.parametrize("operation", [start_cluster_service, stop_cluster_service])
