@@ -222,7 +222,7 @@ class ServerStates:
         if details.get("apart"):
             self._out_since.setdefault(host, self._stopped_at.get(host, at))
             self._set_state(host, ServerState.INTERRUPTED)
-        elif details.get("no_mail"):
+        elif details.get("no_mail") or details.get("lacks_mail_service"):
             self._not_recovered[host] = "see the problems"
             self._set_state(host, ServerState.NOT_RECOVERED)
 

@@ -68,7 +68,12 @@ class IncompleteRecovery:
     @property
     def stops_mail(self) -> bool:
         """True if users have no mail because of that, unless their databases are active on other members of a DAG."""
-        return bool(self.databases) or any(is_among(name, MAIL) for name in self.services)
+        return bool(self.databases) or self.lacks_mail_service
+
+    @property
+    def lacks_mail_service(self) -> bool:
+        """True if a service that mail needs has not come back. Then a member of a DAG is out of service, too."""
+        return any(is_among(name, MAIL) for name in self.services)
 
     @property
     def before_installer(self) -> SavedHealth | None:
