@@ -87,9 +87,9 @@ def untidy_site(stage: Stage) -> None:
     stage.build({"services": services, **_ASKS_FOR_RESTART}, **archive)
     for host in stage.hosts.values():
         stage.fault(host, f"start {spare}")
+        stage.fault(host, "mount Public Folder Store")
     for host, store in stage.world.stores.running():
         if store.kind == "public":
-            stage.fault(host, "mount Public Folder Store")
             stage.world.stores.mount(host, store)
     restarted = watch_restarts(stage.lab)
     run = stage.run()
@@ -125,7 +125,8 @@ def after_the_update(stage: Stage) -> None:
     has_struck = any(fault.struck for fault in stage.world.faults.faults)
     stage.expect(27, (has_struck, run.outcome, stage.lacking(stage.vital_service)), (True, "done", []))
 
-    again = stage.run("reinstall", limit=["ex1"])
+    # The imitation of Ansible lacks that variable.
+    again = stage.run("reinstall", limit=["ex1"], extra={"ansible_limit": "ex1"})
     if stage.topology.is_modern:
         stage.expect(22, (again.outcome, stage.installations.count("ex1")), ("done", 2))
     else:

@@ -44,6 +44,8 @@ def _estate(topology: Topology, names: tuple[str, ...]) -> dict[str, Any]:
         server["role"] = "front_end"
     elif topology.is_cluster:
         server["cluster"] = "mail"
+        # The cluster starts them on the active node.
+        server["services"] = {name: {"state": "stopped", "start_type": "manual"} for name in server.get("services", ())}
         estate["clusters"] = {"mail": {"virtual_servers": {"EVS1": {"owner": "ex1", "preferred_owners": ["ex1"]}}}}
         estate["operator"] = {"upgrades_virtual_servers": False}
     elif topology.shape == "dag":
