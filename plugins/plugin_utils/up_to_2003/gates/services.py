@@ -1,0 +1,46 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The preflight check on stopped and disabled services, extended to Exchange 2003 and earlier."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from ...gates import modern_exchange
+from ...gates.model import FAILED, WARNING, Finding, View
+from ...updates.serving import CLUSTER_SERVICE, STORE, command_to_enable, is_back_end_without_store, unchecked_services
+
+
+def services_enabled(view: View) -> Iterator[Finding]:
+    """Check that no back-end has its store disabled, and warn of automatic services that are stopped."""
+    yield from modern_exchange.services_enabled(view)
+    for host in view.hosts_to_update:
+        progress = view.progress(host)
+        is_stopped_by_run = progress.installing or progress.stopped_services
+        if not (view.is_modern(host) or is_stopped_by_run):
+            yield from _check_server(view, host)
+
+
+def _check_server(view: View, host: str) -> Iterator[Finding]:
+    facts = view.readable_hosts[host]
+    # The run starts the former, and the Cluster service has checks of its own.
+    left_out = (*unchecked_services(facts), CLUSTER_SERVICE)
+    stopped = [
+        name
+        for name, service in facts["exchange"]["services"].items()
+        if (service.get("start_type"), service.get("state")) == ("auto", "stopped") and name not in left_out
+    ]
+    if is_back_end_without_store(facts) and STORE not in left_out:
+        remedy = (
+            f"Type on {host}: {command_to_enable(facts['exchange'], STORE)}; net start {STORE}. If the server is "
+            "retired, override this check for it (mailops_exchange_overrides)."
+        )
+        yield Finding(host, FAILED, f"it is a back-end, but {STORE} is disabled", remedy)
+    elif stopped:
+        commands = "; ".join(f"net start {name}" for name in stopped)
+        remedy = (
+            f"Unless that is intended, type on {host}: {commands}. Of these, the run demands only the System Attendant,"
+            " store and SMTP of a back-end."
+        )
+        yield Finding(host, WARNING, f"set to start automatically, but not running: {', '.join(stopped)}", remedy)
