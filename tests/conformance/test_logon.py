@@ -24,7 +24,7 @@ from .page import relied_on_by
 @relied_on_by(WindowsSession.is_modern)
 def test_the_logon(session: WindowsSession) -> None:
     """An administrator can log on, and the first response shows that Windows is newer than Server 2003."""
-    assert session.is_modern()
+    assert session.is_after_server_2003()
     assert session.run("echo x", changes=False).stdout == "x\n"
 
 

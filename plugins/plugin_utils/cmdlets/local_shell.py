@@ -249,7 +249,7 @@ def is_command_line(line: str) -> bool:
 
 def end_local_shells(session: Session) -> None:
     """End every shell of this kind on a host, for example that of an interrupted run, before a setup starts there."""
-    if isinstance(session, WindowsSession) and session.is_modern():
+    if isinstance(session, WindowsSession) and session.is_after_server_2003():
         for name in _shell_names(session):
             _end_shell(session, _shell_task(session, name))
 

@@ -104,7 +104,7 @@ def make_turn(draft: Draft, name: str, install: bool, steps: list[Step], reason:
 def leave_rotation(draft: Draft, name: str) -> list[Step]:
     """Take a server out of its load-balanced pool, if the run controls that pool and the server is not out already."""
     host = draft.model.hosts[name]
-    if host.rotation in (None, "out"):
+    if host.is_outside_any_pool:
         return []
     about_other_members = "the members of a pool are updated together"
     if not PROCEDURES[host.product].updates_pool_at_once:

@@ -107,6 +107,11 @@ class Host:
     """State that only hosts with this product have. Only the planner of the product reads it."""
 
     @property
+    def is_outside_any_pool(self) -> bool:
+        """True if it has left its pool and is drained, or has none that the run controls."""
+        return self.rotation is None or self.rotation == "out"
+
+    @property
     def cluster_or_dag(self) -> str | None:
         """Cluster or DAG of the host. Its steps have it as their ``cluster``."""
         return self.cluster or self.dag

@@ -157,7 +157,7 @@ def _install_update(model: Model, step: Step, updates: Updates) -> None:
             step,
             f"1: the front-ends {sorted(model.outdated_front_ends)} are not updated yet",
         )
-    require(host.rotation in (None, "out"), step, "the server is in the rotation of its pool")
+    require(host.is_outside_any_pool, step, "the server is in the rotation of its pool")
     model.change_host(
         host.name,
         level=updates.level_after(key, host.level),

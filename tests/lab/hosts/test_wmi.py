@@ -273,7 +273,7 @@ def test_nothing_is_changed_read_only_or_in_the_clear(lab: Lab) -> None:
         assert not any("RegisterByXml" in call for call in calls(lab)[before:])
     with opened(lab, WindowsSession) as session:
         starter = session.starter("C:\\mailops\\z", "z")
-        session.is_modern()
+        session.is_after_server_2003()
         session.run("ver", changes=False)
         session.endpoint = type(session.endpoint)(**{**vars(session.endpoint), "message_encryption": "never"})
         with pytest.raises(Refused, match="unencrypted"):
@@ -409,7 +409,7 @@ def test_server_2003_keeps_its_own_way(tmp_path: Path) -> None:
     lab = begin(tmp_path)
     with opened(lab, WindowsSession) as session:
         assert session.boot_time()
-        assert not session.is_modern()
+        assert not session.is_after_server_2003()
         assert session.free_space("C:")
         assert not any(call.startswith("WMI") for call in calls(lab))
         assert any("wmic" in call for call in calls(lab))

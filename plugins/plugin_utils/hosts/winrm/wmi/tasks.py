@@ -101,7 +101,7 @@ class WindowsTask(ScheduledTask):
         ended counts as running.
         """
         session = self.session
-        if not session.is_modern():
+        if not session.is_after_server_2003():
             return super().read_status()
         token = session.token
         texts = [files.read_line(self.path(name), token) for name in ("boot.txt", "exit.txt")]
@@ -167,7 +167,7 @@ class WindowsTask(ScheduledTask):
     def create(self, account: str, password: str) -> None:
         """Create the task. An existing one is deleted, because it may have another password or changed rights."""
         session = self.session
-        if not session.is_modern():
+        if not session.is_after_server_2003():
             super().create(account, password)
             return
         if session.run(self._unless_started(self._schtasks("/delete", "/f")), changes=True).exit_code == 9:
@@ -203,7 +203,7 @@ class WindowsTask(ScheduledTask):
 
     def run(self) -> None:
         """Start the task now. A lost response is no error, because the token shows whether it has started."""
-        if not self.session.is_modern():
+        if not self.session.is_after_server_2003():
             super().run()
             return
         try:
@@ -231,14 +231,14 @@ class WindowsTask(ScheduledTask):
         self.session.run(self._schtasks("/end"), changes=True)
 
     def _make_trial(self, arguments: str, account: str, password: str) -> None:
-        if self.session.is_modern():
+        if self.session.is_after_server_2003():
             self.remove()
             self._register(description("cmd.exe", account, arguments), account, password)
         else:
             super()._make_trial(arguments, account, password)
 
     def _last_result(self) -> int | None:
-        if not self.session.is_modern():
+        if not self.session.is_after_server_2003():
             return super()._last_result()
         try:
             wmi = self.session.wmi
@@ -254,7 +254,7 @@ class WindowsTask(ScheduledTask):
             return super()._last_result()
 
     def _no_result(self, account: str) -> HostError:
-        if not self.session.is_modern() or self._last_result() is not None:
+        if not self.session.is_after_server_2003() or self._last_result() is not None:
             return super()._no_result(account)
         return Unreadable(
             f"neither WMI nor schtasks.exe reports the result of the task {self.name} on {self.session.host} in a "
@@ -265,7 +265,7 @@ class WindowsTask(ScheduledTask):
 
     def cannot_start(self, account: str) -> CommandFailed:
         """Return the error for a task that does not start."""
-        if not self.session.is_modern():
+        if not self.session.is_after_server_2003():
             return super().cannot_start(account)
         return CommandFailed(
             f"the scheduled task {self.name} on {self.session.host} does not start{self.last_error()}",
