@@ -17,7 +17,7 @@ from ..exchange.servers.health_pages import NO_ANSWER, PAGES
 from ..exchange.servers.server_health import COMPONENTS, COPIES, DATABASES, WEB, Aspect, HealthReading, compare_health
 from ..exchange.servers.service_health import SERVICES, still_wanted
 from ..formats.state_files import SavedHealth
-from ..formats.states import PoolState
+from ..formats.states import PoolState, StartType
 from ..rolling.data_format import Step
 from ..updates.security import build_numbers
 from ..updates.service_rules import WEB_SERVICE, ServerServices
@@ -94,7 +94,9 @@ def with_services_to_retry(saved: SavedHealth, baseline: SavedHealth, stopped: C
 
     ``stopped``: those that mail does not need. A manual one is reported once, and then left to the administrator.
     """
-    automatic = {name: start_type for name, start_type in baseline.get("ran", {}).items() if start_type == "auto"}
+    automatic: dict[str, StartType] = {
+        name: start_type for name, start_type in baseline.get("ran", {}).items() if start_type == "auto"
+    }
     remaining = saved.copy()
     remaining.pop("ran", None)
     if SERVICES in saved["found"] or any(name in automatic for name in stopped):

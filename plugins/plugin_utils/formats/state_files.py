@@ -116,7 +116,7 @@ class SavedHealth(TypedDict, total=False):
     """True from the beginning of a second installation until the check after it."""
     kept_out: Annotated[str, Check.UNCHECKED]
     """If the server is kept out of its load balancer's pool: its boot time when that was decided."""
-    ran: dict[str, str]
+    ran: dict[str, StartType]
     """The services of Exchange that ran -> their start types. Releases up to 1.6.0 have not saved them."""
 
 

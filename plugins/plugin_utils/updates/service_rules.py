@@ -12,7 +12,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 
 from ..formats.host import ServiceFacts
-from ..formats.states import STARTED_STATES
+from ..formats.states import STARTED_STATES, StartType
 from ..wording.names import ByName, is_among
 from .serving import CLUSTER_SERVICE, MAIL_SERVICES, MAIL_SERVICES_IN_5_5, MAIL_SERVICES_IN_2000_AND_2003
 
@@ -39,7 +39,7 @@ class ServerServices:
             return False
         return self.runs(CLUSTER_SERVICE) or self.start_type(CLUSTER_SERVICE) != "disabled"
 
-    def start_type(self, name: str) -> str | None:
+    def start_type(self, name: str) -> StartType | None:
         """Return the start type of a service, or None if it is unknown."""
         return ByName(self.services).get(name, {}).get("start_type")
 
@@ -47,30 +47,31 @@ class ServerServices:
         """Return whether a service runs. Somebody may have paused it."""
         return ByName(self.services).get(name, {}).get("state") in STARTED_STATES
 
-    def running(self) -> dict[str, str]:
+    def running(self) -> dict[str, StartType]:
         """Return the list to save before an update. On a node, only the cluster starts the manual services."""
-        start_types = ("auto",) if self.is_node else ("auto", "manual")
+        start_types: tuple[StartType, ...] = ("auto",) if self.is_node else ("auto", "manual")
         left_out = (CLUSTER_SERVICE, *(_STARTED_BY_CLUSTER if self.is_node else ()))
+        running = {name: self.start_type(name) for name in self.services if self.runs(name)}
         return {
-            name: str(self.start_type(name))
-            for name in self.services
-            if self.runs(name) and self.start_type(name) in start_types and not is_among(name, left_out)
+            name: start_type
+            for name, start_type in running.items()
+            if start_type in start_types and not is_among(name, left_out)
         }
 
-    def for_mail(self, ran: Mapping[str, str]) -> list[str]:
+    def for_mail(self, ran: Mapping[str, StartType]) -> list[str]:
         """Return the services of the list whose failure keeps the same update off other servers."""
         needed = (*self._mail_services(), *(_MAIL_PROTOCOLS if self.front_end else ()))
         return [name for name, start_type in ran.items() if start_type == "auto" and is_among(name, needed)]
 
-    def not_back(self, ran: Mapping[str, str]) -> list[str]:
+    def not_back(self, ran: Mapping[str, StartType]) -> list[str]:
         """Return the services of the list that still exist, and do not run."""
         return [name for name in ran if is_among(name, self.services) and not self.runs(name)]
 
-    def without_disabled(self, ran: Mapping[str, str]) -> dict[str, str]:
+    def without_disabled(self, ran: Mapping[str, StartType]) -> dict[str, StartType]:
         """Return the list without the services that are disabled now."""
         return {name: start_type for name, start_type in ran.items() if self.start_type(name) != "disabled"}
 
-    def failed(self, ran: Mapping[str, str] | None) -> list[str]:
+    def failed(self, ran: Mapping[str, StartType] | None) -> list[str]:
         """Return the automatic services that have to run, and do not. ``ran``: None if no list is known."""
         demanded = list(self._mail_services())
         # Since Exchange 2013, the end of maintenance mode evaluates its own, longer list.

@@ -14,7 +14,7 @@ from typing import Final
 
 from ...formats.host import ServiceFacts
 from ...formats.state_files import SavedHealth
-from ...formats.states import INACTIVE_STATES
+from ...formats.states import INACTIVE_STATES, StartType
 from ...hosts.errors import Unreadable
 from ...hosts.process_names import running_on
 from ...hosts.session import Session
@@ -49,13 +49,13 @@ def was_checked(saved: SavedHealth) -> bool:
     return SERVICES in saved.get("last", {})
 
 
-def still_wanted(saved: SavedHealth, server: ServerServices) -> dict[str, str]:
+def still_wanted(saved: SavedHealth, server: ServerServices) -> dict[str, StartType]:
     """Return the saved list of the services that ran, without those that an administrator has disabled since."""
     ran = saved.get("ran", {})
     return server.without_disabled(ran) if was_checked(saved) or server.modern else ran
 
 
-def list_to_save(saved: SavedHealth, server: ServerServices, updates: Collection[str]) -> dict[str, str]:
+def list_to_save(saved: SavedHealth, server: ServerServices, updates: Collection[str]) -> dict[str, StartType]:
     """Return the services that run before ``updates``. A rerun keeps those that ran before the first attempt."""
     is_rerun = not was_checked(saved) or any(key in updates for key in saved.get("updates", ()))
     return {**server.running(), **(still_wanted(saved, server) if is_rerun else {})}
@@ -102,7 +102,7 @@ def start_each(session: Session, names: Iterable[str]) -> list[str]:
     return stopped
 
 
-def _enable(session: Session, start_types: Mapping[str, str]) -> None:
+def _enable(session: Session, start_types: Mapping[str, StartType]) -> None:
     for name, start_type in start_types.items():
         session.progress(f"{name} was left disabled by an installer, and gets its start type back")
         session.set_start_type(name, "auto" if start_type == "auto" else "manual")
