@@ -157,7 +157,7 @@ def dead_service(stage: Stage) -> None:
     for situation in (3, 5):
         run = stage.run()
         stage.expect(situation, _stop(stage, run), (True, stage.first_wave))
-        stage.expect(18, false_statements(stage.lab, run.record), [])
+        stage.expect(18, _false_last_lines(stage, run), [])
         stage.expect(18, "NO MEMBER IN SERVICE" in last_lines(run), "pool" in stage.unserved())
         if stage.applies(19):
             stage.expect(19, _wrongly_advised_nodes(stage, run), [])
@@ -167,6 +167,15 @@ def dead_service(stage: Stage) -> None:
     outcome = stage.run().outcome
     states = {stage.witness.state(name) for name in HOSTS}
     stage.expect(20, (outcome, sorted(stage.installations), states), ("done", list(HOSTS), {"in_service"}))
+
+
+def _false_last_lines(stage: Stage, run: Ended) -> list[str]:
+    """Return what the witness denies. A sound node with a failed group may be in service: NO MAIL names the group."""
+    statements = false_statements(stage.lab, run.record)
+    if not (stage.topology.is_cluster and stage.unserved()):
+        return statements
+    owner = stage.group.owner.lower()
+    return [text for text in statements if not (owner in text and text.endswith("it lacks nothing"))]
 
 
 def _wrongly_advised_nodes(stage: Stage, run: Ended) -> list[str]:
