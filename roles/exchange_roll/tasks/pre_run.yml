@@ -32,8 +32,10 @@
   when:
     - exchange_roll_facts.unwell | default(none) is mapping
     - exchange_roll_turn.steps | length == 0 # It has no part in the plan, or only joins its pool.
-    # A node or a front-end is checked in its own wave, when its virtual servers are online or it joins its pool.
-    - exchange_roll_server.modern or not (exchange_roll_turn.cluster | default('', true) or exchange_roll_turn.set | default('', true))
+    # A node or a front-end that has a wave is checked there, when its virtual servers are online or it joins its pool.
+    - >-
+      exchange_roll_server.modern or inventory_hostname not in exchange_roll_current.waves | flatten
+      or not (exchange_roll_turn.cluster | default('', true) or exchange_roll_turn.set | default('', true))
 
 # On the first and the last server. The rest of an interrupted plan is another plan, and does not replace the
 # approved one.
