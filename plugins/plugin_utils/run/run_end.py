@@ -49,6 +49,8 @@ class End(TypedDict):
     """No part of the plan is open."""
     version: dict[str, Any]
     """What the server has to show. Empty if it is not checked."""
+    online_groups: list[str]
+    """The cluster groups that have to be online still."""
     in_directory: dict[str, int | str | None]
     """Name -> service pack, or since Exchange 2013 the build. Virtual servers were checked at their upgrade."""
     hooks: list[str]
@@ -132,6 +134,7 @@ def due_at_end(
         "dag_files": _steps_that_remove_dag_file(hosts, run_progress),
         "complete": is_complete,
         "version": _expected_version(hosts) if is_complete and not rehearsal else {},
+        "online_groups": _groups_to_check_again(hosts) if is_complete and not rehearsal else [],
         "in_directory": {server["name"]: server["version"] for server in plan["in_directory"].values() if is_complete},
         "hooks": due_hooks,
         "saved_on": {place: unique(_hosts_that_save(place, plan), servers) for place, servers in pending.items()},
@@ -266,6 +269,14 @@ def _describe_incomplete_run(open_servers: Sequence[str], unhealthy: Sequence[st
 
 def _own_steps(hosts: Hosts) -> list[Step]:
     return hosts.plan["turns"][hosts.name]["steps"] if hosts.name in hosts.plan["turns"] else []
+
+
+def _groups_to_check_again(hosts: Hosts) -> list[str]:
+    """Return the groups that a node of Exchange 5.5 has checked. Later versions end with a failover test instead."""
+    turn = hosts.plan["turns"].get(hosts.name)
+    if turn is None or turn["role"] != "exchange55_cluster":
+        return []
+    return [virtual_server["group"] for virtual_server in turn["virtual_servers"]]
 
 
 def _expected_version(hosts: Hosts) -> dict[str, Any]:

@@ -207,12 +207,12 @@ def late_death(stage: Stage) -> None:
 
     def strike(_kill: object) -> None:
         if len(updated) == 2 and not stage.world.faults.faults and stage.witness.state(updated[0].name) == "in_service":
-            stage.break_service(updated[0], WEB if stage.topology.has_front_ends else STORE)
+            # A cluster would cure the fault of one node by a failover.
+            for host in updated if stage.topology.is_cluster else updated[:1]:
+                stage.break_service(host, WEB if stage.topology.has_front_ends else STORE)
 
     run = stage.run(between=strike)
-    # A cluster may have cured it, by a failover.
-    is_cured = stage.topology.is_cluster and not stage.unserved()
-    stage.expect(4, (bool(stage.world.faults.faults), run.outcome != "done" or is_cured), (True, True))
+    stage.expect(4, (bool(stage.world.faults.faults), run.outcome), (True, "stopped"))
 
 
 @scene(6, 7)

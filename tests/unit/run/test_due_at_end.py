@@ -19,6 +19,7 @@ from ansible_collections.mailops.exchange.tests.unit.rolling.small_run import (
     READY,
     RESUME,
     seen_by,
+    turn,
 )
 
 
@@ -50,6 +51,11 @@ def jobs(*phases: str, **facts: Any) -> dict[str, Any]:
     return {"name": "idle", "facts": {"idle": {"installations": {each: {"phase": each} for each in phases}, **facts}}}
 
 
+def node(role: str) -> dict[str, Any]:
+    active = turn("ex1", 0, role=role, virtual_servers=[{"group": "EVS1", "steps": []}])
+    return {"plan": {"turns": {"ex1": active, "ex2": turn("ex2", 1, role=role)}}}
+
+
 CLOSED, CHECK_MODE, IDLE = {"closed": True}, {"rehearsal": True}, {"plan": NO_CHANGES}
 UPDATED, UPDATING = {**DONE, "failback": "open"}, {**READY, "status": "updating"}
 POSTPONED = {"ex2": {**READY, "status": "postponed"}, **CLOSED}
@@ -69,6 +75,12 @@ INTERRUPTED = {"facts": {"ex1": {"exchange": {"build": "15.2.2562.17"}, "mainten
 LISTED = {"plan": {"in_directory": {"ex1": {"name": "EX1", "service_pack": 2, "version": 2}}}}
 #: Key -> case -> the arguments of ``due``, and the value of that key. Hosts are done unless a case names their state.
 CASES: dict[str, dict[str, tuple[dict[str, Any], Any]]] = {
+    "online_groups": {
+        "a node of Exchange 5.5": (node("exchange55_cluster"), ["EVS1"]),
+        "the run has stopped": ({**node("exchange55_cluster"), "ex2": FAILED}, []),
+        "check mode": ({**node("exchange55_cluster"), **CHECK_MODE}, []),
+        "a node of Exchange 2003": (node("exchange2003_cluster"), []),
+    },
     "reads_again": {
         "the server is updated": (RUNNING, False),
         "it has failed": ({"ex1": FAILED, **RUNNING}, True),
