@@ -28,7 +28,7 @@ _POOL = "load_balanced rotation drain_timeout"
 _MODERN = f"{_ALL} {_AGENTS} windows_categories restart_timeout components_failure mail_test"
 _MAILBOX = f"{_MODERN} shell directory {_POOL} web_failure databases_failure"
 _OLD = f"{_ALL} {_AGENTS} setup_method share_user"
-_CLUSTER = "directory home failover_test max_virtual_servers group_timeout lanes"
+_CLUSTER = "directory home failover_test max_virtual_servers group_timeout lanes databases_failure"
 _FRONT_END = f"{_OLD} directory front_end {_POOL}"
 SETTINGS = {
     "exchange_dag": f"{_MAILBOX} copies_failure copies_left databases_home standby_copies dead_members lanes",
@@ -36,10 +36,10 @@ SETTINGS = {
     "exchange_edge": f"{_MODERN} queue_timeout",
     "exchange2003_cluster": f"{_OLD} {_CLUSTER} upgrade_method upgrade_command",
     "exchange2003_frontend": f"{_FRONT_END} set_failure",
-    "exchange2003_server": f"{_OLD} directory connector",
+    "exchange2003_server": f"{_OLD} directory connector databases_failure",
     "exchange2000_cluster": f"{_OLD} {_CLUSTER} database_timeout",
     "exchange2000_frontend": _FRONT_END,
-    "exchange2000_server": f"{_OLD} directory connector database_timeout",
+    "exchange2000_server": f"{_OLD} directory connector databases_failure database_timeout",
     "exchange55_cluster": f"{_OLD} home passive_cluster_service group_timeout optimizer",
     "exchange55_server": f"{_OLD} addons optimizer",
 }

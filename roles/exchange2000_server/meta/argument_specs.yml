@@ -50,6 +50,9 @@ argument_specs:
         C(mailops_exchange_connector): Whether to upgrade Active Directory Connector (ADC). One of V(upgrade), V(leave).
         Default: V(upgrade).
       - >-
+        C(mailops_exchange_databases_failure): Whether a newly dismounted database stops the run. One of V(stop),
+        V(continue). Default: V(stop).
+      - >-
         C(mailops_exchange_database_timeout): Seconds allowed for the Exchange 2000 store to upgrade its databases.
         Default: V(14400).
     examples: |

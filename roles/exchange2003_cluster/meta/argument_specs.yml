@@ -63,6 +63,9 @@ argument_specs:
         C(mailops_exchange_lanes): How many DAGs, clusters and standalone servers are updated in parallel; V(0) is
         unlimited. Default: V(0).
       - >-
+        C(mailops_exchange_databases_failure): Whether a newly dismounted database stops the run. One of V(stop),
+        V(continue). Default: V(stop).
+      - >-
         C(mailops_exchange_upgrade_method): Who upgrades an Exchange 2003 virtual server. One of V(operator),
         V(command). Default: V(operator).
       - >-

@@ -49,6 +49,9 @@ argument_specs:
       - >-
         C(mailops_exchange_connector): Whether to upgrade Active Directory Connector (ADC). One of V(upgrade), V(leave).
         Default: V(upgrade).
+      - >-
+        C(mailops_exchange_databases_failure): Whether a newly dismounted database stops the run. One of V(stop),
+        V(continue). Default: V(stop).
     examples: |
       ---
       - name: Check, plan, lock and prepare
