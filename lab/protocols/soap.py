@@ -77,6 +77,12 @@ def timed_out() -> Fault:
     return Fault(TIMED_OUT, "w:TimedOut", text, sender=False)
 
 
+def profile_unloaded() -> Fault:
+    """Return the fault 0x800703FA, for an account whose profile Windows has unloaded [V, WinRb/WinRM#200]."""
+    text = "Illegal operation attempted on a registry key that has been marked for deletion. "
+    return Fault(0x800703FA, "w:InternalError", text, sender=False)
+
+
 def shell_not_found(shell: str) -> Fault:
     """Return the fault for a shell that does not exist, or no longer."""
     text = (

@@ -25,6 +25,7 @@ LATE, UNREADY = "answers that came too late", "answers that were not ready yet"
 SMALL, SLOW, CROWDED = "answers in small parts", "slow searches in WMI", "commands beyond a user's limit"
 BOUND, FEW = "shells handed to another server", "shells for fewer cmdlets"
 WORDED = "refusals in another form"
+UNLOADED = "shells whose profile was unloaded"
 PAGES, REFERRED = "short pages of the directory", "references to other directories"
 RANGES, AWAY = "ranges of values in the directory", "connections that the directory closed"
 ENGAGED = "searches that the directory was too busy for"
@@ -58,6 +59,9 @@ _OF_WINRM = {
     # The limit is for all sessions of an account together: 15 operations at a time on Windows Server 2008 R2 [V, a
     # recorded answer], and 1500 on later ones [R].
     CROWDED: (60, 250),
+    # Windows unloads a profile when another logon of the account ends [V, KB 2287297]. A new shell works [V,
+    # WinRb/WinRM#200].
+    UNLOADED: (100, 400),
     # See powershell/front_end.py.
     BOUND: (0, 3),
     # The number of commands that a shell may have, each until it is closed, is a setting: MaxConcurrentCommandsPerShell
@@ -121,6 +125,9 @@ _OF_SMTP = {
 _BETWEEN: dict[str, tuple[int, int]] = {**_OF_WINRM, **_OF_DIRECTORY, **_OF_SMB, **_OF_SMTP}
 #: Events after which a client has to start again. To let it finish, none of them follows another one soon.
 _BREAKS = (ENDED, OVERDUE, UNPIPED)
+#: A client asks for a new shell once. So after an event, these others pause for some occasions.
+_PAUSED_BY = {UNLOADED: (LATE, CROWDED), LATE: (UNLOADED,), CROWDED: (UNLOADED,)}
+_PAUSE = 10
 #: Bytes of a small envelope: from the smallest limit that a client may set [V, MS-WSMV, 3.1.4.1.7] up to four times
 #: that.
 _SMALL = (soap.SMALLEST_ENVELOPE, 4 * soap.SMALLEST_ENVELOPE)
@@ -143,6 +150,7 @@ class Weather:
         self._number: int | None = None
         self._draws: dict[str, random.Random] = {}
         self._left: dict[str, int] = {}
+        self._shell_without_profile = ""
 
     def blows(self, kind: str) -> bool:
         """Return whether an event of this kind occurs now. Each call is an occasion."""
@@ -162,6 +170,8 @@ class Weather:
         self._left[kind] = self._draws[kind].randint(*_BETWEEN[kind])
         for other in _BREAKS if kind in _BREAKS else ():
             self._left[other] = max(self._left.get(other, 0), _BETWEEN[other][0])
+        for other in _PAUSED_BY.get(kind, ()):
+            self._left[other] = max(self._left.get(other, 0), _PAUSE)
         self._world.befell[kind] += 1
         return True
 
@@ -175,6 +185,8 @@ class Weather:
         if verb in _ASKING:
             if self.blows(UNREADY):
                 raise self._timed_out(message)
+        elif verb in ("Create", "Command") and self._lacks_profile(message):
+            raise soap.profile_unloaded()
         elif verb == "Command" and self.blows(CROWDED):
             raise soap.too_many_operations()
         if self.blows(SMALL):
@@ -183,6 +195,15 @@ class Weather:
         if verb not in _ASKING and self.blows(LATE):
             raise self._timed_out(message)
         return answer
+
+    def _lacks_profile(self, message: Message) -> bool:
+        """Return whether a shell of cmd.exe has lost its profile. It does not get it back."""
+        if message.shell_id and message.shell_id == self._shell_without_profile:
+            return True
+        if message.resource != soap.CMD or not self.blows(UNLOADED):
+            return False
+        self._shell_without_profile = message.shell_id
+        return True
 
     def _timed_out(self, message: Message) -> soap.Fault:
         assert self._world is not None

@@ -29,6 +29,7 @@ from ..formats.host import AccountTrial
 from ..hosts.accounts import domain_of, is_local, without_domain
 from ..hosts.errors import NotTried, PasswordRefused, refuses_password
 from ..hosts.lost_contact import REFUSED_LOGONS
+from ..hosts.negotiation import existing_account
 from ..hosts.winrm.kerberos_errors import is_wrong_password
 
 # Ansible sets this constant when it is loaded, so it is the same in all processes of a run.
@@ -211,7 +212,8 @@ def try_on_one_host_first(
         if known.is_wrong(max_refusing_hosts, max_own_refusals):
             raise NotTried(user, where, known.names)
         try:
-            yield
+            with existing_account(user) if known.was_accepted else nullcontext():
+                yield
         except Exception as error:
             if is_wrong_password(error):
                 attempts.add(_REFUSED_BY_DOMAIN)
@@ -226,7 +228,10 @@ def trying(
     run: Path, user: str | None, password: str | None, host: str, **limits: Any
 ) -> Callable[[], AbstractContextManager[None]]:
     """Return the context in which a host tries its password, if any. ``limits``: see ``try_on_one_host_first``."""
-    return partial(try_on_one_host_first, run, user, password, host, **limits) if user and password else nullcontext
+    if user and password:
+        return partial(try_on_one_host_first, run, user, password, host, **limits)
+    # Without a password, Kerberos asks a KDC only for an account that already has a ticket.
+    return partial(existing_account, user)
 
 
 def is_accepted(user: str, password: str, host: str) -> bool:

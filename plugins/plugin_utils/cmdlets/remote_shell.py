@@ -18,7 +18,7 @@ from ..hosts.clock import Clock
 from ..hosts.errors import Refused, Unreachable, WaitTimeout
 from ..hosts.wait import Progress
 from ..hosts.winrm.transport import Endpoint
-from ..hosts.winrm.winrm_errors import NOT_EXECUTED, fault_code
+from ..hosts.winrm.winrm_errors import NEEDS_NEW_SHELL, fault_code
 from ..wording.durations import format_wait
 from .cmdlet_errors import NO_SUCH_CMDLET, NO_SUCH_PARAMETER
 from .psrp import Conversation
@@ -75,7 +75,7 @@ class RemoteShell(Runner):
                     partial(self._pool.shell.command, "", [first], command_id=command_id), may_have_run=True
                 )
             except Unreachable as error:
-                if attempt == 1 and fault_code(error) in NOT_EXECUTED:
+                if attempt == 1 and fault_code(error) in NEEDS_NEW_SHELL:
                     self.trace(f"new shell after: {error}")
                     self._pool.leave()
                     continue

@@ -19,7 +19,7 @@ from xml.etree import ElementTree as ET
 from ..hosts.clock import Clock
 from ..hosts.errors import NO_LOGON, ConnectionLost, HostError, Unreachable
 from ..hosts.winrm.transport import Connection, Endpoint
-from ..hosts.winrm.winrm_errors import OPERATION_TIMEOUT, SHELL_GONE, fault_code
+from ..hosts.winrm.winrm_errors import OPERATION_TIMEOUT, SHELL_GONE, fault_code, may_be_passing_fault
 from .cmdlet_errors import USE_HTTPS_REMEDY, from_connection_error, is_shell_limit, may_have_taken_effect
 from .psrp import Conversation, IncompleteMessage
 from .runner import Outcome
@@ -132,9 +132,10 @@ class PoolConnection:
         try:
             return self._open_on_any_server()
         except Unreachable as error:
-            if fault_code(error) != OPERATION_TIMEOUT:
+            # ``when_free`` waits for a free shell.
+            if not may_be_passing_fault(error) or is_shell_limit(error):
                 raise
-            # The server was busy, for example loading what is loaded at the second attempt.
+            # The server may have been busy, for example loading what is loaded at the second attempt.
             self._trace(f"retrying after: {error}")
         return self._open_on_any_server()
 

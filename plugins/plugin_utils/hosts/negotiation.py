@@ -1,17 +1,22 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Kerberos or NTLM: how a logon begins if either may be used."""
+"""How a logon begins: by Kerberos or NTLM if either may be used, and while a domain controller restarts."""
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 from typing import TypeVar
 
-from .errors import HostError
-from .winrm.kerberos_errors import is_wrong_password
+from .clock import Clock
+from .errors import HostError, KdcUnavailable
+from .winrm.kerberos_errors import is_wrong_password, may_be_restarting_kdc
 
 T = TypeVar("T")
+
+_KDC_RETRIES = 12
+_KDC_PAUSE_SECONDS = 10.0
 
 
 def begin_logon(protocol: str, begin: Callable[[str], T]) -> T:
@@ -23,7 +28,30 @@ def begin_logon(protocol: str, begin: Callable[[str], T]) -> T:
         return begin(protocol)
     try:
         return begin("kerberos")
+    except KdcUnavailable:
+        pass
     except Exception as error:
         if isinstance(error, HostError) or is_wrong_password(error):
             raise
     return begin("ntlm")
+
+
+@contextmanager
+def existing_account(user: str | None) -> Iterator[None]:
+    """Raise KdcUnavailable for the errors of a restarting KDC, during the logon of an account that is not mistyped."""
+    try:
+        yield
+    except Exception as error:
+        if may_be_restarting_kdc(error):
+            raise KdcUnavailable(user) from error
+        raise
+
+
+def wait_for_kdc(log_on: Callable[[], T], clock: Clock) -> T:
+    """Log on, and repeat that for two minutes while it raises KdcUnavailable."""
+    for _retry in range(_KDC_RETRIES):
+        try:
+            return log_on()
+        except KdcUnavailable:
+            clock.sleep(_KDC_PAUSE_SECONDS)
+    return log_on()

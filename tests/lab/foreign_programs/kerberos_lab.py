@@ -32,13 +32,14 @@ class Domain:
         self._configuration = folder / "krb5.conf"
         self._password = password
         self.outage_seconds = 0.0
+        self.seconds_without_user = 0.0
 
     def kinit(self, lifetime: str) -> None:
         command = [kdc.program("kinit"), "-l", lifetime, USER]
         subprocess.run(command, input=f"{self._password}\n", text=True, check=True, capture_output=True)
 
     def change_password(self) -> None:
-        subprocess.run([kdc.program("kadmin.local"), "cpw", "-pw", "another-1", USER], check=True, capture_output=True)
+        self._administer("cpw", "-pw", "another-1", USER)
 
     def count_wrong_passwords(self) -> int:
         return self._configuration.with_name("kdc.log").read_text(encoding="utf-8").count("PREAUTH_FAILED")
@@ -51,7 +52,18 @@ class Domain:
         os.environ["KRB5_CONFIG"] = str(without_kdc)
         self.outage_seconds = seconds
 
+    def forget_user(self, seconds: float) -> None:
+        """Answer with error 6 for a while, as a domain controller may while it shuts down [V, KB 2683606]."""
+        self._administer("delprinc", "-force", USER)
+        self.seconds_without_user = seconds
+
+    def _administer(self, *arguments: str) -> None:
+        subprocess.run([kdc.program("kadmin.local"), *arguments], check=True, capture_output=True)
+
     def let_pass(self, seconds: float) -> None:
+        if 0 < self.seconds_without_user <= seconds:
+            self._administer("addprinc", "+requires_preauth", "-pw", self._password, USER)
+        self.seconds_without_user = max(0.0, self.seconds_without_user - seconds)
         self.outage_seconds = max(0.0, self.outage_seconds - seconds)
         if not self.outage_seconds:
             os.environ["KRB5_CONFIG"] = str(self._configuration)

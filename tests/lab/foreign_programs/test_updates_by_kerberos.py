@@ -70,6 +70,21 @@ def test_a_run_waits_for_the_network(tmp_path, moment, is_kdc_known):
         assert calls and not domain.outage_seconds
 
 
+def test_a_run_waits_for_a_domain_controller_that_shuts_down(tmp_path):
+    with lab_in(tmp_path) as lab, domain_of(lab, tmp_path) as domain:
+        calls = once_during("restart", lab, lambda: domain.forget_user(600))
+        assert_updated(lab, lab.run())
+        assert calls and not domain.seconds_without_user
+        assert domain.count_wrong_passwords() == 0
+
+
+def test_a_mistyped_user_is_not_waited_for(tmp_path):
+    with lab_in(tmp_path) as lab, domain_of(lab, tmp_path) as domain:
+        domain.forget_user(30)
+        assert "does not know the user" in str(lab.run("ready").record["problems"])
+        assert domain.seconds_without_user
+
+
 def test_a_kdc_that_is_silent_from_the_start_is_not_waited_for(tmp_path):
     with lab_in(tmp_path) as lab, domain_of(lab, tmp_path) as domain:
         domain.cut_network(60, is_kdc_known=True)

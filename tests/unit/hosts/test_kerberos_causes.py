@@ -9,8 +9,11 @@ import errno
 
 import pytest
 
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.lockout_guard import trying
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts import libraries
-from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import LOGON_REFUSED, NO_KDC
+from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import SteppedClock
+from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import LOGON_REFUSED, NO_KDC, Unreachable
+from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.negotiation import begin_logon, wait_for_kdc
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm import kerberos_errors
 
 
@@ -59,3 +62,38 @@ def test_an_old_pyspnego_is_accepted_and_its_failure_names_the_upgrade(monkeypat
     error = Exception("Major (851968): Unspecified GSS failure, Minor (2529639053): Matching credential not found")
     assert ("pip install 'pyspnego>=0.12.2'" in kerberos_errors.cause(error)[1]) == is_named
     assert kerberos_errors.is_about_the_account(error)
+
+
+def logon(folder, answers, *, has_logged_on, password="right"):
+    """Return a logon that takes the KDC's error numbers from a list, and succeeds when that is empty."""
+    attempt = trying(folder, "admin@CONTOSO.EXAMPLE", password, "ex1")
+    if has_logged_on:
+        with attempt():
+            pass
+
+    def log_on(protocol="kerberos"):
+        with attempt():
+            if answers and protocol == "kerberos":
+                raise Krb5Error(-1765328384 + answers.pop())
+        return protocol
+
+    return log_on
+
+
+@pytest.mark.parametrize("number", [6, 29])
+@pytest.mark.parametrize("account", [{"has_logged_on": True}, {"has_logged_on": False, "password": None}])
+def test_a_restarting_kdc_is_waited_for_and_then_counts_as_missing(tmp_path, number, account):
+    assert wait_for_kdc(logon(tmp_path, [number] * 3, **account), SteppedClock()) == "kerberos"
+    with pytest.raises(Unreachable) as raised:
+        wait_for_kdc(logon(tmp_path, [number] * 99, **account), SteppedClock())
+    assert raised.value.why == NO_KDC
+
+
+@pytest.mark.parametrize(("number", "has_logged_on"), [(6, False), (29, False), (24, True), (18, True)])
+def test_a_mistyped_user_a_wrong_password_and_a_locked_account_are_tried_once(tmp_path, number, has_logged_on):
+    with pytest.raises(Krb5Error):
+        wait_for_kdc(logon(tmp_path, [number], has_logged_on=has_logged_on), SteppedClock())
+
+
+def test_negotiate_takes_ntlm_while_the_kdc_restarts(tmp_path):
+    assert begin_logon("negotiate", logon(tmp_path, [6], has_logged_on=True)) == "ntlm"

@@ -1,7 +1,7 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Late or missing responses to the first request of a session, for a shell: the host still counts as reachable."""
+"""Late or missing responses and passing faults of a shell: the host still counts as reachable."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ import pytest
 from ansible_collections.mailops.exchange.lab.protocols import soap
 from ansible_collections.mailops.exchange.lab.protocols.connections import Reset
 from ansible_collections.mailops.exchange.lab.protocols.winrm_operations import Operations
-from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Unreachable
+from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import ConnectionLost, Unreachable
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.session import WindowsSession
 
 from ..lab.wire_clients import make
@@ -20,7 +20,7 @@ from .lab_support import opened
 
 
 @pytest.mark.parametrize("product", ["2003", "2019"])
-@pytest.mark.parametrize("instead", [soap.timed_out(), Reset()])
+@pytest.mark.parametrize("instead", [soap.timed_out(), Reset(), soap.profile_unloaded(), soap.invalid_xml()])
 @pytest.mark.parametrize("times", [1, 2])
 def test_another_shell_is_opened_once(
     monkeypatch: pytest.MonkeyPatch, product: str, instead: Exception, times: int
@@ -43,3 +43,45 @@ def test_another_shell_is_opened_once(
             with pytest.raises(Unreachable):
                 session.run("echo there", changes=False)
     assert len(asked) == 2
+
+
+def refuse_once(monkeypatch, operation, fault):
+    """Answer the next request of this kind with a fault. Return a list that gets all such requests."""
+    run = Operations.run
+    requests = []
+
+    def answer(self, message, user):
+        if message.action.endswith(operation):
+            requests.append(message)
+            if len(requests) == 1:
+                raise fault
+        return run(self, message, user)
+
+    monkeypatch.setattr(Operations, "run", answer)
+    return requests
+
+
+def test_access_denied_is_not_repeated(monkeypatch):
+    requests = refuse_once(monkeypatch, "/Create", soap.access_denied())
+    with make(hosts={"n1": {}}, weather="calm") as lab, opened(lab) as session, pytest.raises(Unreachable):
+        session.run("echo there", changes=False)
+    assert len(requests) == 1
+
+
+@pytest.mark.parametrize(("operation", "changes"), [("/Command", True), ("/Command", False), ("/Receive", False)])
+def test_a_shell_without_its_profile_is_replaced(monkeypatch, operation, changes):
+    with make(hosts={"n1": {}}, weather="calm") as lab, opened(lab) as session:
+        session.run("echo first", changes=False)
+        requests = refuse_once(monkeypatch, operation, soap.profile_unloaded())
+        assert session.run("echo there", changes=changes).stdout == "there\n"
+    assert requests[0].shell_id != requests[1].shell_id
+
+
+def test_a_changing_command_that_has_started_is_not_sent_again(monkeypatch):
+    with make(hosts={"n1": {}}, weather="calm") as lab, opened(lab) as session:
+        session.run("echo first", changes=False)
+        requests = refuse_once(monkeypatch, "/Receive", soap.profile_unloaded())
+        with pytest.raises(ConnectionLost):
+            session.run("echo there", changes=True)
+        assert session.mutated and session.shell is None
+    assert len(requests) == 1

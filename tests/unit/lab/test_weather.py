@@ -22,8 +22,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.cooki
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.session import WindowsSession
 from ansible_collections.mailops.exchange.tests.unit.hosts.lab_support import opened
 
-#: Every second request; late responses are rarer, so that a retry with a new shell succeeds.
-OFTEN = {weather.LATE: (7, 7)}
+#: Every second request; some events are rarer, so that a retry with a new shell succeeds.
+OFTEN = {weather.LATE: (7, 7), weather.UNLOADED: (3, 3)}
 
 
 @pytest.fixture(scope="module")

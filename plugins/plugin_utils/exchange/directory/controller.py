@@ -20,7 +20,8 @@ from ...hosts.accounts import principal
 from ...hosts.addresses import split
 from ...hosts.certificates import has_unknown_ca, relax_strict_checks
 from ...hosts.clock import Clock
-from ...hosts.errors import HostError, WaitTimeout
+from ...hosts.errors import HostError, KdcUnavailable, WaitTimeout
+from ...hosts.negotiation import existing_account
 from ...hosts.realms import is_realm
 from ...hosts.wait import wait_for
 from ...hosts.winrm.kerberos_errors import is_wrong_password
@@ -342,6 +343,9 @@ class Directory:
         def attempt() -> tuple[T] | None:
             try:
                 return (self._read_once(read),)
+            except KdcUnavailable as error:
+                errors.append(DirectoryError(f"{self.uri}: {error.message}", remedy=error.remedy))
+                return None
             except (*RETRYABLE_ERRORS, NoConnection) as error:
                 errors.append(error)
                 may_log_on_again = self._logon_accepted or len(errors) < tries
@@ -380,8 +384,12 @@ class Directory:
             connection.close()
 
     def _log_on(self, connection: LdapConnection) -> None:
+        has_logged_on = self._logon_accepted or self.step_session is not None
         try:
-            with self.trying(self.user, self._password, self.host):
+            with (
+                self.trying(self.user, self._password, self.host),
+                existing_account(self.user) if has_logged_on else nullcontext(),
+            ):
                 if self.ldaps or self.ca_file:
                     result = connection.log_on_by_password(self.user, self._password)
                 else:

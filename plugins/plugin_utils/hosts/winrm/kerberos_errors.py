@@ -29,6 +29,7 @@ _UNKNOWN_KDC = (
 )
 _SILENT_KDC = ("no KDC of the realm responds", "check that the control node can reach a domain controller on port 88")
 _UNRESOLVED_KDC = ("the name of the realm's KDC does not resolve", "check the control node's DNS, and krb5.conf")
+_UNAVAILABLE = ("the KDC's service is not available", "check whether a domain controller is restarting")
 _NO_MATCHING_TICKET = -1765328243
 _OLD_PYSPNEGO = (
     "there is no ticket for this spelling of the user",
@@ -58,6 +59,7 @@ _CAUSES: dict[int, tuple[str, str]] = {
     _BASE + 18: _LOCKED,
     _BASE + 23: _EXPIRED,
     _BASE + 24: _WRONG_PASSWORD,
+    _BASE + 29: _UNAVAILABLE,
     _BASE + 31: _WRONG_PASSWORD,
     _BASE + 32: EXPIRED_TICKET,
     _BASE + 37: ("the clock skew is too great", "compare the control node's clock with the domain controller's"),
@@ -98,6 +100,14 @@ def _number(error: Exception) -> int:
 def why_unreachable(error: Exception) -> str:
     """Return ``why`` of Unreachable. An unknown error counts as a refusal, so that no account is locked out."""
     return NO_KDC if cause(error) in (_UNKNOWN_KDC, _SILENT_KDC, _UNRESOLVED_KDC) else LOGON_REFUSED
+
+
+def may_be_restarting_kdc(error: Exception) -> bool:
+    """Return whether the error is one of a KDC that is not at work. Neither of them counts toward a lockout.
+
+    A domain controller that shuts down may say that it does not know the user [V, KB 2683606].
+    """
+    return cause(error) in (_NO_USER, _UNAVAILABLE)
 
 
 def is_wrong_password(error: Exception) -> bool:

@@ -26,7 +26,14 @@ from ..session import Session, _Call
 from ..wait import Progress
 from . import diagnosis as winrm_diagnosis
 from .transport import Connection, Endpoint
-from .winrm_errors import NOT_EXECUTED, OPERATION_TIMEOUT, fault_code, translate
+from .winrm_errors import (
+    NEEDS_NEW_SHELL,
+    OPERATION_TIMEOUT,
+    PROFILE_UNLOADED,
+    fault_code,
+    may_be_passing_fault,
+    translate,
+)
 
 __all__ = ["Endpoint", "WinrmSession"]
 
@@ -247,7 +254,7 @@ class WinrmSession(Session):
         try:
             self._shell = self._new_shell(connection)
         except Unreachable as error:
-            if not self._request_has_arrived(connection, error, time.monotonic() - started):
+            if not self._may_open_again(connection, error, time.monotonic() - started):
                 raise
             # A shell that was opened nevertheless ends by itself, because its identifier is unknown.
             self.trace(f"another shell after: {error}")
@@ -260,10 +267,10 @@ class WinrmSession(Session):
         self._exchange(shell.open, may_have_run=False)
         return shell
 
-    def _request_has_arrived(self, connection: Connection, error: Unreachable, elapsed: float) -> bool:
-        """Return whether the host has received the request, so that only its response was lost or late."""
-        if fault_code(error) is not None:
-            return fault_code(error) == OPERATION_TIMEOUT
+    def _may_open_again(self, connection: Connection, error: Unreachable, elapsed: float) -> bool:
+        """Return whether the host has received the request, and its response was lost or may be a passing fault."""
+        if "fault" in error.details:
+            return may_be_passing_fault(error)
         has_reached_host = connection.sent and bool(connection.server)
         return has_reached_host and not error.why and elapsed < self.endpoint.read_timeout
 
@@ -339,8 +346,8 @@ class WinrmSession(Session):
             try:
                 answer = self._exchange(partial(shell.command, line, []), may_have_run=True)
             except HostError as error:
-                # The service reports that it has not begun: the shell has ended, or a limit is reached.
-                if attempt == 1 and fault_code(error) in NOT_EXECUTED:
+                # The service reports that it has not begun: the shell has ended or is broken, or a limit is reached.
+                if attempt == 1 and fault_code(error) in NEEDS_NEW_SHELL:
                     self.trace(f"new shell after: {error}")
                     self._drop_shell()
                     continue
@@ -369,6 +376,9 @@ class WinrmSession(Session):
                     state = ""
                     code = None
                     streams = {}
+                elif fault_code(error) == PROFILE_UNLOADED:
+                    self._drop_shell()
+                    raise ConnectionLost(error.message, remedy=error.remedy, **error.details) from None
                 elif may_reconnect and fault_code(error) is None:
                     # The command continues in its shell, and a new connection can still read its end. Part of the
                     # output may be lost, so a command that changes nothing is run again as a whole instead.
@@ -376,7 +386,7 @@ class WinrmSession(Session):
                     self.trace(f"connecting again for the end of a running command after: {error}")
                     self._connection_lost()
                     continue
-                elif isinstance(error, Unreachable) and (call.changes or fault_code(error) in NOT_EXECUTED):
+                elif isinstance(error, Unreachable) and (call.changes or fault_code(error) in NEEDS_NEW_SHELL):
                     # The command ended with its shell: the host was restarted, or the shell was ended there.
                     raise ConnectionLost(error.message, remedy=error.remedy, **error.details) from None
                 else:

@@ -55,6 +55,11 @@ NOT_EXECUTED = frozenset(
     }
 )
 """Faults (wsmerror.h [V]) that the service returns before it begins anything."""
+PROFILE_UNLOADED = 2147943418
+"""0x800703FA: a registry key is marked for deletion, because Windows has unloaded the account's profile [V, KB
+2287297]. A new shell works [V, WinRb/WinRM#200]."""
+NEEDS_NEW_SHELL = NOT_EXECUTED | {PROFILE_UNLOADED}
+"""Faults after which a command is sent to a new shell, if they have answered its start."""
 _UNDECIDED_STATUSES = frozenset({500, 502, 504})
 """HTTP statuses that do not show whether a request was carried out: a gateway got no valid response or none in time [V,
 RFC 9110, 15.6], or the server failed at some point."""
@@ -108,6 +113,11 @@ def fault_code(error: HostError) -> int | None:
     """Return the number of the WS-Management fault that caused this error, or None if there was none."""
     code = error.details.get("fault")
     return code if isinstance(code, int) else None
+
+
+def may_be_passing_fault(error: Unreachable) -> bool:
+    """Return whether the error is a WS-Management fault other than access denied, with or without a number."""
+    return "fault" in error.details and error.why != LOGON_REFUSED
 
 
 def translate(error: Exception, endpoint: Endpoint, host: str, *, may_have_run: bool) -> HostError:
