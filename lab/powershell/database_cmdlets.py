@@ -111,7 +111,8 @@ def _database(organization: Organization, database: Database, *, live: bool) -> 
     replicated = len(database.copies) > 1
     masters = ("DatabaseAvailabilityGroup", 1) if database.group else ("Server", 0)
     # Only the store knows these values, and only for a database that it has open [R].
-    opened = live and not database.dismounted
+    # If it does not answer, they are null, like Mounted [V, a public monitoring script].
+    opened = live and not database.dismounted and database.mounted is not None
     properties = {
         "Name": database.name,
         "Server": entry_of(organization, server),

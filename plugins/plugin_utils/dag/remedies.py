@@ -174,3 +174,13 @@ def start_services_command(server: str, services: Sequence[str]) -> str:
 
 def _start_replication(member: str) -> str:
     return f"Start the replication service of {member} ({start_services_command(member, ['MSExchangeRepl'])})."
+
+
+def restore_quorum(dag: Dag) -> str:
+    """Return the remedy if only the cluster reports a missing vote. If all members vote, it may be the witness's."""
+    if dag.witness is None or not all(member.votes for member in dag.members.values()):
+        return RESTORE_VOTES
+    return (
+        f"Check whether the witness on {dag.witness} has failed (Get-ClusterResource), and bring it online: every "
+        f"member must be able to reach its share. {RESTORE_VOTES}"
+    )

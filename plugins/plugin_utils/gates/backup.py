@@ -33,14 +33,17 @@ _BACK_UP_REGISTRY = (
 the accounts and the security settings, ``rdisk`` alone does not [V, itprotoday].
 """
 _BACK_UP_SYSTEM_STATE_MODERN = (
-    "Back up Windows with its system state (Windows Server Backup: wbadmin start systemstatebackup -backupTarget:E:, "
-    "or your backup software), check the report, and confirm it."
+    "Back up Windows with its system state (with your backup software, or with Windows Server Backup: wbadmin start "
+    "systemstatebackup -backupTarget:E:), check the report, and confirm it."
 )
 _BACK_UP_DATABASES_MODERN = (
-    "Make a full backup of the databases (Windows Server Backup with VSS full backup, or your backup software) and "
-    "check the report. After a full one, an incremental backup counts, too. If Exchange does not record the backup, "
-    "confirm it."
+    "Make a full backup of the databases with your backup software, and check the report. Use Windows Server Backup "
+    "only if you have none: its VSS full backup can break another program's chain of backups. After a full one, an "
+    "incremental backup counts, too. If Exchange does not record the backup, confirm it."
 )
+"""Microsoft's reference of ``wbadmin start backup`` warns of the broken chain [V]."""
+_LONGEST_CHAIN_HOURS = 35 * 24
+"""Hours from a full backup to the newest one on top of it that get no warning. A monthly full backup is within it."""
 _BACK_UP_DATABASES = (
     "Make a full backup of every database (not an incremental one) and check the report. If the event log cannot "
     "show the backup, confirm it."
@@ -272,6 +275,8 @@ def _modern_databases(view: View, host: str) -> Iterator[Finding]:
     computer = short(view.computer_name(host))
     exempt = []
     not_backed_up = []
+    unread = []
+    long_chains = []
     backups = []
     for name, database in sorted(databases.items()):
         if short(database["server"]) != computer:
@@ -282,16 +287,35 @@ def _modern_databases(view: View, host: str) -> Iterator[Finding]:
             backups.append(backup)
             if backup.age > view.limits.backup_age:
                 not_backed_up.append(f"{name} ({backup.description})")
+            elif backup.age_of_full - backup.age > _LONGEST_CHAIN_HOURS:
+                long_chains.append(f"{name} ({backup.description})")
+        elif database["mounted"] is None:
+            # Only the store knows whether a database is mounted, and when it was backed up.
+            unread.append(name)
         else:
             not_backed_up.append(f"{name} (never)")
     if exempt:
         yield Finding(host, INFORMATION, f"no backup is required for {join_names(exempt)}", cannot_be_confirmed=True)
     if not_backed_up:
         yield Finding(host, failure, "not backed up: " + join_names(not_backed_up, limit=4), _BACK_UP_DATABASES_MODERN)
-    elif backups:
-        yield Finding(host, PASSED, _describe_modern_backups(backups))
-    else:
-        yield Finding(host, PASSED, "the server has no active database")
+    if unread:
+        yield Finding(
+            host,
+            failure,
+            f"the last backups of {join_names(unread, limit=4)} could not be read, because the store does not answer",
+            "Check the service MSExchangeIS, and Get-MailboxDatabase -Status. Or check the backup's report, and "
+            "confirm it.",
+        )
+    if long_chains:
+        yield Finding(
+            host,
+            WARNING,
+            f"a restore would begin with an old full backup: {join_names(long_chains, limit=4)}",
+            "Check that your backup software can still restore it, or make a full backup.",
+        )
+    if not (not_backed_up or unread or long_chains):
+        observed = _describe_modern_backups(backups) if backups else "the server has no active database"
+        yield Finding(host, PASSED, observed)
 
 
 def _why_no_backup(database: MailboxDatabase) -> str:

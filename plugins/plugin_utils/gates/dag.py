@@ -23,7 +23,7 @@ from ..dag.maintenance_checks import (
     missing_member_advice,
     quorum_objections,
 )
-from ..dag.remedies import RESTORE_VOTES, mount_databases, repair_copy
+from ..dag.remedies import mount_databases, repair_copy, restore_quorum
 from ..dag.state import HEALTHY, Dag
 from ..dag.switchover import TRANSIENT_STATES
 from ..dag.unhealthy_copies import find_unhealthy_copies
@@ -135,7 +135,7 @@ def dag_majority(view: View) -> Iterator[Finding]:
         # "majority": whether the cluster itself reports that it keeps quorum without this host.
         if not objections and len(group.dag.members) > 1 and view.hosts[group.hosts[member]]["majority"] is False:
             what = f"The cluster of {group.dag.name} reports that it would lose quorum without {member}."
-            objections = [Objection(what, RESTORE_VOTES, "quorum")]
+            objections = [Objection(what, restore_quorum(group.dag), "quorum")]
         return objections
 
     for group in _dags_to_update(view):

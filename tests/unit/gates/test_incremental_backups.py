@@ -20,6 +20,8 @@ from ansible_collections.mailops.exchange.tests.unit.gates.support import judged
         (120, 144, "failed", "(last full backup 5.0 days ago)"),
         (120, None, "failed", "(last full backup 5.0 days ago)"),
         (6, 72, "passed", "6.0 hours ago"),
+        (32 * 24, 6, "passed", "the oldest full backup was 32.0 days ago"),
+        (400 * 24, 6, "warning", "(last {} backup 6.0 hours ago, last full backup 400.0 days ago)"),
         (None, 6, "failed", "(never)"),
     ],
 )
@@ -32,3 +34,19 @@ def test_the_newest_backup_counts_if_there_is_a_full_one(kind, full, partial, re
     (row,) = [row for row in judged(given, STATEMENTS)["gates"] if row["id"] == "backup_databases"]
     assert row["result"] == result
     assert row["observed"].endswith(ending.format(kind))
+
+
+@pytest.mark.parametrize(
+    ("mounted", "observed", "remedy"),
+    [
+        (None, "could not be read, because the store does not answer", "Check the service MSExchangeIS"),
+        (True, "(never)", "Make a full backup of the databases with your backup software"),
+    ],
+)
+def test_only_a_store_that_answers_was_never_backed_up(mounted, observed, remedy):
+    given = estate()
+    given["organization"]["databases"]["DB1"] |= {"mounted": mounted, "last_full_backup": None}
+    (row,) = [row for row in judged(given, STATEMENTS)["gates"] if row["id"] == "backup_databases"]
+    assert row["result"] == "failed"
+    assert row["observed"].endswith(observed)
+    assert row["remedy"].startswith(remedy)

@@ -31,7 +31,7 @@ from ...dag.maintenance_checks import (
     unavailable_member_objections,
 )
 from ...dag.names import quote
-from ...dag.remedies import RESTORE_VOTES, end_quarantine_command
+from ...dag.remedies import end_quarantine_command, restore_quorum
 from ...dag.standby import client_access_objections, find_standby_target, leaves_all_blocked
 from ...dag.state import BLOCKED, HEALTHY, Dag
 from ...dag.switchover import after_switchover, copy_states, moving_databases
@@ -161,7 +161,7 @@ class Membership:
         if len(dag.members) <= 1 or self._cluster.can_spare(self.name, complete=not lost_members):
             return []
         cause = ""
-        remedy = RESTORE_VOTES
+        remedy = restore_quorum(dag)
         if lost_members:
             cause = f", because {', '.join(lost_members)} is down"
             remedy = member_removal_advice(lost_members, self.dag_name)
