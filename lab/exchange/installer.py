@@ -343,11 +343,12 @@ class Installation:
 
     def _fail(self, code: int, reason: str) -> int:
         if not self._service_pack:
+            # The cause precedes the codes [V, published logs of update.exe].
+            self._log(reason)
             self._log(f"{self._package['hotfix']} installation did not complete.")
             self._log(f"Update.exe extended error code = 0x{0xF200 + code % 256:x}")
             if code == FATAL:
                 self._log("Update.exe return code was masked to 0x643 for MSI custom action compliance.")
-            self._log(reason)
             return code
         self._log("Process has exited with 0x000643")
         self._log(f"Error code 0XC007{code & 0xFFFF:04X} ({code}): {reason}")

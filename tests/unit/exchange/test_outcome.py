@@ -232,3 +232,17 @@ def test_a_hotfix_of_windows_is_seen_by_its_number() -> None:
 @pytest.mark.parametrize(("code", "text"), [(1603, "1603"), (-2147023838, "0x80070422"), (2149842967, "0x80240017")])
 def test_an_hresult_is_printed_in_hexadecimal(code: int, text: str) -> None:
     assert exit_code_text(code) == text
+
+
+def test_the_log_of_a_failed_hotfix_is_quoted_with_the_lines_before_its_code():
+    log = [
+        *(f"1.{number}: step {number}" for number in range(9)),
+        "9.100: Failed to install catalog files.",
+        "9.200: KB912442 installation did not complete.",
+        "9.200: Update.exe extended error code = 0xf01e",
+    ]
+    fetched = [line for line in log if any(phrase in line for phrase in relevant_phrases(HOTFIX))]
+    text = what(log_problems(HOTFIX, fetched))
+    assert "Failed to install catalog files. / 9.200: KB912442" in text and "0xf01e" in text
+    assert "step 4" not in text
+    assert log_problems(HOTFIX, fetched[:-2]) == []

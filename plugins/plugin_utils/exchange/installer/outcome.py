@@ -16,6 +16,9 @@ from ...updates.kinds import kind_of
 from ..catalogue.load import is_msu
 from . import virtual_server_troubles
 
+_AFTER_TIME_STAMP = ": "
+"""A phrase of every line that update.exe logs, as in "960.484: InstallSingleCatalogFile" [V, Microsoft's SBS blog]."""
+_LINES_BEFORE_CODE = 5
 _NOT_APPLICABLE = 0x80240017
 """Exit code of wusa.exe if an update is superseded, or needs another first [V, dsccommunity/xWindowsUpdate#29]."""
 
@@ -71,7 +74,13 @@ def shows_installation(update: Update, exchange: Exchange) -> bool:
 def relevant_phrases(update: Update) -> list[str]:
     """Return all phrases to search for in the installer's log."""
     log = update["log"]
-    return [*log["failure"], *log["final"], *log["success"], *filter(None, (log["in_use"], log["ignore"]))]
+    phrases = [*log["failure"], *log["final"], *log["success"], *filter(None, (log["in_use"], log["ignore"]))]
+    return [*phrases, _AFTER_TIME_STAMP] if _logs_cause_before_code(update) else phrases
+
+
+def _logs_cause_before_code(update: Update) -> bool:
+    """Return whether the log is one of update.exe, whose lines on a failure have only its code."""
+    return any(_contains_any(phrase, ["update.exe"]) for phrase in update["log"]["failure"])
 
 
 def evaluate_installation(
@@ -190,11 +199,20 @@ def log_problems(update: Update, lines: Iterable[str]) -> list[dict[str, str]]:
         _problem(f"a file was in use during the installation: {name}", _file_in_use_remedy(name, update["product"]))
         for name in files_in_use(update, lines)
     ]
+    if open_errors and _logs_cause_before_code(update):
+        open_errors[0] = _with_lines_before(open_errors[0], lines)
     problems += [
         _problem(f"the installer log says: {text}", "Fix the cause.")
         for text in dict.fromkeys([*open_errors, *final_errors])
     ]
     return problems
+
+
+def _with_lines_before(failure: str, lines: Sequence[str]) -> str:
+    """Return a line of the log behind those that precede it."""
+    texts = [line.strip() for line in lines]
+    before = texts[: texts.index(failure)]
+    return " / ".join([*before[-_LINES_BEFORE_CODE:], failure])
 
 
 def _file_in_use_remedy(name: str, product: str) -> str:
