@@ -12,7 +12,6 @@ import subprocess
 import sys
 import time
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import nullcontext
 from functools import partial
 from hashlib import sha256
 from pathlib import Path
@@ -176,9 +175,9 @@ def test_a_ticket_that_is_there_says_nothing_of_a_password() -> None:
     names = {"inventory_hostname": "ex1", "ansible_user": USER, "ansible_password": WRONG}
     own = {"mailops_exchange_transport": "kerberos"}
     connection.set_options(var_options=names | own)
-    assert isinstance(connection._endpoint("ex1").trying, partial)
+    assert WRONG in connection._endpoint("ex1").trying.args
     connection.set_options(var_options={**names, **own, "_extras": {"ansible_winrm_kinit_mode": "manual"}})
-    assert connection._endpoint("ex1").trying is nullcontext
+    assert WRONG not in connection._endpoint("ex1").trying.args
 
 
 def test_a_password_that_only_copying_needs_is_tried_as_seldom(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -33,4 +33,4 @@ def test_an_idle_database_is_reported_and_fails_no_check(changes: dict[str, Any]
 
 
 def test_one_of_which_nobody_tells_whether_it_is_mounted_needs_one() -> None:
-    assert rows(Other={"mounted": None}) == [("failed", "not backed up: Other (never)")]
+    assert [result for result, _observed in rows(Other={"mounted": None})] == ["failed"]

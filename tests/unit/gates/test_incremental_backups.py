@@ -20,14 +20,15 @@ from ansible_collections.mailops.exchange.tests.unit.gates.support import judged
         (120, 144, "failed", "(last full backup 5.0 days ago)"),
         (120, None, "failed", "(last full backup 5.0 days ago)"),
         (6, 72, "passed", "6.0 hours ago"),
-        (32 * 24, 6, "passed", "the oldest full backup was 32.0 days ago"),
-        (400 * 24, 6, "warning", "(last {} backup 6.0 hours ago, last full backup 400.0 days ago)"),
+        (32 * 24, 6, "passed", "the oldest full backup was 32 days ago"),
+        (400 * 24, 6, "warning", "(last {} backup 6.0 hours ago, last full backup 400 days ago)"),
         (None, 6, "failed", "(never)"),
     ],
 )
 def test_the_newest_backup_counts_if_there_is_a_full_one(kind, full, partial, result, ending):
     given = estate()
     given["organization"]["databases"]["DB1"] |= {
+        "mounted": True,
         "last_full_backup": full and at(-full),
         f"last_{kind}_backup": partial and at(-partial),
     }
