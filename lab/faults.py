@@ -18,7 +18,7 @@ if TYPE_CHECKING:
 #: What a fault belongs to -> its moment -> what can happen then.
 KNOWN: dict[str, dict[str, set[str]]] = {
     "host": {
-        "install": {"exit", "file_in_use", "hang", "crash", "services_disabled"},
+        "install": {"exit", "file_in_use", "component_fails", "hang", "crash", "services_disabled"},
         "windows_update": {"fail", "drop", "hang"},
         "call": {"drop", "refuse", "crash", "timeout", "gateway"},
         "method": {"timeout", "gateway"},

@@ -47,7 +47,7 @@ desks: [windows11]
 # which fault fits which moment; the keys are the first word of "on"
 faults:
   host:
-    install: [exit, file_in_use, hang, crash, services_disabled]
+    install: [exit, file_in_use, component_fails, hang, crash, services_disabled]
     call: [drop, refuse, crash, timeout, gateway]
     method: [timeout, gateway]
     copy: [cut]

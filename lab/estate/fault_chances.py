@@ -70,6 +70,8 @@ class Chances:
             self._rules.wrong((*here, "do"), "only Exchange 2013 and later has that; expected exit, hang or crash")
         elif fault["do"] == "file_in_use" and not seen:
             self._rules.wrong((*here, "do"), "that affects no update of this host; expected exit, hang or crash")
+        elif fault["do"] == "component_fails" and all(package["kind"] != "service_pack" for package in packages):
+            self._rules.wrong((*here, "do"), "only a service pack has that; expected exit, hang or crash")
         elif "at" in fault:
             self._stage(fault, here, today)
 

@@ -209,6 +209,9 @@ class Installation:
             code = code if code in SUCCESS else 0
             self._log(f"FileInUse:: Added to FileList: {held}", plain=True)
         elif code in SUCCESS:
+            if fault and fault.do == "component_fails":
+                # That the registry shows the service pack afterwards is an assumption [U].
+                self._log("Error code 0XC0070643 (1603): Fatal error during installation.")
             self._succeed()
         else:
             self._fail(code, "Fatal error during installation.")
