@@ -85,7 +85,7 @@ def test_the_removed_updates_stay_off_until_the_settings_are_taken_back(tmp_path
 
 def test_a_suppressed_switchover_leaves_the_server_in_service_and_says_to_wait(tmp_path: Path) -> None:
     enter = commands(PAGE)[0]
-    suppressed = {"dag": "DAG1", "on": "move DB01", "do": "suppressed", "times": 2}
+    suppressed = {"dag": "DAG1", "on": "move DB01", "do": "suppressed"}
     with bench(estate(), tmp_path, faults=[suppressed], extra=QUICK) as lab:
         stopped = run_command(lab, enter, {})
         assert (stopped.status, unavailable(lab)) == (2, [])

@@ -10,11 +10,10 @@ order.
 
 from __future__ import annotations
 
-from collections import Counter
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
-from functools import cached_property
+from functools import cached_property, partial
 from typing import Any
 
 from ...cmdlets import values
@@ -49,15 +48,13 @@ from ..catalogue.modern_exchange import REPLICATION_SERVICE
 from . import activation_block, dags, member_view, missed_failover
 from .dag_hold import RebalancingHold
 from .database_moves import (
-    MOVE_COMMENT,
     SKIP_PREFERRED_MAXIMUM,
     SWITCHOVER_SECONDS,
     Moves,
     copy_not_ready_reason,
-    innermost_reason,
+    find_target_remedy,
     repair_copy_command,
     repair_index_command,
-    suppression_remedy,
     suspended_copy_message,
 )
 
@@ -66,9 +63,6 @@ from .database_moves import (
 _OWN_CHECKS = frozenset({"ClusterService", "ReplayService", "ActiveManager", "TasksRpcListener", "TcpListener"})
 _PASSED = "Passed"
 _NOT_PASSED = ("Undefined", "Warning", "Failed")
-# The same values as in Exchange's own script [V].
-_SWITCHOVER_ATTEMPTS = 2
-_RETRY_SECONDS = 60.0
 _MAX_WAITS_PER_DATABASE = 3
 """How many moves of each database are waited for."""
 _OTHERS_DOWN = f"If other members are down, first bring them back. {IF_QUORUM_STAYS_LOST}"
@@ -104,8 +98,8 @@ class Membership:
     """How many copies of each database have to remain on other members. Set by ``check``."""
     _dead_members: Sequence[str] = ()
     """Other members that will not return. Set by ``check``."""
-    follow_ups: list[str] = field(default_factory=list)
-    """Suspended copies that ``wait_until_healthy`` has found, and then failbacks that Exchange has suppressed."""
+    suspended_copies: list[str] = field(default_factory=list)
+    """A follow-up task for each suspended copy that ``wait_until_healthy`` has found."""
 
     _must_stay: list[str] = field(default_factory=list)
     """Members that must not leave while this one is in maintenance mode. Set by ``check``."""
@@ -361,41 +355,26 @@ class Membership:
         with_poor_index = {
             row["DatabaseName"] for row in rows if row.value("ContentIndexState") in UNUSABLE_INDEX_STATES
         }
-        attempts: Counter[str] = Counter()
+
+        def read_parameters(database: str) -> dict[str, Any]:
+            skipped_checks = {"SkipClientExperienceChecks": True} if database in with_poor_index else {}
+            return {**skipped_checks, **self._standby_parameters(database)}
+
+        moves = Moves(self.session, self.shell, self.timeout)
+        requested: set[str] = set()
+        # Another database may arrive in the meantime.
         while still_active:
             verb = "is" if len(still_active) == 1 else "are"
             self.session.progress(f"{', '.join(still_active)} {verb} still active, and will be switched over")
-            refusal = ""
-            remedy = ""
             # One by one, because moving all at once would include the dismounted ones.
             for name in still_active:
-                attempts[name] += 1
-                skipped_checks = {"SkipClientExperienceChecks": True} if name in with_poor_index else {}
-                standby: dict[str, Any] = {}
-                try:
-                    standby = self._standby_parameters(name)
-                    self.shell.change(
-                        "Move-ActiveMailboxDatabase",
-                        Identity=name,
-                        MoveComment=MOVE_COMMENT,
-                        **skipped_checks,
-                        **standby,
-                    )
-                except CmdletFailed as error:
-                    # No other switchover begins until this one has succeeded.
-                    refusal = innermost_reason(error)
-                    remedy = suppression_remedy(error, name, standby.get("ActivateOnServer", ""))
-                    break
+                moves.move_away(name, self.name, partial(read_parameters, name))
+            requested.update(still_active)
             still_active = dags.active_replicated_databases(self.shell, self.name)
-            if stuck := [name for name in still_active if attempts[name] >= _SWITCHOVER_ATTEMPTS]:
-                cause = f": {refusal}" if refusal else ""
+            if stuck := [name for name in still_active if name in requested]:
                 raise CommandFailed(
-                    f"{', '.join(stuck)} did not switch over from {self.name}{cause}",
-                    remedy=remedy
-                    or f"check which other copy can take over: Get-MailboxDatabaseCopyStatus {quote(stuck[0])}",
+                    f"{', '.join(stuck)} did not switch over from {self.name}", remedy=find_target_remedy(stuck[0])
                 )
-            if still_active:
-                self.session.clock.sleep(_RETRY_SECONDS)
         return True
 
     def _standby_parameters(self, database: str) -> dict[str, Any]:
@@ -483,7 +462,7 @@ class Membership:
     def wait_until_healthy(self, saved: SavedMember, seconds: float) -> None:
         """Wait until the copies have caught up and replication works. Raises CommandFailed with what is unhealthy.
 
-        Copies that were suspended in the meantime are not waited for (see ``follow_ups``). Nor are copies
+        Copies that were suspended in the meantime are not waited for (see ``suspended_copies``). Nor are copies
         and content indexes that have failed for good, once everything else is healthy.
         """
         # Each of these two is problem -> its repair command, or "" if none is known.
@@ -541,8 +520,12 @@ class Membership:
                 refused.append(stranded)
         return refused
 
-    def fail_back_databases(self, saved: SavedMember) -> None:
-        """Activate the databases that were active here before, even if their index was incomplete then."""
+    def fail_back_databases(self, saved: SavedMember) -> list[str]:
+        """Activate the databases that were active here before, even if their index was incomplete then.
+
+        Returns a follow-up task for each failback that Exchange has suppressed.
+        """
+        tasks = []
         moves = Moves(self.session, self.shell, self.timeout)
         for database in saved.get("active") or ():
             # A state file without the key ``indexed`` counts every index as complete.
@@ -553,7 +536,8 @@ class Membership:
                 task = moves.postponed_failback(database, error)
                 if not task:
                     raise
-                self.follow_ups.append(task)
+                tasks.append(task)
+        return tasks
 
     def _find_problems(self, saved: SavedMember) -> tuple[dict[str, str], dict[str, str]]:
         """Return problems that may end by themselves, and permanent ones, each with its repair command if known."""
@@ -567,7 +551,7 @@ class Membership:
         indexed = saved.get("indexed") or ()
         own_copies = dags.copies(self.shell, server=self.name)
         rows = [row for row in own_copies if not is_among(row["DatabaseName"], not_waited_for)]
-        self.follow_ups = [f"{message}." for row in rows if (message := suspended_copy_message(row))]
+        self.suspended_copies = [f"{message}." for row in rows if (message := suspended_copy_message(row))]
         temporary: dict[str, str] = {}
         permanent = {database.problem: "" for database in self._activate_stranded(rows, lagged)}
         for row in rows:

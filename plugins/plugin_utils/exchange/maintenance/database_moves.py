@@ -8,8 +8,10 @@ The output of the cmdlet is not relied on. Instead, the state of the copies is r
 
 from __future__ import annotations
 
+from collections.abc import Callable, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, field
+from typing import Any
 
 from ...cmdlets.cmdlet_errors import CmdletFailed
 from ...cmdlets.result_fields import Answer
@@ -22,7 +24,7 @@ from ...hosts.caller import Expected
 from ...hosts.errors import CommandFailed, Refused, WaitTimeout
 from ...hosts.session import Session
 from ...wording.servers import short
-from .dags import active_copies, copies
+from .dags import active_copies, active_replicated_databases, copies
 
 MOVE_COMMENT = "mailops.exchange"
 """Comment on each move in the event log."""
@@ -44,6 +46,8 @@ _REPAIR_COMMANDS = {
 """States of a copy that end only by an administrator's command [V], and that command."""
 
 Rows = list[Answer]
+ReadParameters = Callable[[], Mapping[str, Any]]
+"""Returns the target of a switchover and its skipped checks. Each attempt asks again, as the best target may change."""
 
 
 class MoveSuppressed(CommandFailed):
@@ -113,13 +117,30 @@ class Moves:
         skipped_checks = {} if indexed else {"SkipClientExperienceChecks": True}
         if exceeds_preferred:
             skipped_checks[SKIP_PREFERRED_MAXIMUM] = True
-        self._request_switchover(database, target, skipped_checks)
+        self._request_switchover(
+            database,
+            lambda: {"ActivateOnServer": target, **skipped_checks},
+            has_moved=lambda: self._is_mounted_on(database, target),
+            failure=f"{database} was not switched over to {target}",
+        )
         self.session.wait(
             lambda: True if self._is_mounted_on(database, target) else None,
             what=f"{database} to be mounted on {target}",
             timeout=self.timeout,
         )
         return True
+
+    def move_away(self, database: str, member: str, read_parameters: ReadParameters) -> None:
+        """Ask Exchange to activate a database on any other member, and wait a while for that. Raises CommandFailed."""
+
+        def has_left() -> bool:
+            return database not in active_replicated_databases(self.shell, member)
+
+        self._request_switchover(database, read_parameters, has_left, f"{database} did not switch over from {member}")
+        with suppress(WaitTimeout):
+            self.session.wait(
+                lambda: has_left() or None, what=f"the switchover of {database}", timeout=SWITCHOVER_SECONDS
+            )
 
     def is_mounted(self, database: str) -> bool | None:
         """Return whether a database was mounted at the last reading, or None if that is unknown."""
@@ -179,33 +200,33 @@ class Moves:
                 remedy=f"Get-MailboxDatabaseCopyStatus {copy_name(database, target)} | Format-List shows the cause",
             ) from None
 
-    def _request_switchover(self, database: str, target: str, skipped_checks: dict[str, bool]) -> None:
-        """Ask Exchange for the switchover, and retry once if it refuses. Raises CommandFailed or WaitTimeout."""
+    def _request_switchover(
+        self, database: str, read_parameters: ReadParameters, has_moved: Callable[[], bool], failure: str
+    ) -> None:
+        """Ask Exchange for the switchover, and retry once if it refuses. Raises CommandFailed or WaitTimeout.
+
+        ``failure``: the beginning of the message if it refuses.
+        """
+        parameters: Mapping[str, Any] = {}
         for attempts_left in reversed(range(_SWITCHOVER_ATTEMPTS)):
             try:
+                parameters = read_parameters()
                 self.shell.change(
-                    "Move-ActiveMailboxDatabase",
-                    Identity=database,
-                    ActivateOnServer=target,
-                    MoveComment=MOVE_COMMENT,
-                    **skipped_checks,
+                    "Move-ActiveMailboxDatabase", Identity=database, MoveComment=MOVE_COMMENT, **parameters
                 )
             except WaitTimeout:
                 # Only the output may be late.
-                if self._is_mounted_on(database, target):
+                if has_moved():
                     return
                 raise
             except CmdletFailed as error:
                 self._read_copies(database)
-                if self.wait_for_arrival(database) == target and self.is_mounted(database):
+                self.wait_for_arrival(database)
+                if has_moved():
                     return
                 if attempts_left == 0 or _MOVE_SUPPRESSED in error.reason:
-                    raise move_refused_error(
-                        error, f"{database} was not switched over to {target}", database, target
-                    ) from None
-                self.session.progress(
-                    f"{database} was not switched over to {target}, retrying: {innermost_reason(error)}"
-                )
+                    raise _refusal(error, failure, database, parameters.get("ActivateOnServer", "")) from None
+                self.session.progress(f"{failure}, retrying: {innermost_reason(error)}")
                 self.session.clock.sleep(_RETRY_SECONDS)
             else:
                 return
@@ -275,25 +296,25 @@ def innermost_reason(error: CmdletFailed) -> str:
     return innermost.partition(" [Database:")[0].strip()
 
 
-def suppression_remedy(error: CmdletFailed, database: str, target: str = "") -> str:
-    """Return what to do if Exchange has suppressed a move, or else "". Without ``target``, Exchange chooses it."""
-    if _MOVE_SUPPRESSED not in error.reason:
-        return ""
-    command = f"Move-ActiveMailboxDatabase {quote(database)}"
-    if target:
-        command += f" -ActivateOnServer {quote(target)}"
-    return f"wait an hour, or move it now with {command} -SkipMoveSuppressionChecks (Exchange 2016 and later)"
+def find_target_remedy(database: str) -> str:
+    """Return what to do about a database for which Exchange has found no other member."""
+    return f"check which other copy can take over: Get-MailboxDatabaseCopyStatus {quote(database)}"
 
 
-def move_refused_error(error: CmdletFailed, what: str, database: str, target: str) -> CommandFailed:
-    """Return the error for a move that Exchange has not made, with a remedy for its cause."""
-    if remedy := suppression_remedy(error, database, target):
+def _refusal(error: CmdletFailed, failure: str, database: str, target: str) -> CommandFailed:
+    """Return the error for a move that Exchange has not made. Without ``target``, Exchange was to choose it."""
+    if _MOVE_SUPPRESSED in error.reason:
+        command = f"Move-ActiveMailboxDatabase {quote(database)}"
+        if target:
+            command += f" -ActivateOnServer {quote(target)}"
         return MoveSuppressed(
-            f"{what}: it was moved too often recently, so Exchange is suppressing moves for a while",
-            remedy=remedy,
+            f"{failure}: it was moved too often recently, so Exchange is suppressing moves for a while",
+            remedy=f"wait an hour, or move it now with {command} -SkipMoveSuppressionChecks (Exchange 2016 and later)",
         )
-    return CommandFailed(
-        f"{what}: {innermost_reason(error)}",
-        remedy=f"Get-MailboxDatabaseCopyStatus {quote(database)} shows the state of its copies; repair the one on "
-        f"{target}, or activate another copy",
-    )
+    remedy = find_target_remedy(database)
+    if target:
+        remedy = (
+            f"Get-MailboxDatabaseCopyStatus {quote(database)} shows the state of its copies; repair the one on "
+            f"{target}, or activate another copy"
+        )
+    return CommandFailed(f"{failure}: {innermost_reason(error)}", remedy=remedy)
