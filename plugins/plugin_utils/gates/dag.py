@@ -6,8 +6,6 @@
 Every member of the run will have its turn. So the checks cover each of them in advance, and fail before the
 first one is in maintenance mode. After an interrupted run, one member may be out of service and copies may be behind.
 The plan checks the same again for the state that it finds.
-
-Requirements: D3 and D12 in docs/development/exchange-today.md.
 """
 
 from __future__ import annotations

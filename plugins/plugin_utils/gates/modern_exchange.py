@@ -1,10 +1,7 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The preflight checks on Exchange 2013 and later: cmdlets, maintenance mode, certificates, support.
-
-Requirements: D6 and D12 in docs/development/exchange-today.md.
-"""
+"""The preflight checks on Exchange 2013 and later: cmdlets, maintenance mode, certificates, support."""
 
 from __future__ import annotations
 
