@@ -14,6 +14,7 @@ version_added: 1.0.0
 description:
   - Restarts the host with C(shutdown.exe) and waits until Windows is up and no service is starting or stopping. The
     restart is verified by the new boot time.
+  - A restart or shutdown that is scheduled for later (error 1190) is cancelled, and RV(due) says so.
   - Use O(required) to restart a server only if the installer or the update requires it.
   - Specify O(boot_time) so that a rerun after a lost connection does not restart the host twice.
   - The module first waits up to two hours for a running installer, whoever has started it, and fails if it has not
@@ -161,6 +162,13 @@ reason:
   type: str
   sample: Monthly maintenance
   version_added: 1.4.0
+due:
+  description: Follow-up tasks, for the change record.
+  returned: when a scheduled restart was cancelled, or a restart is still pending
+  type: list
+  elements: str
+  sample:
+    - "ex1: A scheduled restart or shutdown was cancelled, to restart the server at once."
 exit_code:
   description: Exit code of the command that failed.
   returned: when a command fails
