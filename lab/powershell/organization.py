@@ -81,6 +81,8 @@ class Server:
     components: dict[str, dict[str, str]] = field(default_factory=dict)
     in_directory: dict[str, dict[str, str]] | None = None
     """Component states in the directory, or None if they are the same as ``components``."""
+    newer_in_directory: set[tuple[str, str]] = field(default_factory=set)
+    """Component and requester of each entry that is newer in the directory, as after a snapshot was restored."""
     services: dict[str, bool] = field(default_factory=dict)
     """Services that Test-ServiceHealth checks, and whether they run. A service that is missing here runs."""
     unhealthy: dict[str, list[str]] = field(default_factory=dict)
@@ -111,7 +113,7 @@ class Server:
         """
         if component in ALWAYS_INACTIVE:
             return INACTIVE
-        asked = set(self.components.get(component, {}).values())
+        asked = self._requested_states(component)
         if self.offline and component not in NOT_WIDE:
             asked.add(INACTIVE)
         return next((state for state in (INACTIVE, DRAINING) if state in asked), ACTIVE)
@@ -132,13 +134,24 @@ class Server:
     @property
     def offline(self) -> bool:
         """True if the whole server has been taken offline."""
-        return INACTIVE in self.components.get(WIDE, {}).values()
+        return INACTIVE in self._requested_states(WIDE)
+
+    def _requested_states(self, component: str) -> set[str]:
+        """Return the requested states. Of two entries the newer counts [V, zacharyloeber.com, on component states]."""
+        requests = dict(self.components.get(component, {}))
+        for requester, state in (self.in_directory or {}).get(component, {}).items():
+            if (component, requester) in self.newer_in_directory:
+                requests[requester] = state
+        return set(requests.values())
 
     def ask(self, component: str, requester: str, state: str, *, here: bool = True, directory: bool = True) -> None:
         """Record the state that a requester wants for a component."""
         if here != directory and self.in_directory is None:
             self.in_directory = {name: dict(states) for name, states in self.components.items()}
+        if directory and not here:
+            self.newer_in_directory.add((component, requester))
         if here:
+            self.newer_in_directory.discard((component, requester))
             self.components.setdefault(component, {})[requester] = state
             self.on_local_request(component, requester, state)
         if directory and self.in_directory is not None:

@@ -174,7 +174,8 @@ organization:
         components:
           description:
             - Components that are inactive, or requested to be inactive or draining, by name. Each has its C(state), and
-              the requests in the server's C(registry) and in Active Directory (C(directory)).
+              the requests in the server's C(registry) and in Active Directory (C(directory)). C(requests) has those
+              that count. For an active component, the registry overrules the directory.
           type: dict
           returned: when requested in O(aspects)
         services:

@@ -7,6 +7,8 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
 
+from .organization import ComponentFacts
+
 MAINTENANCE_REQUESTER = "Maintenance"
 MAINTENANCE_COMPONENTS = ("HubTransport", "UMCallRouter", "HighAvailability", "ServerWideOffline")
 """The components that maintenance mode sets. Exchange 2019 and later have no UMCallRouter, and early builds of 2013 no
@@ -31,6 +33,28 @@ def by_requester(requests: Iterable[tuple[str, str]]) -> dict[str, str]:
         if states.get(requester, _ACTIVE) == _ACTIVE:
             states[requester] = state
     return states
+
+
+def merge_requests(
+    state: str | None, *, registry: Mapping[str, str] | None, directory: Mapping[str, str] | None
+) -> dict[str, str]:
+    """Return requester -> requested state of a component, from the two places in which Exchange stores them.
+
+    If the component is not active, a restriction in either place counts: after a snapshot was restored, only the
+    directory has it [I, Microsoft Q&A 409867]. Otherwise the registry wins, because the directory may lag behind.
+    """
+    registry = registry or {}
+    directory = directory or {}
+    if state == _ACTIVE:
+        return {**directory, **registry}
+    return by_requester([*registry.items(), *directory.items()])
+
+
+def restrictions_of(component: ComponentFacts) -> dict[str, str]:
+    """Return who has requested a state other than active: requester -> state."""
+    if "requests" in component:
+        return component["requests"]
+    return merge_requests(component.get("state"), registry=component["registry"], directory=component["directory"])
 
 
 def maintenance_components(states: Mapping[str, Mapping[str, str]]) -> dict[str, str]:

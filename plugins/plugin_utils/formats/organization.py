@@ -15,6 +15,8 @@ class ComponentFacts(TypedDict):
     registry: dict[str, str] | None
     directory: dict[str, str] | None
     """Like ``registry``: requester -> state other than active, or None if that is unreadable."""
+    requests: NotRequired[dict[str, str]]
+    """Those of both places that count. Facts that an earlier release has read do not have it."""
 
 
 class QueueFacts(TypedDict, total=False):

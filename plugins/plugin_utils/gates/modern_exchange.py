@@ -16,8 +16,9 @@ from ..formats.components import (
     SETUP_REQUESTER,
     is_withdrawn_on_return,
     maintenance_components,
+    restrictions_of,
 )
-from ..formats.organization import CertificateFacts, Certificates, ComponentFacts, OrganizationServer
+from ..formats.organization import CertificateFacts, Certificates, OrganizationServer
 from ..updates import security
 from ..updates.broken_updates import half_installed_updates
 from ..updates.kinds import kind_of
@@ -152,7 +153,7 @@ def _component_findings(view: View, host: str, server: OrganizationServer) -> It
     """Evaluate the inactive components of a server, by who has requested their state."""
     name = server["name"]
     components = server.get("components")
-    requests = {component: _inactive_requesters(facts) for component, facts in (components or {}).items()}
+    requests = {component: restrictions_of(facts) for component, facts in (components or {}).items()}
     if components is None or any(requests.get(component) == {} for component in MAINTENANCE_COMPONENTS):
         # Settings of others could then be neither left alone nor restored.
         result = INFORMATION if view.was_begun_earlier(host) else FAILED
@@ -310,11 +311,6 @@ def _servers_shown_by_cmdlets(view: View) -> Iterator[tuple[str, OrganizationSer
 
 def _who_was_asked(view: View) -> str:
     return f"{(view.organization and view.organization.get('asked')) or 'the server'} was asked"
-
-
-def _inactive_requesters(component: ComponentFacts) -> dict[str, str]:
-    """Return who has requested a state other than active: requester -> state, from the registry and the directory."""
-    return {**(component["directory"] or {}), **(component["registry"] or {})}
 
 
 def _services_using(view: View, host: str, certificate: CertificateFacts) -> list[str]:

@@ -12,6 +12,7 @@ from typing import Any
 
 from ..dag.state import UNRESTRICTED
 from ..exchange.maintenance.default_start_types import default_start_type
+from ..formats.components import restrictions_of
 from ..formats.host import Exchange, HostFacts, PreflightFacts, ServiceFacts
 from ..formats.incoming import read_as
 from ..formats.organization import MailboxDatabase, OrganizationServer
@@ -180,7 +181,7 @@ def _modern_server(observed: ObservedServers, names: EstateNames, name: str) -> 
 def _inactive_components(server_facts: OrganizationServer) -> Iterator[tuple[str, dict[str, str]]]:
     """Yield each component that somebody has set inactive, with the state for each requester."""
     for name, component in (server_facts.get("components") or {}).items():
-        if states := (component["registry"] or {}) | (component["directory"] or {}):
+        if states := restrictions_of(component):
             yield name, states
 
 

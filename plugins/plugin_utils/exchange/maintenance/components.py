@@ -13,7 +13,6 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from ...cmdlets import values
 from ...cmdlets.result_fields import Answer, NotKnown
 from ...cmdlets.shell import ExchangeShell
 from ...dag.names import quote
@@ -55,9 +54,7 @@ class Components:
         states: ComponentStates = {}
         for row in self.shell.read("Get-ServerComponentState", Identity=self.name):
             try:
-                # The server's own registry takes precedence. A request that is only in the directory counts, too.
-                directory_requests = values.requesters(row.value("RemoteStates")) or {}
-                requests = {**directory_requests, **requesters(row)}
+                requests = requesters(row)
                 self._check_requester_is_known(row, requests)
                 states[row["Component"]] = requests
             except Unreadable:

@@ -25,6 +25,7 @@ from ...dag.state import HEALTHY
 from ...formats.components import (
     MAINTENANCE_COMPONENTS,
     maintenance_components,
+    merge_requests,
 )
 from ...formats.dag import CopyFacts, DagFacts, MemberFacts
 from ...hosts.errors import Refused, Unreadable
@@ -237,15 +238,23 @@ def _maintenance_components_in(rows: Sequence[Answer]) -> dict[str, str] | None:
     return maintenance_components(states) if states else None
 
 
+def known_requesters(row: Answer) -> dict[str, str]:
+    """Return requester -> requested state of a component, as far as registry and directory can be read."""
+    return merge_requests(
+        row.value("State"),
+        registry=values.requesters(row.value("LocalStates")),
+        directory=values.requesters(row.value("RemoteStates")),
+    )
+
+
 def requesters(state: Answer) -> dict[str, str]:
-    """Return requester -> requested state of a component, from the server's own registry. Raises Unreadable."""
-    requests = values.requesters(state["LocalStates"])
-    if requests is None:
+    """Return requester -> requested state of a component. Raises Unreadable without those of its registry."""
+    if values.requesters(state["LocalStates"]) is None:
         raise Unreadable(
             f"the requesters of the state of {state['Component']} cannot be read",
             remedy="run Get-ServerComponentState in the Exchange Management Shell",
         )
-    return requests
+    return known_requesters(state)
 
 
 def dag_without_databases(

@@ -20,7 +20,7 @@ from ...wording.names import ByName
 from ...wording.servers import short
 from ..catalogue.modern_exchange import product_and_cu
 from ..maintenance.components import ACTIVE
-from ..maintenance.dags import read_component_rows, site_and_fqdn
+from ..maintenance.dags import known_requesters, read_component_rows, site_and_fqdn
 from . import health_pages
 
 _COMPONENTS = {WHOLE_SERVER, *(service.component for service in SERVICES.values())}
@@ -121,8 +121,7 @@ def _inactive_components(rows: Sequence[Answer]) -> dict[str, list[str]] | None:
         for row in rows:
             if row["Component"] not in _COMPONENTS or row["State"] == ACTIVE:
                 continue
-            requests = values.requesters(row.value("RemoteStates")) or {}
-            requests |= values.requesters(row.value("LocalStates")) or {}
+            requests = known_requesters(row)
             if requesters := sorted(requester for requester, state in requests.items() if state != ACTIVE):
                 inactive[row["Component"]] = requesters
             elif row["Component"] == WHOLE_SERVER or not row.value("ServerWideOfflineIsOffline"):

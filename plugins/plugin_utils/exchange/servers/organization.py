@@ -18,6 +18,7 @@ from ...cmdlets.result_fields import Answer, NotKnown
 from ...cmdlets.shell import ExchangeShell
 from ...dag.manual_commands import set_state_command
 from ...dag.names import quote
+from ...formats.components import restrictions_of
 from ...formats.organization import (
     Aspects,
     CertificateFacts,
@@ -35,6 +36,7 @@ from ...wording.servers import short
 from ..catalogue.modern_exchange import product_and_cu
 from ..catalogue.security_updates import gets_no_more_updates, newest_for
 from ..maintenance.components import ACTIVE, SERVER_WIDE_OFFLINE
+from ..maintenance.dags import known_requesters
 from . import certificates
 from .cmdlet_rights import missing_cmdlets
 from .server_health import health
@@ -199,12 +201,18 @@ def _read_components(shell: ExchangeShell, name: str) -> dict[str, ComponentFact
     for row in rows:
         in_registry = _restrictions(row["LocalStates"])
         in_directory = _restrictions(row["RemoteStates"])
+        requests = {requester: state for requester, state in known_requesters(row).items() if state != ACTIVE}
         # If the whole server is offline, the other components are, too. List only those with a request of their own.
         is_inactive_by_itself = row["State"] != ACTIVE and (
             row["Component"] == SERVER_WIDE_OFFLINE or not row["ServerWideOfflineIsOffline"]
         )
-        if row["Component"] not in _ALWAYS_INACTIVE and (in_registry or in_directory or is_inactive_by_itself):
-            components[row["Component"]] = {"state": row["State"], "registry": in_registry, "directory": in_directory}
+        if row["Component"] not in _ALWAYS_INACTIVE and (requests or is_inactive_by_itself):
+            components[row["Component"]] = {
+                "state": row["State"],
+                "registry": in_registry,
+                "directory": in_directory,
+                "requests": requests,
+            }
     return components
 
 
@@ -371,7 +379,7 @@ def _certificate_problem(name: str, certificate: CertificateFacts, days_left: in
 
 
 def _component_problem(name: str, component: str, facts: ComponentFacts) -> Problem:
-    requests = {**(facts["directory"] or {}), **(facts["registry"] or {})}
+    requests = restrictions_of(facts)
     what = f"{name}: {component} is {facts['state']}"
     if requests:
         what += f" by request of {' and '.join(requests)}"
