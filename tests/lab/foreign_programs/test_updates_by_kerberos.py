@@ -100,7 +100,7 @@ def test_a_password_that_was_changed_during_the_outage_still_ends_the_wait(tmp_p
         assert 1 <= domain.count_wrong_passwords() < 10
 
 
-@pytest.mark.rehearsals(8)
+@pytest.mark.explore(release=["drop-125", "refuse-195"])
 @pytest.mark.parametrize("call", range(20, 290, 35))
 @pytest.mark.parametrize("fault", ["drop", "refuse"])
 def test_a_connection_fault_ends_as_with_ntlm(tmp_path, fault, call):

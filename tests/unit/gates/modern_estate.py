@@ -53,7 +53,7 @@ def estate() -> dict[str, Any]:
         "organization": {
             "asked": "ex1.contoso.example",
             "servers": {"EX1": {"name": "EX1", "components": {}, "certificates": [certificate]}},
-            "databases": {"DB1": {"server": "EX1", "last_full_backup": at(-6)}},
+            "databases": {"DB1": {"server": "EX1", "mounted": True, "last_full_backup": at(-6)}},
         },
     }
 

@@ -82,7 +82,6 @@ def test_an_estate_says_how_it_is() -> None:
     assert weather.chosen(complete(hosts)) is not None
 
 
-@pytest.mark.rehearsals(2)
 @pytest.mark.parametrize("kind", weather._OF_WINRM)
 def test_weather_does_not_change_the_facts(lab: Lab, monkeypatch: pytest.MonkeyPatch, kind: str) -> None:
     lab.world.weather = None
