@@ -33,12 +33,17 @@ def last_version(clone: Path) -> str:
 
 
 def commit_of(clone: Path, version: str) -> str:
-    """Return the commit with the tag of a version, or else the one that wrote the version into galaxy.yml."""
+    """Return the commit with the tag of a version, or else the last one with the subject "Release VERSION".
+
+    Without both, it is the one that wrote the version into galaxy.yml.
+    """
     if git(clone, "tag", "--list", f"v{version}"):
         return git(clone, "rev-parse", f"v{version}^{{commit}}")
     # The first commit of a shallow clone seems to have written every line.
     if git(clone, "rev-parse", "--is-shallow-repository") == "true":
         raise LookupError(f"Release {version} cannot be found in a shallow clone. Run git fetch --unshallow.")
+    if named := re.search(rf"(?m)^(\w+) Release {re.escape(version)}(,|$)", git(clone, "log", "--format=%H %s")):
+        return named[1]
     commits = git(clone, "log", "--format=%H", f"-G^version: {re.escape(version)}$", "--", "galaxy.yml").split()
     if not commits:
         raise LookupError(f"No commit has version {version} in galaxy.yml. Tag that release as v{version}.")
