@@ -28,7 +28,7 @@ VERSIONS = pytest.mark.parametrize(
 
 def lab_of(folder: Path, update: str, *faults: dict[str, Any], **hosts: Any) -> AbstractContextManager[Bench]:
     estate = complete({"update": update, "speed": 0, "weather": "calm", "hosts": hosts})
-    return bench(estate, folder, faults=list(faults), imitated=True)
+    return bench(estate, folder, faults=list(faults))
 
 
 def never_starts(host: str, service: str) -> dict[str, Any]:
@@ -105,7 +105,7 @@ def test_a_failed_mail_test_is_repeated_before_the_next_server(tmp_path: Path, s
     hosts = {"ex1": server, "ex2": server}
     estate = {"update": update, "speed": 0, "weather": "calm", "mail_test": "mailtest@contoso.example", "hosts": hosts}
     faults = [{"host": host, "on": "mail", "do": "stay", "times": 99} for host in hosts]
-    with bench(complete(estate), tmp_path, faults=faults, imitated=True) as lab:
+    with bench(complete(estate), tmp_path, faults=faults) as lab:
         updated = watch_installers(lab)
         for _attempt in range(2):
             run = lab.run()

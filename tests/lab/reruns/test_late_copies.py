@@ -27,7 +27,7 @@ def interrupted_pilot(estate, folder, **options):
 
 
 def test_all_copies_come_between_the_return_and_the_next_outage(tmp_path):
-    with interrupted_pilot(ONE_BY_ONE, tmp_path, imitated=True) as lab:
+    with interrupted_pilot(ONE_BY_ONE, tmp_path) as lab:
         run = lab.run()
         assert (run.outcome, lab.world.referee.report()["violations"]) == ("done", [])
     steps = [(step["host"], step["step"]) for step in sorted(run.record["steps"], key=lambda step: step["started"])]
@@ -37,7 +37,7 @@ def test_all_copies_come_between_the_return_and_the_next_outage(tmp_path):
 
 
 def test_a_server_of_the_same_wave_gets_its_package_in_that_wave(tmp_path):
-    with interrupted_pilot(SIDE_BY_SIDE, tmp_path, imitated=True) as lab:
+    with interrupted_pilot(SIDE_BY_SIDE, tmp_path) as lab:
         run = lab.run()
         assert (run.outcome, run.record["plan"]["waves"]) == ("done", [["ex1", "ex2"]])
     assert LATE_COPIES in run.record["plan_text"]

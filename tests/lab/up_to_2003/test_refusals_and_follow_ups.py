@@ -10,8 +10,8 @@ from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
 from ansible_collections.mailops.exchange.tests.lab.driven.topologies import ESTATES, NT4
 
 
-def lab_of(estate, folder, *, imitated=True):
-    return bench(complete({"speed": 0, "weather": "calm", **estate}), folder, imitated=imitated)
+def lab_of(estate, folder):
+    return bench(complete({"speed": 0, "weather": "calm", **estate}), folder)
 
 
 def set_web_service(lab, state):
@@ -39,7 +39,7 @@ def test_a_restart_that_setup_of_5_5_asks_for_is_a_follow_up_task(tmp_path):
 
 
 def test_the_playbooks_for_later_versions_name_another_one(tmp_path):
-    with lab_of(ESTATES["2003 server"], tmp_path, imitated=False) as lab:
+    with lab_of(ESTATES["2003 server"], tmp_path) as lab:
         for playbook, extra in (("maintenance", {}), ("maintenance", {"maintenance": "left"}), ("reinstall", {})):
             run = lab.run(playbook, limit=["s1"], extra=extra)
             (problem,) = run.record["problems"]
