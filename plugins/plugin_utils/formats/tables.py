@@ -15,4 +15,5 @@ import yaml
 @cache
 def read_table(file: Path) -> Any:
     """Return the content of a file. It is read only once, so callers must not change it."""
-    return yaml.load(file.read_text(encoding="utf-8"), getattr(yaml, "CSafeLoader", yaml.SafeLoader))
+    with file.open(encoding="utf-8") as stream:
+        return yaml.load(stream, getattr(yaml, "CSafeLoader", yaml.SafeLoader))

@@ -16,6 +16,7 @@ from ..formats.host import Exchange, HostFacts
 from ..formats.states import INACTIVE_STATES, STARTING_STATES
 from ..wording.commands import windows_name
 from ..wording.names import ByName, is_among
+from .procedures import SYSTEMS_WITHOUT_SC
 from .saved_progress import is_in_maintenance
 from .security import is_modern
 
@@ -127,8 +128,8 @@ def unchecked_services(facts: HostFacts) -> list[str]:
 
 
 def command_to_enable(exchange: Exchange, name: str) -> str:
-    """Return how to make a service automatic. Windows NT 4.0 and 2000 have no sc.exe."""
-    if exchange["os"].get("name") in ("nt4", "2000"):
+    """Return how to make a service automatic."""
+    if exchange["os"].get("name") in SYSTEMS_WITHOUT_SC:
         return f"control (there, set {name} to Automatic under Services)"
     return f"sc.exe config {name} start= auto"
 

@@ -68,7 +68,7 @@ def test_from_an_empty_folder_to_an_updated_dag(tmp_path: Path, installed: Path)
 
         status, said = play("verify")
         assert status == 0 and "All 2 servers have the specified updates" in said, said
-        assert len(printed["verify"]) <= 20 and "mailops.exchange.doctor" in printed["verify"][-1], said
+        assert len(printed["verify"]) <= 20 and "mailops.exchange.ready" in printed["verify"][-1], said
 
     referee = json.loads((lab.out / "referee.json").read_text(encoding="utf-8"))
     assert (referee["violations"], referee["installations"]) == ([], {"ex1": 1, "ex2": 1})

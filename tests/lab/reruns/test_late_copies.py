@@ -18,8 +18,8 @@ SIDE_BY_SIDE = {"hosts": {"ex1": {}, "ex2": {}}, "settings": {"mailops_exchange_
 
 
 @contextmanager
-def interrupted_pilot(estate, folder, **options):
-    with bench(complete({**estate, "speed": 0, "weather": "calm"}), folder, **options) as lab:
+def interrupted_pilot(estate, folder):
+    with bench(complete({**estate, "speed": 0, "weather": "calm"}), folder) as lab:
         after(lab, "installer_started", 30)
         assert lab.run(limit=["ex1"]).killed
         wait(lab, 1800)

@@ -23,7 +23,7 @@ STATE_FILE = r"C:\WINDOWS\mailops\exchange2003-sp2-failed.txt"
 def failing(folder: Path, topology: str, host: str, **settings: Any) -> AbstractContextManager[Bench]:
     """Return a lab in which the first Setup on this host fails."""
     estate = complete({**ESTATES[topology], "speed": 0, "weather": "calm"})
-    return bench(estate, folder, faults=[{"host": host, **FAULT}], extra=extra(topology) | settings, imitated=True)
+    return bench(estate, folder, faults=[{"host": host, **FAULT}], extra=extra(topology) | settings)
 
 
 @pytest.mark.parametrize(

@@ -14,7 +14,7 @@ from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import 
 
 def test_who_only_reads_leaves_it_as_it_is() -> None:
     world = world_of(CLUSTER)
-    ill = {"at": 0.0, "found": {"web": {"owa": ""}}}
+    ill = {"at": world.clock.time, "found": {"web": {"owa": ""}}}
     save_health_baseline(LabSession(world, "n1"), ill)
     session = LabSession(world, "n1", read_only=True)
     save_health_baseline(session, None)

@@ -33,6 +33,7 @@ FORMS = {
     **{"approved_plan": "ab" * 32, "mail_test": "test@contoso.example", "language": "de", "metrics": "/srv/ex.prom"},
     **{"step_tasks": {"restart_host": "own.yml"}, "directory": {"uri": "ldap://dc1", "password": "hidden"}},
     **dict.fromkeys(("share", "addon_source", "connector_source"), "D:\\updates"),
+    "ask": "always",
     "addon_commands": {"mailbox_manager": "setup.exe"},
 }
 HOOKS = settings()[f"{PREFIX}hooks"].options
