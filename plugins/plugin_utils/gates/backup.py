@@ -301,7 +301,7 @@ def _modern_databases(view: View, host: str) -> Iterator[Finding]:
     if unread:
         yield Finding(
             host,
-            failure,
+            _result_without_proof(_is_too_late(view, host) or _awaits_repair(view, host)),
             f"the last backups of {join_names(unread, limit=4)} could not be read, because the store does not answer",
             "Check the service MSExchangeIS, and Get-MailboxDatabase -Status. Or check the backup's report, and "
             "confirm it.",
@@ -387,6 +387,12 @@ def _is_too_late(view: View, host: str) -> bool:
     Before that, a failed check returns the server to service without the update.
     """
     return view.progress(host).installer_started if view.is_modern(host) else view.was_begun_earlier(host)
+
+
+def _awaits_repair(view: View, host: str) -> bool:
+    """Return whether an installer has left the server broken. Its store may not answer before the run repairs it."""
+    facts = view.readable_hosts[host]
+    return bool(facts["exchange"].get("unfinished_setup") or facts["unwell"])
 
 
 def _result_without_proof(only_warn: bool) -> str:
