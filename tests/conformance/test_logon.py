@@ -21,7 +21,7 @@ from .machine import Machine
 from .page import relied_on_by
 
 
-@relied_on_by(WindowsSession.is_modern)
+@relied_on_by(WindowsSession.is_after_server_2003)
 def test_the_logon(session: WindowsSession) -> None:
     """An administrator can log on, and the first response shows that Windows is newer than Server 2003."""
     assert session.is_after_server_2003()
