@@ -16,6 +16,7 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from functools import partial
 from pathlib import Path
+from tempfile import mkdtemp
 from typing import Any
 from unittest.mock import patch
 
@@ -23,6 +24,7 @@ from ansible_collections.mailops.exchange.lab.rehearsal.inventory import called
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.lab.windows.systems import TODAY
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import connection as connections
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import lockout_guard
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.connection import HostConnection
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.models import Output
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.run_folder import RunFacts
@@ -76,6 +78,10 @@ class Actions:
         #: Each run of Ansible saves this in its own folder. Here all runs share one process.
         self.run_facts = RunFacts()
         self.run_facts.run = Path(name)
+        if wire:
+            # The run saves there which accounts have logged on.
+            self.run_facts.run = Path(mkdtemp(dir=lockout_guard.folder())) / name
+            self.run_facts.run.mkdir(exist_ok=True)
         self._server = servers(lab)
         self._messages = WinrmMessages(lab, self.was_killed, wire=wire)
         lab.world.kill_controller = self.kill

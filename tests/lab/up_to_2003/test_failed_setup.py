@@ -45,7 +45,7 @@ def test_the_rerun_repeats_setup(tmp_path: Path, topology: str, host: str) -> No
         assert (host, "install_update", ESTATES[topology]["update"], True) in rerun.steps
         report = lab.world.referee.report()
         assert (report["installations"][host], report["violations"]) == (2, [])
-        assert lab.run("verify").outcome == "done"
+        assert lab.run("verify").status == 0
 
 
 @pytest.mark.parametrize(("method", "repair"), [("command", "manual"), ("operator", "rerun")])
@@ -56,7 +56,7 @@ def test_verify_fails_until_setup_is_repaired(tmp_path: Path, method: str, repai
         assert (verdict["fails"], verdict["reasons"][0]["code"]) == (True, "unfinished")
         if repair == "manual":
             lab.world.hosts["s1"].files.delete(STATE_FILE)
-        assert (lab.run().outcome, lab.run("verify").outcome) == ("done", "done")
+        assert (lab.run().outcome, lab.run("verify").status) == ("done", 0)
         assert lab.world.referee.report()["installations"] == {"s1": 1 if repair == "manual" else 2}
 
 
