@@ -85,7 +85,9 @@ def seconds_beyond(host: str, steps: Rows, calls: Rows) -> float:
     ]
     drains = f"Set-ServerComponentState -Identity {host.upper()} -Component HubTransport"
     first = next(call for call in during if call["call"].startswith(drains))
-    last = [call for call in during if call["host"] == host and "MSExchangeTransport" in call["call"]][-1]
+    # The state file names the service, too, and is written when the server is back in service.
+    on_host = [call for call in during if call["host"] == host and "server.json" not in call["call"]]
+    last = [call for call in on_host if "MSExchangeTransport" in call["call"]][-1]
     return between(first["time"], last["time"]) - seconds_of_work(own)
 
 
