@@ -73,6 +73,7 @@ def mistakes(releases: dict[str, Any]) -> Iterator[str]:
 def all_releases(monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
     """Let the product read the whole file."""
     caches = (
+        builds.read_table,
         builds.load_data,
         security_updates.builtin_entries,
         security_updates._newest_by_cu,
