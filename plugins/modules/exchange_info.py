@@ -254,6 +254,7 @@ exchange:
         - Path of the file which records that Setup of RV(exchange.service_pack) has failed. The service pack is
           unfinished until Setup succeeds, or you delete this file after a manual repair.
       type: str
+      version_added: 1.7.0
       returned: when O(updates) is specified, and the collection has seen Setup fail
     unproven_hotfixes:
       description:

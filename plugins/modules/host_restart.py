@@ -166,6 +166,7 @@ due:
   description: Follow-up tasks, for the change record.
   returned: when a scheduled restart was cancelled, or a restart is still pending
   type: list
+  version_added: 1.7.0
   elements: str
   sample:
     - "ex1: A scheduled restart or shutdown was cancelled, to restart the server at once."

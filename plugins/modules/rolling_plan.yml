@@ -392,6 +392,7 @@ DOCUMENTATION:
     late_copies:
       description: Whether interrupted servers return before packages are copied to others. It needs the plays of C(apply).
       type: bool
+      version_added: 1.7.0
       default: false
     predict:
       description:

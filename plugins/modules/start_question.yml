@@ -37,6 +37,7 @@ DOCUMENTATION:
       description:
         - Whether to ask although the output is redirected.
       type: bool
+      version_added: 1.7.0
       default: false
     settled:
       description:
