@@ -74,7 +74,6 @@ def all_releases(monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
     """Let the product read the whole file."""
     caches = (
         builds.read_table,
-        builds.load_data,
         security_updates.builtin_entries,
         security_updates._newest_by_cu,
         catalogue._builtin_file,

@@ -72,7 +72,6 @@ class Build:
 DATA = Path(__file__).parents[1] / "data"
 
 
-@cache
 def load_data(name: str) -> Any:
     """Return a data file of this package. It is read only once, so callers must not change it."""
     return read_table(DATA / name)
