@@ -19,8 +19,9 @@ from ..exchange.catalogue.modern_exchange import (
     has_tools_alone,
     own_services,
 )
-from ..exchange.maintenance import interfering_services, maintenance_status
+from ..exchange.maintenance import incomplete_recovery, interfering_services, maintenance_status
 from ..exchange.servers.exchange_info import exchange_services
+from ..exchange.servers.server_health import DATABASES, HealthCheck, compare_health
 from ..exchange.state_files.json_files import read_command
 from ..exchange.state_files.server_record import OTHER_SERVICES, commands_to_prefetch
 from ..formats.state_files import SavedService
@@ -64,6 +65,8 @@ class HostStatus(TypedDict):
     """Whether a server with Exchange 2013 or later is in service."""
     problem: str
     """What could not be read, and why, or "" if all was read."""
+    failed_stores: NotRequired[list[str]]
+    """Only if there are any: stores of Exchange 2000 or 2003 that have not mounted since the update."""
     unreachable: NotRequired[bool]
     """True if the host itself does not respond."""
 
@@ -90,6 +93,8 @@ def read_host_status(
             status["problem"] = service_status.pop("problem")
             missing = [name for name in status["stopped"] if is_among(name, MAIL)]
             status["today"] = {**service_status, "missing": missing}
+        elif session.is_legacy and (stores := _read_failed_stores(session)):
+            status["failed_stores"] = stores
     except HostError as error:
         status["problem"] = error.message
         if isinstance(error, Unreachable):
@@ -131,6 +136,15 @@ def _add_services_and_cluster(session: Session, status: HostStatus, pool: str | 
         status["cluster"] = _read_node_status(session, services[CLUSTER_SERVICE].state)
     if pool:
         status["rotation"] = read_rotation(session, pool, method)["state"]
+
+
+def _read_failed_stores(session: Session) -> list[str]:
+    saved = incomplete_recovery.read_current(session).before or {}
+    before = saved.get("found", {})
+    if not before.get(DATABASES):
+        return []
+    now = HealthCheck(session, None, session.host, baseline=saved).read_status([DATABASES], since=0)
+    return sorted(compare_health(before, now).since.get(DATABASES, ()))
 
 
 def _is_legacy_cluster_node(services: Mapping[str, Service]) -> bool:

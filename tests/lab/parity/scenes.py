@@ -161,6 +161,9 @@ def dead_service(stage: Stage) -> None:
         stage.expect(18, "NO MEMBER IN SERVICE" in last_lines(run), "pool" in stage.unserved())
         if stage.applies(19):
             stage.expect(19, _wrongly_advised_nodes(stage, run), [])
+    if str(stage.topology) == "2000-cluster":
+        # The group has upgraded itself on EX2, and has fallen back.
+        stage.expect(19, "/moveto:EX2" in last_lines(run), True)
     stage.expect(8, set(stage.in_pool()) & set(stage.lacking(WEB)), set())
     is_harmful = False
     stage.repair()
@@ -191,8 +194,10 @@ def dead_database(stage: Stage) -> None:
     names = ["Mailbox Store", "DB", *(f"DB-{name}" for name in HOSTS)]
     stage.on("installer_started", lambda host: is_harmful and [stage.fault(host, f"mount {name}") for name in names])
     is_harmful = True
-    for _run in ("first", "rerun"):
-        stage.expect(2, _stop(stage, stage.run()), (True, 1))
+    first = stage.run()
+    stage.expect(2, _stop(stage, first), (True, 1))
+    stage.expect(2, bool(first.record["standing"]["dismounted"]), bool(stage.unserved()))
+    stage.expect(2, _stop(stage, stage.run()), (True, 1))
     is_harmful = False
     stage.repair()
     stage.expect(2, (stage.run().outcome, stage.unserved()), ("done", []))

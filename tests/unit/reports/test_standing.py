@@ -44,6 +44,11 @@ def test_there_is_no_status_if_no_server_was_queried() -> None:
     assert estate_status_lines(None) == []
 
 
+def test_an_online_virtual_server_whose_store_has_failed_proves_no_mail() -> None:
+    answers = {host: {**node(), "failed_stores": ["SG1\\Staff"]} for host in ("n1", "n2")}
+    assert told(answers, ["n1", "n2"])[0].endswith("UTC: NOT MOUNTED: SG1\\Staff.")
+
+
 def test_servers_that_could_not_be_read_prove_no_mail() -> None:
     lines = told(dict.fromkeys(("s1", "s2"), single(problem="the password was refused")), ["s1", "s2"])
     assert lines[0].endswith("UNKNOWN: s1, s2.")
@@ -51,7 +56,10 @@ def test_servers_that_could_not_be_read_prove_no_mail() -> None:
 
 @pytest.mark.parametrize("second", [False, True])
 def test_there_is_mail_only_if_a_database_is_mounted(second: bool) -> None:
-    answers = {"s1": single(today={"databases": {"DB1": False}}), "s2": single(today={"databases": {"DB2": second}})}
+    answers = {
+        "s1": single(today={"service": "in", "databases": {"DB1": False}}),
+        "s2": single(today={"service": "in", "databases": {"DB2": second}}),
+    }
     assert told(answers, ["s1", "s2"])[0].endswith(
         "Mail is available elsewhere." if second else "NOT MOUNTED: DB1, DB2."
     )

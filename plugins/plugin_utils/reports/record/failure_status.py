@@ -91,11 +91,12 @@ class StatusCollector:
         unknown += [name for name, server in standalone.items() if server["problem"] and name not in without_mail]
         databases = self._mounted_by_database()
         dismounted = sorted(name for name, mounted in databases.items() if mounted is False)
+        failed_stores = {name for status in self._statuses.values() for name in status.get("failed_stores", ())}
         return {
             "at": max(self._read_at.values()),
             "away": without_mail,
             "unknown": unknown,
-            "dismounted": dismounted,
+            "dismounted": [*dismounted, *sorted(failed_stores)],
             "none_mounted": bool(dismounted) and len(dismounted) == len(databases),
             "virtual_servers": groups,
             "servers": servers,
@@ -203,6 +204,9 @@ def _describe_mail(status: EstateStatus) -> list[str]:
 
 def _has_mail_anywhere(status: EstateStatus) -> bool:
     if status.get("none_mounted"):
+        return False
+    if status.get("dismounted") and not any(server.get("service") for server in status["servers"].values()):
+        # Up to Exchange 2003 only the stores that have failed are known, and there may be no others.
         return False
     if any(group["state"] == "online" for group in status["virtual_servers"].values()):
         return True

@@ -368,8 +368,8 @@ def _check_state(
             where,
             f"The group {group.name} has failed on {group.owner}.",
             f"Check the Application and System logs of {group.owner} (event 1025 of MSExchangeCluster: the version "
-            f"of the virtual server does not match the node's{upgrade_events}). Bring the group online{alternative}: "
-            f"cluster group {windows_name(group.name)} /on",
+            f"of the virtual server does not match the node's{upgrade_events}). {_advise_move(group, nodes, hosts)}"
+            f"Bring the group online{alternative}: cluster group {windows_name(group.name)} /on",
             "group-state",
         )
     elif group.state == "pending":
@@ -414,6 +414,21 @@ def _check_state(
                 f"{'' if upgrades_itself else unless_waiting}).",
                 "group-state",
             )
+
+
+def _advise_move(group: Group, nodes: Mapping[str, str], hosts: Mapping[str, Host]) -> str:
+    """Return a sentence for a failed virtual server that may have fallen back to a node that is too old, or nothing."""
+    updated = [node for node in sorted(nodes) if not hosts[nodes[node]].lacks_virtual_server_update]
+    targets = [node for node in updated if node in group.possible_owners]
+    if not group.virtual_server or group.owner in updated or not targets:
+        return ""
+    move = f"move it there first (cluster group {windows_name(group.name)} /moveto:{targets[0]}). "
+    if group.upgraded:
+        return f"It is upgraded, and needs an updated node: {move}"
+    # The directory may not show the upgrade yet.
+    if _upgrades_itself(hosts[nodes[targets[0]]].product):
+        return f"If it has ever started on an updated node, it needs such a node: {move}"
+    return ""
 
 
 def _check_coordinator(name: str, view: ClusterFacts, problems: Problems) -> None:
