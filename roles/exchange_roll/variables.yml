@@ -131,6 +131,8 @@ parameters:
   exchange_roll_in_turn: {type: bool, set_by: [exchange_recovery/recover_unhealthy, run/interrupted_server]}
   # The server is checked, and not repaired
   exchange_roll_read_only: {type: bool, set_by: [run/verify_health]}
+  # A server outside of --limit whose mail test is repeated
+  exchange_roll_excluded_host: {type: str, set_by: [pre_run]}
   # free or update. By default all steps of the node
   exchange_roll_stage: {type: str, set_by: [cluster_node/free, cluster_node/update]}
   # Undefined if a user's play calls the role of a topology

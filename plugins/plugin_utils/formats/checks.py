@@ -37,6 +37,8 @@ class CheckResult(TypedDict, total=False):
     """Only if ``host`` fails a health check, and the run starts all the same: servers that wait for it to recover."""
     unproven: bool
     """With ``holds_unless_healthy``: only a test message shows whether the server still fails."""
+    tested_by: str
+    """With ``unproven``, if --limit excludes the server: the host whose task sends that message."""
     holds: list[str]
     """Only if an earlier run has begun: servers that are not updated because of it."""
     puts_back: list[str]

@@ -19,7 +19,6 @@ from .model import FAILED, PASSED, WARNING, Finding, View
 EARLIER_HEALTH = "earlier_health"
 _CHECK_MANUALLY = "Check that server before the others get the same update."
 _MAIL_IS_TESTED = "Repair the mail flow. The playbook apply repeats the test before another server gets the update."
-_MAIL_IS_NOT_TESTED = "Add the server to --limit, so that apply repeats the test before the others get the update."
 
 
 def earlier_health(view: View) -> Iterator[Finding]:
@@ -35,8 +34,7 @@ def earlier_health(view: View) -> Iterator[Finding]:
             yield Finding(host, FAILED, observed, health["remedy"], tuple(waiting))
         elif "failed_mail" in health:
             observed = f"since its update, the mail test of {join_names(health['failed_mail'])} has not passed"
-            remedy = _MAIL_IS_TESTED if host in view.hosts else _MAIL_IS_NOT_TESTED
-            yield Finding(host, FAILED, observed, remedy, tuple(_waiting_hosts(view, health)))
+            yield Finding(host, FAILED, observed, _MAIL_IS_TESTED, tuple(_waiting_hosts(view, health)))
         elif health["unknown"]:
             observed = f"it has not passed its health checks yet, and cannot be checked now: {health['unknown']}"
             yield Finding(host, WARNING, observed, _CHECK_MANUALLY)
@@ -49,7 +47,10 @@ def changes_for_work_on_server(view: View, finding: Finding) -> CheckResult:
     host = finding.host
     waiting = list(finding.members)
     if not view.failed_health[host]["problem"]:
-        return {"result": WARNING, "holds_unless_healthy": waiting, "unproven": True}
+        changes: CheckResult = {"result": WARNING, "holds_unless_healthy": waiting, "unproven": True}
+        if waiting and host not in view.hosts:
+            changes["tested_by"] = waiting[0]
+        return changes
     if waiting and host in view.hosts_to_update and not view.only_connector_remains(host):
         return {"result": WARNING, "holds": waiting}
     if not waiting or (view.failed_health[host]["may_recover"] and host in view.hosts):

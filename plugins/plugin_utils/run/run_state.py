@@ -199,7 +199,7 @@ def _with_failure(state: HostState, text: str, *, healthy: bool = False) -> Host
 
 def _not_recovered(state: HostState, text: str, gates: Sequence[CheckResult], host: str) -> HostState:
     holds = [server for check in gates if check["host"] == host for server in check.get("holds_unless_healthy", ())]
-    return replace(_with_problem(state, text), holds=holds)
+    return replace(_with_problem(state, text), holds=[*state.holds, *holds])
 
 
 def _left_role(state: HostState, why: str) -> HostState:

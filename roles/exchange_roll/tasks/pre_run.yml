@@ -37,6 +37,13 @@
       exchange_roll_server.modern or inventory_hostname not in exchange_roll_current.waves | flatten
       or not (exchange_roll_turn.cluster | default('', true) or exchange_roll_turn.set | default('', true))
 
+- name: Repeat the failed mail tests of servers that --limit excludes
+  ansible.builtin.include_tasks: run/mail_elsewhere.yml
+  loop: "{{ exchange_roll_gates | selectattr('tested_by', 'defined') | selectattr('tested_by', 'eq', inventory_hostname) | map(attribute='host') }}"
+  loop_control:
+    loop_var: exchange_roll_excluded_host
+  when: not exchange_roll_check_mode
+
 # On the first and the last server. The rest of an interrupted plan is another plan, and does not replace the
 # approved one.
 - name: Save the approved plan for a job that continues it

@@ -101,18 +101,21 @@ def test_a_front_end_joins_its_pool_only_when_iis_runs(tmp_path: Path) -> None:
 
 
 @VERSIONS
-def test_a_failed_mail_test_is_repeated_before_the_next_server(tmp_path: Path, server: Any, update: str) -> None:
+@pytest.mark.parametrize("limit", [None, ["ex2"]], ids=["all", "limit"])
+def test_a_failed_mail_test_is_repeated_before_the_next_server(
+    tmp_path: Path, server: Any, update: str, limit: list[str] | None
+) -> None:
     hosts = {"ex1": server, "ex2": server}
     estate = {"update": update, "speed": 0, "weather": "calm", "mail_test": "mailtest@contoso.example", "hosts": hosts}
     faults = [{"host": host, "on": "mail", "do": "stay", "times": 99} for host in hosts]
     with bench(complete(estate), tmp_path, faults=faults) as lab:
         updated = watch_installers(lab)
-        for _attempt in range(2):
-            run = lab.run()
-            assert run.outcome != "done" and len(updated) == 1, problems(run)
+        for hosts_of_run in (None, limit):
+            run = lab.run(limit=hosts_of_run)
+            assert run.status != 0 and updated == ["ex1"], problems(run)
         assert results(run, "earlier_health") == ["warning"]
         lab.world.faults.faults.clear()
-        run = lab.run()
+        run = lab.run(limit=limit)
         assert (run.outcome, sorted(updated)) == ("done", ["ex1", "ex2"]), problems(run)
 
 

@@ -106,6 +106,11 @@ def test_a_failed_mail_test_only_warns_until_apply_repeats_it() -> None:
     assert readiness["fix"] == []
 
 
+@pytest.mark.parametrize(("hosts", "tested_by"), [({}, None), ({"ex1": None}, "ex2")], ids=["in-the-run", "excluded"])
+def test_a_waiting_server_repeats_the_mail_test_of_an_excluded_one(hosts: Any, tested_by: str | None) -> None:
+    assert check({"problem": "", "failed_mail": ["ex1"]}, **hosts).get("tested_by") == tested_by
+
+
 def waiting_with_2003(servers: dict[str, Any]) -> list[str]:
     """Return the servers that wait for an excluded one, which the service pack has damaged."""
     health = {**BROKEN, "build": "", "updates": [update["id"] for update in servers["updates"]]}

@@ -1,0 +1,24 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# Internal task file.
+# Nothing is saved on an excluded server, so the test is repeated until a run includes it.
+# Parameters: exchange_roll_excluded_host.
+
+- name: Repeat the mail test of an excluded server
+  block:
+    - name: Send a test message through the excluded server
+      mailops.exchange.mail_test:
+        recipient: "{{ exchange_roll_mail_test }}"
+        failure: stop
+        queues: "{{ exchange_roll_servers.keys() | mailops.exchange.of_hosts(exchange_roll_servers, 'queues', []) }}"
+        shell: "{{ exchange_roll_shell if exchange_roll_shell.servers else omit }}"
+      delegate_to: "{{ exchange_roll_excluded_host }}"
+      when: exchange_roll_mail_test | length > 0
+
+  rescue:
+    - name: Keep the same update off the other servers
+      ansible.builtin.set_fact:
+        exchange_roll_state: >-
+          {{ exchange_roll_state | mailops.exchange.host_after('not_recovered', exchange_roll_failure, exchange_roll_gates, exchange_roll_excluded_host) }}
