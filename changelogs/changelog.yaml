@@ -764,14 +764,14 @@ releases:
           does not depend on it.
         - apply - a component that is inactive on purpose, such as ``RecoveryActionsEnabled``,
           no longer counts as maintenance mode.
-        - apply, maintenance - a failback that Exchange suppresses after three moves in an hour
-          is a follow-up task, if the database is mounted.
         - apply - requesters, services, databases, DAGs and cluster groups are recognized
           in any letter case.
         - apply - transport that a killed run has left stopped at the end of maintenance
           mode is started by the next run, however late that is.
         - apply - with ``-e mailops_exchange_start_after=``, the end of the maintenance
           window keeps the time zone of the inventory's start.
+        - apply, maintenance - a failback that Exchange suppresses after three moves
+          in an hour is a follow-up task, if the database is mounted.
         - apply, reinstall, maintenance - refuse ``-check``, an exclusion such as
           ``--limit '!EX1'`` that leaves ex1 in the run, and ``-e start_after`` or
           ``stop_after`` without their prefix. Ansible ignores these, so servers were
@@ -909,4 +909,160 @@ releases:
       - rehearse-and-failback.yml
       - release-summary.yml
       - usual-sites.yml
+    release_date: '2026-12-30'
+  1.7.0:
+    changes:
+      bugfixes:
+        - Exchange 5.5, 2000 and 2003 - a service pack whose Setup has failed is unfinished,
+          even if the registry shows it. A rerun repeats Setup, and ``verify`` fails
+          until then. After a manual repair, delete the file that the message names.
+        - Exchange 5.5, 2000 and 2003 - after a failed update, an agent that does
+          not start no longer keeps a cluster node or its virtual server out of service.
+        - Exchange 5.5, 2000 and 2003 - antivirus and backup agents start before a
+          virtual server comes online on their node. A start that fails before the
+          store runs is repeated afterwards. Approved digests stay valid.
+        - apply - a dead service that mail needs keeps the same update off other servers,
+          in every version.
+        - apply - a failed virtual server is no longer told to avoid the only node
+          that can run it.
+        - apply - a manual service that does not start again is a follow-up task.
+        - apply - a partner that the override of ``services_enabled`` names in ``hosts``
+          is retired, and holds no other server back.
+        - apply - a rerun no longer puts a front-end without IIS back into its pool.
+        - apply - a rerun repeats a failed mail test before it updates the next server.
+        - apply - a rerun returns an interrupted server before it copies packages
+          to others, and does not announce "No user impact".
+        - apply - a rerun still reports a DAG member as out of service whose store
+          has not run since its update.
+        - apply - a restart that Setup of Exchange 5.5 asks for is a follow-up task.
+        - apply - a run is not done if the group of an Exchange 5.5 cluster has failed
+          while the passive node was updated.
+        - apply - a server stays in service if a service of its last partner has stopped
+          since the plan was made.
+        - apply - after Ctrl-Z, the question takes no keys from the shell.
+        - apply - on Exchange 2000 and 2003, a store that was mounted before the update
+          and fails to mount after it stops the run, unless ``mailops_exchange_databases_failure``
+          is ``continue``.
+        - apply - the last working front-end of an Exchange 2000 pool stays in service.
+        - apply - up to Exchange 2003, a service that was stopped before the run is
+          a warning, unless a back-end needs it for mail.
+        - apply - up to Exchange 2003, services that ran before an update are enabled
+          and started after it.
+        - apply, verify - a back-end up to Exchange 2003 whose store is disabled is
+          not in service. If it is retired, override ``services_enabled``.
+        - apply, verify - the last lines name the servers that a limit has left out,
+          and lead to a ``verify`` of all servers.
+        - change record - names such as ``ex-pass`` or ``Secretariat`` are no longer
+          mistaken for secrets.
+        - change_record - a database that is active on a dead DAG member counts as
+          NO MAIL.
+        - change_record - a pool whose members are all out or draining is no longer
+          called always available.
+        - change_record - after Ctrl-C, the last lines also arrive under ``tee``,
+          and if Ansible hangs.
+        - change_record - an interruption during the copy of a package no longer reports
+          an unknown downtime.
+        - cluster_service - no longer stops two nodes of a cluster together. In your
+          task, starting a paused node only warns.
+        - host_restart - a restart that is scheduled for later is cancelled, and the
+          server restarts at once. The change record says so.
+        - host_restart - waits for a running MSI installation on Windows Server 2003
+          and earlier, too.
+        - maintenance, reinstall - say that they are not for Exchange 2003 and earlier,
+          and what to run instead.
+        - modules - a directory's ``timeout`` alone no longer drops ``mailops_exchange_directory``.
+        - modules - a task with ``delegate_to`` obeys the settings of the server that
+          it contacts, including forced check mode.
+        - preflight - a backup that has ended with event 226 no longer counts as running.
+        - preflight - a full backup that is over 35 days older than the incremental
+          ones on top of it gets a warning.
+        - preflight - a store that does not answer and a failed witness are named,
+          and your own backup software is advised first.
+        - preflight - one cluster node's system state backup no longer counts for
+          the others, nor do its errors and shutdowns.
+        - reinstall - the digest of the first installation no longer approves the
+          second. The last lines lead to its own approval.
+        - server_maintenance - a switchover that Exchange suppresses is reported at
+          once, without a second attempt.
+        - server_maintenance - components that are inactive only in Active Directory,
+          as after a restored snapshot, are activated.
+        - update_install - the log of a failed hotfix is quoted with the lines before
+          its error code.
+        - virtual_server - runs the task's ``command`` unless another method is named.
+          On the wrong node, it names the right one.
+        - winrm - a domain controller that shuts down no longer ends a run whose account
+          has already logged on by Kerberos.
+        - winrm - a shell that cannot be opened, or has lost its profile, is replaced
+          once.
+      deprecated_features:
+        - Reading ``C:\mailops``, the folder on the servers of versions before 1.0.0,
+          is deprecated, and will be removed in 2.0.0. It keeps working until then.
+          Finish any update that such a version has begun.
+      minor_changes:
+        - The tests have four commands, ``make test``, ``make ci``, ``make release-check``
+          and ``make explore``. The earlier targets still work, but ``make help``
+          no longer lists them.
+        - 'apply, reinstall - ``mailops_exchange_ask: always`` also asks if the output
+          is redirected, and ``begin`` writes it.'
+        - apply, reinstall - a skipped question is announced on the terminal, and
+          an answer other than yes or no is asked again.
+        - exchange_info - the option ``services`` names the services that ran before
+          an update.
+        - lab - add the fault ``component_fails``, services with ``needs_store``,
+          and the referee's rule that a scanner starts before the mail.
+        - mail_test - with the option ``updates``, a failure is saved for later runs.
+        - modules - an option of your task that another option switches off gets a
+          warning.
+        - plan, cluster_resource, virtual_server - warn if ``mailops_exchange_upgrade_command``
+          is set without its method.
+        - ready - before the first update of a DAG, it suggests a pilot. ``verify``
+          suggests ``ready`` for the next update.
+        - server_check - the aspect ``services`` covers the services that mail needs,
+          and ``remember`` works on every version.
+        - server_check - the option ``only_databases`` checks only whether the databases
+          are mounted.
+        - update_install - warns if a service pack or cumulative update still awaits
+          its restart.
+      release_summary: 'Exchange 5.5, 2000 and 2003 have the guards of the newer versions.
+        What ran before an update runs after it, the scanner starts
+
+        before the mail, and a failure counts until it is repaired: a rerun no longer
+        spreads it to the next server.
+
+        A task with ``delegate_to`` obeys the settings of the server that it contacts.
+
+
+        This release has no breaking changes. It finishes an update that 1.6.0 has
+        begun, and approved plans stay approved. Some runs that
+
+        would have harmed users, or have reported a false result, now stop: the entries
+        below list them.
+
+        **If you keep a retired back-end of Exchange 2003 or earlier in the inventory,
+        see** ``docs/upgrading.md``.
+
+
+        It has not yet updated a real Windows or Exchange server.
+
+        '
+      security_fixes:
+        - last lines - the advised command repeats only ``-e @FILE``, ``ansible_user``
+          and the collection's variables without a password.
+        - rehearsal - the addresses and accounts in your inventories and plays no
+          longer lead a rehearsal to servers outside its lab.
+    fragments:
+      - advised-secrets.yml
+      - client-cover.yml
+      - former-folder.yml
+      - last-lines-and-question.yml
+      - modules-guard-themselves.yml
+      - passing-answers.yml
+      - rehearsal.yml
+      - rerun-copies.yml
+      - scanner-and-failed-setup.yml
+      - services-that-ran.yml
+      - stores-and-node-events.yml
+      - summary.yml
+      - switchover-retry.yml
+      - test-commands.yml
     release_date: '2026-12-30'
