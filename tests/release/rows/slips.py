@@ -17,6 +17,7 @@ ROWS = {
         settings={"mailops_exchange_start_after": "{{ start_after }}"},
     ),
     "a_retired_server_is_excluded": Row(SINGLE, commands={"apply": Command("apply", ["!ex9"])}),
+    "an_empty_limit_of_a_pipeline": Row(SINGLE, commands={"apply": Command("apply", [""])}),
     "an_exclusion_in_capitals": Row(SINGLE, commands={"apply": Command("apply", ["!EX2"])}),
     "an_end_without_its_prefix": Row(SINGLE, commands={"apply": Command("apply", extra={"stop_after": PAST})}),
 }
