@@ -18,6 +18,14 @@ from ansible_collections.mailops.exchange.tests.release.last_release import Last
 
 VERSION = last_version(ROOT)
 ROWS = all_rows()
+HABITS = [name for name in ROWS if not name.startswith(("example-", "random_estate-"))]
+#: Each topology, and each kind of update.
+EXAMPLES = [
+    *("active_active", "antivirus", "connector", "front_ends_hardware", "one_node_updated", "sp_and_hotfixes"),
+    *("exchange2000_active_passive", "exchange2000_load_balanced", "exchange2000_single"),
+    *("exchange55_cluster", "exchange55_cluster_hotfix", "exchange55_single"),
+    *("dag", "dag_cu", "edge", "exchange2013", "exchange_se_windows", "exchange_to_se", "management_tools"),
+]
 
 
 @pytest.fixture(scope="module")
@@ -26,6 +34,7 @@ def last_release(tmp_path_factory: pytest.TempPathFactory) -> Iterator[LastRelea
         yield release
 
 
+@pytest.mark.explore(release=[*HABITS, *(f"example-{name}" for name in EXAMPLES), "random_estate-0", "random_estate-1"])
 @pytest.mark.parametrize("name", ROWS)
 def test_row(tmp_path: Path, last_release: LastRelease, name: str) -> None:
     row = ROWS[name]

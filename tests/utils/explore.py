@@ -37,7 +37,8 @@ class Case(NamedTuple):
 
 def rows_of_tables(arguments: list[str]) -> list[Case]:
     """Return the rows that pytest leaves to this command."""
-    command = [*PYTEST, "--collect-only", "--command=explore", "-o", "testpaths=tests/lab tests/unit tests/versions"]
+    folders = "testpaths=tests/lab tests/release tests/unit tests/versions"
+    command = [*PYTEST, "--collect-only", "--command=explore", "-o", folders]
     listed = subprocess.run([*TIMEOUT, *command, *arguments], cwd=ROOT, stdout=subprocess.PIPE, text=True, check=False)
     if listed.returncode:
         sys.exit(f"{listed.stdout[-3000:]}pytest has listed nothing to explore.")

@@ -42,7 +42,7 @@ def referee_of(lab: Serving) -> dict[str, Any]:
     return json.loads((lab.out / "referee.json").read_text(encoding="utf-8"))
 
 
-@pytest.mark.explore(release=[f"edge: run kill 11-{LEAST}", f"2003 cluster: n1 refuse 82-{NEWEST}"])
+@pytest.mark.explore(release=[f"edge: run kill 11-{LEAST}"])
 @pytest.mark.parametrize("row", NAMED_ROWS)
 def test_the_next_run_completes_it(tmp_path: Path, core: str, row: str) -> None:
     name, fault = read_row(row)
@@ -67,6 +67,7 @@ def test_the_next_run_completes_it(tmp_path: Path, core: str, row: str) -> None:
     ]
 
 
+@pytest.mark.explore(release=[f"end_host-{LEAST}", f"missing role-{LEAST}"])
 @pytest.mark.parametrize(
     ("task", "cause"),
     [({"meta": "end_host"}, "has ended the play"), ({"include_role": {"name": "absent"}}, "absent")],
@@ -83,6 +84,7 @@ def test_a_hook_cannot_skip_the_end(tmp_path: Path, core: str, task: dict[str, A
     assert (referee_of(lab)["final"]["post"]["components"], referee_of(lab)["violations"]) == ({}, [])
 
 
+@pytest.mark.explore(release=[LEAST])
 def test_a_playbook_of_your_own_ends_after_a_failed_installer(tmp_path: Path, core: str) -> None:
     playbook = write(tmp_path, "own.yml", yaml.safe_load(LONG_FORM))
     with serving(tmp_path, {"speed": 0, **DAG}, [FAILS]) as lab:
@@ -92,6 +94,7 @@ def test_a_playbook_of_your_own_ends_after_a_failed_installer(tmp_path: Path, co
     assert run.output.count('"outcome stopped') == 1, run.output[-4000:]
 
 
+@pytest.mark.explore(release=[LEAST])
 def test_after_the_rescue_of_the_manual_no_further_batch_begins(tmp_path: Path, core: str) -> None:
     playbook = write(tmp_path, "own.yml", yaml.safe_load(DAG_IN_BLOCK))
     with serving(tmp_path, {"speed": 0, **DAG}, [FAILS]) as lab:
@@ -102,6 +105,7 @@ def test_after_the_rescue_of_the_manual_no_further_batch_begins(tmp_path: Path, 
     assert "lost contact" not in json.dumps(run.record)
 
 
+@pytest.mark.explore(release=[LEAST])
 def test_a_second_apply_runs_a_handler_in_maintenance_mode(tmp_path: Path, core: str) -> None:
     with serving(tmp_path, {"speed": 0, **ALONE}) as lab:
         assert (lab.out / CATALOGUE).exists()

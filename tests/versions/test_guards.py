@@ -16,6 +16,7 @@ from ansible_collections.mailops.exchange.tests.versions.cores import ENVIRONMEN
 pytestmark = pytest.mark.parametrize("core", [LEAST, NEWEST])
 
 
+@pytest.mark.explore(release=[LEAST])
 def test_a_failed_failover_test_is_the_last_move(tmp_path: Path, core: str) -> None:
     node = {"cluster": "mail", "hotfixes": ["KB831464"]}
     hosts = {name: {**node, "service_pack": 2} for name in ("n1", "n2", "n3")}
@@ -27,6 +28,7 @@ def test_a_failed_failover_test_is_the_last_move(tmp_path: Path, core: str) -> N
     assert [step["status"] for step in run.record["steps"] if step["step"] == "failover_test"] == ["failed"]
 
 
+@pytest.mark.explore(release=[LEAST])
 def test_forced_check_mode_changes_nothing(tmp_path: Path, core: str) -> None:
     estate = {"speed": 0, **ESTATES["today's server"]}
     forced = ["-e", "mailops_exchange_rehearsal=true"]

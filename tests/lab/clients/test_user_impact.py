@@ -44,7 +44,7 @@ def random_estate(number: int) -> dict[str, Any]:
     return complete({**estate, "settings": OVERRIDE})
 
 
-@pytest.mark.explore(release=["0", "1", "2"])
+@pytest.mark.explore(release=["0"])
 @pytest.mark.parametrize("number", range(30))
 def test_the_plan_and_the_record_name_what_users_miss(tmp_path: Path, number: int) -> None:
     estate = random_estate(number)

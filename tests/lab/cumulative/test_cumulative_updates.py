@@ -33,6 +33,7 @@ def judged(lab: Bench) -> list[str]:
     return [each["what"] for each in lab.world.referee.report()["violations"]]
 
 
+@pytest.mark.explore(release=["dag_cu"])
 @pytest.mark.parametrize("name", BUILDS)
 def test_a_cumulative_update_and_its_security_update_in_one_maintenance(tmp_path: Path, name: str) -> None:
     """test_examples.py checks that the run equals check mode, and the upgrade to Subscription Edition."""

@@ -84,6 +84,7 @@ def test_a_computed_end_of_the_window_comes(tmp_path: Path) -> None:
         assert "The maintenance window ended at" in run.record["problems"][0]["what"]
 
 
+@pytest.mark.explore(release=["after_run"])
 @pytest.mark.parametrize("place", ["after_run", "always"])
 def test_the_rerun_after_a_failed_last_hook_restarts_nothing(tmp_path: Path, place: str) -> None:
     extra = site_tool(tmp_path, str(write(tmp_path, "patch.yml", [TOOL]))) | hooks(tmp_path, place)
@@ -94,6 +95,7 @@ def test_the_rerun_after_a_failed_last_hook_restarts_nothing(tmp_path: Path, pla
         assert (again.status, restarts(again), printed(again), left_behind(lab)) == (0, 0, [place], [])
 
 
+@pytest.mark.explore(release=["before_installation-end_host", "after_installation-end_play"])
 @pytest.mark.parametrize(
     ("place", "meta"),
     [
@@ -110,6 +112,7 @@ def test_a_hook_that_ends_the_play_cannot_skip_the_end(tmp_path: Path, place: st
         assert installations(lab) == ({"post": 1} if place.startswith("after") else {})
 
 
+@pytest.mark.explore(release=["after_run"])
 @pytest.mark.parametrize("place", ["after_run", "always"])
 def test_a_last_hook_may_end_its_play(tmp_path: Path, place: str) -> None:
     extra = hooks(tmp_path, "always")
@@ -119,6 +122,7 @@ def test_a_last_hook_may_end_its_play(tmp_path: Path, place: str) -> None:
         assert (run.status, locks(lab), printed(run, "outcome")) == (0, [], ["done"] * (place != "always"))
 
 
+@pytest.mark.explore(release=["after_installation"])
 @pytest.mark.parametrize("place", ["before_run", "after_installation", "after_run"])
 def test_an_include_that_is_missing_cannot_skip_the_end(tmp_path: Path, place: str) -> None:
     extra = hooks(tmp_path, "always")

@@ -186,7 +186,7 @@ def test_an_end(night: Night, place: str, end: dict[str, Any]) -> None:
         night.is_refused(place, end, "ansible.builtin.fail")
 
 
-@pytest.mark.explore(release=["end_host-before_turn", "end_play-restart_host", "end_host-join"])
+@pytest.mark.explore(release=["end_host-before_turn", "end_play-restart_host"])
 @pytest.mark.parametrize("place", [place for place in PLACES if place not in LAST])
 @each_end
 def test_a_hidden_end(night: Night, place: str, end: dict[str, Any]) -> None:
@@ -231,6 +231,7 @@ OLD = {**topologies.ESTATES["2003 server"], "hosts": {"s1": {"services": {"SNMP"
 NEW_HOOK = (say("new"), "was not approved")
 
 
+@pytest.mark.explore(release=["not approved", "only out of its pool", "2003 cluster"])
 @pytest.mark.parametrize(
     ("estate", "moment", "hook"),
     [

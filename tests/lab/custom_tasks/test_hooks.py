@@ -35,6 +35,7 @@ def restarts(run: Ended) -> int:
     return sum(step == "restart_host" and changed for _host, step, _object, changed in run.steps)
 
 
+@pytest.mark.explore(release=["after_installation", "after_run"])
 @pytest.mark.parametrize("place", ENDING)
 def test_a_hook_that_was_killed_runs_again_with_those_after_it(tmp_path: Path, place: str) -> None:
     def between(kill: Callable[[], None]) -> None:
@@ -65,6 +66,7 @@ def test_a_failed_hook_after_an_installation_runs_again_in_maintenance_mode(tmp_
         assert lab.world.referee.report()["violations"] == []
 
 
+@pytest.mark.explore(release=["2003 cluster"])
 @pytest.mark.parametrize("topology", ["2003 cluster", "2003 front ends", "5.5 server"])
 def test_a_failed_hook_causes_no_second_installation(tmp_path: Path, topology: str) -> None:
     settings = topologies.extra(topology) | hooks(tmp_path, "after_installation")
@@ -84,6 +86,7 @@ def test_always_also_ends_a_run_that_only_catches_up_on_a_hook(tmp_path: Path) -
         assert printed(lab.run()) == ["after_turn", "always"]
 
 
+@pytest.mark.explore(release=["servers1"])
 @pytest.mark.parametrize("servers", [["ex1"], ["ex1", "ex2"]])
 def test_always_runs_once_if_the_hook_before_the_run_fails(tmp_path: Path, servers: list[str]) -> None:
     with bench(estate(*servers), tmp_path, extra=hooks(tmp_path, "before_run", "always")) as lab:

@@ -46,6 +46,7 @@ def run(folder: Path, topology: str, tasks: str, *, check: bool = False) -> tupl
         return ended, report["final"]
 
 
+@pytest.mark.explore(release=["2003 front ends"])
 @pytest.mark.parametrize("topology", ["edge", "2003 front ends"])
 def test_they_take_the_place_of_the_step_and_can_include_the_collections_own(tmp_path: Path, topology: str) -> None:
     ended, _final = run(tmp_path, topology, AROUND, check=topology == "edge")

@@ -77,7 +77,7 @@ PLACES: dict[str, dict[str, Any]] = {
 }
 
 
-@pytest.mark.explore(release=["quorum away from the virtual server", "names with blanks, signs and umlauts"])
+@pytest.mark.explore(release=["names with blanks, signs and umlauts"])
 @pytest.mark.parametrize("place", PLACES)
 def test_each_virtual_server_is_offline_once_before_the_failover_test(tmp_path: Path, place: str) -> None:
     estate = two_nodes(**PLACES[place])

@@ -49,11 +49,13 @@ def test_each_server_gets_what_is_for_it_in_the_order_of_its_organisation(tmp_pa
     assert {entry["product"] for entry in run.plan["entries"]} >= {*LEVELS, *BUILDS}
 
 
+@pytest.mark.explore(release=["de"])
 @pytest.mark.parametrize("language", ["it", "de"])
 def test_in_another_language(tmp_path: Path, language: str) -> None:
     assert try_estate(Case(1, {}), example(language), tmp_path) == "done"
 
 
+@pytest.mark.explore(release=["n2", "ex2"])
 @pytest.mark.parametrize("host", ["n2", "o1", "mbx1", "ex2"])
 def test_a_failure_is_put_back_by_the_updates_of_its_own_product(tmp_path: Path, host: str) -> None:
     fault = {"host": host, "on": "install", "do": "exit", "code": 1603}

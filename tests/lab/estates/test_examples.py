@@ -22,7 +22,7 @@ from ansible_collections.mailops.exchange.tests.lab.support import ESTATES, rehe
 OFFLINE_AT_FIRST = ("nodes_updated",)
 
 
-@pytest.mark.explore(release=["demo", "example"])
+@pytest.mark.explore(release=["example"])
 @pytest.mark.parametrize("name", EXAMPLES)
 def test_rehearsed(tmp_path: Path, name: str) -> None:
     check, run = (rehearse(tmp_path, ESTATES / f"{name}.yml", check=each) for each in (True, False))
@@ -41,13 +41,8 @@ def test_rehearsed(tmp_path: Path, name: str) -> None:
         "connector_custom",
         "dag_to_se",
         "exchange2000_conferencing",
-        "exchange55_cluster_hotfix",
         "management_tools",
-        "nodes_updated",
-        "several_clusters",
-        "small_business",
         "sp_and_hotfixes",
-        "windows2000_nodes",
     ]
 )
 @pytest.mark.parametrize("name", [name for name in EXAMPLES if not name.startswith(ONLY_REHEARSED)])

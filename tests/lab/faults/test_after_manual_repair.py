@@ -94,7 +94,7 @@ def next_month(lab: Bench, seed: int) -> tuple[dict[str, Any], int]:
     return {**found, "left": administrator.left_behind(lab)}, sum(entry["changes"] for entry in run.calls)
 
 
-@pytest.mark.explore(release=["single-3", "edge-2", "dag-1"])
+@pytest.mark.explore(release=["dag-1"])
 @pytest.mark.parametrize(("name", "seed"), CASES)
 def test_a_killed_run_leaves_nothing_that_changes_the_next_month(tmp_path: Path, name: str, seed: int) -> None:
     estate = complete(

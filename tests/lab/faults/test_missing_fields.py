@@ -114,6 +114,7 @@ def test_the_interval_of_a_dag(tmp_path: Path) -> None:
     assert rerun_without(("server.json", "group", "moves_home_every"), "dag", tmp_path) == ""
 
 
+@pytest.mark.explore(release=["dag", "edge", "2003 cluster", "5.5 server"])
 @pytest.mark.parametrize("name", CASES)
 def test_each_field(tmp_path: Path, name: str) -> None:
     found: dict[Field, Any] = {}

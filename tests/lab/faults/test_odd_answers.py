@@ -30,13 +30,11 @@ def odd_answers(name: str) -> dict[str, Fault]:
 
 
 @pytest.mark.explore(
-    rows=lambda: [row for name in TODAY for row in odd_answers(name)],
     release=[
         "today's server: s1 answer Get-ServerComponentState refused restart",
         "availability group: ex2 answer Get-MailboxDatabaseCopyStatus Status null",
-        "2013 client access: cas1 answer Win32_Service State missing out",
-        "edge: edge1 answer shutdown.exe exit 1 restart",
     ],
+    rows=lambda: [row for name in TODAY for row in odd_answers(name)],
 )
 def test_the_night_goes_on_or_does_not_begin(tmp_path: Path, row: str) -> None:
     name = row.partition(":")[0]

@@ -65,15 +65,7 @@ def asked_of_it(lab: Bench) -> dict[str, Any]:
     return components
 
 
-@pytest.mark.explore(
-    release=[
-        "member-exit-prerequisites",
-        "standalone-exit-languages",
-        "member-crash-files",
-        "member-exit-transport",
-        "standalone-crash-restoring",
-    ]
-)
+@pytest.mark.explore(release=["standalone-crash-restoring", "member-exit-transport"])
 @pytest.mark.parametrize(("member", "do", "stage"), CASES)
 def test_the_next_run_completes_it(tmp_path: Path, member: bool, do: str, stage: str) -> None:
     build, serves = STAGES[stage]

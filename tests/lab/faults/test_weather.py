@@ -30,7 +30,7 @@ def roll(folder: Path, estate: dict[str, Any], name: str, weather: int, **option
         assert befell
 
 
-@pytest.mark.explore(release=["2003 cluster-101", "5.5 server-102", "today's server-27123"])
+@pytest.mark.explore(release=["2003 cluster-101", "today's server-27123"])
 @pytest.mark.parametrize("weather", [*WEATHERS, 27123])
 @pytest.mark.parametrize("topology", topologies.ESTATES)
 def test_a_topology(tmp_path: Path, topology: str, weather: int) -> None:

@@ -62,6 +62,7 @@ def expire_ticket(domain):
     time.sleep(1)
 
 
+@pytest.mark.explore(release=["installer-True", "restart-True"])
 @pytest.mark.parametrize(("moment", "is_kdc_known"), [("installer", True), ("installer", False), ("restart", True)])
 def test_a_run_waits_for_the_network(tmp_path, moment, is_kdc_known):
     with lab_in(tmp_path) as lab, domain_of(lab, tmp_path) as domain:
@@ -100,7 +101,7 @@ def test_a_password_that_was_changed_during_the_outage_still_ends_the_wait(tmp_p
         assert 1 <= domain.count_wrong_passwords() < 10
 
 
-@pytest.mark.explore(release=["drop-125", "refuse-195"])
+@pytest.mark.explore(release=["drop-125"])
 @pytest.mark.parametrize("call", range(20, 290, 35))
 @pytest.mark.parametrize("fault", ["drop", "refuse"])
 def test_a_connection_fault_ends_as_with_ntlm(tmp_path, fault, call):
@@ -131,6 +132,7 @@ def test_a_short_ticket_gets_a_warning_and_no_refusal(tmp_path, capsys):
             assert "kinit" in run.record["plan"]["notices"][0]
 
 
+@pytest.mark.explore(release=["kerberos"])
 @pytest.mark.parametrize("logon", ["kerberos", "negotiate"])
 def test_an_expired_ticket_is_named(tmp_path, logon):
     extra = {"mailops_exchange_transport": logon}

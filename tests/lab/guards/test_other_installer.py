@@ -35,6 +35,7 @@ SCANNED = {**SINGLE, "hosts": {"ex2": {**SERVER, "services": {"ScanMail_Master":
 ROLLED_BACK = {"host": "ex2", "on": "install", "do": "services_disabled"}
 
 
+@pytest.mark.explore(release=["security update-maintenance-extra1", "Windows update-apply-extra2"])
 @pytest.mark.parametrize(
     ("kind", "playbook", "extra"),
     [
@@ -100,6 +101,7 @@ def test_idle_services_and_programs_of_users_keep_no_server_out(tmp_path: Path) 
         assert (is_out(here.bench), clock.now() - begun < 1200) == (False, True)
 
 
+@pytest.mark.explore(release=["apply-extra0"])
 @pytest.mark.parametrize(("playbook", "extra"), [("apply", NOT_APPROVED), ("maintenance", {"maintenance": "left"})])
 def test_a_rolled_back_update_returns_while_cmdlets_and_wmi_are_down(
     tmp_path: Path, playbook: str, extra: dict[str, str]

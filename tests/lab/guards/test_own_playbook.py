@@ -44,6 +44,7 @@ def warnings(played: Any) -> str:
     return str([result.get("warnings") for _module, result in played.results])
 
 
+@pytest.mark.explore(release=["written1-last-copy-real-restart", "written1-last-copy-check mode-install"])
 @ACTS
 @MODES
 @pytest.mark.parametrize(("written", "rule"), [pytest.param(PAIR, "quorum", marks=pytest.mark.ci), (FIVE, "last-copy")])
@@ -56,6 +57,7 @@ def test_the_other_members_of_the_batch_count(
         assert "serial: 1" in played.last["remedy"] and "server_maintenance" in played.last["remedy"]
 
 
+@pytest.mark.explore(release=["real-install", "check mode-restart"])
 @ACTS
 @MODES
 def test_a_member_that_is_not_drained_gets_a_warning(tmp_path: Path, tasks: list[Any], check: bool) -> None:

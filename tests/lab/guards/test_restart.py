@@ -105,6 +105,7 @@ def test_a_single_server_gets_its_restart_while_cmdlets_and_wmi_are_down(tmp_pat
         assert (here.violations(), restarted, run.status) == ([], ["ex2"], 0), report(run)
 
 
+@pytest.mark.explore(release=["Get-MailboxDatabaseCopyStatus"])
 @pytest.mark.parametrize("silent", ["Get-MailboxDatabaseCopyStatus", "MSCluster_Node"])
 def test_a_member_gets_its_restart_while_the_cmdlets_or_its_cluster_do_not_answer(tmp_path: Path, silent: str) -> None:
     with estate(PAIR, tmp_path) as here:

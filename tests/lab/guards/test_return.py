@@ -79,6 +79,7 @@ def test_maintenance_does_not_return_half_a_cumulative_update(tmp_path: Path, st
         assert (run.status, is_out(lab)) == (0, False), report(run)
 
 
+@pytest.mark.explore(release=["member", "failed rollback"])
 @pytest.mark.parametrize(
     ("written", "fault", "killed"),
     [

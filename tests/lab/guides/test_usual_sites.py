@@ -68,6 +68,7 @@ def failed_checks(folder):
     return {row["id"] for row in record["gates"] if row["result"] == "failed"}
 
 
+@pytest.mark.explore(release=["last_hybrid_server", "migration", "small_dag"])
 @pytest.mark.parametrize("estate", sorted(ESTATES.glob("sites/*.yml")), ids=lambda path: path.stem)
 def test_one_ready_names_everything(tmp_path, estate):
     site = SITES[estate.stem]

@@ -21,6 +21,7 @@ ESTATE = {
 DISMOUNTED = {"host": "ex1", "on": "mount DB01", "do": "fail", "times": 99}
 
 
+@pytest.mark.explore(release=["stop-continue", "continue-continue"])
 @pytest.mark.parametrize(
     ("databases", "health"), [("stop", "continue"), ("continue", "continue"), ("continue", "stop")]
 )

@@ -59,6 +59,7 @@ def test_otherwise_it_joins(tmp_path: Path, names: list[str], extra: dict[str, A
         assert updated(lab) == in_pool(lab) == names
 
 
+@pytest.mark.explore(release=["nlb"])
 @pytest.mark.parametrize("balancer", ["nlb", "hardware"])
 def test_a_repaired_server_does_not_wait_for_the_window(tmp_path: Path, balancer: str) -> None:
     with bench(estate("ex1", "ex2", load_balanced="owa", balancer=balancer), tmp_path, extra=QUICK) as lab:

@@ -63,6 +63,7 @@ def test_check_mode_shows_it_and_a_rollback_returns_the_server(tmp_path: Path) -
         assert lab.world.referee.report()["violations"] == []
 
 
+@pytest.mark.explore(release=["the installer has ended"])
 @pytest.mark.parametrize("moment", ["maintenance mode has begun", "the installer has ended"])
 def test_a_killed_run_is_finished_with_one_more_installation(tmp_path: Path, moment: str) -> None:
     with bench(estate("ex1"), tmp_path, extra=QUICK) as lab:
@@ -103,9 +104,7 @@ COLLECTORS = {
 }
 
 
-@pytest.mark.explore(
-    release=["apply-ended", "before the window-running", "reinstall-running", "maintenance-ended", "own playbook-ended"]
-)
+@pytest.mark.explore(release=["apply-ended", "maintenance-ended"])
 @pytest.mark.parametrize("installer", ["ended", "running"])
 @pytest.mark.parametrize("collector", COLLECTORS)
 def test_whoever_collects_a_failed_installer_returns_the_server_and_fails(tmp_path, collector, installer):
@@ -139,6 +138,7 @@ def test_the_first_installation_does_not_prove_the_second(tmp_path, release):
         assert (run.outcome, run.record["server_states"]["ex1"]) == expected
 
 
+@pytest.mark.explore(release=["reinstall"])
 @pytest.mark.parametrize("finished_by", ["reinstall", "apply"])
 def test_a_page_that_still_fails_is_a_follow_up_task(tmp_path, finished_by):
     with bench(estate("ex1", build=UPDATED), tmp_path, extra=QUICK) as lab:

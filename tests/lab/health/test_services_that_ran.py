@@ -100,6 +100,7 @@ def test_a_front_end_joins_its_pool_only_when_iis_runs(tmp_path: Path) -> None:
         assert (run.outcome, in_pool(lab)) == ("done", ["fe1", "fe2"]), problems(run)
 
 
+@pytest.mark.explore(release=["limit-2003", "all-se"])
 @VERSIONS
 @pytest.mark.parametrize("limit", [None, ["ex2"]], ids=["all", "limit"])
 def test_a_failed_mail_test_is_repeated_before_the_next_server(

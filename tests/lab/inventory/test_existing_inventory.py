@@ -128,6 +128,7 @@ def site(request: pytest.FixtureRequest, tmp_path: Path, monkeypatch: pytest.Mon
         assert lab.trouble == []
 
 
+@pytest.mark.explore(release=["psrp"])
 def test_the_inventory_works_with_an_ansible_windows_playbook(site: Site) -> None:
     write(site.folder, "site.yml", [{"hosts": "ex1", "gather_facts": False, "tasks": TASKS + BEYOND_LINUX}])
     status, said = site.play("site.yml")
@@ -135,6 +136,7 @@ def test_the_inventory_works_with_an_ansible_windows_playbook(site: Site) -> Non
     assert "CreateProcessAsUser" in said and "The ActiveDirectory module failed to load" in said, said
 
 
+@pytest.mark.explore(release=["winrm"])
 def test_the_inventory_works_with_ansible_windows_in_a_hook_of_apply(site: Site) -> None:
     write(site.folder, "hook.yml", TASKS)
     hooks = {"mailops_exchange_hooks": {"after_installation": str(site.folder / "hook.yml")}}

@@ -145,6 +145,7 @@ def test_the_run_after_a_pilot_and_a_reinstallation_ask(tmp_path, operator):
     assert "Servers: ex2" in operator.questions[0] and "Servers: ex1" in operator.questions[1]
 
 
+@pytest.mark.explore(release=["now"])
 @pytest.mark.parametrize("window", [{}, TOMORROW], ids=["now", "before_the_window"])
 def test_a_rerun_after_a_kill_does_not_ask(tmp_path, operator, window):
     with site(tmp_path) as lab:

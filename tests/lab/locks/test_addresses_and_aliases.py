@@ -47,6 +47,7 @@ def locked(lab: Bench) -> list[str]:
     return [name for name, host in lab.world.hosts.items() if host.files.exists(LOCK)]
 
 
+@pytest.mark.explore(release=["addresses"])
 @both_kinds
 def test_a_whole_update(tmp_path: Path, kind: str) -> None:
     with estate(PAIR, tmp_path) as here:
@@ -57,6 +58,7 @@ def test_a_whole_update(tmp_path: Path, kind: str) -> None:
         assert (unavailable(lab), broken_rules(lab), locked(lab)) == ([], [], [])
 
 
+@pytest.mark.explore(release=["aliases"])
 @pytest.mark.parametrize("kind", ["addresses", "aliases"])
 def test_one_server_does_not_release_the_hold_of_another(tmp_path: Path, kind: str) -> None:
     with estate(PAIR, tmp_path) as here:
@@ -87,6 +89,7 @@ def test_a_hold_is_released_from_an_inventory_with_other_names(tmp_path: Path, h
         assert (is_out(lab), locked(lab)) == (False, [])
 
 
+@pytest.mark.explore(release=["aliases"])
 @both_kinds
 def test_a_run_locks_the_excluded_member_and_names_it_after_an_interruption(tmp_path: Path, kind: str) -> None:
     with estate(PAIR, tmp_path) as here:
@@ -100,6 +103,7 @@ def test_a_run_locks_the_excluded_member_and_names_it_after_an_interruption(tmp_
         assert "Set-ServerComponentState" not in screen.last_lines
 
 
+@pytest.mark.explore(release=["aliases"])
 @both_kinds
 def test_the_manual_commands_for_a_server_that_goes_down_name_the_computer(tmp_path: Path, kind: str) -> None:
     with estate(PAIR, tmp_path) as here:
@@ -110,15 +114,7 @@ def test_the_manual_commands_for_a_server_that_goes_down_name_the_computer(tmp_p
         assert "Set-ServerComponentState EX2 " in " ".join(type_command(lab, "apply").last_lines.split())
 
 
-@pytest.mark.explore(
-    release=[
-        "being_updated-addresses",
-        "interrupted-aliases",
-        "activation_blocked-addresses",
-        "held-aliases",
-        "manual_maintenance-addresses",
-    ]
-)
+@pytest.mark.explore(release=["being_updated-addresses", "interrupted-aliases", "held-aliases"])
 @both_kinds
 @pytest.mark.parametrize("state", ["being_updated", "interrupted", "activation_blocked", "held", "manual_maintenance"])
 def test_a_server_has_the_same_state(tmp_path: Path, kind: str, state: str) -> None:
@@ -127,6 +123,7 @@ def test_a_server_has_the_same_state(tmp_path: Path, kind: str, state: str) -> N
         assert lab.run("verify").record["server_states"][host] == state
 
 
+@pytest.mark.explore(release=["addresses"])
 @both_kinds
 def test_the_last_mailbox_server_of_a_site_stays_unless_the_other_is_dead(tmp_path: Path, kind: str) -> None:
     with estate(STANDALONE, tmp_path) as here:

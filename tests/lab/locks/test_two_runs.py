@@ -65,7 +65,7 @@ def together(lab: Bench, draw: random.Random, *runs: Callable[..., Ended]) -> li
     return [ended[number] for number in sorted(ended)]
 
 
-@pytest.mark.explore(release=["0", "1", "2", "3"])
+@pytest.mark.explore(release=["0"])
 @pytest.mark.parametrize("seed", range(400))
 def test_two_runs_take_no_more_out_of_service_than_one(seed: int, tmp_path: Path) -> None:
     draw = random.Random(seed)

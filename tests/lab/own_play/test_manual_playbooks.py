@@ -50,6 +50,7 @@ def test_the_plan_with_the_role_of_a_topology(tmp_path: Path) -> None:
     assert "ex1 is next." in done.output
 
 
+@pytest.mark.explore(release=["cluster"])
 @pytest.mark.parametrize("topology", ["dag", "cluster"])
 def test_modules_without_a_plan_by_ansible_playbook(tmp_path: Path, topology: str) -> None:
     playbook, estate = {"dag": (MODULES_ALONE, DAG), "cluster": (KB_328839, {**CLUSTER, "speed": 0})}[topology]
@@ -91,6 +92,7 @@ def test_the_cluster_playbook_in_check_mode_for_real_and_a_second_time(tmp_path:
         assert here.violations() == []
 
 
+@pytest.mark.explore(release=["n2"])
 @pytest.mark.parametrize("host", ["n2", "n1"])
 def test_the_cluster_playbook_continues_after_a_failed_setup(tmp_path: Path, host: str) -> None:
     with site(CLUSTER, tmp_path, [{**FAILED_SETUP, "host": host}]) as here:
@@ -108,6 +110,7 @@ def test_the_cluster_playbook_takes_one_node_at_a_time_by_limit(tmp_path: Path) 
         assert (here.lab.world.referee.report()["installations"], here.violations()) == ({"n1": 1, "n2": 1}, [])
 
 
+@pytest.mark.explore(release=["5.5 cluster"])
 @pytest.mark.parametrize("topology", ["5.5 cluster", "5.5 server"])
 def test_verify_asks_for_what_is_due_after_a_service_pack_by_modules(tmp_path: Path, topology: str) -> None:
     update = "exchange55-sp4"

@@ -49,9 +49,7 @@ def take_over(lab: Bench, host: str) -> None:
     files.write(LOCK, json.dumps({**json.loads(files.read(LOCK)), "run": "theirs", "process": ""}).encode())
 
 
-@pytest.mark.explore(
-    release=["apply-a member is unreachable", "own play-no member can resume it", "apply-another run has a member"]
-)
+@pytest.mark.explore(release=["apply-a member is unreachable", "own play-no member can resume it"])
 @pytest.mark.parametrize(
     ("mishap", "interval", "keeps_lock", "follow_ups"),
     [
@@ -92,6 +90,7 @@ def test_the_paused_failback_after_a_failed_setup(
     assert sum(task.endswith(resume) for task in run.record["due"]) == follow_ups
 
 
+@pytest.mark.explore(release=["apply-fails", "own play-succeeds"])
 @pytest.mark.parametrize(("refusals", "failing"), [(2, {"s1"}), (99, {"m1", "s1"})], ids=["succeeds", "fails"])
 def test_the_last_try_of_a_failback_in_another_dag(
     tmp_path: Path, command: str | Path, refusals: int, failing: set[str]

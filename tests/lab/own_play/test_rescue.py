@@ -50,6 +50,7 @@ def assert_ended_once(lab: Bench, run: Ended, failed: str) -> None:
     assert lab.world.referee.report()["violations"] == []
 
 
+@pytest.mark.explore(release=["the rescue fails", "the rescue succeeds", "no rescue", "strategy free"])
 @pytest.mark.parametrize(
     ("rescue", "keywords", "done"),
     [
@@ -92,6 +93,7 @@ def test_a_pool_stops_the_run_before_the_cluster(tmp_path: Path) -> None:
         assert_ended_once(lab, run, "fe2")
 
 
+@pytest.mark.explore(release=["m2"])
 @pytest.mark.parametrize("failing", ["m2", "m2 s2"])
 def test_with_strategy_free_no_server_of_the_batch_is_cut_off(tmp_path: Path, failing: str) -> None:
     own = guarded(tmp_path, "exchange_dag", say("page"), serial=2, strategy="free")

@@ -48,6 +48,9 @@ def test_the_playbook_of_the_readme_updates_the_cluster(tmp_path: Path) -> None:
         assert own_output(run) == ["n2 is in service.", "n1 is in service."]
 
 
+@pytest.mark.explore(
+    release=["exchange_dag", "exchange_edge", "exchange2003_cluster", "exchange55_server", "exchange2000_frontend"]
+)
 @pytest.mark.parametrize("role", ESTATES)
 def test_in_check_mode_for_real_and_a_second_time(tmp_path: Path, role: str) -> None:
     own = playbook(tmp_path, role, **KEYWORDS.get(role, {}))
@@ -61,7 +64,7 @@ def test_in_check_mode_for_real_and_a_second_time(tmp_path: Path, role: str) -> 
         assert (again.status, again.steps, again.record["changed"], own_output(again)) == (0, [], False, [])
 
 
-@pytest.mark.explore(release=["exchange_dag", "exchange2003_cluster", "exchange55_server"])
+@pytest.mark.explore(release=["exchange_dag", "exchange2003_cluster"])
 @pytest.mark.parametrize("role", ESTATES)
 def test_after_a_kill(tmp_path: Path, role: str) -> None:
     own = playbook(tmp_path, role, **KEYWORDS.get(role, {}))
@@ -72,6 +75,7 @@ def test_after_a_kill(tmp_path: Path, role: str) -> None:
         assert_updated(lab, lab.run(own), ESTATES[role])
 
 
+@pytest.mark.explore(release=["exchange_dag-pre_tasks-m1", "exchange2003_cluster-post_tasks-n2"])
 @pytest.mark.parametrize(
     ("role", "section", "host"),
     [
@@ -105,6 +109,7 @@ def test_an_interrupted_server_returns_before_a_task_of_the_user_can_fail(tmp_pa
         assert_updated(lab, lab.run(own), DAG)
 
 
+@pytest.mark.explore(release=["1603"])
 @pytest.mark.parametrize("cause", ["1603", "absent"])
 def test_after_a_failed_update_no_task_of_the_user_runs_but_the_end_does(tmp_path: Path, cause: str) -> None:
     extra = hooks(tmp_path, "always")

@@ -41,6 +41,7 @@ def times(run: Ended, group: str, *words: str) -> list[str]:
     return [step["started"] for step in run.record["steps"] if step["cluster"] == group and step["step"] in words]
 
 
+@pytest.mark.explore(release=["estate0-SMALL-LARGE-home0"])
 @pytest.mark.parametrize(
     ("estate", "small", "large", "home"),
     [

@@ -67,7 +67,7 @@ def test_a_failed_preflight_check_stops_the_run_before_any_change(tmp_path: Path
         assert_refused(lab.run(), name.partition("-")[0])
 
 
-@pytest.mark.explore(release=["cluster_nodes", "dag_copies"])
+@pytest.mark.explore(release=["dag_copies"])
 @pytest.mark.parametrize("name", EVERYWHERE)
 def test_the_gates_say_the_same_wherever_they_are_judged(tmp_path: Path, name: str) -> None:
     """Preflight alone gives the same result as the first play of a run, with and without check mode."""
@@ -97,6 +97,12 @@ def test_check_mode_goes_on_without_a_statement(tmp_path: Path) -> None:
     assert (late.outcome, late.steps) == ("refused", []), "a statement opens no other gate"
 
 
+@pytest.mark.explore(
+    release=[
+        "accounts0-setup_account-cannot log on for the job-exchange2003-sp2",
+        "accounts1-package-cannot be opened as-exchange-2026-10-su",
+    ]
+)
 @pytest.mark.parametrize("update", ["exchange2003-sp2", "exchange-2026-10-su"])
 @pytest.mark.parametrize(
     ("accounts", "gate", "words"),
@@ -134,6 +140,7 @@ def test_installer_requirements_are_checked_before_the_outage(
     assert len(tries) == (1 if gate == "setup_account" else 2)
 
 
+@pytest.mark.explore(release=["cluster_nodes"])
 @pytest.mark.parametrize("gate", ["clock", "cluster_nodes", "release_notes"])
 def test_a_gate_is_overridden_by_its_id_and_a_reason(tmp_path: Path, gate: str) -> None:
     over = {"mailops_exchange_overrides": [{"gate": gate, "reason": "Known since spring, see change 4711."}]}

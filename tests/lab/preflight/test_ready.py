@@ -59,6 +59,7 @@ def own_folder(tmp_path, monkeypatch):
     monkeypatch.setenv("PWD", str(tmp_path))
 
 
+@pytest.mark.explore(release=["update0"])
 @pytest.mark.parametrize("update", [[NEWEST, WINDOWS], [NEWEST]])
 def test_an_offered_security_update_has_to_be_downloaded_and_confirmed(tmp_path, update):
     with bench(complete(estate(200, offer(OFFERED, 201), update=update)), tmp_path) as lab:

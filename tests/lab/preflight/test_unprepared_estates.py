@@ -30,7 +30,7 @@ LANGUAGES = ("en", "de", "it")
 UNTOUCHED = [(name, LANGUAGES[number % 3]) for number, name in enumerate(OLD)] + [("mixed", "de"), ("mixed", "it")]
 
 
-@pytest.mark.explore(release=["exchange2000_active_passive-it", "exchange55_cluster-en", "mixed-de"])
+@pytest.mark.explore(release=["exchange55_cluster-en", "mixed-de"])
 @pytest.mark.parametrize(("name", "language"), UNTOUCHED)
 def test_untouched_every_gate_is_open(tmp_path: Path, name: str, language: str) -> None:
     with running(tmp_path, example(name, language=language)) as lab:

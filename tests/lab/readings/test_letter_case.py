@@ -82,6 +82,20 @@ def test_the_checks_find_the_same_faults(name: str, spelling: str) -> None:
         assert run_checks(lab) == usual
 
 
+@pytest.mark.explore(
+    release=[
+        "foreign maintenance mode-references",
+        "a second member leaves-all names",
+        "the last copy leaves-references",
+        "the last copy restarts-all names",
+        "the last vote restarts-references",
+        "the last cover leaves-all names",
+        "a restart during Setup-references",
+        "a return during Setup-all names",
+        "the active 2003 node stops-references",
+        "a 2003 node stops during Setup-all names",
+    ]
+)
 @pytest.mark.parametrize("spelling", SPELLINGS)
 @pytest.mark.parametrize("name", ACTS)
 def test_the_guards_refuse_the_same(tmp_path: Path, name: str, spelling: str) -> None:
@@ -92,6 +106,7 @@ def test_the_guards_refuse_the_same(tmp_path: Path, name: str, spelling: str) ->
         assert result["failed"] and act.refusal in result["msg"], result["msg"]
 
 
+@pytest.mark.explore(release=["DAG"])
 @pytest.mark.parametrize("written", [SINGLE, PAIR], ids=["standalone", "DAG"])
 def test_a_state_file_fits_after_the_spelling_has_changed(tmp_path: Path, written: dict[str, Any]) -> None:
     with estate(written, tmp_path) as here:

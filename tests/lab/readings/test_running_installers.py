@@ -93,6 +93,7 @@ def test_an_agents_update_when_the_window_opens_is_waited_for(tmp_path: Path, *,
         assert (run.status, check_of(run)[0], unavailable(here.bench)) == (0, "warning", []), report(run)
 
 
+@pytest.mark.explore(release=["file"])
 @pytest.mark.parametrize("mark", ["file", "key"])
 def test_an_update_without_an_msiexec_of_its_own_is_waited_for(tmp_path: Path, mark: str) -> None:
     """That is how Configuration Manager installs. The update stops WMI, so only the mark shows it."""

@@ -201,6 +201,7 @@ def test_the_service_is_csharp_5(tmp_path: Path) -> None:
     subprocess.run(["mcs", *options, ROOT / "tests/conformance/data/service.cs"], check=True, timeout=LIMIT)
 
 
+@pytest.mark.explore(release=["2", "9"])
 @pytest.mark.parametrize("how", [signal.SIGINT, signal.SIGTERM, signal.SIGKILL])
 def test_nothing_is_left_after_an_interruption(site: Site, how: signal.Signals) -> None:
     """A run that was killed cannot remove anything. The next one does."""

@@ -60,13 +60,10 @@ def planned_the_same(one: Ended, other: Ended) -> None:
 
 @pytest.mark.explore(
     release=[
-        "connector",
         "dag_cu",
         "dag_windows_updates",
-        "edge",
         "every_version",
         "example",
-        "exchange2000_load_balanced",
         "exchange55_cluster",
         "gate_backup_databases",
         "gate_dag_copies",
@@ -82,6 +79,7 @@ def test_the_model_of_an_example_has_its_plan_and_its_gates(tmp_path: Path, name
     assert addresses and all(ipaddress.ip_address(each).is_loopback for each in addresses)
 
 
+@pytest.mark.explore(release=["open_files", "setup_account-locked", "backup_databases"])
 @pytest.mark.parametrize(
     "name",
     ["open_files", "pending_restart-servicing", "setup_account-locked", "setup_account-kept", "backup_databases"],
@@ -95,6 +93,7 @@ def test_the_rehearsal_assumes_that_failed_preflight_checks_are_resolved(tmp_pat
     assert gate in {row["id"] for row in run.record["gates"]} and not closed(run)
 
 
+@pytest.mark.explore(release=["exchange-newest-su"])
 @pytest.mark.parametrize("update", ["exchange-newest-su", "newest"])
 def test_the_newest_updates_are_played_to_their_end(tmp_path: Path, update: str) -> None:
     """``begin`` writes a name that stands for packages of all products. Each server gets its own package."""
@@ -138,7 +137,7 @@ def test_a_setting_can_require_a_dress_rehearsal_before_the_run(tmp_path: Path) 
     assert not [call for call in refused.calls if call["changes"]]
 
 
-@pytest.mark.explore(release=["0", "1"])
+@pytest.mark.explore(release=["0"])
 @pytest.mark.parametrize("seed", range(200))
 def test_the_run_has_the_same_result_on_the_model_as_on_the_servers(tmp_path: Path, seed: int) -> None:
     found, folder = case(seed), tmp_path / str(seed)

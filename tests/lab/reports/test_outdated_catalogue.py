@@ -111,6 +111,7 @@ def test_a_cumulative_update_that_loses_fixes_needs_an_override(tmp_path):
         assert findings(run, "security_fixes").startswith("failed") and "security_fixes" not in problems(run)
 
 
+@pytest.mark.explore(release=["windows2022-kb5066782-server0-1", "windows-updates-server2-2"])
 @pytest.mark.parametrize(
     ("update", "server", "restarts"),
     [(MSU, {}, 1), (WINDOWS, {"restart_mark_stays": "servicing"}, 1), (WINDOWS, {"windows_updates": [{"kb": CU}]}, 2)],
@@ -131,6 +132,7 @@ def test_a_windows_update_that_waits_gets_its_restart_in_maintenance_mode(tmp_pa
         assert codes(lab.run("verify")) == []
 
 
+@pytest.mark.explore(release=["further updates"])
 @pytest.mark.parametrize("offers", [[], [{"kb": CU}]], ids=["only the restart", "further updates"])
 def test_an_approved_run_that_is_killed_before_that_restart_is_finished(tmp_path, offers):
     with bench(estate(waiting_hotfixes=["KB5066782"], windows_updates=offers), tmp_path) as lab:

@@ -125,9 +125,7 @@ def assert_whole_change(name: str, lab: Bench, record: dict[str, Any], servers: 
     return usual_excess.keys() - excess.keys()
 
 
-@pytest.mark.explore(
-    release=["0-DAG", "0-with Windows updates", "0-2003 server", "0-2003 cluster", "0-2003 front ends", "0-5.5 cluster"]
-)
+@pytest.mark.explore(release=["0-DAG", "0-2003 cluster", "0-2003 front ends"])
 @pytest.mark.parametrize("name", ESTATES)
 @pytest.mark.parametrize("seed", range(50))
 def test_the_last_record_has_the_whole_change(tmp_path: Path, name: str, seed: int) -> None:

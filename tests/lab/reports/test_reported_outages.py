@@ -42,6 +42,7 @@ def seconds(outages: list[dict[str, Any]]) -> list[float]:
     return [each.total_seconds() for each in found]
 
 
+@pytest.mark.explore(release=["exchange55-sp4-nt4-5.5"])
 @pytest.mark.parametrize(
     ("update", "os", "product"), [("exchange2000-sp3", "2000", "2000"), ("exchange55-sp4", "nt4", "5.5")]
 )

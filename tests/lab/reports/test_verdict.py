@@ -215,7 +215,7 @@ def shown_verdicts(folder, run, terminal):
     }
 
 
-@pytest.mark.explore(release=["0", "1", "2"])
+@pytest.mark.explore(release=["0"])
 @needs_osslsigncode
 @pytest.mark.parametrize("seed", range(40))
 def test_all_outputs_show_the_verdict_that_the_lab_expects(tmp_path, monkeypatch, capsys, seed):

@@ -46,6 +46,7 @@ def test_an_installer_that_hangs_on_the_only_server_is_waited_for_again(tmp_path
         assert run.outcome == "done", told(run)
 
 
+@pytest.mark.explore(release=["mailbox"])
 @pytest.mark.parametrize("estate", [ALONE, EDGE], ids=["mailbox", "edge"])
 def test_a_security_update_that_was_cut_off_is_installed_again(tmp_path: Path, estate: dict[str, Any]) -> None:
     with bench(

@@ -42,6 +42,7 @@ def test_each_role_that_restores_a_server_is_tested_here() -> None:
 
 
 # The roles of Exchange 2000 only import the task files of Exchange 2003, so the release check has them.
+@pytest.mark.explore(release=["exchange2000_cluster"])
 @pytest.mark.parametrize("role", [pytest.param(role, marks=() if "2000" in role else pytest.mark.ci) for role in ROLES])
 def test_after_a_failed_installer(tmp_path: Path, role: str) -> None:
     estate, first = ROLES[role]
@@ -92,6 +93,7 @@ def test_after_a_front_end_could_not_leave_its_pool(tmp_path: Path) -> None:
         assert (("fe1", "leave_rotation", "web", True) in run.steps, installations(lab)) == (True, {})
 
 
+@pytest.mark.explore(release=["exchange_mailbox_server"])
 @pytest.mark.parametrize("role", ["exchange_mailbox_server", "exchange_roll"])
 def test_the_record_shows_that_a_mailbox_server_is_back_in_its_pool(tmp_path: Path, role: str) -> None:
     estate = merge(ALONE, {"hosts": {"post": {"load_balanced": "owa", "balancer": "nlb"}}})

@@ -66,6 +66,7 @@ def builds(lab: Bench) -> dict[str, str]:
     return {name: host.exchange_build for name, host in lab.world.hosts.items()}
 
 
+@pytest.mark.explore(release=["verify-mailbox-refused", "plan-edge-planned"])
 @pytest.mark.parametrize(
     ("playbook", "role", "outcome"),
     [("verify", "mailbox", "refused"), ("plan", "edge", "planned"), ("apply", "mailbox", "planned")],
@@ -85,6 +86,7 @@ def test_a_read_only_run_does_not_wait_for_an_installer(
         assert f"s1: the installer for {update}, started by an earlier run, is running" in words
 
 
+@pytest.mark.explore(release=["backup_databases-closed0"])
 @pytest.mark.parametrize(
     ("gate", "closed"),
     [
@@ -169,6 +171,7 @@ def test_a_server_that_fails_its_own_check_is_returned_to_service_as_it_is(tmp_p
         assert lab.world.referee.report()["violations"] == []
 
 
+@pytest.mark.explore(release=["mailbox"])
 @pytest.mark.parametrize("role", ["mailbox", "edge"])
 def test_a_server_on_its_way_out_of_service_is_named(tmp_path: Path, role: str) -> None:
     """The server accepts no more mail, but the run was killed before it had recorded that."""

@@ -115,6 +115,7 @@ def test_a_silent_server_keeps_no_other_one_in_maintenance_mode(tmp_path: Path, 
         assert [name for name, host in lab.world.hosts.items() if host.exchange_build == UPDATED] == ["bergen"]
 
 
+@pytest.mark.explore(release=["dag"])
 @pytest.mark.parametrize(
     "estate", [{}, {"hosts": dict.fromkeys(MEMBERS, SE), "dags": {"NORTH": DAG}}], ids=["one", "dag"]
 )
@@ -181,6 +182,7 @@ def test_a_wrong_password_is_reported_before_the_wait_for_the_window(tmp_path: P
         assert not any("waits until then" in each for each in run.said)
 
 
+@pytest.mark.explore(release=["installer_started-100"])
 @pytest.mark.parametrize(("event", "seconds"), [("out", 30), ("installer_started", 100)])
 def test_a_server_without_mail_does_not_wait_for_the_window(tmp_path: Path, event: str, seconds: int) -> None:
     with lab_of(tmp_path, hosts={"post": {**SE, "services": {"SNMP": "running"}}}) as lab:

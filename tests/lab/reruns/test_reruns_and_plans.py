@@ -72,6 +72,7 @@ def test_an_approved_run_ends_maintenance_mode_although_a_server_is_silent(tmp_p
         assert lab.world.hosts["oslo"].exchange_build != UPDATED
 
 
+@pytest.mark.explore(release=["installer_started"])
 @pytest.mark.parametrize("moment", ["installer_started", "shutdown"])
 def test_a_rerun_without_its_approved_plan_restores_service_and_updates_no_other_server(
     tmp_path: Path, moment: str

@@ -48,6 +48,7 @@ def pending(lab: Bench) -> list[str]:
     return [name for name, host in lab.world.hosts.items() if host.pending_restart]
 
 
+@pytest.mark.explore(release=["exchange_dag"])
 @pytest.mark.parametrize("role", ["exchange_mailbox_server", "exchange_dag"])
 def test_a_much_later_run_makes_the_restart_of_interrupted_windows_updates(tmp_path: Path, role: str) -> None:
     estate, first = ROLES[role]
@@ -59,6 +60,7 @@ def test_a_much_later_run_makes_the_restart_of_interrupted_windows_updates(tmp_p
         assert pending(lab) == []
 
 
+@pytest.mark.explore(release=["3010-extra0-main-0", "3010-extra2-put_back-2"])
 @pytest.mark.parametrize(
     ("code", "extra", "file", "status"),
     [
@@ -133,6 +135,7 @@ def test_ending_maintenance_mode_by_its_playbook_starts_the_scanner_and_names_th
         assert "post needs a restart, which maintenance=left does not make" in last_lines(run)
 
 
+@pytest.mark.explore(release=["22"])
 @pytest.mark.parametrize("minutes", [12, 22])
 def test_a_late_store_is_waited_for_before_its_databases_are_mounted(tmp_path: Path, minutes: int) -> None:
     estate = {"update": "pending-restart", "hosts": {"post": {**SE, "pending_restart": True}}}

@@ -96,12 +96,14 @@ def test_a_rerun_restores_another_member_of_its_dag(tmp_path: Path) -> None:
         assert_only_oslo_is_open(lab, lab.run())
 
 
+@pytest.mark.explore(release=["after the window", "test message", "AWX"])
 @pytest.mark.parametrize("settings", SETTINGS)
 def test_a_rerun_restores_the_other_server_with_any_settings(tmp_path: Path, settings: str) -> None:
     with interrupted(tmp_path, "single", first=True) as lab:
         assert_only_oslo_is_open(lab, lab.run(extra=SETTINGS[settings]))
 
 
+@pytest.mark.explore(release=["its DAG-True", "pool-True"])
 @pytest.mark.parametrize(
     ("kind", "first"), [("single", False), ("its DAG", True), ("another DAG", False), ("Edge", True), ("pool", True)]
 )

@@ -43,6 +43,7 @@ def with_folder(folder: Path) -> dict[str, Any]:
     return {"mailops_exchange_catalogue": [str(folder / name) for name in ("packages", CATALOGUE, "site.yml")]}
 
 
+@pytest.mark.explore(release=["cabinet", "no YAML", "harmful"])
 @pytest.mark.parametrize("mishap", MISHAPS)
 def test_the_server_comes_back_restarted_and_no_update_starts(tmp_path: Path, mishap: str) -> None:
     happen, word = MISHAPS[mishap]
@@ -93,6 +94,7 @@ def test_an_override_of_the_check_does_not_hide_the_file(tmp_path: Path) -> None
         assert (run.status, installations(lab), "cabextract" in str(run.record["problems"])) == (FAILED, {}, True)
 
 
+@pytest.mark.explore(release=["preflight-cabinet", "plan-no YAML", "verify-no YAML"])
 @pytest.mark.parametrize("mishap", ["cabinet", "no YAML"])
 @pytest.mark.parametrize("playbook", ["preflight", "plan", "verify"])
 def test_a_playbook_that_only_reads_fails_and_names_who_is_out_of_service(
@@ -117,6 +119,7 @@ def test_the_playbook_maintenance_needs_no_catalogue(tmp_path: Path) -> None:
         assert_restored(lab, run, "exchange_maintenance", "main", status=0)
 
 
+@pytest.mark.explore(release=["half copied"])
 @pytest.mark.parametrize("mishap", ["half copied", "no folder", "no YAML"])
 def test_what_happens_to_the_files_after_the_plan_does_not_reach_the_run(tmp_path: Path, mishap: str) -> None:
     estate = {"update": [OCTOBER, "windows-updates"], "hosts": {"post": {**SE, "setup": {"exit_code": 3010}}}}

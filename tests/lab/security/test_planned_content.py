@@ -131,6 +131,7 @@ def test_the_plan_copies_media_again_that_have_changed_since_their_copy(tmp_path
         assert next_copies()
 
 
+@pytest.mark.explore(release=["inner.yml", "role/install.ps1"])
 @pytest.mark.parametrize(
     "name",
     ["inner.yml", "hook.yml", "role/install.ps1"],

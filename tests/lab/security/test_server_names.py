@@ -68,6 +68,7 @@ def test_it_does_not_enter_maintenance_mode_but_leaves_it(tmp_path: Path) -> Non
         assert len(offline) == 2 and all("EX1" in call for call in offline)
 
 
+@pytest.mark.explore(release=["apply", "maintenance"])
 @pytest.mark.parametrize("playbook", ["doctor", "apply", "maintenance"])
 def test_the_account_logs_on_where_the_inventory_says(tmp_path: Path, playbook: str) -> None:
     """The inventory has aliases and IP addresses. Nothing would answer in the domain that the servers give."""

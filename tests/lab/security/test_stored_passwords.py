@@ -22,6 +22,7 @@ def accounts(lab: Bench) -> list[str]:
     return [task.user for task in tasks if not task.user.upper().endswith("SYSTEM")]
 
 
+@pytest.mark.explore(release=["Windows crashes"])
 @pytest.mark.parametrize("do", [{"do": "exit", "code": 1603}, {"do": "crash"}], ids=["it fails", "Windows crashes"])
 def test_a_failed_night_leaves_none(tmp_path: Path, do: dict[str, object]) -> None:
     with bench(complete(ESTATE), tmp_path, faults=[{**SETUP, **do}]) as lab:

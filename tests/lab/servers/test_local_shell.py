@@ -24,6 +24,7 @@ def without_remote_shell(name: str) -> dict[str, Any]:
     return estate
 
 
+@pytest.mark.explore(release=["dag", "edge"])
 @pytest.mark.parametrize("name", ["dag", "exchange_se", "exchange_cu", "edge"])
 def test_a_whole_run(tmp_path: Path, name: str) -> None:
     with bench(without_remote_shell(name), tmp_path, extra=LOCAL) as lab:

@@ -44,6 +44,7 @@ def test_each_server_gets_what_is_for_its_version(tmp_path: Path) -> None:
 WINDOWS = "windows2022-kb5066782"
 
 
+@pytest.mark.explore(release=["False-update0", "True-update1"])
 @pytest.mark.parametrize("update", [[WINDOWS, "exchange-2026-10-su"], ["exchange-2026-10-su", WINDOWS]])
 @pytest.mark.parametrize("killed", [False, True])
 def test_windows_is_updated_in_the_same_maintenance_with_one_restart(

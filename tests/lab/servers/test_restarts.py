@@ -77,6 +77,7 @@ def test_a_run_that_goes_on_waits_for_the_host_that_it_was_restarting(tmp_path: 
         assert violations(lab) == []
 
 
+@pytest.mark.explore(release=["mailbox", "2003"])
 @pytest.mark.parametrize(
     ("update", "host", "others"),
     [
@@ -109,6 +110,7 @@ def test_a_restart_without_an_update_may_take_long(tmp_path: Path) -> None:
         assert [each["rule"] for each in violations(lab)] == [8]
 
 
+@pytest.mark.explore(release=["3-1"])
 @pytest.mark.parametrize(("minutes", "times"), [(1, 2), (3, 1)])
 def test_windows_that_restarts_once_more_by_itself_is_waited_for(tmp_path: Path, minutes: int, times: int) -> None:
     """This can happen during the return to service or later. Manually started services are started again."""

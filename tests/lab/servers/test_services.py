@@ -129,6 +129,7 @@ def connector(**settings: Any) -> dict[str, Any]:
 BY_HAND = ["-e", json.dumps({"mailops_exchange_connector_method": "operator"})]
 
 
+@pytest.mark.explore(release=["by command"])
 @pytest.mark.parametrize("arguments", [None, BY_HAND], ids=["by command", "by a person"])
 def test_the_connector_gets_its_own_setup(tmp_path: Path, arguments: list[str] | None) -> None:
     run = rehearse(tmp_path, connector(), arguments=arguments)
@@ -209,6 +210,7 @@ def test_the_doctor_as_an_operator_starts_it(tmp_path: Path) -> None:
         assert not any(text in wrong.output for text in ("Directory", "FAILED", "CHANGE RECORD")), wrong.output
 
 
+@pytest.mark.explore(release=["denied"])
 @pytest.mark.parametrize("refuses", ["denied", "control"])
 def test_antivirus_that_cannot_be_stopped_does_not_stop_the_run(
     tmp_path: Path, capsys: pytest.CaptureFixture[str], refuses: str

@@ -72,6 +72,7 @@ def test_only_the_interrupted_member_is_touched(tmp_path: Path, typed: str, stan
         assert (screen.command, unavailable(lab)) == ("apply --limit ex2", [])
 
 
+@pytest.mark.explore(release=["at once", "other member"])
 @pytest.mark.parametrize("typed", ["", "verify", "apply --limit ex1"], ids=["at once", "verify", "other member"])
 def test_an_interrupted_approved_run_keeps_its_digest(tmp_path: Path, typed: str) -> None:
     with operator_of(PAIR, tmp_path) as operator:
@@ -94,6 +95,7 @@ def test_other_servers_than_the_approved_ones(tmp_path: Path, approved: str, typ
         assert operator.obey(screen).run.status == 0
 
 
+@pytest.mark.explore(release=["verify", "apply --limit n2"])
 @pytest.mark.parametrize("typed", ["verify", "verify --limit s1", "apply --limit n2"])
 def test_an_interrupted_node_is_advised_with_its_cluster_alone(tmp_path: Path, typed: str) -> None:
     cluster = ESTATES["2003 cluster"]
@@ -168,6 +170,7 @@ def test_awx_relaunches_the_cancelled_job(tmp_path: Path) -> None:
         assert (operator.obey(operator.launch("preflight")).run.status, unavailable(operator.lab)) == (0, [])
 
 
+@pytest.mark.explore(release=["interrupted", "disabled"])
 @pytest.mark.parametrize("state", ["interrupted", "not_recovered", "disabled"])
 def test_awx_returns_one_server_outside_the_window(tmp_path: Path, state: str) -> None:
     with server_in(state, "member" if state == "interrupted" else "standalone", tmp_path) as lab:

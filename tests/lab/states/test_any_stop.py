@@ -73,16 +73,12 @@ def needs_a_person(run: Ended) -> bool:
 @pytest.mark.explore(
     release=[
         "2003 cluster: run kill 54%",
-        "5.5 server: run kill 56%",
-        "5.5 cluster: run kill 52%",
-        "today's server: run kill 57%",
-        "edge: run kill 57%",
-        "availability group: run kill 54%",
-        "2003 server: run kill 34%, two days later",
         "2003 front ends: fe2 refuse 63%",
         "2000 server: s1 crash 35%",
-        "cumulative update: s1 crash 63%",
+        "5.5 cluster: run kill 52%",
         "today's server: run kill 57%, two days later",
+        "edge: run kill 57%",
+        "availability group: run kill 54%",
     ]
 )
 @pytest.mark.parametrize(("name", "host", "do", "share", "pause"), cases())

@@ -110,6 +110,7 @@ def test_a_mistyped_setting_comes_first(tmp_path: Path) -> None:
         assert (screen.heading, "canery" in screen.last_lines) == ("Fix the problems, then rerun", True)
 
 
+@pytest.mark.explore(release=["apply"])
 @pytest.mark.parametrize("typed", ["apply", "plan"])
 def test_a_newer_build_on_another_server(tmp_path: Path, typed: str) -> None:
     written = {"update": SU, "hosts": {"ex2": SERVER, "ex3": {**SERVER, "build": "15.2.2562.99"}}}
@@ -125,6 +126,7 @@ def test_a_newer_build_on_another_server(tmp_path: Path, typed: str) -> None:
         assert ("version_path" in screen.last_lines, "OUT OF SERVICE" in screen.last_lines) == (typed == "apply", False)
 
 
+@pytest.mark.explore(release=["", "--limit '!ex1' -e mailops_exchange_dead_members=EX1"])
 @pytest.mark.parametrize(
     "options",
     [
@@ -158,6 +160,7 @@ def test_a_database_that_exchange_does_not_activate_is_left_to_a_person(tmp_path
         assert f"NO MAIL: {refused.name} is on EX1" in screen.last_lines and "-MountDialOverride" in screen.last_lines
 
 
+@pytest.mark.explore(release=["last"])
 @pytest.mark.parametrize("name", ["ex2", "ex1"], ids=["first", "last"])
 def test_a_member_that_has_lost_its_state_file_and_its_component_states(tmp_path: Path, name: str) -> None:
     """As after a snapshot was restored. Only its cluster and Active Directory still show the maintenance."""
@@ -193,6 +196,7 @@ def test_a_directory_that_cannot_be_read(tmp_path: Path) -> None:
         assert (run.status, still_out(lab), "ex3" in {step[0] for step in run.steps}) == (2, [], False), report(run)
 
 
+@pytest.mark.explore(release=["left", "not approved"])
 @pytest.mark.parametrize(
     ("playbook", "extra", "expected"),
     [

@@ -47,13 +47,7 @@ def kill_when_stopped(lab: Bench, host: str, service: str) -> None:
     lab.world.observers.append(watch)
 
 
-@pytest.mark.explore(
-    release=[
-        "5.5 server-s1-MSExchangeIS-before Setup",
-        "5.5 cluster-n2-ClusSvc-during Setup",
-        "2003 cluster-n2-ClusSvc-during Setup",
-    ]
-)
+@pytest.mark.explore(release=["5.5 server-s1-MSExchangeIS-before Setup", "2003 cluster-n2-ClusSvc-during Setup"])
 @pytest.mark.parametrize("moment", ["before Setup", "during Setup"])
 @pytest.mark.parametrize(
     ("topology", "host", "service"),

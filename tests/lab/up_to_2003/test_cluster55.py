@@ -257,6 +257,7 @@ def test_a_failed_service_pack_does_not_move_the_group(tmp_path: Path) -> None:
         assert estate.world.referee.report()["violations"] == []
 
 
+@pytest.mark.explore(release=["150-answer-True", "240-answer-False"])
 @pytest.mark.parametrize(
     ("at", "lost", "kill"),
     [(60, "question", False), (150, "answer", True), (240, "answer", False), (330, "question", True)],

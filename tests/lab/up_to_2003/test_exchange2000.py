@@ -182,7 +182,7 @@ def test_after_a_hotfix_of_the_store_no_older_node_may_own_the_virtual_server(tm
     assert set(steps(run, "limit_owners")) == {first} and set(steps(run, "restore_owners")) == {second}
 
 
-@pytest.mark.explore(release=["active_passive", "load_balanced"])
+@pytest.mark.explore(release=["active_passive"])
 @pytest.mark.parametrize("name", ["active_passive", "active_active", "sbs", "load_balanced"])
 def test_check_mode_tells_the_same_steps(tmp_path: Path, name: str) -> None:
     with driven(tmp_path, name) as lab:

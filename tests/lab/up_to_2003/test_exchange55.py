@@ -101,7 +101,7 @@ def test_check_mode_saves_no_values(tmp_path: Path) -> None:
         assert "save_tuning" in words(check.record) and list(tmp_path.rglob("tuning-*")) == []
 
 
-@pytest.mark.explore(release=["it-single", "de-hotfix", "de-sbs"])
+@pytest.mark.explore(release=["it-single", "de-hotfix"])
 @pytest.mark.parametrize("name", ["single", "hotfix", "sbs"])
 @pytest.mark.parametrize("language", ["it", "de"])
 def test_in_other_languages(tmp_path: Path, name: str, language: str) -> None:
@@ -136,7 +136,7 @@ def test_settings_of_the_optimizer_that_mean_nothing(tmp_path: Path) -> None:
         assert "users is 9" in json.dumps(check.record["problems"])
 
 
-@pytest.mark.explore(release=["service pack-exit", "hotfix-file_in_use", "service pack-crash"])
+@pytest.mark.explore(release=["service pack-exit", "hotfix-file_in_use"])
 @pytest.mark.parametrize(
     "fault",
     [
@@ -178,7 +178,7 @@ def calls(tmp_path_factory: pytest.TempPathFactory) -> dict[str, int]:
     return {name: next(number for number, call in late if words in call) for name, words in MOMENTS.items()}
 
 
-@pytest.mark.explore(release=["stopping", "installer started", "optimizer started", "add-on copied"])
+@pytest.mark.explore(release=["installer started", "optimizer started"])
 @pytest.mark.parametrize("moment", MOMENTS)
 def test_killed_at_any_moment_the_next_run_ends_it(tmp_path: Path, calls: dict[str, int], moment: str) -> None:
     # A run with fewer checks may end before that call.

@@ -90,7 +90,7 @@ def test_a_service_pack_the_active_node_first(tmp_path: Path) -> None:
     assert sum("Performance Optimizer" in due for due in run.record["due"]) == 2
 
 
-@pytest.mark.explore(release=["exchange55_cluster-it", "exchange55_cluster_hotfix-de"])
+@pytest.mark.explore(release=["exchange55_cluster_hotfix-de"])
 @pytest.mark.parametrize("language", ["en", "it", "de"])
 @pytest.mark.parametrize("name", [PACK, HOTFIX])
 def test_in_each_language(tmp_path: Path, name: str, language: str) -> None:
@@ -165,6 +165,7 @@ def test_a_failure_leaves_mail_online_and_the_next_run_ends_done(tmp_path: Path,
         assert not machine.files.is_dir(RUNS) or machine.files.listdir(RUNS) == []
 
 
+@pytest.mark.explore(release=["n2"])
 @pytest.mark.parametrize("host", ["n1", "n2"])
 def test_a_node_that_goes_down_in_its_service_pack_is_looked_at_by_a_person_first(tmp_path: Path, host: str) -> None:
     first, second, lab = failed(tmp_path, PACK, fault(host, "crash"))
@@ -174,6 +175,7 @@ def test_a_node_that_goes_down_in_its_service_pack_is_looked_at_by_a_person_firs
     assert lab.world.referee.report()["installations"] == ({"n1": 1} if host == "n1" else {"n1": 1, "n2": 1})
 
 
+@pytest.mark.explore(release=["n1"])
 @pytest.mark.parametrize("host", ["n1", "n2"])
 def test_a_node_that_goes_down_in_its_hotfix_gets_it_in_the_next_run(tmp_path: Path, host: str) -> None:
     first, second, lab = failed(tmp_path, HOTFIX, fault(host, "crash"))
@@ -221,12 +223,7 @@ def test_a_run_that_is_killed_is_gone_on_with(tmp_path: Path, name: str, moment:
     assert tried(tmp_path, name, "de", {"at": MOMENTS[moment]}) == "killed"
 
 
-@pytest.mark.explore(
-    release=[
-        "exchange55_cluster-copying the package-refuse",
-        "exchange55_cluster_hotfix-starting the first installer-drop",
-    ]
-)
+@pytest.mark.explore(release=["exchange55_cluster_hotfix-starting the first installer-drop"])
 @pytest.mark.parametrize("do", ["drop", "refuse"])
 @pytest.mark.parametrize(
     ("name", "moment"), [(PACK, "locking"), (PACK, "copying the package"), (HOTFIX, "starting the first installer")]

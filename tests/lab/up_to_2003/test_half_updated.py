@@ -24,6 +24,7 @@ def last_lines(run):
     return "\n".join(summary(run.record, "record.html"))
 
 
+@pytest.mark.explore(release=["2003 cluster-N2-N1", "5.5 cluster-N1-N2"])
 @pytest.mark.parametrize(
     ("topology", "first", "second"),
     [("2003 cluster", "N2", "N1"), ("2000 cluster", "N2", "N1"), ("5.5 cluster", "N1", "N2")],
@@ -44,6 +45,7 @@ def test_a_stop_in_the_users_own_task_has_the_warning(tmp_path):
         assert "Keep it on N2" in last_lines(run)
 
 
+@pytest.mark.explore(release=["5.5 server-s1", "2003 cluster-n2"])
 @pytest.mark.parametrize(("topology", "host"), [("2003 server", "s1"), ("5.5 server", "s1"), ("2003 cluster", "n2")])
 def test_a_server_that_runs_again_after_a_failed_setup_is_available(tmp_path, topology, host):
     with lab_of(topology, tmp_path, host) as lab:

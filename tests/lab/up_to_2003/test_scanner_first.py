@@ -49,6 +49,7 @@ def virtual_server(lab: Bench) -> dict[str, str]:
     return lab.world.referee.report()["final"]["mail"]["EVS1"]
 
 
+@pytest.mark.explore(release=["2000 cluster"])
 @pytest.mark.parametrize("topology", ["2003 cluster", "2000 cluster"])
 def test_a_scanner_that_needs_the_store_starts_after_the_move_and_the_failback(tmp_path: Path, topology: str) -> None:
     with lab_of(tmp_path, topology, {"n1": NEEDS_STORE, "n2": NEEDS_STORE}, imitated=False) as lab:

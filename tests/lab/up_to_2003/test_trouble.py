@@ -32,7 +32,7 @@ MOMENTS = {
 }
 
 
-@pytest.mark.explore(release=["during setup", "moving the virtual server"])
+@pytest.mark.explore(release=["during setup"])
 @pytest.mark.parametrize("moment", MOMENTS)
 def test_a_run_that_is_killed_and_started_again_ends_as_if_nothing_had_happened(tmp_path: Path, moment: str) -> None:
     estate = two_nodes(hosts={"n2": {"setup": {"exit_code": 3010}}})
@@ -70,7 +70,7 @@ FAULTS: dict[str, dict[str, Any]] = {
 }
 
 
-@pytest.mark.explore(release=["installer fails", "host goes down", "move fails", "upgrade fails"])
+@pytest.mark.explore(release=["installer fails", "upgrade fails"])
 @pytest.mark.parametrize("fault", FAULTS)
 def test_a_failure_stops_the_roll_with_mail_online(tmp_path: Path, fault: str) -> None:
     run = rehearse(tmp_path, two_nodes(), faults=[FAULTS[fault]])

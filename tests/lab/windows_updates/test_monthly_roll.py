@@ -74,6 +74,7 @@ def test_a_dag_gets_a_month_and_a_security_update_with_one_restart_through_a_kil
         assert seen.violations() == []
 
 
+@pytest.mark.explore(release=["security update", "restart"])
 @pytest.mark.parametrize("moment", ["download", "security update", "restart", "last round"])
 def test_a_kill_costs_no_second_restart_and_no_second_search(tmp_path: Path, moment: str) -> None:
     with bench(estate([SU, "windows-updates"], ex1={}), tmp_path) as lab:

@@ -66,7 +66,7 @@ def month(seed: int) -> tuple[dict[str, Any], list[dict[str, Any]], bool]:
     return complete({**estate, "settings": settings, "hosts": {"ex1": host}}), faults, kind
 
 
-@pytest.mark.explore(release=["0", "1", "2"])
+@pytest.mark.explore(release=["0"])
 @pytest.mark.parametrize("seed", range(24))
 def test_nothing_is_left_both_undone_and_unnamed(tmp_path: Path, seed: int) -> None:
     estate, faults, kind = month(seed)
