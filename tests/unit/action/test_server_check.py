@@ -203,6 +203,7 @@ def test_a_state_file_of_release_1_7_holds_its_services_and_a_damaged_one_is_nam
     frozen = b"""{"before": {"at": 1798000000.0, "found": {"services": {}}, "last": {"services": {}},
         "ran": {"MSExchangeMTA": "auto"}}, "databases": [], "member": null, "services": [],
         "mail": {"at": 1.0, "servers": ["old"], "updates": ["exchange2003-sp2"]}}"""
+    on(lab, "old", remember=True)
     host.files.write(path, frozen.replace(b'"auto"', b"[]"))
     assert "is not a valid state file entry" in on(lab, "old", remember=True)["msg"]
     host.files.write(path, frozen)
