@@ -26,6 +26,9 @@ from typing import (
     is_typeddict,
 )
 
+_MOST_SECONDS = 1e12
+"""Each float is a number of seconds. The longest time span of .NET is below this, and a time in milliseconds above."""
+
 
 class Check(Enum):
     """A mark for ``Annotated``, which changes how a field is checked."""
@@ -60,7 +63,9 @@ def has_type(value: object, annotation: Any) -> bool:
         return isinstance(value, dict) and all(
             content is None or has_type(content, _type_of_field(expected, name)) for name, content in value.items()
         )
-    return isinstance(value, int | float if expected is float else expected)
+    if expected is float:
+        return isinstance(value, int | float) and abs(value) < _MOST_SECONDS
+    return isinstance(value, expected)
 
 
 def missing_fields(value: object, annotation: Any) -> Iterator[str]:
