@@ -26,6 +26,7 @@ _UNDERSTOOD = (
     r"(?i)^check the network",
     r"^Start \w+ and its Cluster service",
     r"^Wait (?:until|for) ",
+    r"^Let a run complete",
     # This site has no access to the Security Update Guide, and lives with the warning.
     r"^Add Microsoft's current builds",
     # This site overrides the check backup_system_state. After an installer has started, it is a warning instead.
