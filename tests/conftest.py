@@ -119,6 +119,19 @@ def own_ansible_home(monkeypatch: pytest.MonkeyPatch, tmp_path_factory: pytest.T
 
 
 @pytest.fixture(autouse=True)
+def fewer_forks(monkeypatch: pytest.MonkeyPatch, request: pytest.FixtureRequest) -> None:
+    """Let ansible-playbook fork only for modules. The other releases of ansible-core have other private names."""
+    if not request.path.is_relative_to(ROOT / "tests/versions"):
+        monkeypatch.setenv("TESTS_FORKS", "modules")
+
+
+@pytest.fixture
+def all_forks(monkeypatch: pytest.MonkeyPatch, fewer_forks: None) -> None:
+    """Let ansible-playbook fork for every task, as it does for a user."""
+    monkeypatch.delenv("TESTS_FORKS")
+
+
+@pytest.fixture(autouse=True)
 def passwords_forgotten() -> Iterator[None]:
     """Let the next test try an account that was refused in this one, as another run may."""
     yield

@@ -117,7 +117,7 @@ class ControlNode:
             "NO_FAKE_STAT": "1",
             "FAKETIME_TIMESTAMP_FILE": str(home / "clock"),
             "FAKETIME_CACHE_DURATION": "1",
-            "FORKS": "no",
+            "TESTS_FORKS": "no",
             release["VARIABLE"]: release["LAST"],
         }
         self._configure(lab)
@@ -165,11 +165,11 @@ class ControlNode:
     def run(self, playbook: str, *, overlap: bool) -> Mail:
         """Run the service, with a socket for output, and return its mail. Raises CommandFailed.
 
-        ``overlap``: work on servers at the same time, as a real run does. That takes twice the processor time.
+        ``overlap``: work on servers at the same time, as a real run does. That takes more processor time.
         """
         self._set_clock()
         (self._folder / "exchange.prom").unlink(missing_ok=True)
-        environment = {**self._environment, "FORKS": "yes" if self._forks and overlap else "no"}
+        environment = {**self._environment, "TESTS_FORKS": "modules" if self._forks and overlap else "no"}
         unit = f"{self.units.name}@{playbook}.service"
         service = ServiceRun(self.units.service, unit, self._home / "run", environment)
         journal, output = socket.socketpair()

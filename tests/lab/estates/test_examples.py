@@ -24,6 +24,7 @@ OFFLINE_AT_FIRST = ("nodes_updated",)
 
 @pytest.mark.explore(release=["example"])
 @pytest.mark.parametrize("name", EXAMPLES)
+@pytest.mark.usefixtures("all_forks")
 def test_rehearsed(tmp_path: Path, name: str) -> None:
     check, run = (rehearse(tmp_path, ESTATES / f"{name}.yml", check=each) for each in (True, False))
     assert (check.status, check.record["outcome"], check.changing) == (0, "planned", []), check.output[-3000:]

@@ -17,7 +17,9 @@ from ansible_collections.mailops.exchange.tests.lab.support import rehearse
 # test_step_order.py front-ends. The roles of Exchange 2000 mostly import those of 2003.
 @pytest.mark.release(ci=["2003 cluster", "5.5 server", "5.5 cluster", "cumulative update", "edge"])
 @pytest.mark.parametrize("name", ESTATES)
-def test_the_topology_is_updated_as_planned(tmp_path: Path, name: str) -> None:
+def test_the_topology_is_updated_as_planned(tmp_path: Path, name: str, request: pytest.FixtureRequest) -> None:
+    if name in ("2003 cluster", "availability group"):
+        request.getfixturevalue("all_forks")
     estate = {"speed": 0, "settings": QUICK, **ESTATES[name]}
     if "clusters" in estate:
         # The lab's operator upgrades the virtual server.

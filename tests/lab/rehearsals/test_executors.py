@@ -64,6 +64,7 @@ def changes(calls: list[dict[str, Any]]) -> dict[str, list[str]]:
 
 
 @pytest.mark.parametrize("fails", [True, False])
+@pytest.mark.usefixtures("all_forks")
 def test_both_executors_do_what_ansible_playbook_does(tmp_path: Path, fails: bool) -> None:
     faults = FAILURE if fails else []
     ansible = rehearse(tmp_path, {**ESTATE, "weather": "calm"}, faults=faults)

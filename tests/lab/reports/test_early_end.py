@@ -41,6 +41,7 @@ TASKS = [{"block": [{"mailops.exchange.rolling_plan": {}}], "rescue": [{"name": 
         pytest.param("| tee log", True, id="hanging"),
     ],
 )
+@pytest.mark.usefixtures("all_forks")
 def test_the_last_lines_arrive_once(tmp_path: Path, redirection: str, hangs: bool) -> None:
     (tmp_path / "callback_plugins").mkdir()
     (tmp_path / "callback_plugins/hanging.py").write_text(HANGING_CALLBACK)

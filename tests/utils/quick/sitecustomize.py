@@ -5,7 +5,7 @@
 
 Python loads this file at each start if its folder is in PYTHONPATH, which the Makefile sets for tests. With some
 hundred runs this saves minutes. The cache for templates is for tests only, because a template may contain a password
-from a vault. The file also applies last_release.py.
+from a vault. The file also applies last_release.py and without_forks.py.
 """
 
 from __future__ import annotations
@@ -27,6 +27,7 @@ from types import CodeType, ModuleType, SimpleNamespace
 from typing import Any
 
 from last_release import hide_later_releases
+from without_forks import replace_workers
 
 ANSIBLE = "AnsibleEnvironment"
 _expression: ContextVar[str | None] = ContextVar("_expression", default=None)
@@ -195,6 +196,7 @@ STEPS_IN = {
     "ansible.module_utils._internal._datatag": tagged_texts,
     "ansible.module_utils._internal._stack": stack_walk,
     "ansible.playbook.role": argument_specs,
+    "ansible.plugins.strategy": replace_workers,
     "ansible.utils.collection_loader._collection_finder": modules,
     "impacket.dcerpc.v5.ndr": layouts,
     "impacket.structure": structures,

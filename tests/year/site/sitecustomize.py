@@ -12,8 +12,6 @@ import time
 from pathlib import Path
 from typing import Any
 
-from without_forks import replace_workers
-
 _CLOCK = Path(os.environ["FAKETIME_TIMESTAMP_FILE"])
 _LONG, _CACHED = 30, int(os.environ["FAKETIME_CACHE_DURATION"])
 _stat = Path.stat
@@ -43,5 +41,3 @@ def sleep(seconds: float) -> None:
 
 Path.stat, time.sleep = stat, sleep
 CACHES = runpy.run_path(str(Path(__file__).parents[2] / "utils/quick/sitecustomize.py"))
-if os.environ.get("FORKS") == "no":
-    CACHES["STEPS_IN"]["ansible.plugins.strategy"] = replace_workers
