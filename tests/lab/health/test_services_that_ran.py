@@ -21,6 +21,7 @@ RESTARTS = {"setup": {"exit_code": 3010}}
 FRONT_END = {"role": "front_end", "load_balanced": "web"}
 STOPPED = {"state": "stopped", "start_type": "auto"}
 MANUAL = {"state": "running", "start_type": "manual"}
+ONE_BY_ONE = {"mailops_exchange_lanes": 1}
 VERSIONS = pytest.mark.parametrize(
     ("server", "update"), [(RESTARTS, SP2), ({"product": "se"}, "exchange-2026-10-su")], ids=["2003", "se"]
 )
@@ -28,7 +29,7 @@ VERSIONS = pytest.mark.parametrize(
 
 def lab_of(folder: Path, update: str, *faults: dict[str, Any], **hosts: Any) -> AbstractContextManager[Bench]:
     estate = complete({"update": update, "speed": 0, "weather": "calm", "hosts": hosts})
-    return bench(estate, folder, faults=list(faults))
+    return bench(estate, folder, faults=list(faults), extra=ONE_BY_ONE)
 
 
 def never_starts(host: str, service: str) -> dict[str, Any]:
@@ -79,11 +80,11 @@ def test_a_dead_store_holds_the_next_server_until_it_starts(tmp_path: Path, serv
 
 
 def test_a_service_that_mail_does_not_need_fails_the_update_and_holds_no_rerun(tmp_path: Path) -> None:
-    with lab_of(tmp_path, SP2, never_starts("mbx2", "MSExchangeMTA"), mbx1={}, mbx2=RESTARTS) as lab:
+    with lab_of(tmp_path, SP2, never_starts("mbx1", "MSExchangeMTA"), mbx1=RESTARTS, mbx2={}) as lab:
         updated = watch_installers(lab)
-        assert (lab.run().outcome, updated) == ("stopped", ["mbx2"])
-        assert (lab.run().outcome, updated) == ("stopped", ["mbx2", "mbx1"])
-        lab.world.hosts["mbx2"].services["MSExchangeMTA"].start_type = "disabled"
+        assert (lab.run().outcome, updated) == ("stopped", ["mbx1"])
+        assert (lab.run().outcome, updated) == ("stopped", ["mbx1", "mbx2"])
+        lab.world.hosts["mbx1"].services["MSExchangeMTA"].start_type = "disabled"
         run = lab.run()
         assert run.outcome == "done", problems(run)
 
@@ -109,7 +110,7 @@ def test_a_failed_mail_test_is_repeated_before_the_next_server(
     hosts = {"ex1": server, "ex2": server}
     estate = {"update": update, "speed": 0, "weather": "calm", "mail_test": "mailtest@contoso.example", "hosts": hosts}
     faults = [{"host": host, "on": "mail", "do": "stay", "times": 99} for host in hosts]
-    with bench(complete(estate), tmp_path, faults=faults) as lab:
+    with bench(complete(estate), tmp_path, faults=faults, extra=ONE_BY_ONE) as lab:
         updated = watch_installers(lab)
         for hosts_of_run in (None, limit):
             run = lab.run(limit=hosts_of_run)
