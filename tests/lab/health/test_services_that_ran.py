@@ -158,7 +158,7 @@ def test_a_back_end_with_a_disabled_store_is_not_in_service_unless_it_is_retired
     retired = [{"gate": "services_enabled", "hosts": ["mbx1"], "reason": "It is retired."}]
     with lab_of(tmp_path, SP2, mbx1=server, fe1={**server, "role": "front_end"}) as lab:
         run = lab.run("verify")
-        assert run.outcome != "done" and run.record["server_states"] == {"mbx1": "disabled", "fe1": "in_service"}
+        assert run.status == 2 and run.record["server_states"] == {"mbx1": "disabled", "fe1": "in_service"}
         assert f"net start {STORE}" in run.record["next_step"]
         run = lab.run("verify", extra={"mailops_exchange_overrides": retired})
-        assert (run.outcome, run.record["server_states"]["mbx1"]) == ("done", "retired"), problems(run)
+        assert (run.status, run.record["server_states"]["mbx1"]) == (0, "retired"), problems(run)
