@@ -86,6 +86,6 @@ def test_the_first_update_prints_little_and_leads_from_command_to_command(tmp_pa
         page = (folder / "mailops-exchange-record/plan.html").read_text(encoding="utf-8")
         assert ">passed (" in page and "not checked yet" not in page
         play("apply", result=": done", then="verify")
-        play("verify", result="All 5 servers have the specified updates", then="doctor")
+        play("verify", result="All 5 servers have the specified updates", then="ready")
 
     assert INSTALLATION + sum(shown) <= 400, shown

@@ -248,6 +248,7 @@ def test_a_folder_that_cannot_be_written_leaves_the_summary(site: Path) -> None:
     [signal.SIGKILL, signal.SIGINT, signal.SIGTERM, signal.SIGHUP],
     ids=["killed", "interrupted", "ended", "hung up"],
 )
+@pytest.mark.usefixtures("all_forks")
 def test_a_run_that_is_ended_says_stopped(site: Path, how: signal.Signals) -> None:
     plan, plays = roll(site)
     # Python ignores a Ctrl-C during a fork, so it is sent when the task has started.
