@@ -46,7 +46,7 @@ _NUMBER = re.compile(
 _UPDATE = re.compile(
     # The task that installs an update is named after it.
     r"(?:mailops-)?(?:exchange|sbs|windows|windowsserver)[\dr]*(?:se|subscriptionedition)?(?:-\d{4}-\d\d-su|-(?:cu|sp)\d+|-rtm)*(?:-v\d)?"
-    r"(?:-kb\d{6,7})?(?:-x\d\d-\w{2,3})?",
+    r"(?:-kb\d{6,7})?(?:-x\d\d-\w{2,3})?(?:-failed)?",
     re.IGNORECASE,
 )
 _HEX = re.compile(r"(?=.*\d)(?=.*[a-f])[0-9a-f]{16,}", re.IGNORECASE)

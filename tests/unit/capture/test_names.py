@@ -132,6 +132,7 @@ def test_a_password_that_is_a_number_is_no_answer() -> None:
         "S-1-5-32-544 S-1-5-18 KB5128896 15.2.221.12 127.0.0.1",
         "FailedAndSuspended",
         "exchange2019-cu15-kb5128896 Exchange2019-KB5128896-x64-en.msp exchange-2026-10-su",
+        "exchange2003-sp2-failed.txt",
     ],
 )
 def test_what_says_nothing_of_a_site_stays(text: str) -> None:
