@@ -30,8 +30,10 @@ MIXED: dict[str, Any] = {
 }
 
 
-def test_one_account_does_everything_on_servers_of_several_versions(tmp_path: Path) -> None:
-    run = rehearse(tmp_path, MIXED, arguments=["-vvv"])
+def test_one_account_does_everything_on_servers_of_several_versions(tmp_path: Path, monkeypatch: Any) -> None:
+    # With any argument, a rehearsal would put the password into a variable.
+    monkeypatch.setenv("ANSIBLE_VERBOSITY", "3")
+    run = rehearse(tmp_path, MIXED)
     assert (run.status, run.record["outcome"], run.referee["violations"]) == (0, "done", []), run.output[-3000:]
     inventory = yaml.safe_load((tmp_path / "run/inventory.yml").read_text(encoding="utf-8"))["all"]["children"]
     assert "password" not in json.dumps([group["vars"] for group in inventory.values()])
@@ -100,7 +102,10 @@ def test_a_name_in_another_form(tmp_path: Path, hosts: dict[str, Any], user: str
         "controllers": {"dc1": {"channel": "rpc"}},
         "hosts": hosts,
     }
-    run = rehearse(tmp_path, estate, arguments=["-e", f"ansible_user={user}"])
+    # In a rehearsal, the lab's account would outrank this one.
+    with serving(tmp_path, estate) as lab:
+        password_file = str(lab.out / "connection-password")
+        run = lab.play("apply", "-e", f"ansible_user={user}", "--connection-password-file", password_file)
     problems = [each["what"] for each in run.record.get("problems", [])]
     assert (run.record["outcome"], len(problems)) == (("refused", 1) if refused else ("done", 0)), run.output[-3000:]
     assert refused in "".join(problems)
