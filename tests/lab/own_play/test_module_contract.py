@@ -40,7 +40,7 @@ EXPLAINED = {
     ("connection_doctor", "report: empty mapping"): "With this option, no checks run.",
     ("dag_hold", "databases: empty mapping"): "With an empty mapping, no database is saved.",
     ("database_move", "moves: empty list"): "An empty list changes nothing.",
-    ("exchange_info", "expect: empty mapping"): "All automatic Exchange services must also be running.",
+    ("exchange_info", "expect: empty mapping"): "The automatic services that mail needs must also be running.",
     ("patch_report", "hosts: empty mapping"): "A host without facts is reported only if",
     ("performance_optimizer", "settings.server_type.0: other case"): "functions in lowercase",
     ("server_check", "before: empty mapping"): "An empty mapping is a baseline, too.",
