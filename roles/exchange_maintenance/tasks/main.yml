@@ -90,7 +90,7 @@
   mailops.exchange.server_lock:
     state: observed
     maintenance: "{{ inventory_hostname if exchange_maintenance_state == 'entered' else omit }}"
-    computer: "{{ exchange_maintenance_name }}"
+    computer: "{{ exchange_maintenance_name_in_locks }}"
     reach_timeout: 0
   loop: "{{ ([] if exchange_maintenance_state == 'left' else exchange_maintenance_others) + [inventory_hostname] }}"
   delegate_to: "{{ item }}"
@@ -102,7 +102,7 @@
   mailops.exchange.server_lock:
     state: released
     maintenance: "{{ inventory_hostname }}"
-    computer: "{{ exchange_maintenance_name }}"
+    computer: "{{ exchange_maintenance_name_in_locks }}"
   loop: "{{ exchange_maintenance_taken }}"
   delegate_to: "{{ item }}"
   register: exchange_maintenance_released
@@ -115,7 +115,7 @@
 - name: Lock the servers
   mailops.exchange.server_lock:
     maintenance: "{{ inventory_hostname if exchange_maintenance_state == 'entered' else omit }}"
-    computer: "{{ exchange_maintenance_name }}"
+    computer: "{{ exchange_maintenance_name_in_locks }}"
     # Custom tasks send no heartbeat.
     silent: "{{ exchange_maintenance_state != 'left' and exchange_maintenance_customised }}"
     reach_timeout: 0

@@ -10,6 +10,8 @@ exchange_maintenance_others: "{{ groups[exchange_maintenance_group] | default([]
 # Data of the server itself, and the servers that cover for it during maintenance
 exchange_maintenance_exchange: "{{ (exchange_maintenance_read.results | last).exchange | default({}) }}"
 exchange_maintenance_name: "{{ exchange_maintenance_exchange.computer_name | default('') | upper }}"
+# A name that the inventory gives to another host would stand for that one's maintenance.
+exchange_maintenance_name_in_locks: "{{ '' if exchange_maintenance_exchange.names.taken_by | default(none) else exchange_maintenance_name }}"
 exchange_maintenance_estate:
   hosts: "{{ dict(exchange_maintenance_read.results | map(attribute='item') | zip(exchange_maintenance_read.results)) }}"
   dags: "{{ exchange_maintenance_dags.dags | default({}) }}"
