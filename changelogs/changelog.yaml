@@ -913,6 +913,8 @@ releases:
   1.7.0:
     changes:
       bugfixes:
+        - maintenance - ``maintenance=left`` also returns a server that now reports the name of another host.
+        - state files - an impossible time gets a message that names the file.
         - Exchange 5.5, 2000 and 2003 - a service pack whose Setup has failed is unfinished,
           even if the registry shows it. A rerun repeats Setup, and ``verify`` fails
           until then. After a manual repair, delete the file that the message names.
