@@ -79,7 +79,7 @@ def test_the_gate_fails_alone_and_nothing_is_changed(tmp_path: Path, gate: str) 
     for problem in run.record["problems"]:
         assert problem["what"].startswith(f"{gate}: ") and problem["remedy"]
     assert run.record["steps"] == [] and run.changing == []
-    assert f"{gate}: " in run.output.partition("CHANGE RECORD")[2]
+    assert run.record["problems"][0]["remedy"] in " ".join(run.output.split())
 
 
 def test_every_gate_that_can_fail_has_its_estate(tmp_path: Path) -> None:
