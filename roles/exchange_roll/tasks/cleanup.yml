@@ -20,11 +20,9 @@
         services: "{{ exchange_roll_facts.exchange.services if exchange_roll_current.changes else omit }}"
       when: exchange_roll_due_at_end.version | length > 0
 
-    - name: Check that Exchange is still online in its cluster
-      mailops.exchange.cluster_info:
-        expect: {group: "{{ item }}", state: online}
-        settle: "{{ exchange_roll_group_timeout }}"
-      loop: "{{ exchange_roll_due_at_end.online_groups }}"
+    - name: Check the groups of a cluster with Exchange 5.5
+      ansible.builtin.include_tasks: run/online_groups.yml
+      when: exchange_roll_due_at_end.online_groups | length > 0
 
     - name: Check the version in the directory (KB 328839)
       mailops.exchange.directory_info:

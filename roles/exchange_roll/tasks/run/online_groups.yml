@@ -1,0 +1,12 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# Internal task file.
+# Ansible also loads the module of a task that it skips, and this one needs the code for old versions.
+
+- name: Check that Exchange is still online in its cluster
+  mailops.exchange.cluster_info:
+    expect: {group: "{{ item }}", state: online}
+    settle: "{{ exchange_roll_group_timeout }}"
+  loop: "{{ exchange_roll_due_at_end.online_groups }}"
