@@ -26,7 +26,10 @@
 - name: Read again the health checks that an updated server has not passed
   mailops.exchange.health_recheck:
     tests_mail: "{{ exchange_roll_mail_test | length > 0 and exchange_roll_mail_failure == 'stop' }}"
-  loop: "{{ inventory_hostname | mailops.exchange.to_recheck(exchange_roll_facts, exchange_roll_estate if preflight_reads_excluded else none) }}"
+  # Jinja evaluates each variable that an expression names. With the lookup, only one host collects the facts of all.
+  loop: >-
+    {{ inventory_hostname | mailops.exchange.to_recheck(exchange_roll_facts,
+    lookup('ansible.builtin.vars', 'exchange_roll_estate') if preflight_reads_excluded else none) }}
   delegate_to: "{{ item if item != inventory_hostname else omit }}"
   register: preflight_health
   ignore_errors: true # A reading that has failed proves nothing.
