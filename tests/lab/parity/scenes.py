@@ -163,7 +163,7 @@ def dead_service(stage: Stage) -> None:
             stage.expect(19, _wrongly_advised_nodes(stage, run), [])
     if str(stage.topology) == "2000-cluster":
         # The group has upgraded itself on EX2, and has fallen back.
-        stage.expect(19, "/moveto:EX2" in last_lines(run), True)
+        stage.expect(19, '/moveto:"EX2"' in last_lines(run), True)
     stage.expect(8, set(stage.in_pool()) & set(stage.lacking(WEB)), set())
     is_harmful = False
     stage.repair()

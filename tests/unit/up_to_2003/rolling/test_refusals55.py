@@ -155,7 +155,7 @@ def windows_fix(world: World55) -> None:
         (some_offline, ("only partly online",)),
         (offline, ("completely offline",)),
         (no_disk, ("not all of its IP Address",)),
-        (passive_first, ("has service pack 3, while N2 has service pack 4", "/moveto:N2", "continues with N1")),
+        (passive_first, ("has service pack 3, while N2 has service pack 4", '/moveto:"N2"', "continues with N1")),
         (moved_after_the_active_node, ("is on N2, which has service pack 3, while N1", "1197")),
         (runs_on_the_passive_node, ("An installer is running on N2, which does not own the group",)),
         (passive_is_down, ("N2 is down, and no run",)),

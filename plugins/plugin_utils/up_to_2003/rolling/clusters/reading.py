@@ -422,7 +422,7 @@ def _advise_move(group: Group, nodes: Mapping[str, str], hosts: Mapping[str, Hos
     targets = [node for node in updated if node in group.possible_owners]
     if not group.virtual_server or group.owner in updated or not targets:
         return ""
-    move = f"move it there first (cluster group {windows_name(group.name)} /moveto:{targets[0]}). "
+    move = f"move it there first (cluster group {windows_name(group.name)} /moveto:{windows_name(targets[0])}). "
     if group.upgraded:
         return f"It is upgraded, and needs an updated node: {move}"
     # The directory may not show the upgrade yet.

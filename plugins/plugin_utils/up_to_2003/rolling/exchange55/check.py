@@ -129,8 +129,8 @@ def _check_levels(draft: Draft, cluster: Cluster, group: Group, problems: Proble
                 f"{describe_service_pack(host.level.service_pack)}: {node} was updated first, or the group was moved "
                 "since. Databases opened by a newer Exchange build do not start on an older one.",
                 f"Look for MSExchangeIS Private events 1197 and 1005 on {group.owner}. Then move the group to "
-                f"{node} manually (cluster group {windows_name(group.name)} /moveto:{node}), bring it online there. "
-                f"The run continues with {group.owner}.",
+                f"{node} manually (cluster group {windows_name(group.name)} /moveto:{windows_name(node)}), "
+                f"bring it online there. The run continues with {group.owner}.",
                 "newer-node",
             )
         elif (
