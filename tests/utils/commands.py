@@ -87,7 +87,9 @@ def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
         rows = [*named_rows(marker), *(row_of(each) for each in metafunc.config.args if test in each)]
         if "explore" in chosen_commands(metafunc.config):
             rows += marker.kwargs["rows"]()
-        metafunc.parametrize("row", list(dict.fromkeys(rows)))
+        # Without ids, pytest numbers a row with a long name, and no command could ask for it.
+        names = list(dict.fromkeys(rows))
+        metafunc.parametrize("row", names, ids=names)
 
 
 @pytest.hookimpl(wrapper=True)

@@ -51,6 +51,14 @@ def run_tests(folder: Path, text: str, *arguments: str) -> subprocess.CompletedP
     return plain_pytest(folder, "--disable-plugin-autoload", "-s", *arguments)
 
 
+def test_a_row_with_a_long_name_is_listed_and_run_by_that_name(tmp_path: Path) -> None:
+    name = "x" * 200
+    text = TESTS.replace('"abcd"', repr([name]))
+    listed = run_tests(tmp_path, text, "--collect-only", "--command=explore").stdout
+    (test,) = [line for line in listed.splitlines() if "::test_table" in line]
+    assert f"<{name}>" in plain_pytest(tmp_path, "--disable-plugin-autoload", "-s", test).stdout
+
+
 def test_plain_pytest_finds_the_collection() -> None:
     assert plain_pytest(ROOT, "--collect-only", __file__).returncode == 0
 
