@@ -51,8 +51,10 @@ def test_the_example_from_the_first_look_to_the_record(tmp_path: Path) -> None:
     numbered = {(step["index"] + 1, step["words"]) for step in plan["steps"]}
     told = re.findall(rf"^\d\d:\d\d \S+ +(\d+)/{len(numbered)} (.*)$", run.output, re.MULTILINE)
     # For a move, the terminal also shows the reason. Of a restart, it says that none is needed.
-    shown = {int(number): words.partition(". ")[0] for number, words in told}
-    assert {step["step"] for step in plan["steps"] if shown[step["index"] + 1] != step["words"]} == {"restart_host"}
+    assert {(int(number), words.partition(". ")[0]) for number, words in told} == {
+        (step["index"] + 1, "No further restart is needed" if step["step"] == "restart_host" else step["words"])
+        for step in plan["steps"]
+    }
     assert {(step["index"] + 1, step["words"]) for step in run.record["steps"]} == numbered
     assert "User impact:" in run.output and "failover test of its virtual servers" in run.output
     page = (tmp_path / "run" / "record.html").read_text(encoding="utf-8")

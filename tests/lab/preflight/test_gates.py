@@ -67,8 +67,8 @@ def failed(run: Run) -> set[str]:
     return {row["id"] for row in run.record["gates"] if row["result"] == "failed"}
 
 
-# The channel needs the wire. tests/lab/preflight/test_gate_consequences.py tests the other gates in one process.
-@pytest.mark.explore(release=["channel"])
+# The channel needs the wire, and another row shows the table. test_gate_consequences.py tests the rest in one process.
+@pytest.mark.explore(release=["channel", "backup_controllers"])
 @pytest.mark.parametrize("gate", CLOSED)
 def test_the_gate_fails_alone_and_nothing_is_changed(tmp_path: Path, gate: str) -> None:
     (run,) = preflight(tmp_path, estate_of(gate))
@@ -80,6 +80,9 @@ def test_the_gate_fails_alone_and_nothing_is_changed(tmp_path: Path, gate: str) 
         assert problem["what"].startswith(f"{gate}: ") and problem["remedy"]
     assert run.record["steps"] == [] and run.changing == []
     assert run.record["problems"][0]["remedy"] in " ".join(run.output.split())
+    # Without a channel no server is read, so there is no table of checks.
+    if gate != "channel":
+        assert f"failed      {gate}" in run.output and "The preflight checks failed" in run.output
 
 
 def test_every_gate_that_can_fail_has_its_estate(tmp_path: Path) -> None:
