@@ -42,7 +42,15 @@ def referee_of(lab: Serving) -> dict[str, Any]:
     return json.loads((lab.out / "referee.json").read_text(encoding="utf-8"))
 
 
-@pytest.mark.explore(release=[f"edge: run kill 11-{LEAST}"])
+def wait_for_boot(lab: Serving, host: str) -> None:
+    """Wait as an operator does after a crash. With an earlier boot time, the module waits, and restarts nothing."""
+    task = {"mailops.exchange.host_restart": {"reason": "crash", "boot_time": "20000101000000"}}
+    playbook = write(lab.out, "wait.yml", [{"hosts": host, "gather_facts": False, "tasks": [task]}])
+    run = lab.play(str(playbook), record="waited")
+    assert run.status == 0, run.output[-4000:]
+
+
+@pytest.mark.explore(release=[f"edge: run kill 11-{LEAST}", f"2000 front ends: fe2 crash 142-{NEWEST}"])
 @pytest.mark.parametrize("row", NAMED_ROWS)
 def test_the_next_run_completes_it(tmp_path: Path, core: str, row: str) -> None:
     name, fault = read_row(row)
@@ -59,6 +67,8 @@ def test_the_next_run_completes_it(tmp_path: Path, core: str, row: str) -> None:
     else:
         with serving(tmp_path, estate, [fault]) as lab:
             run = lab.play("apply", *arguments, tools=tools)
+            if run.status and do == "crash":
+                wait_for_boot(lab, fault["host"])
             run = lab.play("apply", *arguments, tools=tools) if run.status else run
         referee = referee_of(lab)
     assert referee["violations"] == []
