@@ -101,10 +101,10 @@ class SecurityUpdate(Installation):
             self._log_events(code)
             return self._ended(code)
         self._replace_files()
-        host.more.half_patched = False
         for name, start_type in types.items():
             found[name].start_type = start_type
         self._start_services(running[::-1])
+        host.more.half_patched = False
         host.pending_restart = host.pending_restart or code != 0
         text = f"Product: {_PRODUCT} - Update '{self._name}' installed successfully."
         host.log_event("Application", "MsiInstaller", 1022, "information", text, [_PRODUCT, self._name])

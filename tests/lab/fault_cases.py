@@ -22,6 +22,8 @@ NAMED_ROWS = (
     "5.5 server: s1 refuse 948",
     "5.5 cluster: n1 crash 554",
     "today's server: s1 drop 135",
+    # The installer has replaced the files, and is starting the services.
+    "today's server: s1 crash 163",
     "cumulative update: dc1 refuse 4",
     "2013 client access: run kill 358",
     "edge: run kill 11",
@@ -54,10 +56,12 @@ def read_row(row: str) -> tuple[str, dict[str, Any]]:
 def for_a_person(run: Ended) -> bool:
     """Return whether the run asks an operator for what only a person may do after a crash.
 
-    That is to complete an interrupted setup of Exchange 2003 or earlier, or to move a group of Exchange 5.5 back that
-    has failed over to a node without the service pack.
+    That is to complete a half-installed security update or an interrupted setup of Exchange 2003 or earlier, or to move
+    a group of Exchange 5.5 back that has failed over to a node without the service pack.
     """
     if any(each.get("rule") == "newer-node" and "/moveto:" in each["remedy"] for each in run.record["problems"]):
         return run.outcome == "refused"
     closed = [gate for gate in run.record["gates"] if gate["result"] == "failed"]
+    if "half_installed" in run.record["server_states"].values():
+        return "version_path" in [gate["id"] for gate in closed]
     return [gate["id"] for gate in closed] == ["version_path"] and "setup manually" in closed[0]["remedy"]
