@@ -25,6 +25,8 @@ class WayBack(TypedDict):
     """An installer may be at work, so not even the services that were stopped for it are started."""
     restarts: bool
     """It is restarted first."""
+    boot_time: str
+    """If known, the start of Windows after which that restart became due. A later start makes it needless."""
     reports_restart: bool
     """It needs a restart that is left to the administrator."""
     waits: bool
@@ -57,6 +59,7 @@ class _Needs:
     stays: str = ""
     untouched: bool = False
     restarts: bool = False
+    boot_time: str = ""
 
 
 @dataclass(frozen=True)
@@ -68,6 +71,8 @@ class Attempt:
     """True if its task has failed after a change, and nothing shows that the installation is over."""
     needs_no_restart: bool = False
     """True if its task has failed before any change, and no installer before it waits for their shared restart."""
+    boot_time: str = ""
+    """The start of Windows under which it has succeeded, or nothing if it has not."""
 
     @classmethod
     def of(cls, result: Mapping[str, Any], *, restart_due: bool) -> Self:
@@ -83,6 +88,7 @@ class Attempt:
             begun=begun,
             may_still_run=failed and changed and not installation_is_over,
             needs_no_restart=failed and not changed and not restart_due,
+            boot_time="" if failed or "next" in result else result.get("boot_time") or "",
         )
 
 
@@ -105,6 +111,7 @@ def way_back(occasion: Occasion, now: HostFacts, before: HostFacts, attempt: Att
         "stays": needs.stays,
         "untouched": needs.untouched,
         "restarts": needs.restarts,
+        "boot_time": needs.boot_time,
         "reports_restart": reports_restart,
         "waits": not is_failed_member and occasion is not Occasion.MAINTENANCE_FAILED,
         "fails_back": by_maintenance,
@@ -132,7 +139,10 @@ def _needs_without_reading(before: HostFacts, attempt: Attempt) -> _Needs:
     # A reading that has failed is no proof that the restart has happened.
     progress = saved_progress(before)
     has_installed = attempt.begun and (progress.installer_started or not attempt.needs_no_restart)
-    return _Needs(restarts=has_installed or progress.restart_pending)
+    if has_installed:
+        return _Needs(restarts=True, boot_time=attempt.boot_time)
+    boot_time = before["exchange"].get("boot_time") if "exchange" in before else None
+    return _Needs(restarts=progress.restart_pending, boot_time=boot_time or "")
 
 
 def why_it_stays(work: UnfinishedWork) -> str:

@@ -32,6 +32,7 @@ def odd_answers(name: str) -> dict[str, Fault]:
 @pytest.mark.explore(
     release=[
         "today's server: s1 answer Get-ServerComponentState refused restart",
+        "today's server: s1 answer Win32_QuickFixEngineering refused restart",
         "availability group: ex2 answer Get-MailboxDatabaseCopyStatus Status null",
     ],
     rows=lambda: [row for name in TODAY for row in odd_answers(name)],

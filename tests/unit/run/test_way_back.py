@@ -62,6 +62,22 @@ def test_the_way_back(case: str) -> None:
     assert (way["untouched"], way["restarts"]) == (untouched, restarts)
 
 
+@pytest.mark.parametrize(
+    ("now", "installed", "boot_time"),
+    [
+        pytest.param(UNREAD, {"changed": True, "boot_time": "second"}, "second", id="installed"),
+        pytest.param(UNREAD, {}, "first", id="an earlier run's restart"),
+        pytest.param(UNREAD, {**FAILED, "details": {"over": True}, "boot_time": "second"}, "", id="failed"),
+        pytest.param(UNREAD, {"next": {}, "boot_time": "second"}, "", id="between two rounds"),
+        pytest.param(read(restart=True), {"changed": True, "boot_time": "second"}, "", id="Windows asks again"),
+    ],
+)
+def test_a_later_boot_replaces_only_a_restart_that_was_due_before(now: Any, installed: Any, boot_time: str) -> None:
+    before = {**DUE, "exchange": {"member": False, "boot_time": "first"}}
+    way = decide_way_back(now, "failure", before=before, installed=installed)
+    assert (way["restarts"], way["boot_time"]) == (True, boot_time)
+
+
 def test_a_refused_second_update_does_not_drop_the_restart_of_the_first() -> None:
     assert summary(UNREAD, before={}, installed=REFUSED, restart_due=True)["restarts"]
 

@@ -49,7 +49,9 @@
         rolespec_validate: false
       vars:
         exchange_roll_steps:
-          - "{{ exchange_roll_return_step | combine({'step': 'restart_host', 'before': {'restart_pending': true}}) }}"
+          - >-
+            {{ exchange_roll_return_step
+            | combine({'step': 'restart_host', 'before': {'restart_pending': true, 'boot_time': exchange_roll_way.boot_time}}) }}
 
   rescue:
     - name: Report that the restart is still pending

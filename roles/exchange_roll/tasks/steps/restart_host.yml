@@ -11,7 +11,9 @@
     required: >-
       {{ exchange_roll_state.restart_due or exchange_roll_installed.restart_required | default(false)
       if exchange_roll_step.get('update') else exchange_roll_step.before.restart_pending }}
-    boot_time: "{{ exchange_roll_installed.boot_time | default(omit) if exchange_roll_step.get('update') else omit }}"
+    boot_time: >-
+      {{ exchange_roll_installed.boot_time | default(omit)
+      if exchange_roll_step.get('update') else exchange_roll_step.before.boot_time | default(omit, true) }}
     step: "{{ exchange_roll_step }}"
   register: exchange_roll_restarted
   # Windows updates may have had the planned restart between two of their rounds.
