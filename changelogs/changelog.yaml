@@ -915,6 +915,7 @@ releases:
       bugfixes:
         - maintenance - ``maintenance=left`` also returns a server that now reports the name of another host.
         - apply - a server that cannot be read after its restart is not restarted a second time.
+        - apply - a DAG member that has not joined its cluster is no longer called back in service.
         - state files - an impossible time gets a message that names the file.
         - Exchange 5.5, 2000 and 2003 - a service pack whose Setup has failed is unfinished,
           even if the registry shows it. A rerun repeats Setup, and ``verify`` fails

@@ -46,6 +46,7 @@ NAMED_ROWS = (
     "installer_running-standalone-left",
     "setup_broken_off-standalone-refused",
     "half_installed-member-before_window",
+    "half_installed-partner_down-refused",
     "not_recovered-standalone-refused",
     "activation_blocked-member-before_window",
     "held-member-verify",
@@ -89,7 +90,9 @@ def assert_true(lab: Bench, screen: Screen, *, has_read_ex2: bool) -> None:
     is_out = not lab.world.hosts["ex2"].up or server(lab, "ex2").offline
     if is_out and has_read_ex2:
         assert "ex2" in alarms
-    if not lacks(lab):
+    if "ex2: cluster node" in unavailable(lab):
+        assert "EX2 is back in service" not in screen.last_lines
+    elif not lacks(lab):
         assert "ex2" not in alarms
     is_left_alone = "and the run leaves it alone" in " ".join(screen.run.said)
     assert not (screen.waited and is_out) or is_left_alone, "the run waits beside a server that it has to return"
