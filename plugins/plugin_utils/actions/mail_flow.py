@@ -24,7 +24,7 @@ from ..cmdlets.shell import ExchangeShell
 from ..exchange.servers.exchange_info import SETUP_KEY
 from ..exchange.servers.message_tracking import Trail
 from ..exchange.servers.smtp import MessageRefused, message, submit_message
-from ..hosts.computer import CLUSTER_SERVICE as SERVICE
+from ..formats.host import CLUSTER_SERVICE
 from ..hosts.computer import computer_name
 from ..hosts.errors import HostError, WaitTimeout
 from ..hosts.session import Session
@@ -82,13 +82,13 @@ def servers(session: Session, host: str, address: str, queues: Mapping[str, Sequ
     queues, according to the directory.
     """
     answers = session.ask(
-        values=[SETUP_KEY, _INTERNET_MAIL_KEY], services=[SERVICE, INTERNET_MAIL, DIRECTORY_55, TRANSPORT]
+        values=[SETUP_KEY, _INTERNET_MAIL_KEY], services=[CLUSTER_SERVICE, INTERNET_MAIL, DIRECTORY_55, TRANSPORT]
     )
     services = answers.services
     registry = answers.registry
     if TRANSPORT in services:
         return [Server(host, address, has_tracking_logs=True)]
-    cluster = services.get(SERVICE)
+    cluster = services.get(CLUSTER_SERVICE)
     is_exchange_55 = DIRECTORY_55 in services
     untestable_reason = "it has no Internet Mail Service" if is_exchange_55 and INTERNET_MAIL not in services else ""
     root = registry.key(_INTERNET_MAIL_KEY).value("RootDir")

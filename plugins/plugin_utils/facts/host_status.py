@@ -24,9 +24,10 @@ from ..exchange.servers.exchange_info import exchange_services
 from ..exchange.servers.server_health import DATABASES, HealthCheck, compare_health
 from ..exchange.state_files.json_files import read_command
 from ..exchange.state_files.server_record import OTHER_SERVICES, commands_to_prefetch
+from ..formats.host import CLUSTER_SERVICE
 from ..formats.state_files import SavedService
 from ..formats.states import STARTING_STATES, PoolState, ServiceState
-from ..hosts.computer import CLUSTER_SERVICE, computer_name
+from ..hosts.computer import computer_name
 from ..hosts.errors import HostError, Unreachable, Unreadable
 from ..hosts.models import Service
 from ..hosts.session import Session

@@ -19,6 +19,8 @@ from .organization import Certificates
 from .state_files import SavedDatabases, SavedMember, SavedOwners, SavedService
 from .states import JobPhase, PoolState, ServerRole, ServiceState, StartType
 
+CLUSTER_SERVICE = "ClusSvc"
+
 
 class Windows(TypedDict, total=False):
     """The version of Windows."""

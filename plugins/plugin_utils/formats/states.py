@@ -41,6 +41,7 @@ StartType = Literal["boot", "system", "auto", "manual", "disabled"]
 """In the order in which Windows numbers them."""
 START_TYPES: tuple[StartType, ...] = get_args(StartType)
 START_TYPE_BY_NUMBER = dict(enumerate(START_TYPES))
+AUTOMATIC_BUT_STOPPED: tuple[StartType, ServiceState] = ("auto", "stopped")
 StartSetting = StartType | Literal["delayed"]
 """What a service can be set to. Windows reports a delayed one as automatic."""
 

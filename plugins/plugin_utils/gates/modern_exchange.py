@@ -19,6 +19,7 @@ from ..formats.components import (
     restrictions_of,
 )
 from ..formats.organization import CertificateFacts, Certificates, OrganizationServer
+from ..formats.states import AUTOMATIC_BUT_STOPPED
 from ..updates import security
 from ..updates.broken_updates import half_installed_updates
 from ..updates.kinds import kind_of
@@ -364,7 +365,7 @@ def _web_management_warning(view: View, host: str) -> Finding | None:
         name.casefold(): service_facts for name, service_facts in (view.facts(host).get("services") or {}).items()
     }
     service = services.get("wmsvc", {})
-    if (service.get("start_type"), service.get("state")) != ("auto", "stopped"):
+    if (service.get("start_type"), service.get("state")) != AUTOMATIC_BUT_STOPPED:
         return None
     return Finding(
         host,

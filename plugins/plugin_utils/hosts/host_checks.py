@@ -9,6 +9,7 @@ from collections.abc import Callable, Iterator
 from datetime import UTC, datetime
 from functools import partial
 
+from ..formats.host import CLUSTER_SERVICE
 from .diagnosis import Finding, error_finding
 from .errors import HostError, Unreadable
 from .session import Session
@@ -17,7 +18,6 @@ from .session import Session
 _PRIVILEGED_KEY = r"HKU\S-1-5-19"
 _WINDOWS_KEY = r"HKLM\SOFTWARE\Microsoft\Windows NT\CurrentVersion"
 _CODE_PAGE_KEY = r"HKLM\SYSTEM\CurrentControlSet\Control\Nls\CodePage"
-_CLUSTER_SERVICE = "ClusSvc"
 _PROGRAM_NOT_FOUND = 9009
 """ERRORLEVEL of cmd.exe for a program that it cannot find [V]."""
 SKEW_WARNING = 60.0
@@ -132,7 +132,7 @@ def tools(session: Session) -> Finding:
     ]
     absent = [name for name in TOOLS if name not in (*present, *not_shipped)]
     needed = [name for name in _REQUIRED_TOOLS if name in absent] if session.uses_console_programs else []
-    service = session.services([_CLUSTER_SERVICE]).get(_CLUSTER_SERVICE)
+    service = session.services([CLUSTER_SERVICE]).get(CLUSTER_SERVICE)
     # DAGs of Exchange 2013 and later are read by WMI.
     is_clustered = service is not None and service.start_type != "disabled" and version < "6"
     if is_clustered and "cluster" in absent:

@@ -11,10 +11,10 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass
 
-from ..formats.host import ServiceFacts
+from ..formats.host import CLUSTER_SERVICE, ServiceFacts
 from ..formats.states import STARTED_STATES, StartType
 from ..wording.names import ByName, is_among
-from .serving import CLUSTER_SERVICE, MAIL_SERVICES, MAIL_SERVICES_IN_5_5, MAIL_SERVICES_IN_2000_AND_2003
+from .serving import MAIL_SERVICES, MAIL_SERVICES_IN_5_5, MAIL_SERVICES_IN_2000_AND_2003
 
 WEB_SERVICE = "W3SVC"
 _DIRECTORY_OF_5_5 = "MSExchangeDS"

@@ -12,7 +12,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 
 from ..formats.cluster import ClusterFacts
-from ..formats.host import Exchange, HostFacts
+from ..formats.host import CLUSTER_SERVICE, Exchange, HostFacts
 from ..formats.states import INACTIVE_STATES, STARTING_STATES
 from ..wording.commands import windows_name
 from ..wording.names import ByName, is_among
@@ -20,7 +20,6 @@ from .procedures import SYSTEMS_WITHOUT_SC
 from .saved_progress import is_in_maintenance
 from .security import is_modern
 
-CLUSTER_SERVICE = "ClusSvc"
 STORE = "MSExchangeIS"
 FRONT_END_TRANSPORT = "MSExchangeFrontEndTransport"
 MAIL_SERVICES = frozenset(

@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from functools import cache
 from typing import Final
 
-from ...formats.host import Exchange
+from ...formats.host import CLUSTER_SERVICE, Exchange
 from ...formats.states import ServerRole
 from ...hosts.models import Service
 from ...hosts.registry_fields import Key
@@ -78,7 +78,7 @@ _OTHER_SERVICES = frozenset(
         "Winmgmt",
         "MpsSvc",
         "RemoteRegistry",
-        "ClusSvc",
+        CLUSTER_SERVICE,
         PERFORMANCE_LOGS,
     }
 )

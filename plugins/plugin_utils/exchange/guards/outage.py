@@ -19,8 +19,9 @@ from ...dag.dead_partner import IF_QUORUM_STAYS_LOST
 from ...dag.maintenance_checks import Objection, after_maintenance, keeps_majority
 from ...dag.outage import database_loss_objections, has_quorum_without, is_drained
 from ...dag.state import Dag
+from ...formats.host import CLUSTER_SERVICE
 from ...hosts.caller import Expected
-from ...hosts.computer import CLUSTER_SERVICE, COMPUTER_NAME_KEY, computer_name
+from ...hosts.computer import COMPUTER_NAME_KEY, computer_name
 from ...hosts.errors import HostError, Refused, Unreadable, WaitTimeout
 from ...hosts.failover import PAUSED, UP, FailoverCluster
 from ...hosts.session import Session

@@ -9,6 +9,7 @@ from collections.abc import Iterable, Mapping
 
 from ...formats.host import Exchange, ServiceFacts
 from ...formats.incoming import read_as
+from ...formats.states import AUTOMATIC_BUT_STOPPED
 from ...hosts.errors import Refused
 
 _WEB_SERVICE = "W3SVC"
@@ -23,7 +24,7 @@ def check_a_member_stays(host: str, readings: Iterable[Mapping[str, object]]) ->
     web_services = {str(reading["item"]): _web_service(reading) for reading in readings}
     works = web_services.pop(host, {}).get("state") == "running"
     partner_states = {(service.get("start_type"), service.get("state")) for service in web_services.values()}
-    if works and partner_states == {("auto", "stopped")}:
+    if works and partner_states == {AUTOMATIC_BUT_STOPPED}:
         partners = ", ".join(web_services)
         raise Refused(
             f"{host} stays in service, because it is the last working member of its pool: {_WEB_SERVICE} is stopped "

@@ -9,10 +9,10 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from ...formats.cluster_node import NodeReport
-from ...formats.host import Exchange
+from ...formats.host import CLUSTER_SERVICE, Exchange
 from ...formats.update import Update
 from ...hosts.caller import Expected
-from ...hosts.computer import CLUSTER_SERVICE, computer_name
+from ...hosts.computer import computer_name
 from ...hosts.errors import HostError, Refused
 from ...hosts.process_names import MODERN_INSTALLERS, running_on
 from ...hosts.session import Session

@@ -35,9 +35,9 @@ from ...dag.standby import client_access_objections, find_standby_target, leaves
 from ...dag.state import BLOCKED, HEALTHY, Dag
 from ...dag.switchover import after_switchover, copy_states, moving_databases
 from ...formats.dag import DagFacts, MemberFacts
+from ...formats.host import CLUSTER_SERVICE
 from ...formats.state_files import SavedMember
 from ...hosts.caller import Expected
-from ...hosts.computer import CLUSTER_SERVICE
 from ...hosts.errors import CommandFailed, HostError, Refused, Unreadable, WaitTimeout
 from ...hosts.failover import DOWN, PAUSED, UP, FailoverCluster
 from ...hosts.restart import RESTART_SECONDS

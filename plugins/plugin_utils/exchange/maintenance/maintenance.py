@@ -28,8 +28,8 @@ from ...formats.components import (
     MAINTENANCE_REQUESTER,
     maintenance_components,
 )
+from ...formats.host import CLUSTER_SERVICE
 from ...formats.state_files import RecordChanges, SavedDatabases, SavedMaintenance, SavedMember
-from ...hosts.computer import CLUSTER_SERVICE
 from ...hosts.errors import Refused
 from ..state_files.server_record import DAG_LAYOUT, MAINTENANCE, SERVICES, TRACKS_HOOKS, read_record, write_entries
 from . import activation_block, maintenance_end, obsolete_state, service_snapshot, standalone_databases

@@ -17,8 +17,9 @@ from ...dag.manual_commands import end_maintenance_commands
 from ...formats.components import (
     MAINTENANCE_REQUESTER,
 )
+from ...formats.host import CLUSTER_SERVICE
 from ...formats.state_files import SavedMaintenance
-from ...hosts.computer import CLUSTER_SERVICE, COMPUTER_NAME_KEY, computer_name
+from ...hosts.computer import COMPUTER_NAME_KEY, computer_name
 from ...hosts.errors import Unreadable
 from ...hosts.session import Session
 from ...wording.servers import short

@@ -26,6 +26,7 @@ from ...formats.components import (
 )
 from ...formats.host import MaintenanceFacts
 from ...formats.state_files import SavedMaintenance, ServerRecord, ServiceEntry
+from ...formats.states import AUTOMATIC_BUT_STOPPED
 from ...hosts.computer import computer_name
 from ...hosts.errors import Refused, Unreadable
 from ...hosts.failover import UP, FailoverCluster
@@ -163,7 +164,7 @@ def _has_left_transport_stopped(session: Session, state_file: SavedMaintenance, 
         if any(_has_restriction(key, MAINTENANCE_REQUESTER) for key in keys.values()):
             return False
         service = session.services([TRANSPORT_SERVICE]).get(TRANSPORT_SERVICE)
-        return service is not None and (service.state, service.start_type) == ("stopped", "auto")
+        return service is not None and (service.start_type, service.state) == AUTOMATIC_BUT_STOPPED
     return False
 
 

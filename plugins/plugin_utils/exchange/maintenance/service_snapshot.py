@@ -20,9 +20,9 @@ from dataclasses import dataclass
 from functools import cached_property, partial
 from typing import Final, TypeGuard
 
+from ...formats.host import CLUSTER_SERVICE
 from ...formats.state_files import SavedService, ServiceEntry
 from ...formats.states import ACTIVE_STATES, START_TYPES, STARTED_STATES
-from ...hosts.computer import CLUSTER_SERVICE
 from ...hosts.console.commands import LINE_LIMIT, command, quote
 from ...hosts.console.service_control import WORDS
 from ...hosts.errors import WaitTimeout

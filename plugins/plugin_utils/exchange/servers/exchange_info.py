@@ -11,7 +11,7 @@ from collections.abc import Mapping
 from functools import cache
 from typing import NotRequired, TypedDict
 
-from ...formats.host import Exchange, no_exchange
+from ...formats.host import CLUSTER_SERVICE, Exchange, no_exchange
 from ...hosts import pending_renames
 from ...hosts.computer import COMPUTER_NAME_KEY
 from ...hosts.console.machine import BOOT_TIME
@@ -50,7 +50,6 @@ SITE_KEY = r"HKLM\SYSTEM\CurrentControlSet\Services\Netlogon\Parameters"
 Microsoft's reference of the registry]."""
 SUITE_KEY = r"HKLM\SOFTWARE\Microsoft\SmallBusinessServer"
 """Key of Small Business Server; its ServicePackNumber is [V] for 2003 (a team blog), [R] for 2000."""
-CLUSTER_SERVICE = "ClusSvc"
 REBOOT_KEY = r"HKLM\SOFTWARE\Microsoft\Windows\CurrentVersion\Component Based Servicing\RebootPending"
 """Key that exists while an update of a modern Windows waits for a restart [V]."""
 UPDATE_REBOOT_KEY = r"HKLM\SOFTWARE\Microsoft\Windows\CurrentVersion\WindowsUpdate\Auto Update\RebootRequired"

@@ -12,14 +12,14 @@ from collections.abc import Collection, Iterable, Mapping
 from contextlib import suppress
 from typing import Final
 
-from ...formats.host import ServiceFacts
+from ...formats.host import CLUSTER_SERVICE, ServiceFacts
 from ...formats.state_files import SavedHealth
 from ...formats.states import INACTIVE_STATES, StartType
 from ...hosts.errors import Unreadable
 from ...hosts.process_names import running_on
 from ...hosts.session import Session
 from ...updates.service_rules import ServerServices
-from ...updates.serving import CLUSTER_SERVICE, MAIL_SERVICES
+from ...updates.serving import MAIL_SERVICES
 from ...wording.names import is_among
 from ..maintenance import incomplete_recovery
 from ..maintenance.restore_services import SERVICE_ERRORS

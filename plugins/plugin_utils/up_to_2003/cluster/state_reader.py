@@ -11,8 +11,8 @@ from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
 
 from ...formats.cluster import Hold
+from ...formats.host import CLUSTER_SERVICE
 from ...hosts.caller import Expected
-from ...hosts.computer import CLUSTER_SERVICE
 from ...hosts.console.commands import command, quote
 from ...hosts.errors import NotAnswering, Refused, Unreadable
 from ...hosts.session import Output, Session

@@ -7,9 +7,11 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from ...formats.host import CLUSTER_SERVICE
+from ...formats.states import AUTOMATIC_BUT_STOPPED
 from ...gates import modern_exchange
 from ...gates.model import FAILED, WARNING, Finding, View
-from ...updates.serving import CLUSTER_SERVICE, STORE, command_to_enable, is_back_end_without_store, unchecked_services
+from ...updates.serving import STORE, command_to_enable, is_back_end_without_store, unchecked_services
 
 
 def services_enabled(view: View) -> Iterator[Finding]:
@@ -29,7 +31,7 @@ def _check_server(view: View, host: str) -> Iterator[Finding]:
     stopped = [
         name
         for name, service in facts["exchange"]["services"].items()
-        if (service.get("start_type"), service.get("state")) == ("auto", "stopped") and name not in left_out
+        if (service.get("start_type"), service.get("state")) == AUTOMATIC_BUT_STOPPED and name not in left_out
     ]
     if is_back_end_without_store(facts) and STORE not in left_out:
         remedy = (

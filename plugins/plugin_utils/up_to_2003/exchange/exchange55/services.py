@@ -19,6 +19,7 @@ from fnmatch import fnmatchcase
 from ....exchange.maintenance.restore_services import SERVICE_ERRORS, restore_after_error, restore_each
 from ....exchange.servers.exchange_info import exchange_services
 from ....exchange.state_files.json_files import path_of, remove_json, write_json
+from ....formats.host import CLUSTER_SERVICE
 from ....formats.results import RestoredServices, ServiceChanges
 from ....formats.state_files import SavedService
 from ....formats.states import ACTIVE_STATES, ServiceState
@@ -198,7 +199,7 @@ def current_states(session: Session, names: Iterable[str]) -> dict[str, ServiceS
 
 def check_not_clustered(session: Session) -> None:
     """Raise Refused on a cluster node, where the Cluster service starts and stops Exchange."""
-    service = session.services(["ClusSvc"]).get("ClusSvc")
+    service = session.services([CLUSTER_SERVICE]).get(CLUSTER_SERVICE)
     if service is not None and service.state != "stopped":
         raise Refused(
             f"{session.host} is a cluster node: the Exchange services are cluster resources, and a service that is"

@@ -19,13 +19,13 @@ from ....exchange.installer.outcome import has_update
 from ....exchange.servers.exchange_info import read_version_facts
 from ....formats.cluster import STAY_ONLINE_TYPES, ClusterFacts, ServerEvent
 from ....formats.cluster_node import NodeReport
-from ....formats.host import Exchange
+from ....formats.host import CLUSTER_SERVICE, Exchange
 from ....formats.incoming import read_as
 from ....formats.results import GroupResult, ObjectState
 from ....formats.states import STABLE_STATES
 from ....formats.update import Update
 from ....hosts.caller import Expected
-from ....hosts.computer import CLUSTER_SERVICE, computer_name
+from ....hosts.computer import computer_name
 from ....hosts.errors import CommandFailed, HostError, Refused
 from ....hosts.jobs import Job
 from ....hosts.process_names import running_on

@@ -16,8 +16,9 @@ from typing import Any
 from ....exchange.installer.install import InstallOutcome, install
 from ....exchange.installer.virtual_server_troubles import explain_failures
 from ....formats.cluster import ServerEvent
+from ....formats.host import CLUSTER_SERVICE
 from ....formats.update import Update
-from ....hosts.computer import CLUSTER_SERVICE, computer_name
+from ....hosts.computer import computer_name
 from ....hosts.errors import ConnectionLost, HostError, Unreachable, WaitTimeout
 from ....hosts.session import Session
 from ...cluster import operations
