@@ -1069,4 +1069,4 @@ releases:
       - summary.yml
       - switchover-retry.yml
       - test-commands.yml
-    release_date: '2026-12-30'
+    release_date: '2026-12-31'
