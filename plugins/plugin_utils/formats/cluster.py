@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from typing import NotRequired, TypedDict
 
-from .states import ClusterServiceState
+from .states import ClusterServiceState, GroupState, NodeState, ResourceState
 
 STAY_ONLINE_TYPES = ("IP Address", "Network Name", "Physical Disk")
 """Types of resources that stay online while a virtual server is upgraded [V, KB 328839]. All other resources in its
@@ -18,8 +18,7 @@ class NodeFacts(TypedDict):
     """A node."""
 
     id: NotRequired[int]
-    state: str
-    """up, down, paused, joining or unknown."""
+    state: NodeState
 
 
 class Hold(TypedDict):
@@ -33,7 +32,7 @@ class GroupFacts(TypedDict):
     """A cluster group."""
 
     owner: str
-    state: str
+    state: GroupState
     preferred_owners: list[str]
     possible_owners: list[str]
     """The nodes that may own all of its resources."""
@@ -51,7 +50,7 @@ class ResourceFacts(TypedDict):
 
     group: str
     owner: NotRequired[str]
-    state: str
+    state: ResourceState
     type: NotRequired[str]
     possible_owners: list[str]
     depends_on: list[str]

@@ -45,6 +45,20 @@ AUTOMATIC_BUT_STOPPED: tuple[StartType, ServiceState] = ("auto", "stopped")
 StartSetting = StartType | Literal["delayed"]
 """What a service can be set to. Windows reports a delayed one as automatic."""
 
+NodeState = Literal["up", "down", "paused", "joining", "unknown"]
+GroupState = Literal["online", "offline", "failed", "partially_online", "pending", "unknown"]
+ResourceState = Literal[
+    "online",
+    "offline",
+    "failed",
+    "online_pending",
+    "offline_pending",
+    "pending",
+    "initializing",
+    "inherited",
+    "unknown",
+]
+
 ServerRole = Literal["mailbox", "client_access", "edge", "tools"]
 """Since Exchange 2013. ``tools`` is a computer with only the management tools."""
 

@@ -11,7 +11,7 @@ from typing import NotRequired, TypedDict
 
 from ...formats.cluster import ClusterFacts, GroupFacts, Hold, NodeFacts, ResourceFacts, ServerEvent
 from ...formats.incoming import read_as
-from ...formats.states import ClusterServiceState
+from ...formats.states import ClusterServiceState, GroupState, NodeState, ResourceState
 from ...wording.servers import same_server
 from .configuration import INFORMATION_STORE, Configuration
 from .state_words import StateWords
@@ -50,7 +50,7 @@ class Node:
     """A node: its number in the cluster and its state (up, down, paused, joining, unknown)."""
 
     id: int
-    state: str
+    state: NodeState
 
 
 @dataclass(frozen=True)
@@ -58,7 +58,7 @@ class Group:
     """A cluster group: its current owner, its state and its configuration."""
 
     owner: str
-    state: str
+    state: GroupState
     preferred_owners: list[str]
     possible_owners: list[str]
     virtual_server: bool
@@ -76,7 +76,7 @@ class Resource:
 
     group: str
     owner: str
-    state: str
+    state: ResourceState
     type: str
     possible_owners: list[str]
     depends_on: list[str]
@@ -146,7 +146,7 @@ class ClusterState:
     @property
     def unknown(self) -> list[str]:
         """Nodes, groups and resources whose state is unknown."""
-        states = [(name, node.state) for name, node in self.nodes.items()]
+        states: list[tuple[str, str]] = [(name, node.state) for name, node in self.nodes.items()]
         states += [(name, group.state) for name, group in self.groups.items()]
         states += [(name, resource.state) for name, resource in self.resources.items()]
         return [name for name, state in states if state == "unknown"]

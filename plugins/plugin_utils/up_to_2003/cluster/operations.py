@@ -18,6 +18,7 @@ from contextlib import contextmanager
 from functools import partial
 
 from ...formats.cluster import STAY_ONLINE_TYPES, ServerEvent
+from ...formats.states import GroupState, ResourceState
 from ...hosts.caller import Expected
 from ...hosts.console.commands import command, quote, switch
 from ...hosts.errors import CommandFailed, HostError, Refused, WaitTimeout
@@ -357,7 +358,7 @@ def _read_settled_group(
         name = state.find_group(group)
         if name is None:
             raise Refused(f"the cluster has no group {group}", remedy=f"Its groups are {', '.join(state.groups)}.")
-        states = {name: state.groups[name].state}
+        states: dict[str, GroupState | ResourceState] = {name: state.groups[name].state}
         states |= {member: resource.state for member, resource in state.resources_of(name).items()}
         undecided = [member for member, member_state in states.items() if member_state in UNDECIDED_STATES]
         if not undecided:

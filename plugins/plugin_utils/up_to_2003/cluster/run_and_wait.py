@@ -9,6 +9,7 @@ from __future__ import annotations
 import math
 from collections.abc import Callable, Hashable
 from dataclasses import dataclass
+from typing import Literal
 
 from ...hosts.console.commands import switch
 from ...hosts.errors import CommandFailed, ConnectionLost, NotAnswering, Unreachable, WaitTimeout
@@ -35,8 +36,8 @@ TRANSIENT_ERRORS: tuple[type[Exception], ...] = (NotAnswering, InconsistentReadi
 class Reading:
     """Result of one reading."""
 
-    verdict: str
-    """``done``, ``pending``, ``unchanged`` (as before the command) or ``bad``."""
+    verdict: Literal["done", "pending", "unchanged", "bad"]
+    """``unchanged``: as before the command."""
     snapshot: Hashable
     """What has to be equal in two readings for them to count as the same."""
     detail: str

@@ -12,6 +12,7 @@ from dataclasses import replace
 
 from ...formats.cluster import Hold
 from ...formats.host import CLUSTER_SERVICE
+from ...formats.states import GroupState
 from ...hosts.caller import Expected
 from ...hosts.console.commands import command, quote
 from ...hosts.errors import NotAnswering, Refused, Unreadable
@@ -114,7 +115,7 @@ def refresh_states(session: Session, state: ClusterState) -> ClusterState:
     )
 
 
-def read_group_status(session: Session, name: str, words: StateWords | None = None) -> tuple[str, str]:
+def read_group_status(session: Session, name: str, words: StateWords | None = None) -> tuple[str, GroupState]:
     """Return owner and state of one group. The state is ``unknown`` if its word is.
 
     ``words``: the state words learnt by an earlier ``read_cluster`` (``ClusterState.words``).

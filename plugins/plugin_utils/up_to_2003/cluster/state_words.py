@@ -11,7 +11,9 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from functools import cache
 from pathlib import Path
+from typing import cast
 
+from ...formats.states import GroupState, NodeState, ResourceState
 from ...formats.tables import read_table
 
 UNKNOWN = "unknown"
@@ -58,17 +60,17 @@ class StateWords:
                 return state
         return UNKNOWN
 
-    def node(self, word: str) -> str:
+    def node(self, word: str) -> NodeState:
         """Return the state of a node."""
-        return self.meaning("node", word)
+        return cast("NodeState", self.meaning("node", word))
 
-    def group(self, word: str) -> str:
+    def group(self, word: str) -> GroupState:
         """Return the state of a group."""
-        return self.meaning("group", word)
+        return cast("GroupState", self.meaning("group", word))
 
-    def resource(self, word: str) -> str:
+    def resource(self, word: str) -> ResourceState:
         """Return the state of a resource."""
-        return self.meaning("resource", word)
+        return cast("ResourceState", self.meaning("resource", word))
 
 
 def learn_words(quorum_word: str, owner_word: str, group_words: set[str]) -> StateWords:

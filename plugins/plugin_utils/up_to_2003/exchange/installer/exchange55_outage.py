@@ -17,6 +17,7 @@ from ....exchange.installer.install import InstallOutcome, install
 from ....exchange.installer.virtual_server_troubles import explain_failures
 from ....formats.cluster import ServerEvent
 from ....formats.host import CLUSTER_SERVICE
+from ....formats.states import ResourceState
 from ....formats.update import Update
 from ....hosts.computer import computer_name
 from ....hosts.errors import ConnectionLost, HostError, Unreachable, WaitTimeout
@@ -125,7 +126,7 @@ def outage_to_watch(session: Session) -> Outage | None:
 
 def _wait_until_online(session: Session, outage: Outage, timeout: float) -> bool:
     """Wait while the group's state is transient, and return whether it is online in the end. ``timeout``: seconds."""
-    last_states: dict[str, str] | None = None
+    last_states: dict[str, ResourceState] | None = None
     equal_readings = 0
 
     def poll() -> bool | None:
