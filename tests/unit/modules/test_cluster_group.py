@@ -1,0 +1,120 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The module cluster_group, from its options to the command that a node of the lab gets."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+
+from ansible_collections.mailops.exchange.plugins.action.cluster_group import ActionModule
+from ansible_collections.mailops.exchange.tests.unit.action.runner import run
+from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import CLUSTER, LabSession, world_of
+
+
+@pytest.fixture
+def node() -> LabSession:
+    """Return the node N1 of an Exchange 2003 cluster. It has the quorum and the virtual server EVS1."""
+    return LabSession(world_of(CLUSTER), "n1")
+
+
+def cluster_group(node: LabSession, /, *, check_mode: bool = False, **options: Any) -> dict[str, Any]:
+    return run(ActionModule, options, node, check=check_mode)
+
+
+def evs1(node: LabSession) -> dict[str, str]:
+    """Return where the virtual server really is, and its state."""
+    group = node.world.clusters["mail"].groups["EVS1"]
+    return {"owner": group.owner, "state": group.state}
+
+
+def commands(node: LabSession) -> list[str]:
+    """Return the commands that have changed the cluster, without their timeouts."""
+    return [line.partition(" /wait:")[0] for line in node.changes]
+
+
+def test_move(node: LabSession) -> None:
+    result = cluster_group(node, name="EVS1", node="N2")
+
+    assert commands(node) == ['cluster group "EVS1" /moveto:"N2"']
+    assert result["changed"]
+    assert result["before"] == {"owner": "N1", "state": "online"}
+    assert result["after"] == evs1(node) == {"owner": "N2", "state": "online"}
+    assert result["msg"] == "EVS1 is on N2 and online."
+
+
+def test_offline_includes_the_address_and_the_disk(node: LabSession) -> None:
+    result = cluster_group(node, name="EVS1", state="offline")
+
+    assert result["changed"]
+    assert evs1(node) == {"owner": "N1", "state": "offline"}
+
+
+def test_online(node: LabSession) -> None:
+    cluster_group(node, name="EVS1", state="offline")
+
+    result = cluster_group(node, name="EVS1", state="online")
+
+    assert commands(node)[-1] == 'cluster group "EVS1" /on'
+    assert result["changed"]
+    assert evs1(node) == {"owner": "N1", "state": "online"}
+
+
+@pytest.mark.parametrize("options", [{"node": "N2"}, {"state": "offline"}, {"state": "online"}], ids=str)
+def test_a_second_run_changes_nothing(node: LabSession, options: dict[str, str]) -> None:
+    cluster_group(node, name="EVS1", **options)
+    first_commands = commands(node)
+
+    result = cluster_group(node, name="EVS1", **options)
+
+    assert not result["failed"]
+    assert not result["changed"]
+    assert commands(node) == first_commands
+
+
+@pytest.mark.parametrize("options", [{"node": "N2"}, {"node": "n2.contoso.example"}, {"state": "offline"}], ids=str)
+def test_check_mode_predicts_the_change(node: LabSession, options: dict[str, str]) -> None:
+    predicted = cluster_group(node, name="EVS1", **options, check_mode=True)
+
+    assert predicted["changed"]
+    assert commands(node) == []
+    cluster_group(node, name="EVS1", **options)
+    assert predicted["after"] == evs1(node)
+
+
+@pytest.mark.parametrize(
+    ("options", "message"),
+    [
+        ({"name": "EVS1"}, "one of the following is required"),
+        ({"name": "EVS1", "node": "N2", "state": "online"}, "mutually exclusive"),
+        ({"name": "EVS1", "node": "N9"}, "no node N9"),
+        ({"name": "EVS9", "node": "N2"}, "no group EVS9"),
+        ({"name": "Cluster Group", "state": "offline"}, "holds the quorum resource"),
+    ],
+)
+def test_refused_before_any_change(node: LabSession, options: dict[str, str], message: str) -> None:
+    result = cluster_group(node, **options)
+
+    assert result["failed"]
+    assert message in result["msg"]
+    assert commands(node) == []
+
+
+def test_the_timeout_ends_the_wait(node: LabSession) -> None:
+    result = cluster_group(node, name="EVS1", node="N2", timeout=5)
+
+    assert result["failed"]
+    assert "moving EVS1 from N1 to N2" in result["msg"]
+
+
+def test_event_1025_is_explained() -> None:
+    node = LabSession(world_of(CLUSTER), "n2")
+    node.world.hosts["n2"].reinstall_needed = True
+
+    result = cluster_group(node, name="EVS1", node="N2")
+
+    assert result["failed"]
+    assert result["trouble"]["id"] == "evicted_node"
+    assert "Reinstall" in result["remedy"]
