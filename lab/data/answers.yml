@@ -110,7 +110,7 @@ ldap:
   distinguishedName, dNSHostName, dnsHostName, domainControllerFunctionality, domainFunctionality, dsServiceName,
   forestFunctionality, fSMORoleOwner, highestCommittedUSN, homeMDB, isGlobalCatalogReady, isSynchronized, legacyExchangeDN,
   mailNickname, memberOf, msExchCurrentServerRoles, msExchEDBFile, msExchMDBAvailabilityGroupLink,
-  msExchOwningServer, msExchRecipientTypeDetails,
+  msExchEDBOffline, msExchOrigMDB, msExchOwningServer, msExchRecipientTypeDetails,
   msExchServerSite, msExchSmtpQueueDirectory, name, namingContexts, networkAddress, objectCategory, objectClass,
   objectVersion, operatingSystem, rangeUpper, rootDomainNamingContext, sAMAccountName, schemaNamingContext,
   serialNumber, serverName, serverReference, serverRole, supportedCapabilities, supportedControl,

@@ -23,6 +23,8 @@ from .replay_book import Book
 
 _SCOPES = {SearchScope.BASE: "base", SearchScope.ONE_LEVEL: "one", SearchScope.SUBTREE: "subtree"}
 _NO_SUCH_OBJECT = 32
+_LATER_OF_STORES = {"objectclass", "msexchedboffline", "msexchorigmdb"}
+"""What earlier releases did not ask of a store."""
 
 
 class ReplayedDirectory(LdapServer):
@@ -64,9 +66,12 @@ class ReplayedDirectory(LdapServer):
     def _find(
         self, base: str, scope: SearchScope, condition: sansldap.LDAPFilter, wanted: list[str]
     ) -> Mapping[str, Any] | None:
-        asked = (base.casefold(), _SCOPES.get(scope), {name.casefold() for name in wanted})
+        names = {name.casefold() for name in wanted}
+        asked = (base.casefold(), _SCOPES.get(scope), names)
         for entry in self.book.searches:
             attributes = {str(name).casefold() for name in entry.get("attributes") or []}
+            if "msexchedbfile" in attributes:
+                attributes |= _LATER_OF_STORES & names
             if (str(entry.get("base") or "").casefold(), entry.get("scope"), attributes) == asked and (
                 sansldap.LDAPFilter.from_string(str(entry["search"])) == condition
             ):

@@ -403,8 +403,8 @@ directory:
           type: str
           returned: always
         databases:
-          description: The server's databases, with C(name) and C(file). Null if Active Directory does not list them
-            (Exchange 5.5).
+          description: The server's databases, with C(name), C(file), C(storage_group), and the flags C(public),
+            C(recovery) and C(mount_at_startup). Null if Active Directory does not list them (Exchange 5.5).
           type: list
           elements: dict
           returned: always
@@ -433,6 +433,10 @@ directory:
         databases:
           - name: Mailbox Store (EVS1)
             file: 'M:\exchsrvr\mdbdata\priv1.edb'
+            storage_group: First Storage Group
+            public: false
+            recovery: false
+            mount_at_startup: true
         queues:
           - 'M:\exchsrvr\mailroot\vsi 1\queue'
 """

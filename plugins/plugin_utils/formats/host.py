@@ -637,6 +637,20 @@ class HostFacts(TypedDict):
     """What ``setup_trial`` has tried on the host: the logon of the setup account, and access to the packages."""
 
 
+class DirectoryStore(TypedDict, total=False):
+    """A database of Exchange 2000 or 2003 as Active Directory shows it."""
+
+    name: str
+    file: str
+    storage_group: str
+    public: bool
+    """True for a public folder store."""
+    recovery: bool
+    """True in a recovery storage group."""
+    mount_at_startup: bool
+    """False if "Do not mount this store at start-up" is selected."""
+
+
 class DirectoryServer(TypedDict):
     """A server as Active Directory shows it."""
 
@@ -656,8 +670,8 @@ class DirectoryServer(TypedDict):
     administrative_group: str | None
     elsewhere: NotRequired[str]
     """Its full name, if that is outside of the forest's domains and no computer account confirms it."""
-    databases: NotRequired[list[dict[str, str]] | None]
-    """Only from ``directory_info``: each ``name`` and ``file``, or None if the directory does not list them."""
+    databases: NotRequired[list[DirectoryStore] | None]
+    """Only from ``directory_info``. None if the directory does not list them."""
     queues: NotRequired[list[str]]
     """With ``databases``: the folders of its SMTP queues."""
 

@@ -393,12 +393,30 @@ def test_databases_are_listed_under_their_server() -> None:
             {"name": ["without an owner"], "msexchedbfile": ["D:\\mdbdata\\lost.edb"]},
         ]
     )
+    usual = {"storage_group": "", "public": False, "recovery": False, "mount_at_startup": True}
     assert found == {
         "MBX1": [
-            {"name": "Archive", "file": "D:\\mdbdata\\arc.edb"},
-            {"name": "Mailbox Store", "file": "D:\\mdbdata\\priv1.edb"},
+            {"name": "Archive", "file": "D:\\mdbdata\\arc.edb", **usual},
+            {"name": "Mailbox Store", "file": "D:\\mdbdata\\priv1.edb", **usual},
         ]
     }
+
+
+@pytest.mark.parametrize(
+    ("attributes", "expected"),
+    [
+        ({"dn": ["CN=Sales,CN=North\\, East,CN=InformationStore,CN=MBX1"]}, {"storage_group": "North, East"}),
+        ({"objectclass": ["top", "msExchMDB", "msExchPublicMDB"]}, {"public": True}),
+        ({"objectclass": ["top", "msExchMDB", "msExchPrivateMDB"]}, {"public": False}),
+        ({"msexchorigmdb": ["CN=Sales,CN=First Storage Group"]}, {"recovery": True}),
+        ({"msexchedboffline": ["TRUE"]}, {"mount_at_startup": False}),
+        ({"msexchedboffline": ["FALSE"]}, {"mount_at_startup": True}),
+    ],
+)
+def test_a_store_has_its_group_and_its_flags(attributes: dict[str, list[str]], expected: dict[str, object]) -> None:
+    entry = {"name": ["Sales"], "msexchowningserver": ["CN=MBX1"], "msexchedbfile": ["D:\\sales.edb"], **attributes}
+    (store,) = describe_databases([entry])["MBX1"]
+    assert expected.items() <= store.items()
 
 
 @pytest.mark.parametrize(

@@ -88,7 +88,8 @@ words:
     mdbdata medium memberOf Members Message Messaging Microsoft Mitigation Mode more MS ms-Exch-Schema-Version-Pt
     MSADC MSCluster_Node MSComplianceAudit MSCS MSExchangeCalCon MSExchangeDS MSExchangeEdgeCredential MSExchangeES
     MSExchangeIMC MSExchangeKMS MSExchangeMCA MSExchangeMGMT MSExchangeMTA MSExchangeSA MSExchangeSRS
-    msExchCurrentServerRoles msExchEDBFile msExchExchangeServer msExchMDBAvailabilityGroupLink
+    MSExchangeCCMC MSExchangeCoCo MSExchangeCONF MSExchangeGWRtr LME-GWISE LME-NOTES
+    msExchCurrentServerRoles msExchEDBFile msExchEDBOffline msExchOrigMDB msExchExchangeServer msExchMDBAvailabilityGroupLink
     msExchMessageDeliveryConfig msExchOrganizationContainer msExchOwningServer msExchPrivateMDB msExchPublicMDB
     mailNickname msExchRecipientTypeDetails Blob Certificates SystemCertificates Connector
     msExchServerSite msExchSmtpQueueDirectory msExchSystemObjectsContainer msExchUce MSExConfMCU MSExConfMgmt msi

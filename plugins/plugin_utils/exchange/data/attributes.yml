@@ -36,7 +36,12 @@ msExchMDB:
   name: text~
   cn: text~
   msExchOwningServer: text~
+  objectClass: texts~
   msExchEDBFile: text~
+  # True if "Do not mount this store at start-up" is selected [V, Exchange Server Analyzer].
+  msExchEDBOffline: flag~
+  # Only on the databases of a recovery storage group [V, TechNet bb124938].
+  msExchOrigMDB: text~
   msExchSmtpQueueDirectory: text~
 msExchMessageDeliveryConfig:
   # Only if it was requested, and there is any.

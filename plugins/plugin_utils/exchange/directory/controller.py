@@ -14,7 +14,7 @@ from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Self, TypeVar
 
-from ...formats.host import DirectoryServer
+from ...formats.host import DirectoryServer, DirectoryStore
 from ...hosts import libraries
 from ...hosts.accounts import principal
 from ...hosts.addresses import split
@@ -63,7 +63,7 @@ except ImportError as import_error:
 
 RETRYABLE_ERRORS = (ConnectionBroken, ServerBusy)
 """Errors after which the same request may succeed on a new connection."""
-# V: gscales' scripts and ExBPA. Front-end: `serverRole` is 1 (V: Exchange's own code tests it).
+# V: gscales' scripts and ExBPA. U: `serverRole` is 1 on a front-end. The setting front_end overrides that.
 SERVER_FILTER = "(objectCategory=msExchExchangeServer)"
 T = TypeVar("T")
 ATTRIBUTES = (
@@ -80,7 +80,16 @@ ATTRIBUTES = (
 # V: scripts of that time that list databases with their files. On 5.5 there are none in Active Directory.
 # V: KB 321757 (the object of an SMTP virtual server), Exchange Server Analyzer (the attribute with its queue's folder).
 DATABASE_FILTER = "(|(objectClass=msExchPrivateMDB)(objectClass=msExchPublicMDB)(msExchSmtpQueueDirectory=*))"
-DATABASE_ATTRIBUTES = ("name", "cn", "msExchEDBFile", "msExchOwningServer", "msExchSmtpQueueDirectory")
+DATABASE_ATTRIBUTES = (
+    "name",
+    "cn",
+    "objectClass",
+    "msExchEDBFile",
+    "msExchEDBOffline",
+    "msExchOrigMDB",
+    "msExchOwningServer",
+    "msExchSmtpQueueDirectory",
+)
 # V: Exchange 2003 SDK (classes and the object's place). Message Delivery holds the object, one in each organisation.
 DELIVERY_FILTER = "(|(objectClass=msExchMessageDeliveryConfig)(objectClass=msExchUce))"
 # V: Exchange Server Analyzer: CN=Active Directory Connector (<server>),CN=Exchange Settings,CN=<server>,CN=Servers,...
@@ -182,14 +191,13 @@ class Directory:
         """
         return self._with_connection(lambda connection: describe_servers(self._search(connection)))
 
-    def storage(self) -> tuple[dict[str, list[dict[str, str]]], dict[str, list[str]]]:
+    def storage(self) -> tuple[dict[str, list[DirectoryStore]], dict[str, list[str]]]:
         """Return where Exchange 2000 and 2003 keep mail, by the server's name in capitals. Raises DirectoryError.
 
-        The first result has databases (``name`` and ``file``), the second one folders of queues. Servers without any
-        are missing.
+        The first result has databases, the second one folders of queues. Servers without any are missing.
         """
 
-        def read(connection: LdapConnection) -> tuple[dict[str, list[dict[str, str]]], dict[str, list[str]]]:
+        def read(connection: LdapConnection) -> tuple[dict[str, list[DirectoryStore]], dict[str, list[str]]]:
             entries = self._search(connection, DATABASE_FILTER, DATABASE_ATTRIBUTES)
             return describe_databases(entries), describe_queues(entries)
 

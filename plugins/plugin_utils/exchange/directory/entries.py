@@ -9,9 +9,10 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Mapping
 
-from ...formats.host import DirectoryServer
+from ...formats.host import DirectoryServer, DirectoryStore
 from ...formats.states import ServerRole
 from ...formats.update import Update
+from ...wording.names import is_among
 from ..catalogue.builds import parse_build, parse_serial
 from ..catalogue.directory_levels import cumulative_update_key
 from ..catalogue.modern_exchange import build_of_serial, product_and_cu
@@ -158,19 +159,31 @@ def _dns_name(addresses: Iterable[str]) -> str | None:
     return None
 
 
-def describe_databases(entries: Iterable[Mapping[str, list[str]]]) -> dict[str, list[dict[str, str]]]:
+def describe_databases(entries: Iterable[Mapping[str, list[str]]]) -> dict[str, list[DirectoryStore]]:
     """Return the databases as ``Directory.storage`` does, from their entries."""
-    databases: dict[str, list[dict[str, str]]] = {}
+    databases: dict[str, list[DirectoryStore]] = {}
     for attributes in entries:
         entry = Entry("msExchMDB", attributes)
         owner = entry.value("msExchOwningServer")
         file = entry.value("msExchEDBFile")
-        name = entry.value("name") or entry.value("cn", "")
         if owner and file:
             # The owner is a distinguished name, CN=MBX1,CN=Servers,... The name of a computer needs no escapes.
             server = owner.partition(",")[0].partition("=")[2].strip().upper()
-            databases.setdefault(server, []).append({"name": name, "file": file})
+            databases.setdefault(server, []).append(_describe_store(entry, file))
     return {server: sorted(rows, key=lambda row: row["file"]) for server, rows in databases.items()}
+
+
+def _describe_store(entry: Entry, file: str) -> DirectoryStore:
+    """Return a store from its entry, whose name is ``CN=<store>,CN=<storage group>,CN=InformationStore,...``."""
+    names = names_in_dn(entry.dn)
+    return {
+        "name": entry.value("name") or entry.value("cn", ""),
+        "file": file,
+        "storage_group": names[1] if len(names) > 1 else "",
+        "public": is_among("msExchPublicMDB", entry.value("objectClass", ())),
+        "recovery": bool(entry.value("msExchOrigMDB")),
+        "mount_at_startup": not entry.value("msExchEDBOffline"),
+    }
 
 
 def describe_queues(entries: Iterable[Mapping[str, list[str]]]) -> dict[str, list[str]]:
