@@ -141,7 +141,9 @@ class Update(_From):  # pylint: disable=inherit-non-class
     exit_codes: dict[int, ExitCode]
     extract: str | None
     command: str | None
-    """None if an operator has to run the installer."""
+    """None if an operator has to run the installer, unless there is an ``answer_file``."""
+    answer_file: NotRequired[str | None]
+    """Path on the control node of the answers with which a service pack's update.exe runs unattended."""
     restart: str
     """asked (only if the installer asks for it), always or never."""
     minutes: int

@@ -139,7 +139,8 @@ def _read_id(file: CatalogueFile, written: str, known: tuple[str, ...], *, new: 
 
 def _read_entry(file: CatalogueFile, key: str, written: Mapping[Any, Any]) -> dict[str, Any]:
     """Return an entry with its keys and values in their normal spelling."""
-    entry = _rename_keys(file, key, written, (*REQUIRED_KEYS, *DEFAULTS, *TASK_FILES), package_keys=PACKAGE_DEFAULTS)
+    known_keys = (*REQUIRED_KEYS, *DEFAULTS, *TASK_FILES, "answer_file")
+    entry = _rename_keys(file, key, written, known_keys, package_keys=PACKAGE_DEFAULTS)
     for name, keys in (("package", PACKAGE_DEFAULTS), ("log", LOG_DEFAULTS), ("result", RESULT_KEYS)):
         if isinstance(entry.get(name), dict):
             entry[name] = _rename_keys(file, f"{key}.{name}", entry[name], tuple(keys))
@@ -162,6 +163,8 @@ def _read_entry(file: CatalogueFile, key: str, written: Mapping[Any, Any]) -> di
             name: _read_article(value) if name == "hotfix" else _read_number(value)
             for name, value in entry["result"].items()
         }
+    if entry.get("answer_file"):
+        entry["answer_file"] = _convert(file, f"{key}.answer_file", _read_path, entry["answer_file"])
     package = entry.get("package")
     if isinstance(package, dict):
         for name, read_value in (("size", _read_size), ("sha256", _read_hash), ("path", _read_path)):
@@ -314,6 +317,17 @@ def with_task_file(
     return complete
 
 
+def locate_answer_file(file: CatalogueFile, path: str, folders: Folders) -> str:
+    """Return the full path of an answer file. A missing one is expected next to the catalogue file.
+
+    Only the preflight check ``package`` refuses that, because it knows whether a server still needs the file.
+    """
+    try:
+        return find(path, "it", _with_folder_of(file, folders))
+    except Refused:
+        return str(Path(file.path).absolute().parent / path)
+
+
 def refers_to_missing_file(update: Update) -> bool:
     """Return whether a package, the file with its hash or a task file is given by a path that does not exist."""
     files = [Path(str(file)) for file in map(update.get, TASK_FILES) if file]
@@ -335,6 +349,7 @@ def _is_hash_file(digest: str) -> bool:
 __all__ = [
     "CatalogueFile",
     "listed_hash",
+    "locate_answer_file",
     "read",
     "refers_to_missing_file",
     "suggest_key",

@@ -190,6 +190,8 @@ def check(key: str, update: dict[str, Any]) -> None:
         require(_is_text_or_null(update[name]), name, "a command line or null is expected")
         if update[name]:
             _check_placeholders(f"{key}.{name}", update[name], PLACEHOLDERS)
+    if update.get("answer_file") is not None:
+        _check_answer_file(key, update)
     codes: Any = update.get("exit_codes")
     require(isinstance(codes, dict) and bool(codes), "exit_codes", "a mapping of exit codes is expected")
     for code, meaning in codes.items():
@@ -212,6 +214,25 @@ def check(key: str, update: dict[str, Any]) -> None:
         isinstance(note, dict) and set(note) == {"about", "sureness", "source"} for note in notes
     )
     require(is_valid, "notes", "a list of about, sureness and source is expected")
+
+
+def _check_answer_file(key: str, update: dict[str, Any]) -> None:
+    """Validate the path of an answer file, and that the update has an update.exe to give it to."""
+    path = update["answer_file"]
+    if not _is_text_or_null(path) or is_windows_path(path):
+        raise Mistake(f"{key}.answer_file", "the path of a file on the control node is expected")
+    if not kind_of(update).is_service_pack or update["product"] not in ("2000", "2003") or update["edition"]:
+        raise Mistake(f"{key}.answer_file", "only a service pack of Exchange 2000 or 2003 takes one: null is expected")
+    package_path = update["package"]["path"]
+    if update["command"] or update["extract"] or not package_path:
+        return
+    # From anywhere else, update.exe would be copied without the files that it installs.
+    if not re.fullmatch(r"[a-z]:\\(.*\\)?update\.exe", package_path, re.IGNORECASE):
+        expected = (
+            "with answer_file and without extract, the unpacked update.exe on a drive of the server is expected, "
+            r"such as D:\sp\setup\i386\update.exe"
+        )
+        raise Mistake(f"{key}.package.path", expected)
 
 
 def _is_exit_code_entry(entry: Any) -> bool:

@@ -20,7 +20,16 @@ from ...formats.update import Update
 from ...hosts.errors import Refused
 from ...updates.kinds import has_four_part_build
 from .builds import DATA, load_data
-from .catalogue_file import CatalogueFile, listed_hash, normalise_content, read, suggest_key, with_files, with_task_file
+from .catalogue_file import (
+    CatalogueFile,
+    listed_hash,
+    locate_answer_file,
+    normalise_content,
+    read,
+    suggest_key,
+    with_files,
+    with_task_file,
+)
 from .check import (
     DEFAULTS,
     LOG_DEFAULTS,
@@ -95,6 +104,9 @@ def load(
         sources_of_path = [source for source in sources_of_key if source.has(f"{key}.package.path")]
         package_source = (sources_of_path or files_with_hash or sources_of_key)[-1]
         updates[key] = with_files(package_source, update, folders, needed=key in needed)
+        if answer_file := update.get("answer_file"):
+            named_in = next(source for source in reversed(sources_of_key) if "answer_file" in source.entries[key])
+            updates[key]["answer_file"] = locate_answer_file(named_in, answer_file, folders)
         for task in TASK_FILES:
             if update.get(task):
                 task_source = next(source for source in reversed(sources_of_key) if task in source.entries[key])

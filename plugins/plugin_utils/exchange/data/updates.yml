@@ -11,8 +11,8 @@
 # `log.path` may contain {folder}, the update's own folder on the host, {exchange}, that of Exchange 5.5, and {drive}, its drive.
 # `notes` gives the certainty of each value, and its source:
 #   V = read in the source, I = follows from verified facts, R = general knowledge, U = unsure.
-# No service pack has a command, because no unattended form is documented for any of them (Q180404 says for 5.5 that there is
-# none). So an operator runs it, or a custom command line is set.
+# No service pack has a command: 5.5 has no unattended form (Q180404), and that of later versions needs the site's `answer_file`.
+# Without one, or a custom command line, an operator runs it.
 # No hash is known here: the operator gives the SHA-256 of the downloaded file.
 
 # The task files are in the role update_tasks.
@@ -233,7 +233,7 @@ exchange2003-sp1:
     - {about: "requires, for SP2: it can stand in for SP1", sureness: R, source: no source asks for it again}
     - {about: package.file, sureness: R, source: E3SPnENG.EXE}
     - {about: extract, sureness: U, source: common form of self-extracting packages of that time}
-    - {about: "command: whether update.exe takes an answer file", sureness: U, source: TechNet cc164308 (opening only)}
+    - {about: "answer_file: update.exe /UnattendFile", sureness: V, source: "XenServer's test system, github.com/gagomes/xenrt"}
     - {about: "log.path, log.failure", sureness: V, source: "Exchange team blog 2004-04-07, geekswithblogs 2006-01-27"}
     - {about: exit_codes, sureness: R, source: no documentation of update.exe's exit codes was found}
     - {about: minutes, sureness: U, source: estimate}
