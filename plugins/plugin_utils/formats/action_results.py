@@ -185,6 +185,8 @@ class PreflightResult(Result, total=False):
     """True if no plan can be made either, because of the catalogue or of a server that was not read."""
     to_state: list[str]
     """The checks that a confirmation would pass."""
+    stated: list[str]
+    """The checks in the variable ``stated``. Advice repeats them, because a second ``stated`` replaces the first."""
     update_first: dict[str, list[str]]
     """Host -> the partners whose broken web pages hold it up, and which are still due. Missing if there are none."""
     only_statements: bool

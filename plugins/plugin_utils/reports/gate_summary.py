@@ -97,12 +97,28 @@ def outlook_lines(checks: CheckSummary, now: str) -> list[str]:
     heading = f"Preflight checks: {describe_checks(checks)}, checked {format_date(at)}."
     if not checks["closed"]:
         return [heading]
+    return [f"{heading} apply does not start until these pass:", *_finding_lines(checks["closed"])]
+
+
+def refusal_lines(record: ChangeRecord) -> list[str]:
+    """Return for the end of check mode the checks that would refuse the real run, by the names that confirm them."""
+    failed = summarise_gates([{**check, "title": check["id"]} for check in record["gates"]], None)["closed"]
+    if not failed:
+        return []
+    heading = "THE REAL RUN WOULD NOT START until these preflight checks pass:"
+    if record["problems"]:
+        # The problems above have the findings.
+        return [f"{heading} {', '.join(dict.fromkeys(row['title'] for row in failed))}."]
+    return [heading, *_finding_lines(failed)]
+
+
+def _finding_lines(rows: Sequence[dict[str, str]]) -> list[str]:
     hosts_by_finding: dict[tuple[str, str], list[str]] = {}
-    for row in checks["closed"]:
+    for row in rows:
         hosts = hosts_by_finding.setdefault((row["title"], row["observed"]), [])
         if row["host"]:
             hosts.append(row["host"])
-    lines = [f"{heading} apply does not start until these pass:"]
+    lines = []
     for (title, observed), hosts in hosts_by_finding.items():
         on_hosts = f" ({summarise_names(hosts)})" if hosts else ""
         lines.append(f"- {title}{on_hosts}: {observed}")

@@ -117,6 +117,8 @@ class Situation:
     checks_have_passed: bool = True
     to_confirm: Sequence[str] = ()
     """The preflight checks that need a confirmation."""
+    stated: Sequence[str] = ()
+    """Those that the operator has confirmed with the variable ``stated``."""
     unconfirmed_updates: Sequence[str] = ()
     """The updates for whose release notes the playbook ``ready`` misses a stored confirmation."""
     unconfirmed_backups: Sequence[str] = ()
@@ -140,6 +142,7 @@ class NextStep:
     """The servers for --limit. None keeps the current limit, and an empty list removes it."""
     variables: Mapping[str, str] = field(default_factory=dict)
     to_confirm: Sequence[str] = ()
+    """The checks whose confirmation is offered beside the command. The command itself never gains one."""
     check_mode: bool = False
     is_routine: bool = False
     """True for the next playbook of an ordinary month. Its ``lead`` is the whole heading."""
@@ -244,6 +247,19 @@ def next_step(situation: Situation) -> NextStep | None:
     if step is None or situation.playbook not in LIMITED_PLAYBOOKS or situation.cause is Cause.BEFORE_READING:
         return step
     return replace(step, preface=f"{_describe_excluded(situation)} {step.preface}".strip())
+
+
+def checks_to_offer(step: NextStep | None, situation: Situation) -> list[str]:
+    """Return the checks of the confirmation that is offered with a step, or none if it needs no further one.
+
+    They include the stated ones, because a second ``stated`` replaces the first.
+    """
+    if step is None:
+        # After a user's own playbook in check mode, the real run follows.
+        missing = situation.to_confirm if situation.check_mode else ()
+    else:
+        missing = () if step.playbook == VERIFY else step.to_confirm
+    return [*situation.stated, *missing] if missing else []
 
 
 def _choose_step(situation: Situation) -> NextStep | None:

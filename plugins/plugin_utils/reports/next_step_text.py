@@ -7,8 +7,9 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from ..wording.advice import APPLY, MAINTENANCE, PLACEHOLDER, PLAN, SAME, VERIFY, Command, for_awx, for_terminal
-from .next_step import Cause, NextStep, Situation
+from ..settings.statement_text import describe_vouching, unsigned
+from ..wording.advice import APPLY, MAINTENANCE, PLAN, SAME, VERIFY, Command, for_awx, for_terminal
+from .next_step import Cause, NextStep, Situation, checks_to_offer
 
 
 def describe(step: NextStep) -> str:
@@ -21,11 +22,20 @@ def describe(step: NextStep) -> str:
 
 def describe_for_awx(step: NextStep, situation: Situation, *, has_begun: bool) -> str:
     """Return a step as a sentence for a job of AWX. ``has_begun``: the job has begun or continued an update."""
-    return f"{step.around(_what_to_launch(step, situation, has_begun=has_begun))}."
+    if launch := _launch_with_approval(step, situation, has_begun=has_begun):
+        return f"{step.around(launch)}."
+    command = step.command
+    if step.playbook == VERIFY:
+        # It only reads, so it may have all servers.
+        command = replace(command, servers=None)
+    checks = checks_to_offer(step, situation)
+    if checks:
+        command = replace(command, variables={"stated": unsigned(checks)})
+    return " ".join([f"{step.around(for_awx(command))}.", *describe_vouching(checks)])
 
 
-def _what_to_launch(step: NextStep, situation: Situation, *, has_begun: bool) -> str:
-    """Return the launch of a template, unless only a relaunch or the workflow has the approval."""
+def _launch_with_approval(step: NextStep, situation: Situation, *, has_begun: bool) -> str:
+    """Return what to launch if the step needs an approved plan, or else an empty text."""
     if situation.cause is Cause.MUST_FINISH:
         return "launch the template apply with the same approved plan, and with a window that has already ended"
     if step.needs_new_window:
@@ -37,10 +47,4 @@ def _what_to_launch(step: NextStep, situation: Situation, *, has_begun: bool) ->
         if any(state.is_left_by_run for state in situation.states.values()):
             return "relaunch the interrupted job on all hosts, or launch the workflow"
         return "launch the workflow"
-    command = step.command
-    if step.playbook == VERIFY:
-        # It only reads, so it may have all servers.
-        command = replace(command, servers=None)
-    elif step.to_confirm:
-        command = replace(command, variables={"stated": f"{PLACEHOLDER}: {' '.join(step.to_confirm)}"})
-    return for_awx(command)
+    return ""

@@ -18,6 +18,19 @@ QUESTION = QUESTIONS["stated"]
 """The question in surveys of AWX."""
 CONFIRMED_AT_LAUNCH = "Confirmed at launch."
 """The ``what`` of a confirmation from the command line or a survey, which ask for no description."""
+VOUCHES_FOR = {
+    "backup_databases": "every database has a current full backup, and you have checked it",
+    "backup_system_state": "every server has a current backup of its system state, and you have checked it",
+    "backup_controllers": "every domain has a current backup of a controller's system state, and you have checked it",
+    "release_notes": "you have read the release notes, and done what applies to your servers",
+    "windows_level": "the release notes allow the servers' version of Windows",
+    "edition": "the update applies to the servers' edition of Exchange",
+    "organisation_right": "whoever runs Setup may create its organization-wide object in Active Directory",
+    "setup_account": "the setup account has the permissions that Setup needs",
+    "new_update": "Windows and Active Directory meet the requirements of the new cumulative update",
+    "connector": "the service pack may replace the schema maps of the Active Directory Connector",
+}
+"""Each preflight check that can be confirmed -> what its confirmation says."""
 
 
 def read(text: str, now: datetime) -> list[dict[str, str]]:
@@ -41,9 +54,24 @@ def is_placeholder(text: str) -> bool:
     return words in ("", FORM.partition(":")[0]) or f"{words} ".startswith(f"{PLACEHOLDER} ")
 
 
+def unsigned(gates: Iterable[str]) -> str:
+    """Return the confirmation of these checks with the placeholder, which is refused until a person replaces it."""
+    return f"{PLACEHOLDER}: {' '.join(dict.fromkeys(gates))}"
+
+
+def describe_vouching(gates: Iterable[str]) -> list[str]:
+    """Return for each check what a person vouches for with its confirmation."""
+    return [f"With {gate} you vouch that {VOUCHES_FOR[gate]}." for gate in dict.fromkeys(gates)]
+
+
+def unsigned_option(gates: Iterable[str]) -> str:
+    """Return the option that confirms these checks, ready to copy except for the name."""
+    return f"""-e "stated='{unsigned(gates)}'\""""
+
+
 def how_to_confirm(gates: Iterable[str], *, in_survey: bool) -> str:
-    """Return how to confirm these checks, ready to copy except for the name. ``in_survey``: in AWX, not by command."""
-    text = f"{PLACEHOLDER}: {' '.join(gates)}"
+    """Return how to confirm these checks. ``in_survey``: in AWX, not by command."""
+    lead = "To confirm what you have done,"
     if in_survey:
-        return f'To confirm what you have done, answer "{QUESTION}" with this when you launch the job:\n  {text}'
-    return f"""To confirm what you have done, add this to the same command:\n  -e "stated='{text}'\""""
+        return f'{lead} answer "{QUESTION}" with this when you launch the job:\n  {unsigned(gates)}'
+    return f"{lead} add this to the same command:\n  {unsigned_option(gates)}"

@@ -23,11 +23,11 @@ PLAN = make_plan(two_nodes().estate(), [SP2], {})
 class Command:
     """Sends the callback the events of ansible-playbook."""
 
-    def __init__(self, folder: Path) -> None:
+    def __init__(self, folder: Path, **options: Any) -> None:
         self.folder, self.callback = folder, CallbackModule()
         self.said: list[str] = []
         vars(self.callback).update(
-            get_option={"directory": str(folder)}.get,
+            get_option={"directory": str(folder), **options}.get,
             _display=SimpleNamespace(display=self.said.append, warning=pytest.fail),
         )
         vars(self.callback._early_end).update(watch=lambda: None)

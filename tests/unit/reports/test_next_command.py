@@ -67,26 +67,6 @@ def test_a_statement_is_quoted_as_a_person_writes_it() -> None:
     assert next_command(typed, plan_has_steps=False).endswith(""" -e "stated='A. Rossi: release_notes'\"""")
 
 
-@pytest.mark.parametrize(
-    ("typed", "stated"),
-    [
-        ([], "stated='YOUR NAME: release_notes backup_system_state'"),
-        (
-            ["-e", "stated='A. Rossi: setup_account'"],
-            "stated='A. Rossi: setup_account release_notes backup_system_state'",
-        ),
-    ],
-)
-def test_the_update_gets_the_statements_that_it_lacks(typed: list[str], stated: str) -> None:
-    gates = ["release_notes", "backup_system_state"]
-    for playbook, well in (("apply", True), ("apply", False), ("preflight", False)):
-        command = ["ansible-playbook", f"mailops.exchange.{playbook}", "-k"]
-        check = ["--check"] if well else []
-        assert next_command([*command, *check, *typed], Cause.SUCCESS if well else Cause.PROBLEM, to_confirm=gates) == (
-            f'ansible-playbook mailops.exchange.{playbook} -k -e "{stated}"'
-        )
-
-
 def test_the_shell_takes_every_word_as_it_was_typed() -> None:
     words = [
         "$(echo 42)",

@@ -6,13 +6,17 @@
 from __future__ import annotations
 
 import sys
+from collections.abc import Sequence
 
 from ansible import context
 
 from ...reports.folder import RecordFolder
+from ...reports.gate_summary import refusal_lines
 from ...reports.last_lines.command_line import command_for
 from ...reports.last_lines.summary import summary
-from ...reports.next_step import next_step
+from ...reports.next_step import NextStep, checks_to_offer, next_step
+from ...settings.statement_text import describe_vouching, unsigned_option
+from ...wording.advice import APPLY, REINSTALL
 from ...wording.wrapping import terminal_width, wrap_text
 from ..folders import is_record_kept
 from ..typed_command import spell_out
@@ -31,7 +35,9 @@ def summary_lines(playbook: PlaybookRecord, folder: RecordFolder) -> list[str]:
     location = folder.describe_location() if is_record_kept() else NOT_KEPT
     outlook = playbook.outlook
     if record["check_mode"]:
-        outlook = ["This was only a check: nothing was installed.", *outlook]
+        has_real_run = playbook.record.invocation.playbook in (APPLY, REINSTALL, "")
+        refusal = refusal_lines(record) if has_real_run else []
+        outlook = ["This was only a check: nothing was installed.", *refusal, *outlook]
     return [wrap_text(line, terminal_width()) for line in summary(record, location, outlook)]
 
 
@@ -40,9 +46,21 @@ def next_step_lines(playbook: PlaybookRecord) -> list[str]:
     record = playbook.record.to_dict()
     if record["job"]:
         return [wrap_text(record["next_step"], terminal_width())] if record["next_step"] else []
-    step = next_step(playbook.record.situation(record))
-    if step is None:
+    situation = playbook.record.situation(record)
+    step = next_step(situation)
+    return [*(_command_lines(step, playbook) if step else []), *_confirmation_lines(checks_to_offer(step, situation))]
+
+
+def _confirmation_lines(checks: Sequence[str]) -> list[str]:
+    if not checks:
         return []
+    lead = "To confirm what no server shows, add this option in place of any other stated. Keep only what is true:"
+    width = terminal_width()
+    vouching = [wrap_text(f"  {sentence}", width) for sentence in describe_vouching(checks)]
+    return ["", wrap_text(lead, width, hang=0), f"  {unsigned_option(checks)}", *vouching]
+
+
+def _command_lines(step: NextStep, playbook: PlaybookRecord) -> list[str]:
     typed = spell_out(sys.argv)
     command_line = [*typed[:1], *playbook.missing_options, *typed[1:]]
     command = command_for(step, command_line, context.CLIARGS.get("args") or ()) if typed else ""

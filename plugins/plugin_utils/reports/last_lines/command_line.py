@@ -10,8 +10,8 @@ from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 from pathlib import PurePath
 
-from ...wording.advice import CONFIRM, DIGEST_VARIABLES, PLACEHOLDER, PLAN, READY, REINSTALL, SAME, VERIFY
-from ...wording.commands import extra_variable, quote_word
+from ...wording.advice import CONFIRM, DIGEST_VARIABLES, PLAN, READY, REINSTALL, SAME, VERIFY
+from ...wording.commands import quote_word
 from ..next_step import NextStep
 from .extra_vars import take_variables
 from .shown_variables import without_secrets
@@ -37,7 +37,7 @@ def command_for(step: NextStep, typed: Sequence[str], playbooks: Collection[str]
 
     It is empty for a routine step after a user's own playbook, or after several, because these have their own order.
     """
-    arguments = _with_confirmation(typed, step.to_confirm) if step.to_confirm else list(typed)
+    arguments = list(typed)
     if step.playbook == SAME:
         return command(_with_options_of(step, arguments))
     playbook_positions = [
@@ -81,6 +81,8 @@ def command_for(step: NextStep, typed: Sequence[str], playbooks: Collection[str]
         # It logs on to no server, and counts for all.
         arguments = [word for word in arguments if word not in ("-k", "--ask-pass")]
         dropped_options += _LIMIT
+        # It asks for the name, so that nobody signs by pasting.
+        dropped_variables += ["who", "what"]
     arguments = _with_options_of(step, list(_without_options(arguments, dropped_options, dropped_variables)))
     return command(arguments)
 
@@ -89,12 +91,6 @@ def _with_options_of(step: NextStep, arguments: Sequence[str]) -> list[str]:
     """Return the arguments with the limit and the variables of a step in place of their own."""
     replaced_options = () if step.limit is None else _LIMIT
     return [*_without_options(arguments, replaced_options, step.variables), *step.command.options]
-
-
-def _with_confirmation(arguments: Sequence[str], checks: Sequence[str]) -> list[str]:
-    """Return the arguments with a confirmation of these preflight checks. If there is one already, it is extended."""
-    stated = _values_of(arguments, ["stated"]).get("stated") or f"{PLACEHOLDER}:"
-    return [*_without_options(arguments, (), ["stated"]), "-e", extra_variable("stated", " ".join([stated, *checks]))]
 
 
 def _values_of(arguments: Sequence[str], variables: Collection[str]) -> dict[str, str]:

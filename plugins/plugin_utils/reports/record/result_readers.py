@@ -168,6 +168,7 @@ def _read_preflight_checks(record: Record, task: FinishedTask, result: Preflight
     if "gates" in result:
         record.preflight_checked(result["gates"], task.received)
         record.invocation.to_confirm = list(result.get("to_state", ()))
+        record.invocation.stated = list(result.get("stated", ()))
         record.invocation.update_first = dict(result.get("update_first", {}))
 
 

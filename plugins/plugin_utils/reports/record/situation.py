@@ -32,6 +32,7 @@ class Invocation:
     checks_have_passed: bool = True
     """False if the preflight checks before a plan have failed, or have not run."""
     to_confirm: Sequence[str] = ()
+    stated: Sequence[str] = ()
     left_out: Mapping[str, str] = field(default_factory=dict)
     """Each server of the inventory that the limit excludes -> its pool, or an empty text."""
     update_first: Mapping[str, Sequence[str]] = field(default_factory=dict)
@@ -105,6 +106,7 @@ def situation_of(
         plan_has_steps=bool(record["plan"].get("changes", True)),
         checks_have_passed=invocation.checks_have_passed,
         to_confirm=invocation.to_confirm,
+        stated=invocation.stated,
         unconfirmed_updates=_unconfirmed_updates(record),
         unconfirmed_backups=_unconfirmed_backups(record),
         failing_web=_servers_with_remedy(record, OWA_REPAIR_ADVICE),
