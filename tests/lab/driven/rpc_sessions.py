@@ -121,10 +121,6 @@ class _DirectReader(Reader):
         """Return the names of the keys directly below a key."""
         return self._direct(key, _keys, super().subkeys)
 
-    def tree(self, key: str) -> dict[str, RegistryValues] | None:
-        """Return a key with everything below it."""
-        return self._direct(key, _tree, super().tree)
-
     def _direct(
         self, key: str, take: Callable[[SmbServer, str], T], by_messages: Callable[[str], T | None]
     ) -> T | None:
@@ -237,6 +233,10 @@ class DirectRpcSession(RpcSession):
         )
         link.registry = _DirectReader(link.pipes)
         return link
+
+    def _registry_tree(self, key: str) -> dict[str, RegistryValues] | None:
+        by_messages = super()._registry_tree
+        return self.attempt(lambda link: link.registry._direct(key, _tree, by_messages))
 
     def real_time(self) -> float:  # type: ignore[override]  # here it is the estate's, too
         """Return simulated seconds, because no other time passes here."""
