@@ -40,6 +40,8 @@ class ResourceConfiguration:
     depends_on: list[str]
     private: Mapping[str, str]
     """Its private properties, such as ``address`` or ``servicename``, by their names in lower case."""
+    key: str
+    """Its key in the registry."""
 
 
 @dataclass(frozen=True)
@@ -83,6 +85,7 @@ def read_configuration(tree: Mapping[str, Key]) -> Configuration:
         owners = set(_resolve_names(keys, key, "PossibleOwners", node_names))
         private_properties = keys[f"{key}\\parameters"].known_fields() if f"{key}\\parameters" in keys else {}
         resources[name] = ResourceConfiguration(
+            key=f"{CLUSTER_KEY}\\{key}",
             group=group_by_resource.get(name),
             type=_read_text(keys, key, "Type"),
             # Without a list of possible owners, every node is one.

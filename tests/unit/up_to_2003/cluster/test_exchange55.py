@@ -102,7 +102,7 @@ def test_a_table_that_cannot_be_read_for_certain_stops(
 
 
 def resource(kind: str, depends_on: list[str] | None = None, **private: str) -> ResourceConfiguration:
-    return ResourceConfiguration("G", kind, ["N1", "N2"], depends_on or [], private)
+    return ResourceConfiguration("G", kind, ["N1", "N2"], depends_on or [], private, key="")
 
 
 def test_the_network_name_is_the_one_that_the_attendant_depends_on() -> None:
