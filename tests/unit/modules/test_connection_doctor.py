@@ -1,7 +1,7 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The doctor against the lab over the network: it continues as far as possible, and gives remedies."""
+"""The module connection_doctor against the lab: it continues as far as possible, and gives remedies."""
 
 from __future__ import annotations
 
@@ -42,8 +42,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm impor
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.session import Endpoint, WinrmSession
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.session import WindowsSession
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.scrub import scrub
-
-from .runner import FakeSession, make
+from ansible_collections.mailops.exchange.tests.unit.action.runner import FakeSession, make
 
 pytestmark = pytest.mark.ci
 

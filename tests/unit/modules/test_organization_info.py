@@ -1,7 +1,7 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A summary of the organisation by organization_info, for its administrator before an update."""
+"""The module organization_info: a summary of the organisation, for its administrator before an update."""
 
 from __future__ import annotations
 
@@ -22,9 +22,15 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers.
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.incoming import read_as
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.organization import OrganizationFacts
 from ansible_collections.mailops.exchange.tests.benchmarks import sizes
-
-from ..lab.exchange_site import ADMIN, PASSWORD, READER, Site, contoso, served
-from .runner import run
+from ansible_collections.mailops.exchange.tests.unit.action.runner import run
+from ansible_collections.mailops.exchange.tests.unit.lab.exchange_site import (
+    ADMIN,
+    PASSWORD,
+    READER,
+    Site,
+    contoso,
+    served,
+)
 
 pytestmark = pytest.mark.ci
 

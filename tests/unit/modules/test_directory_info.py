@@ -1,7 +1,7 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The wait of directory_info until the directory shows the expected data, and its message if it does not."""
+"""The module directory_info: what the lab's directory shows, and the wait for an expected version."""
 
 from __future__ import annotations
 
@@ -15,8 +15,7 @@ from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.action import directory_info
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.directory import DirectoryFacts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.incoming import read_as
-
-from .runner import run
+from ansible_collections.mailops.exchange.tests.unit.action.runner import run
 
 
 @pytest.fixture

@@ -1,7 +1,7 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A server enters maintenance and leaves it unchanged, whatever requests or answers are lost."""
+"""The module server_maintenance: a server enters maintenance mode and leaves it unchanged, also if calls are lost."""
 
 from __future__ import annotations
 

@@ -1,7 +1,7 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Access of web clients to a server in a running lab, checked as load balancers do."""
+"""The module web_test: the access of web clients to a server of the lab, checked as load balancers do."""
 
 from __future__ import annotations
 

@@ -1,7 +1,7 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The log of Exchange's setup, read from a server."""
+"""The module setup_log_info: the log of Exchange's Setup, read from a server of the lab."""
 
 from __future__ import annotations
 

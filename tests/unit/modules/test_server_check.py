@@ -1,7 +1,7 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The health of a server after its update, compared with before, in a running lab."""
+"""The module server_check: the health of a server of the lab after its update, compared with before."""
 
 from __future__ import annotations
 

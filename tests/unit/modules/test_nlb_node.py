@@ -1,17 +1,15 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The actions nlb_info and nlb_node."""
+"""The module nlb_node: a front-end of the lab leaves its pool, and joins it again."""
 
 from __future__ import annotations
 
-from typing import Any
-
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.action import nlb_info, nlb_node
+from ansible_collections.mailops.exchange.plugins.action import nlb_node
 from ansible_collections.mailops.exchange.tests.unit.action.runner import FakeSession, on, run
-from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabSession, world_of
+from ansible_collections.mailops.exchange.tests.unit.modules.servers import pool_session
 
 STEP = {
     "index": 3,
@@ -25,38 +23,8 @@ STEP = {
 }
 
 
-def lab(name: str = "fe1") -> LabSession:
-    hosts: dict[str, Any] = {each: {"role": "front_end", "load_balanced": "web"} for each in ("fe1", "fe2")}
-    return LabSession(world_of({"update": "exchange2003-sp2", "hosts": {**hosts, "mbx1": {}}}), name)
-
-
-def test_a_front_end_is_read_as_the_plan_takes_it() -> None:
-    result = on(lab(), nlb_info.ActionModule, {"set": "web"})
-    assert result["rotation"] == {"set": "web", "method": "nlb", "state": "in", "held": False}
-    assert result["balancing"]["state"] == "converged" and result["changed"] is False
-
-
-def test_without_a_set_nothing_is_said_about_one() -> None:
-    result = on(lab("mbx1"), nlb_info.ActionModule, {})
-    assert (result["rotation"], result["balancing"], result["failed"]) == (None, None, False)
-
-
-@pytest.mark.parametrize("method", ["auto", "nlb"])
-def test_a_set_without_network_load_balancing_is_refused(method: str) -> None:
-    result = on(lab("mbx1"), nlb_info.ActionModule, {"set": "web", "method": method})
-    assert result["failed"] and "mailops_exchange_rotation: hook" in result["remedy"]
-
-
-@pytest.mark.parametrize(("method", "state"), [("hook", None), ("none", "in")])
-def test_other_methods_ask_nobody(method: str, state: str | None) -> None:
-    session = FakeSession()
-    result = run(nlb_info.ActionModule, {"set": "web", "method": method}, session)
-    assert result["rotation"] == {"set": "web", "method": method, "state": state}
-    assert session.sent == []
-
-
 def test_out_and_in_again() -> None:
-    session = lab()
+    session = pool_session()
     left = on(session, nlb_node.ActionModule, {"state": "out", "step": STEP})
     assert left["changed"] and left["after"] == {"rotation": "out"}
     assert left["step"]["step"] == "leave_rotation"
@@ -67,14 +35,14 @@ def test_out_and_in_again() -> None:
 
 
 def test_the_message_says_when_connections_were_ended() -> None:
-    result = on(lab(), nlb_node.ActionModule, {"state": "out", "timeout": 30})
+    result = on(pool_session(), nlb_node.ActionModule, {"state": "out", "timeout": 30})
     assert result["forced"] and result["msg"].endswith(
         "The drain timed out, and the remaining connections were closed."
     )
 
 
 def test_check_mode_answers_from_the_plan_or_from_the_host_and_changes_nothing() -> None:
-    session = lab()
+    session = pool_session()
     planned = on(session, nlb_node.ActionModule, {"state": "out", "step": STEP}, check=True)
     assert planned["changed"] and session.lines == []
     seen = on(session, nlb_node.ActionModule, {"state": "out"}, check=True)

@@ -1,7 +1,7 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Tests of the mail flow through servers of a running lab, over SMTP and their own connection."""
+"""The module mail_test: the mail flow through servers of the lab, over SMTP and their own connection."""
 
 from __future__ import annotations
 

@@ -1,0 +1,37 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The module nlb_info: the state of a front-end of the lab in its pool."""
+
+from __future__ import annotations
+
+import pytest
+
+from ansible_collections.mailops.exchange.plugins.action import nlb_info
+from ansible_collections.mailops.exchange.tests.unit.action.runner import FakeSession, on, run
+from ansible_collections.mailops.exchange.tests.unit.modules.servers import pool_session
+
+
+def test_a_front_end_is_read_as_the_plan_takes_it() -> None:
+    result = on(pool_session(), nlb_info.ActionModule, {"set": "web"})
+    assert result["rotation"] == {"set": "web", "method": "nlb", "state": "in", "held": False}
+    assert result["balancing"]["state"] == "converged" and result["changed"] is False
+
+
+def test_without_a_set_nothing_is_said_about_one() -> None:
+    result = on(pool_session("mbx1"), nlb_info.ActionModule, {})
+    assert (result["rotation"], result["balancing"], result["failed"]) == (None, None, False)
+
+
+@pytest.mark.parametrize("method", ["auto", "nlb"])
+def test_a_set_without_network_load_balancing_is_refused(method: str) -> None:
+    result = on(pool_session("mbx1"), nlb_info.ActionModule, {"set": "web", "method": method})
+    assert result["failed"] and "mailops_exchange_rotation: hook" in result["remedy"]
+
+
+@pytest.mark.parametrize(("method", "state"), [("hook", None), ("none", "in")])
+def test_other_methods_ask_nobody(method: str, state: str | None) -> None:
+    session = FakeSession()
+    result = run(nlb_info.ActionModule, {"set": "web", "method": method}, session)
+    assert result["rotation"] == {"set": "web", "method": method, "state": state}
+    assert session.sent == []
