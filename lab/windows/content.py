@@ -10,6 +10,7 @@ seed, and its SHA-256 is that of these bytes, so that a client can compare what 
 from __future__ import annotations
 
 import hashlib
+from collections.abc import Iterator
 from functools import cache
 from typing import TYPE_CHECKING
 
@@ -35,9 +36,15 @@ def _block(seed: str) -> bytes:
 def sha256(seed: str, size: int, version: str = "") -> str:
     """Return the SHA-256 of the content for a seed, a size and a program's version."""
     digest = hashlib.sha256()
-    for place in range(0, size, BLOCK):
-        digest.update(_generated(seed, size, version, place, BLOCK))
+    for block in blocks(seed, size, version):
+        digest.update(block)
     return digest.hexdigest()
+
+
+def blocks(seed: str, size: int, version: str = "") -> Iterator[bytes]:
+    """Yield the content for a seed, a size and a program's version."""
+    for place in range(0, size, BLOCK):
+        yield _generated(seed, size, version, place, BLOCK)
 
 
 def _generated(seed: str, size: int, version: str, offset: int, count: int) -> bytes:
