@@ -18,6 +18,8 @@ from .simulation import Lab
 
 NETWORK, SERVERS, REFUSALS = "network.json", "servers.yml", "refusals.log"
 FILES = (NETWORK, SERVERS, REFUSALS)
+#: Folder next to them, for the files that the collection would write elsewhere on the control node.
+DIVERTED = "diverted-files"
 
 _PREFIX = "mailops_exchange_"
 #: Each connection prefers its own name of a variable to the general one, so the lab sets them all.

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import json
+import shutil
 import sys
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
@@ -21,7 +22,7 @@ from ..invariants.service_loss import lost_services, without_mail
 from ..protocols.weather import chosen, told
 from . import confinement
 from .hooks import SETTING, write_hooks
-from .inventory import FILES, INVENTORY, PASSWORD, typed, write_files
+from .inventory import DOWNLOADS, FILES, INVENTORY, PASSWORD, typed, write_files
 from .playbook import CONFIGURATION, KERBEROS, PLAYBOOK, NoAnsible, Playbook
 from .running_tasks import ATTENDANCE, RunningTasks
 from .settle import settle
@@ -96,6 +97,8 @@ def clean(folder: Path) -> None:
         *confinement.FILES,
     ):
         (folder / name).unlink(missing_ok=True)
+    for name in (confinement.DIVERTED, DOWNLOADS):
+        shutil.rmtree(folder / name, ignore_errors=True)
 
 
 def rehearse(request: Request, say: Say = print) -> int:

@@ -19,6 +19,7 @@ from ..plugin_utils.actions.results import format_epoch
 from ..plugin_utils.exchange.directory.controller import Directory
 from ..plugin_utils.files import atomic_files
 from ..plugin_utils.files.text import decode
+from ..plugin_utils.hosts import rehearsal
 from ..plugin_utils.hosts.clock import Clock
 from ..plugin_utils.hosts.errors import Refused
 from ..plugin_utils.up_to_2003.exchange.directory import schema_maps
@@ -36,7 +37,9 @@ class ActionModule(ControlAction):
                 " leave",
             )
         name = re.sub(r"[^\w.-]", "-", options["host"])
-        folder = Path(options["folder"]).expanduser().absolute() if options["folder"] else record_folder()
+        folder = (
+            rehearsal.divert(Path(options["folder"]).expanduser().absolute()) if options["folder"] else record_folder()
+        )
         export_file = folder / f"connector-maps-{name}.json"
         ldif_file = folder / f"connector-maps-{name}.ldif"
         if options["state"] == "exported":

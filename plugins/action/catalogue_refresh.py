@@ -19,6 +19,7 @@ from ..plugin_utils.exchange.catalogue.guide_document import Document, document_
 from ..plugin_utils.exchange.catalogue.security_updates import catalogue_date
 from ..plugin_utils.files import atomic_files
 from ..plugin_utils.files.paths import exists
+from ..plugin_utils.hosts import rehearsal
 from ..plugin_utils.hosts.errors import Refused
 from ..plugin_utils.updates.guide import Guide
 from ..plugin_utils.updates.security import build_numbers
@@ -32,7 +33,7 @@ class ActionModule(ControlAction):
 
     def perform_here(self, options: dict[str, Any]) -> dict[str, Any]:
         """Read the documents, and write the file."""
-        path = _destination(options["dest"])
+        path = rehearsal.divert(_destination(options["dest"]))
         today = datetime.now(UTC).date()
         try:
             old = _read_existing_guide(path)

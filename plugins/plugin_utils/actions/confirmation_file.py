@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import os
 from collections.abc import Sequence
 from pathlib import Path
 
@@ -14,12 +15,20 @@ from ..files import atomic_files, limits
 from ..files.paths import exists
 from ..files.text import SAVE_AS_UTF8, code_page_problem, decode
 from ..gates.signed_statements import Statement
+from ..hosts import rehearsal
 from ..hosts.errors import Refused
 from ..readiness.stored_confirmations import FILE, as_text, parse
 from .folders import control_file, folders
 
 
 def find_file() -> Path:
+    """Return the site's file, or the copy to which this rehearsal has added confirmations."""
+    site_file = _find_site_file()
+    copy = rehearsal.divert(site_file)
+    return copy if os.path.lexists(copy) else site_file
+
+
+def _find_site_file() -> Path:
     """Return the existing file, or else its place next to the inventory."""
     search_folders = folders()
     if exists(FILE, search_folders):

@@ -22,6 +22,7 @@ from typing import TypeVar, cast
 
 from ansible import constants
 
+from ..hosts import rehearsal
 from ..hosts.errors import (
     LOGON_REFUSED,
     NO_LOGON,
@@ -142,7 +143,8 @@ def was_changed_recently(address: str) -> bool:
 
 def own_folder() -> Path:
     """Return the folder for the collection's own files on the control node, below Ansible's own folder."""
-    return Path(str(constants.config.get_config_value("ANSIBLE_HOME"))).expanduser() / "mailops.exchange"
+    home = Path(str(constants.config.get_config_value("ANSIBLE_HOME"))).expanduser()
+    return rehearsal.divert(home / "mailops.exchange")
 
 
 def _folders() -> Iterator[Path]:

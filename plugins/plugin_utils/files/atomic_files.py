@@ -14,16 +14,18 @@ from pathlib import Path
 from . import limits
 
 
-def write(path: Path, content: str | bytes, *, private: bool = False) -> None:
+def write(path: Path, content: str | bytes, *, private: bool = False, for_editing: bool = False) -> None:
     """Write a file so that a reader finds either the old one or the new one, never a part. Raises OSError.
 
     An existing file or link is replaced; the target of a link stays as it is. ``private``: readable for its owner only.
+    Under any umask, only the owner can change it, as ``read`` demands. ``for_editing``: the umask may allow the group.
     """
     # A server's response may contain half of a surrogate pair, which UTF-8 cannot encode.
     data = content if isinstance(content, bytes) else content.encode("utf-8", "replace")
     # A random name, so that no other user can create a link of that name first.
     temporary = path.with_name(f".{path.name}.{secrets.token_hex(8)}")
-    handle = os.open(temporary, os.O_WRONLY | os.O_CREAT | os.O_EXCL | os.O_NOFOLLOW, 0o600 if private else 0o666)
+    public_mode = 0o664 if for_editing else 0o644
+    handle = os.open(temporary, os.O_WRONLY | os.O_CREAT | os.O_EXCL | os.O_NOFOLLOW, 0o600 if private else public_mode)
     try:
         with os.fdopen(handle, "wb") as file:
             file.write(data)

@@ -1,10 +1,11 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Keep the collection's connections within the lab during a rehearsal, wherever their addresses were written.
+"""Keep the collection's connections and files within the lab during a rehearsal, whatever the site's settings say.
 
 The lab names a JSON file in the environment. Its ``addresses`` maps each name and address of a simulated machine to its
 address, its ``ports`` each address to the ports that the lab serves there, and ``refusals`` is the path of a log.
+That file is in the rehearsal's folder.
 """
 
 from __future__ import annotations
@@ -12,14 +13,32 @@ from __future__ import annotations
 import errno
 import json
 import os
+from contextlib import suppress
 from pathlib import Path
 
 VARIABLE = "MAILOPS_EXCHANGE_LAB_NETWORK"
+_DIVERTED = "diverted-files"
 
 
 def is_running() -> bool:
     """Return whether a lab has started this run."""
     return bool(os.environ.get(VARIABLE))
+
+
+def divert(path: Path) -> Path:
+    """Return where to write a file or folder of the control node: there, or in a rehearsal below the lab's folder.
+
+    The site's monitoring and its real runs must not believe what was written about simulated servers.
+    """
+    if not is_running():
+        return path
+    root = Path(os.environ[VARIABLE]).resolve().with_name(_DIVERTED)
+    real_path = Path(os.path.realpath(path))
+    diverted = real_path if real_path.is_relative_to(root) else root.joinpath(*real_path.parts[1:])
+    # The writer reports a folder that is missing.
+    with suppress(OSError):
+        diverted.parent.mkdir(parents=True, exist_ok=True)
+    return diverted
 
 
 def route(name: str, port: int | None = None) -> str:

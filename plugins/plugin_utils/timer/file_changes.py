@@ -12,6 +12,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from ..files import atomic_files, limits
+from ..hosts import rehearsal
 from ..hosts.errors import Refused
 
 
@@ -34,6 +35,8 @@ def pending_changes(files: Iterable[WantedFile]) -> list[WantedFile]:
 def write_changes(changes: Iterable[WantedFile]) -> None:
     """Write and delete files in their order. An existing file keeps its permissions. Raises Refused."""
     for file in changes:
+        if rehearsal.is_running():
+            raise Refused(f"a rehearsal does not change {file.path}", remedy="Try the timer with make practice.")
         try:
             _write(file)
         except OSError as error:

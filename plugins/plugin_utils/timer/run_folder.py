@@ -23,6 +23,7 @@ from zoneinfo import ZoneInfo
 
 from ..files import atomic_files, limits
 from ..formats import run_clock
+from ..hosts import rehearsal
 from ..reports.data_format import ChangeRecord, read_record
 from ..reports.folder import PLAN_PAGE, RECORD, read_json
 from ..reports.next_step import NextStep
@@ -95,8 +96,10 @@ class RunFolder:
 
     @classmethod
     def of_service(cls) -> RunFolder | None:
-        """Return the folder if this process belongs to the timer's service."""
-        return cls(Path(os.environ[VARIABLE])) if os.environ.get(VARIABLE) else None
+        """Return the folder if this process belongs to the timer's service, and is no rehearsal."""
+        if rehearsal.is_running() or not os.environ.get(VARIABLE):
+            return None
+        return cls(Path(os.environ[VARIABLE]))
 
     @classmethod
     def claim(cls) -> RunFolder | None:

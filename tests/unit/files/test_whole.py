@@ -53,3 +53,19 @@ def test_whose_a_file_is(tmp_path: Path) -> None:
     for none in (link, tmp_path / "nobody writes", tmp_path / "none", tmp_path):
         with pytest.raises(OSError):
             atomic_files.read(none)
+
+
+@pytest.mark.parametrize(("umask", "modes"), [(0, [0o644, 0o664]), (0o002, [0o644, 0o664]), (0o077, [0o600, 0o600])])
+def test_a_written_file_is_trusted_under_any_umask_also_in_the_folder_of_a_team(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, umask: int, modes: list[int]
+) -> None:
+    record, inventory = files = tmp_path / "record.json", tmp_path / "inventory.yml"
+    before = os.umask(umask)
+    try:
+        atomic_files.write(record, "{}")
+        atomic_files.write(inventory, "", for_editing=True)
+    finally:
+        os.umask(before)
+    monkeypatch.setattr(os, "getegid", lambda: record.stat().st_gid + 1)
+    assert atomic_files.read(record) == (b"{}", True)
+    assert [file.stat().st_mode & 0o777 for file in files] == modes
