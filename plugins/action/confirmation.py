@@ -15,6 +15,7 @@ from ansible.utils.vars import load_extra_vars
 from ..plugin_utils.actions.confirmation_file import find_file, read_confirmations, write_confirmations
 from ..plugin_utils.actions.questions import ask
 from ..plugin_utils.actions.update_action import UpdateAction
+from ..plugin_utils.ansible_internals import FREE_FORM
 from ..plugin_utils.formats.update import Update
 from ..plugin_utils.gates.signed_statements import Statement
 from ..plugin_utils.hosts.errors import Refused
@@ -45,8 +46,8 @@ class ActionModule(UpdateAction):
         """Store a confirmation for each update or backup that does not have the same one already."""
         # As options of the task, Ansible would evaluate braces in them.
         typed = load_extra_vars(self._loader)
-        if typed.get("_raw_params"):
-            raise Refused(f"{typed['_raw_params']!r} after -e is part of no value: quotes are missing", remedy=_USAGE)
+        if typed.get(FREE_FORM):
+            raise Refused(f"{typed[FREE_FORM]!r} after -e is part of no value: quotes are missing", remedy=_USAGE)
         catalogue = self.known_updates(options, [])
         updates = _named_updates(_typed_text(typed, "update"), catalogue)
         backups = _named_backups(_typed_text(typed, "backup"))

@@ -11,9 +11,9 @@ from ..plugin_utils.actions.action import ControlAction
 from ..plugin_utils.actions.own_play.planned_settings import current_play_refusal
 from ..plugin_utils.actions.own_play.written_plays import in_batches
 from ..plugin_utils.actions.setting_variables import Variables
+from ..plugin_utils.ansible_internals import parents_of, read_host_results, task_id
 from ..plugin_utils.formats.action_results import PlayCheckResult
 from ..plugin_utils.run import own_play
-from ..plugin_utils.run.host_results import read_host_results
 from ..plugin_utils.run.progress import Hosts
 from ..plugin_utils.run.role_stop import stop_ends_playbook
 
@@ -95,10 +95,8 @@ class ActionModule(ControlAction):
 
     def _section(self) -> str:
         """Return the section of the play that has the role. ``roles`` count as ``tasks``."""
-        outermost: Any = self._task
-        while outermost._parent is not None:
-            outermost = outermost._parent
+        outermost = [self._task, *parents_of(self._task)][-1]
         for section in ("pre_tasks", "post_tasks"):
-            if any(block._uuid == outermost._uuid for block in getattr(self._task.get_play(), section)):
+            if any(task_id(block) == task_id(outermost) for block in getattr(self._task.get_play(), section)):
                 return section
         return "tasks"

@@ -9,7 +9,9 @@ from collections.abc import Callable
 from contextlib import suppress
 from pathlib import Path
 
-from ansible import constants
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.ansible_config import (
+    temporary_folder,
+)
 from ansible_collections.mailops.exchange.plugins.plugin_utils.run.own_play import smallest_batches
 from ansible_collections.mailops.exchange.plugins.plugin_utils.run.run_state import RunState
 
@@ -19,7 +21,7 @@ def is_first_to_end(run: object, host: str) -> bool:
 
     No fact can decide that: with strategy free, a task does not see what the other hosts set at the same moment.
     """
-    link = Path(vars(constants)["DEFAULT_LOCAL_TMP"]) / f"end-{RunState.of(run).began}"
+    link = temporary_folder() / f"end-{RunState.of(run).began}"
     with suppress(FileExistsError):
         link.symlink_to(host)
     return link.readlink() == Path(host)

@@ -16,6 +16,7 @@ from jinja2.runtime import Context
 
 from ansible_collections.mailops.exchange.plugins.filter.settings import setting
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.account_options import Account, account_of
+from ansible_collections.mailops.exchange.plugins.plugin_utils.ansible_internals import read_host_results
 from ansible_collections.mailops.exchange.plugins.plugin_utils.dag import unhealthy_copies
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.estate import Estate, with_complete_facts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import (
@@ -28,7 +29,6 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host impo
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.incoming import read_as
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.data_format import Plan, read_turn
 from ansible_collections.mailops.exchange.plugins.plugin_utils.run import locked_servers
-from ansible_collections.mailops.exchange.plugins.plugin_utils.run.host_results import read_host_results
 from ansible_collections.mailops.exchange.plugins.plugin_utils.run.plan_text import pack
 from ansible_collections.mailops.exchange.plugins.plugin_utils.run.role_steps import role_steps
 from ansible_collections.mailops.exchange.plugins.plugin_utils.run.run_end import pending_hooks

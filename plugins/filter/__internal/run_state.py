@@ -9,10 +9,10 @@ from collections.abc import Callable, Collection, Mapping
 from typing import Any, TypeVar
 
 from ansible.errors import AnsibleFilterError
+from ansible_collections.mailops.exchange.plugins.plugin_utils.ansible_internals import read_host_results
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.data_format import Plan
 from ansible_collections.mailops.exchange.plugins.plugin_utils.run import progress as rolling
 from ansible_collections.mailops.exchange.plugins.plugin_utils.run import role_stop, run_end, run_start, run_state
-from ansible_collections.mailops.exchange.plugins.plugin_utils.run.host_results import read_host_results
 
 T = TypeVar("T")
 _DUE: Mapping[str, Callable[..., Mapping[str, Any]]] = {

@@ -10,10 +10,8 @@ from abc import abstractmethod
 from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, contextmanager
 from functools import partial
-from pathlib import Path
 from typing import Any
 
-from ansible import constants
 from ansible.errors import AnsibleConnectionFailure, AnsibleError
 from ansible.plugins.connection import ConnectionBase
 from ansible.utils.display import Display
@@ -26,6 +24,7 @@ from ..hosts.run_folder import RunFacts
 from ..hosts.session import Session, explain
 from ..settings.spec import settings
 from ..settings.values import is_blank, read
+from .ansible_config import temporary_folder
 from .arguments import texts_in
 from .credential_hints import PASSWORDS
 from .lockout_guard import try_on_one_host_first, trying
@@ -67,7 +66,7 @@ class HostConnection(ConnectionBase):
         self.lasting = False
         """True if the items of a loop share one session, and so one logon."""
         self._lasting_session: tuple[Any, Session] | None = None
-        self.run_facts = RunFacts(Path(vars(constants)["DEFAULT_LOCAL_TMP"]))
+        self.run_facts = RunFacts(temporary_folder())
         # Actions that copy files first create a temporary folder on the host, with the command of the shell plugin.
         for name in ("mkdtemp", "expand_user"):
             setattr(self._shell, name, self._refuse)

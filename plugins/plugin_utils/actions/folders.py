@@ -22,12 +22,14 @@ from ansible.parsing.dataloader import DataLoader
 from ansible.plugins.loader import callback_loader
 from ansible.utils.vars import load_extra_vars
 
+from ..ansible_internals import loaded_name
 from ..files import atomic_files, limits
 from ..files.paths import Folders, find
 from ..files.text import decode, read_text
 from ..formats.plugin_names import RECORD_CALLBACK
 from ..hosts.certificates import as_pem
 from ..hosts.errors import Refused
+from .ansible_config import temporary_folder
 from .awx import awx_variable
 
 DEFAULT_RECORD_FOLDER = "mailops-exchange-record"
@@ -74,7 +76,7 @@ def authorities(path: str, setting: str) -> str:
         )
     if pem == data:
         return str(file)
-    copy = Path(vars(constants)["DEFAULT_LOCAL_TMP"]) / f"{sha256(pem).hexdigest()}.pem"
+    copy = temporary_folder() / f"{sha256(pem).hexdigest()}.pem"
     if not copy.exists():
         # Hosts are processed in parallel: none may read half of the file.
         atomic_files.write(copy, pem)
@@ -141,8 +143,7 @@ def record_folder() -> Path:
 def _named_record_folder() -> str:
     try:
         plugin = callback_loader.get(RECORD_CALLBACK, class_only=True)
-        # The loader saves the definitions under the name by which it loaded the plugin, which is not the plugin's own.
-        name = getattr(plugin, "_load_name", RECORD_CALLBACK)
+        name = loaded_name(plugin, RECORD_CALLBACK)
         return str(constants.config.get_config_value("directory", plugin_type="callback", plugin_name=name) or "")
     except AnsibleError as error:
         raise Refused(

@@ -12,7 +12,7 @@ from collections.abc import Callable, Iterator, Mapping
 from pathlib import Path
 from typing import Any
 
-from ansible import constants, context
+from ansible import context
 from ansible.playbook.play_context import PlayContext
 from ansible.plugins.loader import connection_loader
 from ansible.utils.display import Display
@@ -24,6 +24,7 @@ from ..hosts.realms import SYSTEM_CONFIGURATION, VARIABLE, is_in_dns
 from ..hosts.winrm.ansible_winrm_options import logon_of
 from ..hosts.winrm.kerberos_errors import EXPIRED_TICKET, cause
 from ..settings import kerberos_file
+from .ansible_config import temporary_folder
 from .folders import folders
 from .own_connection import WINRM
 
@@ -95,6 +96,6 @@ def _upgrade_configuration(path: Path) -> Path:
         Display().warning(SINGLE_CONTROLLER_WARNING.format(path))
         return path
     # Ansible removes this folder at the end of the run.
-    copy = Path(vars(constants)["DEFAULT_LOCAL_TMP"]) / kerberos_file.NAME
+    copy = temporary_folder() / kerberos_file.NAME
     copy.write_text(corrected, encoding="utf-8")
     return copy

@@ -23,17 +23,16 @@ from pathlib import Path
 from secrets import token_bytes
 from typing import Any
 
-from ansible import constants
-
 from ..formats.host import AccountTrial
 from ..hosts.accounts import domain_of, is_local, without_domain
 from ..hosts.errors import NotTried, PasswordRefused, refuses_password
 from ..hosts.lost_contact import REFUSED_LOGONS
 from ..hosts.negotiation import existing_account
 from ..hosts.winrm.kerberos_errors import is_wrong_password
+from .ansible_config import temporary_folder
 
 # Ansible sets this constant when it is loaded, so it is the same in all processes of a run.
-_TEMPORARY = str(vars(constants)["DEFAULT_LOCAL_TMP"])
+_TEMPORARY = str(temporary_folder())
 _LOGON_FAILURE = 1326
 """Error code of Windows for a wrong name or password."""
 _SETUP_ACCOUNT_REMEDY = "correct mailops_exchange_setup_user or mailops_exchange_setup_password"

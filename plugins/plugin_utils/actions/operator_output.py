@@ -12,12 +12,12 @@ from collections.abc import Sequence
 from contextlib import suppress
 from typing import Any
 
-from ansible import constants
+from .ansible_config import ansible_setting
 
 
 def show(display: Any, text: str, **options: Any) -> None:
     """Display a text. It goes to standard error if the stdout callback writes JSON, as ansible.posix.json does."""
-    callback = str(vars(constants)["DEFAULT_STDOUT_CALLBACK"])
+    callback = str(ansible_setting("DEFAULT_STDOUT_CALLBACK"))
     if "json" in callback.rpartition(".")[2]:
         options["stderr"] = True
     display.display(text, **options)

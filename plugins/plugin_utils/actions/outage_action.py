@@ -13,6 +13,7 @@ from typing import Any
 from ansible.errors import AnsibleError
 from ansible.playbook.handler import Handler
 
+from ..ansible_internals import parents_of, task_id
 from ..cmdlets.shell import ExchangeShell
 from ..exchange.guards.outage import OutageGuard
 from ..exchange.servers.exchange_info import read_exchange
@@ -84,7 +85,7 @@ class OutageAction(ServerNameAction):
         own_host = self._task_variables["inventory_hostname"]
         others = [host for host in batch if host != own_host]
         for host in others:
-            run_facts.remember(f"task {task._uuid} has {guard.name} in the batch of {host}")
+            run_facts.remember(f"task {task_id(task)} has {guard.name} in the batch of {host}")
         addresses = [self._variable_reader(host)("ansible_host") for host in others]
         batch_computers = (
             set()
@@ -92,7 +93,8 @@ class OutageAction(ServerNameAction):
             else {server_names.computer_of(name) for name in (*others, *addresses)}
         )
         return lambda member: (
-            member in batch_computers or run_facts.knows(f"task {task._uuid} has {member} in the batch of {own_host}")
+            member in batch_computers
+            or run_facts.knows(f"task {task_id(task)} has {member} in the batch of {own_host}")
         )
 
     def _open_shell(self, session: Session) -> AbstractContextManager[ExchangeShell]:
@@ -130,8 +132,7 @@ def _may_be_skipped(task: Any) -> bool:
     """Return whether another host of the batch may skip a task, or never get to it."""
     if isinstance(task, Handler) or task.when or task.loop is not None:
         return True
-    parent = task
-    while parent := parent._parent:
+    for parent in parents_of(task):
         if getattr(parent, "rescue", None) or not getattr(parent, "statically_loaded", True):
             return True
     return False

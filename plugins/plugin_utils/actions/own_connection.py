@@ -13,6 +13,7 @@ from typing import Any
 from ansible import errors
 from ansible.plugins.loader import connection_loader
 
+from ..ansible_internals import EXTRA_OPTIONS
 from ..hosts.accounts import domain_of
 from ..hosts.winrm.ansible_winrm_options import PREFIX, PSRP, AnsibleConnection, short_name
 
@@ -59,11 +60,11 @@ def open_beside(ansible_connection: Any, play_context: Any, variables: Mapping[s
         variable["name"] for option in connection.option_definitions.values() for variable in option.get("vars") or ()
     }
     templar = templar.copy_with_new_env(available_variables=variables)
-    var_options: dict[str, Any] = {"_extras": {}}
+    var_options: dict[str, Any] = {EXTRA_OPTIONS: {}}
     for key in variables:
         if (key in declared or key.startswith(PREFIX)) and not key.startswith((*unread_prefixes, "ansible_port")):
             with suppress(_OMITTED):
-                (var_options if key in declared else var_options["_extras"])[key] = templar.template(variables[key])
+                (var_options if key in declared else var_options[EXTRA_OPTIONS])[key] = templar.template(variables[key])
     # Only their connection has what was given by -u and -k, by a credential of AWX, or by a keyword.
     for key, option in zip(("ansible_host", "ansible_user", "ansible_password"), options, strict=True):
         var_options[key] = ansible_connection.get_option(option)

@@ -15,14 +15,13 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
-from ansible import constants
-
 from ..exchange.catalogue import load
 from ..files import atomic_files
 from ..formats.update import Update
 from ..rolling.digest import sha256
 from ..run.run_state import RunState
 from ..updates.harmful import Harm
+from .ansible_config import temporary_folder
 
 
 @dataclass(frozen=True)
@@ -54,4 +53,4 @@ def read(run: RunState, setting: Sequence[str]) -> Catalogue | None:
 
 def _path(run: RunState, setting: Sequence[str]) -> Path:
     """Return the file. One command can have several runs."""
-    return Path(vars(constants)["DEFAULT_LOCAL_TMP"]) / f"catalogue-{sha256([run.began, *setting])}.json"
+    return temporary_folder() / f"catalogue-{sha256([run.began, *setting])}.json"

@@ -17,6 +17,7 @@ from ansible.errors import AnsibleError, AnsibleUndefinedVariable
 from ansible.parsing.dataloader import DataLoader
 from ansible.template import Templar
 
+from ..ansible_internals import is_still_encrypted, origin_of
 from ..settings.check import APPROVAL_VARIABLE, LITERAL_TEXT_REMEDY, GivenVariable, is_collection_variable, setting_of
 from ..settings.original_text import restore_original_text
 from ..settings.spec import PREFIX, Setting
@@ -150,8 +151,8 @@ def _missing_variable(templar: Any, value: Any) -> str:
 
 def _resolve_templates(value: Any) -> Any:
     """Return a value with all of its templates evaluated, which Ansible leaves to the reader."""
-    if hasattr(value, "__ENCRYPTED__"):
-        # ansible-core 2.18 decrypts the value when it is read. Until then it is a sequence of characters.
+    if is_still_encrypted(value):
+        # Otherwise it would count as a sequence of characters.
         return str(value)
     if isinstance(value, Mapping):
         return {str(key): _resolve_templates(inner) for key, inner in value.items()}
@@ -164,8 +165,7 @@ def place_of(value: Any) -> str:
     """Return where a value was written, if Ansible knows it."""
     # ansible-core 2.18
     path, line = (getattr(value, "ansible_pos", None) or ("", 0))[:2]
-    for tag in (getattr(value, "_ansible_tags_mapping", None) or {}).values():
-        if hasattr(tag, "line_num"):
-            path = tag.path or tag.description or ""
-            line = tag.line_num
+    if origin := origin_of(value):
+        path = origin.path or origin.description or ""
+        line = origin.line_num
     return f"{path}, line {line}" if path and line else str(path)

@@ -10,17 +10,19 @@ from collections.abc import Iterator, Mapping, Sequence
 from functools import cached_property
 from typing import Any
 
-from ansible import constants, context
+from ansible import context
 from ansible.inventory.manager import split_host_pattern
 from ansible.plugins.loader import connection_loader
 from ansible.utils.vars import load_extra_vars
 from ansible.vars.manager import VariableManager
 
+from ..ansible_internals import drop_extra_vars, inventory_of, limit_patterns
 from ..settings import scopes, slips
 from ..settings.check import GivenVariable
 from ..settings.run_checks import WINDOW_SETTINGS, Problem, VariablesByHost
 from ..settings.spec import PREFIX, settings
 from ..settings.values import is_blank, read
+from .ansible_config import ansible_setting
 from .setting_variables import resolve_variable
 
 _START = f"{PREFIX}start_after"
@@ -31,7 +33,7 @@ _AUTOMATIC_CONNECTION = "smart"
 def connection_problems() -> list[Problem]:
     """Return a problem if ``-c`` names no connection plugin."""
     name = context.CLIARGS.get("connection")
-    if not name or name in (vars(constants)["DEFAULT_TRANSPORT"], _AUTOMATIC_CONNECTION):
+    if not name or name in (ansible_setting("DEFAULT_TRANSPORT"), _AUTOMATIC_CONNECTION):
         return []
     return [] if connection_loader.has_plugin(name) else [slips.unknown_connection(name)]
 
@@ -68,8 +70,7 @@ class TypedOptions:
     def _missed_exclusions(self, host_pattern: str) -> Iterator[Problem]:
         patterns = split_host_pattern(host_pattern)
         if context.CLIARGS.get("subset"):
-            # Unlike the option, this has the lines of a limit @FILE.
-            patterns += self._task_vars["hostvars"]._inventory._subset
+            patterns += limit_patterns(self._task_vars["hostvars"])
         if any(pattern.startswith("!") for pattern in patterns):
             addresses = {host: self._address(host) for host in self._servers}
             yield from slips.missed_exclusions(patterns, self._task_vars["groups"], addresses)
@@ -93,7 +94,7 @@ class TypedOptions:
     @cached_property
     def _without_extra_vars(self) -> list[Mapping[str, Any]]:
         """The variables that each server would have in this play without -e."""
-        inventory = self._task_vars["hostvars"]._inventory
+        inventory = inventory_of(self._task_vars["hostvars"])
         manager = VariableManager(loader=self._loader, inventory=inventory)
-        manager._extra_vars = {}
+        drop_extra_vars(manager)
         return [manager.get_vars(play=self._task.get_play(), host=inventory.get_host(host)) for host in self._servers]

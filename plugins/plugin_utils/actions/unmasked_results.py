@@ -20,12 +20,13 @@ from itertools import product
 from pathlib import Path
 from typing import Any
 
-from ansible import constants
 from ansible.errors import AnsibleError
 from ansible.parsing.vault import is_encrypted_file
 
+from ..ansible_internals import with_delegated_host
 from ..reports.scrub import names_secret
 from ..settings.spec import PREFIX
+from .ansible_config import temporary_folder
 from .results import hide
 
 try:
@@ -60,7 +61,7 @@ def store_unmasked_result(
     if not name:
         return result
     known_secrets = sorted({*_secret_texts(variables, templar)}, key=len, reverse=True)
-    stored = {**hide(result, known_secrets), "_ansible_delegated_vars": {"ansible_delegated_host": delegated}}
+    stored = with_delegated_host(hide(result, known_secrets), delegated)
     with suppress(OSError):
         handle = os.open(_result_path(name), os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600)
         with os.fdopen(handle, "w", encoding="utf-8") as file:
@@ -116,7 +117,7 @@ def _is_encrypted(path: str) -> bool:
 
 
 def _result_path(name: str) -> Path:
-    return Path(vars(constants)["DEFAULT_LOCAL_TMP"]) / f"{name}.json"
+    return temporary_folder() / f"{name}.json"
 
 
 def _unmasked_name() -> str:

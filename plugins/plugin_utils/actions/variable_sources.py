@@ -14,6 +14,7 @@ from typing import Any
 
 from ansible.inventory.helpers import sort_groups
 
+from ..ansible_internals import inventory_of, inventory_sources
 from ..hosts.errors import Refused
 from ..timer.site_variables import SETTINGS_FILE, VAULT_FILE, Definition, OwnVariable
 from .results import plain
@@ -31,8 +32,8 @@ class VariableSources:
         self._hostvars = hostvars
         self._loader = loader
         self._templar = templar
-        inventory = hostvars._inventory
-        sources = [Path(source).absolute() for source in inventory._sources if Path(source).exists()]
+        inventory = inventory_of(hostvars)
+        sources = [Path(source).absolute() for source in inventory_sources(hostvars) if Path(source).exists()]
         self._inventory_folders = list(dict.fromkeys(path if path.is_dir() else path.parent for path in sources))
         self._servers = inventory.groups[group].get_hosts() if group in inventory.groups else []
         if not self._servers or not sources:

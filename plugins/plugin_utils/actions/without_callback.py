@@ -9,13 +9,13 @@ from collections.abc import Iterable, Mapping
 from datetime import UTC, datetime
 from typing import Any
 
+from ..ansible_internals import read_host_results
 from ..formats.host import read_host_facts
 from ..reports.next_step import Cause
 from ..reports.record.failure_status import estate_status_lines
 from ..reports.record.out_of_service import out_of_service_lines
 from ..reports.record.record import Record
 from ..reports.times import to_timestamp
-from ..run.host_results import read_host_results
 from ..run.progress import FACTS, STATE
 from ..run.run_state import HostState
 from ..wording.advice import APPLY

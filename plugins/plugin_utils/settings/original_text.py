@@ -18,6 +18,7 @@ from typing import Any
 
 import yaml
 
+from ..ansible_internals import origin_of
 from ..files import limits
 from .spec import PREFIX, Setting
 
@@ -52,11 +53,9 @@ def text_with_colons(value: Any) -> str:
 def _possible_texts(name: str, value: Any) -> Iterator[str]:
     """Yield texts from which YAML may have made the value."""
     yield os.environ.get(name.replace(".", "_").upper(), "")
-    # One of the tags that Ansible attaches to a value has the position at which it was written.
-    tags = getattr(value, "_ansible_tags_mapping", None) or {}
-    for tag in tags.values():
-        if getattr(tag, "path", None) and getattr(tag, "line_num", None):
-            yield _text_at(str(tag.path), tag.line_num, tag.col_num or 1)
+    origin = origin_of(value)
+    if origin and origin.path and origin.line_num:
+        yield _text_at(str(origin.path), origin.line_num, origin.col_num or 1)
 
 
 def _is_read_as(text: str, value: Any) -> bool:

@@ -12,7 +12,7 @@ from ansible.parsing.dataloader import DataLoader
 from ansible.vars.hostvars import HostVars
 from ansible.vars.manager import VariableManager
 from ansible_collections.mailops.exchange.plugins.filter.run import of_hosts
-from ansible_collections.mailops.exchange.plugins.plugin_utils.run.host_results import read_host_results
+from ansible_collections.mailops.exchange.plugins.plugin_utils.ansible_internals import read_host_results
 
 
 def hostvars() -> tuple[HostVars, VariableManager]:

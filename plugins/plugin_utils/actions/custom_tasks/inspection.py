@@ -15,7 +15,7 @@ from typing import Any, NamedTuple
 
 from jinja2 import Environment, TemplateError, nodes
 
-from ansible import constants, template
+from ansible import template
 from ansible.errors import AnsibleError
 
 from ...exchange.catalogue.check import TASK_FILES
@@ -25,6 +25,7 @@ from ...run.own_play import is_free_strategy
 from ...run.places import BALANCER, HOOK, STEP, UPDATE, Place, Strategy, last_hooks
 from ...settings.check import GivenVariable
 from ...settings.scopes import value_of
+from ..ansible_config import ansible_setting
 from ..folders import control_file
 from ..own_play.written_plays import plays_around, updates_servers
 from . import task_files
@@ -182,7 +183,7 @@ class CustomTasks:
                 return None
             what = f"{finding.what} ends the playbook, because apply runs this place with strategy free"
             return what, _REMEDY_BY_ACTION.get(finding.what, "Move it to the hook before_run"), bool(strategies)
-        if finding.kind is Kind.NOTIFY and vars(constants)["ERROR_ON_MISSING_HANDLER"] and "{{" not in finding.what:
+        if finding.kind is Kind.NOTIFY and ansible_setting("ERROR_ON_MISSING_HANDLER") and "{{" not in finding.what:
             name = _handler_name(finding.what)
             if any(name in reading.handlers for reading in readings):
                 return None

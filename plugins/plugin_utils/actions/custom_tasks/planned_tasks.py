@@ -13,11 +13,10 @@ from collections.abc import Iterable, Sequence
 from contextlib import suppress
 from pathlib import Path
 
-from ansible import constants
-
 from ...files import limits
 from ...rolling.data_format import ContentRow
 from ...run.places import Place
+from ..ansible_config import temporary_folder
 from ..plan_content import list_name, of_task_file
 from .inspection import CustomTasks, Use
 
@@ -54,4 +53,4 @@ def keep_copies(uses: Iterable[Use], tasks: CustomTasks) -> None:
 def copy_of(file: str) -> str:
     """Return the path of a file's copy, in the private folder that Ansible removes when the command ends."""
     # The whole path is repeated there, so that the copies find each other by their relative paths.
-    return str(Path(vars(constants)["DEFAULT_LOCAL_TMP"], "mailops-tasks", *Path(file).absolute().parts[1:]))
+    return str(Path(temporary_folder(), "mailops-tasks", *Path(file).absolute().parts[1:]))

@@ -26,6 +26,7 @@ from ansible.playbook.role.include import RoleInclude
 from ansible.playbook.task import Task
 from ansible.plugins.loader import action_loader, add_all_plugin_dirs
 
+from ...ansible_internals import FREE_FORM
 from ...files import limits
 from ..setting_variables import place_of
 
@@ -240,12 +241,12 @@ class _Walk:
             applied = task.args.get("apply") or {}
             self.found.applies_notify |= not isinstance(applied, Mapping) or "notify" in applied
         if action in ("include_tasks", "import_tasks"):
-            name = str(task.args.get("file") or task.args.get("_raw_params") or "")
+            name = str(task.args.get("file") or task.args.get(FREE_FORM) or "")
             self._include(name, scope, where, static=action == "import_tasks")
         elif action in ("include_role", "import_role"):
             self._role(str(task.args.get("name") or task.args.get("role") or ""), task.args, scope, where)
         elif action == "meta":
-            self._meta(str(task.args.get("_raw_params")), scope, where)
+            self._meta(str(task.args.get(FREE_FORM)), scope, where)
         elif _runs_once(task):
             self._add(Kind.ONCE, action, where, scope)
         return None

@@ -13,6 +13,7 @@ import warnings
 from contextlib import suppress
 from typing import Any
 
+from ...ansible_internals import EXTRA_OPTIONS
 from ...hosts import rehearsal
 from ...hosts.diagnosis import Finding
 from ...hosts.winrm.ansible_winrm_options import short_name
@@ -59,7 +60,7 @@ def _ignores_environment(name: str, connection: Any) -> bool:
     if name == "psrp":
         return bool(connection.get_option("ignore_proxy") or connection.get_option("proxy"))
     return bool(
-        (connection.get_option("_extras") or {}).get("ansible_winrm_proxy", "legacy_requests") != "legacy_requests"
+        (connection.get_option(EXTRA_OPTIONS) or {}).get("ansible_winrm_proxy", "legacy_requests") != "legacy_requests"
     )
 
 

@@ -13,11 +13,11 @@ from ansible.errors import AnsibleError
 from ansible.inventory.manager import InventoryManager
 from ansible.parsing.dataloader import DataLoader
 from ansible.playbook import Playbook
-from ansible.playbook.role_include import IncludeRole
 from ansible.playbook.task import Task
 from ansible.playbook.task_include import TaskInclude
 from ansible.vars.manager import VariableManager
 
+from ...ansible_internals import included_role, parents_of, role_of
 from ...run.own_play import GROUP
 from ..playbook_starts import finishes_run, is_our_play, precedes_user_play
 
@@ -100,9 +100,9 @@ def _tasks(play: Any) -> Iterator[Any]:
 
 def _is_our_role(task: Any) -> bool:
     """Return whether a task of a user's play belongs to the role of a topology or to exchange_roll, or includes one."""
-    if isinstance(task, IncludeRole) and str(task._role_name).startswith(_ROLES):
+    if included_role(task).startswith(_ROLES):
         return True
-    return task._role is not None and task._role.get_name().startswith(_ROLES) and task.action != _VALIDATION
+    return role_of(task).startswith(_ROLES) and task.action != _VALIDATION
 
 
 def _is_kept(task: Any, only: list[str], skipped: list[str]) -> bool:
@@ -111,8 +111,8 @@ def _is_kept(task: Any, only: list[str], skipped: list[str]) -> bool:
         return False
     if not isinstance(task, TaskInclude):
         return True
-    included = Task(block=task._parent)
-    included.set_loader(task._loader)
+    included = Task(block=next(parents_of(task), None))
+    included.set_loader(task.get_loader())
     applied = (task.args.get("apply") or {}).get("tags") or []
     included.tags = [tag.strip() for tag in applied.split(",")] if isinstance(applied, str) else applied
     return bool(included.evaluate_tags(only, skipped, {}))

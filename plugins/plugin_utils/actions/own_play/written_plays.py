@@ -12,12 +12,13 @@ from pathlib import Path
 from types import MappingProxyType
 from typing import Any, NamedTuple
 
-from ansible import constants, context
+from ansible import context
 from ansible.errors import AnsibleError
 from ansible.utils.helpers import pct_to_int
 
 from ...rolling.data_format import Plan
 from ...run import own_play
+from ..ansible_config import ansible_setting
 from ..custom_tasks import task_files
 from ..playbook_starts import APPLY, FINISH, PLAYBOOKS, START, precedes_user_play
 
@@ -42,7 +43,7 @@ class WrittenPlay(NamedTuple):
     @property
     def strategy(self) -> str:
         """The strategy of the play, or else that of ansible.cfg."""
-        return str(self.content.get("strategy") or vars(constants)["DEFAULT_STRATEGY"])
+        return str(self.content.get("strategy") or ansible_setting("DEFAULT_STRATEGY"))
 
 
 class WrittenRun(NamedTuple):

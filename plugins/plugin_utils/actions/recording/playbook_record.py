@@ -13,6 +13,7 @@ from dataclasses import dataclass
 from datetime import UTC, datetime
 from typing import Any
 
+from ...ansible_internals import result_attribute
 from ...reports.data_format import Schedule
 from ...reports.next_step import Cause, DigestSource
 from ...reports.plan.upcoming_steps import describe_next_steps
@@ -44,7 +45,6 @@ from .task_results import (
     is_recorded_action,
     keyword,
     represented_server,
-    result_attribute,
     task_of_host,
     task_variable,
 )

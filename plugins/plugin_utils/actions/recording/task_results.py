@@ -10,6 +10,7 @@ from typing import Any
 
 from ansible.release import __version__ as ansible_version
 
+from ...ansible_internals import delegated_host, result_attribute, task_id
 from ...reports.last_lines.failure import affected_host
 from ...reports.record.result_readers import (
     FORMER_NAMES,
@@ -32,12 +33,6 @@ ON_THE_CONTROL_NODE = (
 
 #: What can be done about a host that does not answer, where the connection itself has no better advice.
 UNREACHABLE = "Check that the host is up and reachable (mailops.exchange.doctor shows which step fails)."
-
-
-def result_attribute(result: Any, name: str) -> Any:
-    """Return the host, task or result of a task's result. Before ansible-core 2.19 their names begin with _."""
-    value = getattr(result, name, None)
-    return value if value is not None else getattr(result, f"_{name}")
 
 
 #: Since ansible-core 2.21 a callback gets the task with its keywords evaluated; before, they were separate.
@@ -74,7 +69,7 @@ def is_recorded_action(action: str) -> bool:
 
 def delegate_of(result: Any, data: Mapping[str, Any]) -> str | None:
     """Return the host to which a task was delegated. Before ansible-core 2.21, only its keyword tells a callback."""
-    delegate = (data.get("_ansible_delegated_vars") or {}).get("ansible_delegated_host")
+    delegate = delegated_host(data)
     if not delegate and not TASK_IS_EVALUATED:
         delegate = keyword(result, "delegate_to")
     return str(delegate) if delegate else None
@@ -82,7 +77,7 @@ def delegate_of(result: Any, data: Mapping[str, Any]) -> str | None:
 
 def task_of_host(result: Any) -> tuple[str, str]:
     """Return the host and the task of a result. The results of items have the same task as that of the whole loop."""
-    return result_attribute(result, "host").get_name(), str(getattr(result_attribute(result, "task"), "_uuid", ""))
+    return result_attribute(result, "host").get_name(), task_id(result_attribute(result, "task"))
 
 
 def task_variable(result: Any, name: str) -> Any:

@@ -15,6 +15,7 @@ from ansible import constants, context
 from ansible.errors import AnsibleError
 from ansible.parsing.vault import VaultLib, VaultSecret, get_file_vault_secret
 
+from ...ansible_internals import vault_secrets
 from ...hosts.errors import Refused
 from ...timer.generated_files import read_existing, refuse_foreign
 
@@ -48,7 +49,7 @@ def choose_key(folder: Path, loader: Any) -> VaultKey:
     is_configured = bool(configured) and not str(origin).startswith("env")
     password_files = [configured] if configured else context.CLIARGS.get("vault_password_files")
     file = Path(password_files[0]).absolute() if password_files else folder / _DEFAULT_FILE
-    run_passwords = [secret.bytes for _name, secret in _secrets_of(loader)]
+    run_passwords = [secret.bytes for _name, secret in vault_secrets(loader)]
     is_new = not file.exists() and not file.is_symlink()
     if not is_new:
         secret = _read_secret(file, loader)
@@ -69,7 +70,7 @@ def read_vault(path: Path, loader: Any) -> str | None:
     text = read_existing(path)
     if text is not None and text.startswith("$ANSIBLE_VAULT"):
         try:
-            text = VaultLib(_secrets_of(loader)).decrypt(text.encode()).decode(errors="replace")
+            text = VaultLib(vault_secrets(loader)).decrypt(text.encode()).decode(errors="replace")
         except AnsibleError:
             raise Refused(
                 f"{path} cannot be decrypted",
@@ -77,11 +78,6 @@ def read_vault(path: Path, loader: Any) -> str | None:
             ) from None
     refuse_foreign(path, text)
     return text
-
-
-def _secrets_of(loader: Any) -> list[tuple[str, Any]]:
-    """Return the vault passwords of this run, each with its label."""
-    return list(loader._vault.secrets or ())
 
 
 def _read_secret(file: Path, loader: Any) -> bytes:

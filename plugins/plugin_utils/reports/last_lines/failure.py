@@ -14,6 +14,7 @@ from itertools import groupby
 from pathlib import Path
 from typing import Any
 
+from ...ansible_internals import delegated_host, is_internal_key
 from ...files import atomic_files
 from ..scrub import scrub_strictly
 
@@ -53,8 +54,7 @@ def affected_host(host: str, result: Mapping[str, Any], *, once: bool) -> str:
 
     once: the task has run once for all hosts of its play. Then ``host`` is only the first of them.
     """
-    delegated = (result.get("_ansible_delegated_vars") or {}).get("ansible_delegated_host")
-    affected = str(delegated or "") if once else host
+    affected = delegated_host(result) if once else host
     return "" if affected == "localhost" else affected
 
 
@@ -144,16 +144,14 @@ def problem_prefix(problem: Mapping[str, str], named_host: str = "") -> str:
 
 def has_unshown_details(result: Mapping[str, Any]) -> bool:
     """Return whether a result has anything that its lines do not show."""
-    return any(
-        value and key not in _ROUTINE_KEYS and not str(key).startswith("_ansible_") for key, value in result.items()
-    )
+    return any(value and key not in _ROUTINE_KEYS and not is_internal_key(key) for key, value in result.items())
 
 
 def write_result(folder: Path, host: str, result: Mapping[str, Any], now: datetime) -> Path | None:
     """Write the whole result of a failed task to a file, without secrets. Return None if that is not possible."""
     name = re.sub(r"[^\w.-]", "_", host or "all")
     path = folder / f"failed-{now.astimezone(UTC):%Y%m%dT%H%M%SZ}-{name}.json"
-    content = {key: value for key, value in result.items() if not str(key).startswith("_ansible_")}
+    content = {key: value for key, value in result.items() if not is_internal_key(key)}
     try:
         folder.mkdir(parents=True, exist_ok=True)
         text = json.dumps(scrub_strictly(content), indent=2, sort_keys=True, ensure_ascii=False) + "\n"
