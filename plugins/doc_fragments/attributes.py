@@ -47,7 +47,9 @@ attributes:
   delegation:
     support: full
     description: Can be used in conjunction with C(delegate_to) and related keywords.
-    details: A task that is delegated to a server has that server's settings, and else those of the play's host.
+    details:
+      A task that is delegated to a server has that server's settings, and else those of the play's host.
+      The play's C(set_fact) and C(include_vars) win over the group C(all).
   platform:
     support: full
     description: Target operating systems that can be operated against.
