@@ -425,6 +425,8 @@ class SourceFile(TypedDict, total=False):
     """None if it was not computed."""
     open: str
     """A file of installation media on the control node that any user can change."""
+    has_sections: bool
+    """Of an answer file: whether it looks like an INI file."""
     problem: str | None
     """Why it cannot be read."""
     remedy: str
@@ -479,6 +481,8 @@ class SetupTrial(TypedDict, total=False):
     account: AccountTrial | None
     copying: dict[str, str] | None
     """``problem`` and ``remedy``, both empty if files can be copied from the control node."""
+    hash_problem: dict[str, str]
+    """``what`` and ``remedy``, if the copy of a package from a share could not be proved."""
     packages: dict[str, SourceFile]
     """The packages on shares as the host reads them, by their paths in small letters."""
     left_out: str

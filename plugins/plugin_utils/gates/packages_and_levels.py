@@ -55,7 +55,9 @@ def package(view: View) -> Iterator[Finding]:
         descriptions = []
         are_all_checked = True
         for update in view.packages(host):
-            if objection := _objection(view, host, update):
+            if objection := _wrong_answer_file(view, host, update):
+                objections.append(objection)
+            if objection := _objection(view, host, update) or _unchecked(view, host, update):
                 objections.append(objection)
             else:
                 is_checked, description = _describe_package(view, host, update)
@@ -170,7 +172,7 @@ def _objection(view: View, host: str, update: Update) -> _Objection | None:
     staged = view.readable_hosts[host]["packages"].get(key, {})
     specified = update["package"]
     path = str(staged.get("path") or specified["path"] or "")
-    if not path and view.is_installed_by_job(update):
+    if not path and view.is_installed_by_job(host, update):
         return _Objection(
             f"no package is specified for {key}",
             f"{download_advice([update])} Put that into a folder listed in mailops_exchange_catalogue, or specify it "
@@ -182,7 +184,17 @@ def _objection(view: View, host: str, update: Update) -> _Objection | None:
             "Specify it in a catalogue file (package.path and package.sha256), so that it can be checked.",
             only_warns=True,
         )
-    if problem := staged.get("problem"):
+    is_missing_on_own_drive = staged.get("problem") and not staged.get("needed") and staged.get("size") is None
+    if is_missing_on_own_drive and not view.is_installed_by_job(host, update) and not view.is_modern(host):
+        return _Objection(
+            f"{path} was not checked, because it is not on {host}: the operator who runs Setup has to supply it",
+            "If it is on a CD, insert that. Otherwise correct package.path in the catalogue file.",
+            only_warns=True,
+        )
+    problem = staged.get("problem")
+    if specified["verify"] == "sha256" and not staged.get("staged"):
+        problem = problem or view.trial_result(host).get("hash_problem")
+    if problem:
         return _Objection(str(problem["what"]), str(problem["remedy"]))
     if specified["verify"] == "sha256" and not specified["sha256"]:
         return _Objection(
@@ -193,6 +205,43 @@ def _objection(view: View, host: str, update: Update) -> _Objection | None:
         return objection
     name = re.split(r"[\\/]", str(specified["path"] or path))[-1] or str(specified["file"] or "")
     return _wrong_name(view, host, name, str(update["product"]))
+
+
+def _unchecked(view: View, host: str, update: Update) -> _Objection | None:
+    """Return a warning about a package that neither the host nor any other computer has seen, or None."""
+    if view.readable_hosts[host]["packages"].get(update["id"], {}).get("staged") or view.source_file(host, update):
+        return None
+    why = view.trial_result(host).get("left_out") or "it is fetched before any server is put into maintenance mode"
+    return _Objection(
+        f"{package_path(update)} was not checked: {why}",
+        "Run mailops.exchange.doctor, which connects to the share.",
+        only_warns=True,
+    )
+
+
+def _wrong_answer_file(view: View, host: str, update: Update) -> _Objection | None:
+    """Return why Setup could not run with the answer file of an update, or None."""
+    path = update.get("answer_file")
+    # A Setup that is running has its copy.
+    if not path or view.progress(host).installing:
+        return None
+    if not view.uses_answer_file(host, update):
+        if view.setup_method != "command" or update["command"] or update not in view.chain(host):
+            return None
+        return _Objection(
+            f"mailops_exchange_setup_method is command, but a cluster node does not use {update['id']}.answer_file",
+            "Remove that setting, so that an operator runs Setup on the nodes.",
+        )
+    file = view.own_packages.get(path.casefold(), {})
+    if file.get("problem"):
+        return _Objection(str(file["problem"]), file["remedy"])
+    copying = view.trial_result(host).get("copying") or {}
+    if copying.get("problem"):
+        return _Objection(f"{path} cannot be copied to {host}: {copying['problem']}", copying["remedy"])
+    if file.get("has_sections") is False:
+        observed = f"the answer file {path} has no [section], unlike those that Setup writes"
+        return _Objection(observed, f"Check {update['id']}.answer_file in the catalogue file.", only_warns=True)
+    return None
 
 
 def _wrong_source(view: View, host: str, staged: StagedPackage, update: Update) -> _Objection | None:
@@ -310,9 +359,6 @@ def _describe_package(view: View, host: str, update: Update) -> tuple[bool, str]
     path = package_path(update)
     source = view.source_file(host, update)
     trial = view.trial_result(host)
-    if not source:
-        why = trial.get("left_out") or "it was not checked"
-        return False, f"{update['id']} is fetched from {path}, before any server is put into maintenance mode; {why}"
     text = f"{update['id']} is at {path}"
     if source.get("sha256") and update["package"]["sha256"]:
         text += " with the SHA-256 of the catalogue"

@@ -139,7 +139,9 @@ def organisation_right(view: View) -> Iterator[Finding]:
             PASSED,
             f"{CONTENT_FILTER} already exists; the first {join_names(list(updates))} would have to create it",
         )
-    elif not all(view.is_installed_by_job(update) for update in updates.values()):
+    elif not all(
+        view.is_installed_by_job(host, update) for host, of_host in updates_by_host.items() for update in of_host
+    ):
         names = join_names(without_filter)
         text = (
             f"{explanation}; nobody has confirmed that the operator who runs Setup is Exchange Administrator of {names}"

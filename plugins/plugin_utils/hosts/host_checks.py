@@ -12,6 +12,7 @@ from functools import partial
 from ..formats.host import CLUSTER_SERVICE
 from .diagnosis import Finding, error_finding
 from .errors import HostError, Unreadable
+from .file_hashes import lacks_sha256, no_hash_problem
 from .session import Session
 
 # On XP and later only administrators can read it. There it always exists [I, many public scripts rely on it].
@@ -145,10 +146,7 @@ def tools(session: Session) -> Finding:
     if needed:
         uses = "; ".join(f"{name}: {TOOLS[name][1]}" for name in needed)
         return Finding("tools", "Programs", "failed", observation, f"Restore these Windows programs ({uses}).")
-    if not session.copies_files and not {"certutil", "fciv"} & set(present):
-        remedy = (
-            "Install a certutil.exe that supports -hashfile, or verify packages by their size"
-            " (mailops_exchange_verify_package: size)."
-        )
-        return Finding("tools", "Programs", "warning", f"{observation}; no program can calculate file hashes", remedy)
+    if lacks_sha256(session) if session.is_legacy else "certutil" not in present:
+        problem = no_hash_problem(session)
+        return Finding("tools", "Programs", "warning", f"{observation}; {problem['what']}", problem["remedy"])
     return Finding("tools", "Programs", "ok", observation)

@@ -134,5 +134,6 @@ class Actions:
 
         if connection.transport == "mailops.exchange.winrm":
             connection.open_session, connection.make_clock = open_session, partial(LabClock, self.lab.world)
+            connection.open_files = lambda session: session.open_smb_session()
         else:
             connection.make_session = make_session

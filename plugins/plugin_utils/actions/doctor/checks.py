@@ -18,6 +18,8 @@ from typing import Any
 from ...exchange.catalogue.modern_exchange import EDGE, TOOLS, describe_version
 from ...exchange.directory.controller import Directory
 from ...exchange.directory.forest import Forest
+from ...exchange.installer.answer_file import answer_files_on_control_node
+from ...exchange.installer.outcome import has_update
 from ...exchange.installer.package import MISSING_PACKAGE_REMEDY, missing_package_problem
 from ...exchange.installer.shares import why_share_is_unreadable
 from ...exchange.servers.cmdlet_rights import missing_cmdlets
@@ -38,6 +40,7 @@ from ...updates.downloads import download_advice
 from ...updates.kinds import kind_of
 from ...updates.paid_updates import needs_contract
 from ...updates.security import is_modern
+from ...updates.unattended import has_command, uses_answer_file
 from ...updates.unreadable_directory import no_exchange_problem
 from ...wording.counts import format_count
 from ...wording.servers import short
@@ -283,8 +286,20 @@ def check_package_share(session: Session, share: str | None, user: str | None, p
     return Finding("share", title, "ok", f"{share} can be read{f' as {user}' if user else ''}")
 
 
-def check_packages(updates: Sequence[Update]) -> Finding | None:
-    """Check that there is a package for each update of the host, or return None if no update is known."""
+def unless_operator_installs(finding: Finding, updates: Sequence[Update], facts: Exchange) -> Finding:
+    """Return a failure of the setup account as a warning, if an operator installs all updates of the host."""
+    by_operator = [
+        kind_of(update).has_package and not has_command(update, clustered=facts["clustered"])
+        for update in updates
+        if not (update.get("prerequisite") and has_update(update, facts))
+    ]
+    if finding.result != "failed" or not by_operator or not all(by_operator):
+        return finding
+    return replace(finding, result="warning", seen=f"{finding.seen}; the operator who runs Setup does not need that")
+
+
+def check_packages(updates: Sequence[Update], *, clustered: bool = False) -> Finding | None:
+    """Check that the files of the host's updates are there, or return None if no update is known."""
     with_package = [update for update in updates if kind_of(update).has_package]
     paths = {
         update["id"]: str(update["package"]["path"] or "") for update in with_package if not needs_contract(update)
@@ -294,9 +309,13 @@ def check_packages(updates: Sequence[Update]) -> Finding | None:
     title = "Catalogue"
     if problem := next(filter(None, map(missing_package_problem, updates)), ""):
         return Finding("catalogue", title, "failed", problem, MISSING_PACKAGE_REMEDY)
+    with_answer_file = [update for update in updates if uses_answer_file(update, clustered=clustered)]
+    for file in answer_files_on_control_node(with_answer_file).values():
+        if file.get("problem"):
+            return Finding("catalogue", title, "failed", str(file["problem"]), file["remedy"])
     if missing := [key for key, path in paths.items() if not path]:
         without_package = [update for update in updates if update["id"] in missing]
-        by_job = any(update["command"] for update in without_package)
+        by_job = any(has_command(update, clustered=clustered) for update in without_package)
         remedy = (
             f"{download_advice(without_package)} Save it in a folder listed in mailops_exchange_catalogue,"
             " or set package.path and package.sha256 in a catalogue file."

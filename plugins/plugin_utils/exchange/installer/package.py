@@ -19,6 +19,7 @@ from ...formats.update import Update
 from ...hosts.console.channel_defaults import ControlNodeShare
 from ...hosts.console.commands import Raw, command, quote
 from ...hosts.errors import CommandFailed, Refused
+from ...hosts.file_hashes import no_hash_problem, read_sha256
 from ...hosts.session import Session
 from ...updates.kinds import kind_of
 from ...updates.procedures import procedure_for
@@ -99,7 +100,7 @@ def observe(
     if status["problem"] or package["size"] not in (None, size):
         return status
     if package["verify"] == "sha256" and not size_only:
-        status["sha256"] = session.known_hash(path) if for_facts else session.file_hash(path, "sha256")
+        status["sha256"] = read_sha256(session, path, may_be_saved=for_facts)
         if status["sha256"] is None:
             status["problem"] = no_hash_problem(session)
             return status
@@ -346,7 +347,7 @@ def _verify(session: Session, update: Update, path: str, source_size: int | None
 
 def _check_hash(session: Session, update: Update, path: str) -> str:
     package = update["package"]
-    digest = session.file_hash(path, "sha256")
+    digest = read_sha256(session, path)
     if digest is None:
         problem = no_hash_problem(session)
         raise Refused(problem["what"], remedy=problem["remedy"])
@@ -356,17 +357,6 @@ def _check_hash(session: Session, update: Update, path: str) -> str:
             remedy="Do not use this file. Download the package again, or correct package.sha256.",
         )
     return digest
-
-
-def no_hash_problem(session: Session) -> dict[str, str]:
-    """Return the problem of a host that cannot prove a package."""
-    # certutil of Server 2003 has no documented -hashfile, and fciv (KB 841290) does not support SHA-256. Neither does
-    # Server 2003 itself before KB 938397 [V, Microsoft's PKI team: SHA2 and Windows].
-    return {
-        "what": f"{session.host} cannot compute the SHA-256 of a file",
-        "remedy": "Install hotfix KB 938397, which adds SHA-256 to Windows Server 2003, and a certutil.exe that "
-        "supports -hashfile. Or set package.verify to size in a catalogue file.",
-    }
 
 
 def _copy_from_share(session: Session, origin: str, partial_path: str, timeout: float) -> None:

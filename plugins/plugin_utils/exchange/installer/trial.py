@@ -11,9 +11,10 @@ from ...formats.host import AccountTrial, SourceFile
 from ...formats.update import Package, Update
 from ...hosts.computer import to_down_level_name
 from ...hosts.errors import HostError, ReadOnlyViolation, Unreachable, Unreadable
+from ...hosts.file_hashes import no_hash_problem
 from ...hosts.session import Session
 from ...updates.kinds import kind_of
-from .package import no_hash_problem, source_path
+from .package import source_path
 from .package_sources import Files
 from .shares import SHARE_PATH_PATTERN, OpenedShare
 
@@ -87,7 +88,8 @@ def _read_shared(session: Session, package: Package, path: str, user: str | None
             needs_hash = package["verify"] == "sha256" and package["sha256"] and not session.copies_files
             if needs_hash and source_file["size"] is not None and package["size"] in (None, source_file["size"]):
                 source_file["sha256"] = share.read(lambda: session.file_hash(path))
-                if source_file["sha256"] is None:
+                # The copy on an old server can be read back.
+                if source_file["sha256"] is None and not session.is_legacy:
                     problem = no_hash_problem(session)
                     source_file |= {"problem": problem["what"], "remedy": problem["remedy"]}
     if source_file["size"] is None:

@@ -1,0 +1,107 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The answer file of a service pack: read on the control node, copied to a server, and removed there.
+
+It has a key for a password, so nothing of its content is shown, not even its plain hash. Its bytes are copied as they
+are, whatever their encoding.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import re
+from collections.abc import Iterable
+from contextlib import AbstractContextManager, nullcontext
+from functools import cache
+
+from ...files import limits
+from ...files.text import decode
+from ...formats.host import SourceFile
+from ...formats.update import Update
+from ...hosts.errors import CommandFailed, Refused
+from ...hosts.session import Session
+from . import medium
+from .installer import Installer
+
+NAME = "answers.txt"
+"""Name of the copy, in the update's folder."""
+_ROUNDS = 600_000
+_SECTION = re.compile(r"^\[[^\]\n]+\]", re.MULTILINE)
+
+
+def read(update: Update) -> bytes:
+    """Return the content of an update's answer file. Raises Refused if there is none."""
+    path = str(update.get("answer_file"))
+    remedy = (
+        "Make it with update.exe /CreateUnattend FILE, and put it there. Or remove "
+        f"{update['id']}.answer_file from the catalogue file, so that an operator runs Setup."
+    )
+    try:
+        content = limits.read(path)
+    except OSError as error:
+        what = f"the answer file {path} cannot be read on the control node: {error.strerror}"
+        raise Refused(what, remedy=remedy) from None
+    if not decode(content).strip():
+        raise Refused(f"the answer file {path} on the control node is empty", remedy=remedy)
+    return content
+
+
+def answer_files_on_control_node(updates: Iterable[Update]) -> dict[str, SourceFile]:
+    """Return what the preflight checks need of the answer files, by their paths in lower case."""
+    files: dict[str, SourceFile] = {}
+    for update in updates:
+        if path := update.get("answer_file"):
+            try:
+                files[path.casefold()] = {"has_sections": bool(_SECTION.search(decode(read(update))))}
+            except Refused as error:
+                files[path.casefold()] = {"problem": error.message, "remedy": error.remedy}
+    return files
+
+
+def fingerprint(update: Update) -> str:
+    """Return the hash that a plan has for the answer file. Raises Refused like ``read``."""
+    return _slow_hash(hashlib.sha256(read(update)).hexdigest(), update["id"])
+
+
+@cache
+def _slow_hash(sha256: str, salt: str) -> str:
+    """Return a hash against which a reader of the plan can try only few passwords."""
+    return hashlib.pbkdf2_hmac("sha256", sha256.encode(), salt.encode(), _ROUNDS).hex()
+
+
+def copy(session: Session, installer: Installer) -> bool:
+    """Copy the answer file unless the server has the planned one, and read it back. Return whether it was copied."""
+    update = installer.update
+    source = str(update.get("answer_file"))
+    target = f"{installer.folder}\\{NAME}"
+    expected = medium.planned_hash(update, source) or fingerprint(update)
+    with _copying_session(session) as files:
+
+        def is_there() -> bool:
+            return bool(files.file_size(target)) and _slow_hash(str(files.file_hash(target)), update["id"]) == expected
+
+        if is_there():
+            return False
+        if fingerprint(update) != expected:
+            raise medium.changed_since_plan(f"the answer file {source}")
+        session.make_dir(installer.folder)
+        # The copy would continue a file that is there.
+        session.delete(target)
+        files.put_file(source, target)
+        if not is_there():
+            session.delete(target)
+            raise CommandFailed(
+                f"the copy of the answer file on {session.host} differs from {source}",
+                remedy="Check whether the server's disk is full.",
+            )
+    return True
+
+
+def _copying_session(session: Session) -> AbstractContextManager[Session]:
+    return nullcontext(session) if session.open_smb_session is None else session.open_smb_session()
+
+
+def remove(session: Session, installer: Installer) -> None:
+    """Delete the copy, if there is one."""
+    session.delete(f"{installer.folder}\\{NAME}")

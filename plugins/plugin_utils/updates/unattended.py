@@ -1,0 +1,30 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Whether an update can be installed without an operator, and what has to be tried for that. Pure."""
+
+from __future__ import annotations
+
+from ..formats.update import Update
+from .kinds import kind_of
+
+_UNPACKING_BEFORE_55 = '"{package}" -d'
+"""Documented for 4.0 and 5.0 [V, Q170398]. The service packs of 5.5 show a dialog [V, Q191013, Q198347, Q241757]."""
+
+
+def uses_answer_file(update: Update, *, clustered: bool) -> bool:
+    """Return whether update.exe runs with the site's answer file. No source shows that this works on a cluster node."""
+    return bool(update.get("answer_file")) and not update["command"] and not clustered
+
+
+def has_command(update: Update, *, clustered: bool) -> bool:
+    """Return whether there is a command line that installs the update on such a server."""
+    return bool(update["command"]) or uses_answer_file(update, clustered=clustered)
+
+
+def needs_preparation(update: Update, *, clustered: bool) -> bool:
+    """Return whether an unattended Setup needs an answer file, or an unpacking that may not work."""
+    if uses_answer_file(update, clustered=clustered):
+        return True
+    is_service_pack_55 = update["product"] == "5.5" and kind_of(update).is_service_pack
+    return is_service_pack_55 and bool(update["command"]) and (update["extract"] or "").endswith(_UNPACKING_BEFORE_55)
