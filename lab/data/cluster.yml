@@ -33,7 +33,7 @@ virtual_server:
      needs_2000: Information Store}
   - {kind: MS Search Instance, type: Microsoft Search Service Instance, needs: System Attendant,
      needs_2000: Information Store}
-# Exchange 5.5: one group, a Generic Service resource for each service [V, Q290651, Q221393]; their names and which
+# Exchange 5.5: one group, a Generic Service resource for each service [V, Q290651]; their names and which
 # depends on which: [R]. A row whose service not every node has is left out.
 virtual_server_55:
   - {name: Microsoft Exchange System Attendant, service: MSExchangeSA}
@@ -43,7 +43,9 @@ virtual_server_55:
   - {name: Microsoft Exchange Internet Mail Service, service: MSExchangeIMC, needs: MSExchangeMTA}
   - {name: Microsoft Exchange Mailbox Manager, service: MSExchangeMCA, needs: MSExchangeIS}
 # What an Exchange virtual server needs to be upgraded, and what is left online for it (KB 328839).
-kept_online: [IP Address, Network Name, Physical Disk]
+kept_online: [IP Address, Network Name, Physical Disk, Vendor Disk]
+# Other vendors' disks have types of their own [V, Q184880]. The name of this one is made up.
+disks: [Physical Disk, Vendor Disk]
 # Seconds: join = from the start of the service until the node is up; detect = until a dead node is given up;
 # between = between two attempts, and between the old and the new owner.
 timing: {join: 8, detect: 6, between: 1, service_restart: 60}

@@ -211,7 +211,7 @@ class _ClusterBuilder:
         level_of(product, service_pack)
         group.virtual_server.database_version = first_database_version(group)
         group.virtual_server.database_minutes = float(settings.get("database_minutes") or 0)
-        names = self._base(group, network_name, possible=possible)
+        names = self._base(group, network_name, possible, settings.get("disk_type", "Physical Disk"))
         made: dict[str, str] = {}
         if owner.product == "5.5":
             self._generic_services(group, names, possible)
@@ -267,7 +267,9 @@ class _ClusterBuilder:
         elif state == "failed":
             group.resources[-1].state = "failed"
 
-    def _base(self, group: Group, network_name: str, possible: list[str] | None = None) -> list[str]:
+    def _base(
+        self, group: Group, network_name: str, possible: list[str] | None = None, disk_type: str = "Physical Disk"
+    ) -> list[str]:
         """Add address, name and disk to a group, and return the resources that the others depend on."""
         private: dict[str, Any] = {"Name": network_name, "RequireKerberos": 0}
         ip = self._resource(f"{group.name} IP Address", "IP Address", group, [], possible, self._ip())
@@ -275,9 +277,7 @@ class _ClusterBuilder:
         letter = next(self._letters, None)
         if letter is None:
             raise EstateError(f"clusters.{self._cluster.name}: has more groups than there are drive letters")
-        disk = self._resource(
-            self._disk(letter), "Physical Disk", group, [], possible, {"Signature": self._signature()}
-        )
+        disk = self._resource(self._disk(letter), disk_type, group, [], possible, {"Signature": self._signature()})
         return [name.name, disk.name]
 
     def _group(self, name: str, owner: str | None) -> Group:

@@ -12,7 +12,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
-from ..tables import sentence
+from ..tables import sentence, table
 from ..windows.files import Volume
 
 if TYPE_CHECKING:
@@ -138,7 +138,7 @@ class SharedDisks:
     @staticmethod
     def letter(group: Group) -> str:
         """Return the drive of a group from its disk's name ("Disk E:" in every language)."""
-        disk = next(resource for resource in group.resources if resource.type == "Physical Disk")
+        disk = next(resource for resource in group.resources if resource.type in table("cluster")["disks"])
         return disk.name[disk.name.index(":") - 1 :][:2]
 
     def begin(self) -> None:
@@ -146,7 +146,7 @@ class SharedDisks:
         for cluster in self._world.clusters.values():
             for group in cluster.groups.values():
                 for resource in group.resources:
-                    if resource.type != "Physical Disk":
+                    if resource.type not in table("cluster")["disks"]:
                         continue
                     volume = Volume()
                     self._volumes[cluster.name, resource.name] = (self.letter(group), volume)

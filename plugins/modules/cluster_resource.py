@@ -35,6 +35,8 @@ options:
   keep_types:
     description:
       - Resource types that stay online with O(state=offline). Type names are in English on every server.
+      - If the list has the three default types, what the System Attendant depends on stays online, too, such as a disk
+        of a vendor's type. A Generic Service or Generic Application does only if such a resource needs it.
       - With an empty list, the whole group goes offline.
     type: list
     elements: str

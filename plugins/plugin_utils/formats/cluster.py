@@ -10,8 +10,7 @@ from typing import NotRequired, TypedDict
 from .states import ClusterServiceState, GroupState, NodeState, ResourceState
 
 STAY_ONLINE_TYPES = ("IP Address", "Network Name", "Physical Disk")
-"""Types of resources that stay online while a virtual server is upgraded [V, KB 328839]. All other resources in its
-group belong to Exchange or depend on it. The names of their types are not used."""
+"""Types of resources that stay online while a virtual server is upgraded [V, KB 328839]."""
 
 
 class NodeFacts(TypedDict):

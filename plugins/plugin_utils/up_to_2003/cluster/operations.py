@@ -29,6 +29,7 @@ from .model import PENDING_RESOURCE_STATES, Change, ClusterState, Group, Observe
 from .run_and_wait import LONG_WAIT_SECONDS, STABLE_READINGS, TRANSIENT_ERRORS, Reading, run_and_wait
 from .service import expect_node_up, start_cluster_service, stop_cluster_service
 from .state_reader import UNKNOWN_WORD_SECONDS, read_group_status, read_running_cluster, refresh_states
+from .staying_online import staying_online
 
 UNDECIDED_STATES = PENDING_RESOURCE_STATES | {"unknown"}
 """States from which nothing is concluded. An unknown word may stand for a transient state."""
@@ -131,7 +132,7 @@ def move_group(session: Session, group: str, node: str, timeout: float) -> Chang
 def take_offline(
     session: Session, group: str, keep_types: Sequence[str] = STAY_ONLINE_TYPES, timeout: float = 600
 ) -> Change:
-    """Take the resources of a group offline, dependent ones first. Resources of the types ``keep_types`` stay online.
+    """Take the resources of a group offline, dependent ones first. ``keep_types``: see ``staying_online``.
 
     Raises Refused for the group of the quorum resource. Raises it also if the word for "offline" is unknown, because
     this run or a later one must recognise that state before it can bring the group online again. ``timeout``: seconds
@@ -144,12 +145,8 @@ def take_offline(
             f"{name} holds the quorum resource; its resources are not taken offline",
             remedy="Specify the group of a virtual server.",
         )
-    kept_types = {kind.lower() for kind in keep_types}
-    targets = [
-        resource
-        for resource in _dependents_first(state, name)
-        if state.resources[resource].type.lower() not in kept_types
-    ]
+    kept = staying_online(state.to_dict(), name, keep_types)
+    targets = [resource for resource in _dependents_first(state, name) if resource not in kept]
     if targets and not state.words.language_known:
         raise Refused(
             f"the resources of {name} are not taken offline: cluster.exe shows states in an unknown language",

@@ -15,6 +15,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors impo
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.cluster.operations import (
     bring_online,
     move_group,
+    take_offline,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.cluster.state_reader import read_cluster
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.installer.virtual_server import (
@@ -46,6 +47,12 @@ def test_a_person_upgrades_it() -> None:
     again = run(session)
     assert again["changed"] is False
     assert bring_online(session, "EVS1", 900)["after"]["state"] == "online"
+
+
+def test_a_vendors_disk_stays_online_for_the_upgrade() -> None:
+    session = ready({"reacts_after": 60}, disk_type="Vendor Disk")
+    assert take_offline(session, "EVS1")["after"]["resources"]["Disk E:"] == "online"
+    assert run(session)["after"]["service_pack"] == 2
 
 
 def test_the_sites_tool_upgrades_it() -> None:

@@ -6,7 +6,7 @@
 
 Exchange 5.5 has one group in a cluster of two nodes. Its services are Generic Service resources of that group [V,
 Q290651]. A service pack is first installed on the node that owns the group, and the group is not moved: Setup takes the
-services offline and brings them online again [V, KB 328839, Q221393]. A hotfix does not support clusters: while it is
+services offline and brings them online again [V, KB 328839, Q248138]. A hotfix does not support clusters: while it is
 installed on the node that owns the group's disks, the group has to be offline [V, Q271634].
 """
 
@@ -17,7 +17,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from ....exchange.installer.installer import Installer
 from ....exchange.installer.outcome import has_update
 from ....exchange.servers.exchange_info import read_version_facts
-from ....formats.cluster import STAY_ONLINE_TYPES, ClusterFacts, ServerEvent
+from ....formats.cluster import ClusterFacts, ServerEvent
 from ....formats.cluster_node import NodeReport
 from ....formats.host import CLUSTER_SERVICE, Exchange
 from ....formats.incoming import read_as
@@ -35,6 +35,7 @@ from ...cluster import operations
 from ...cluster.model import ClusterState
 from ...cluster.run_and_wait import TRANSIENT_ERRORS
 from ...cluster.state_reader import read_cluster, require_group
+from ...cluster.staying_online import staying_online
 from .virtual_server import UnmetPrecondition
 
 GENERIC_SERVICE = "Generic Service"
@@ -43,7 +44,6 @@ INSTALLERS = ("setup.exe", "update.exe", "xcopy.exe")
 """Programs that must not run while a service pack is installed [V, KB 328839]."""
 _SERVICE_START_SECONDS = 300.0
 _SERVICE_RUNS = Expected("the Cluster service runs", "cluster_service")
-_LOWERCASE_STAY_ONLINE = frozenset(kind.lower() for kind in STAY_ONLINE_TYPES)
 
 
 def find_exchange_group(cluster: ClusterFacts) -> str | None:
@@ -236,11 +236,12 @@ def _resources_in_other_states(
     view: ClusterFacts, group: str, states: Iterable[str], of_exchange: bool | None = None
 ) -> list[str]:
     """Describe the group's resources in other states. ``of_exchange``: only Exchange's own, or only the others."""
+    kept = staying_online(view, group)
     return [
         f"{name} is {_state_as_text(resource['state'])}"
         for name, resource in view["resources"].items()
         if resource["group"] == group
-        and (of_exchange is None or of_exchange == (resource["type"].lower() not in _LOWERCASE_STAY_ONLINE))
+        and (of_exchange is None or of_exchange == (name not in kept))
         and resource["state"] not in states
     ]
 
@@ -249,8 +250,8 @@ def restore_group(session: Session, group: str, update: Update, first_owner: str
     """Bring the group back online after a failed update. ``timeout``: seconds for everything.
 
     After a service pack the group comes online on its current node, and is never moved. After a hotfix it is first
-    moved to ``first_owner``, still offline. If that fails, it comes online on its current node, because a hotfix does
-    not upgrade the databases.
+    moved to ``first_owner``, still offline. If that fails, it comes online on its current node: the store has not
+    started since the hotfix, so it has not upgraded the databases yet, as some hotfixes make it do [V, Q244976].
     """
     started = session.clock.now()
     state = read_cluster(session, settle=timeout, restoring=True)

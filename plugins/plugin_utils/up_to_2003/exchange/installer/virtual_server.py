@@ -25,7 +25,6 @@ from ....exchange.installer.outcome import has_update
 from ....exchange.installer.setup_job import Limit, SetupJob, check_account
 from ....exchange.installer.virtual_server_troubles import Signs, attach, known_words, recent_events, recognise
 from ....exchange.servers.exchange_info import read_version_facts
-from ....formats.cluster import STAY_ONLINE_TYPES
 from ....formats.host import DirectoryServer, Exchange
 from ....formats.results import ObjectState
 from ....formats.states import ENDED_PHASES
@@ -40,6 +39,7 @@ from ....updates.procedures import procedure_for
 from ...cluster.configuration import SYSTEM_ATTENDANT
 from ...cluster.model import ClusterState
 from ...cluster.state_reader import expect_service_running, read_cluster, require_group
+from ...cluster.staying_online import staying_online
 from ..maintenance.offline_resources import effective_group_state
 
 PLACEHOLDERS = frozenset({"group", "network_name", "node"})
@@ -263,7 +263,7 @@ def unmet_preconditions(state: ClusterState, group: str, node: str, node_is_upda
     """Return the preconditions of KB 328839 that are not met.
 
     The virtual server has to be on an updated node, which is this one. In its group the IP Address, Network Name and
-    Physical Disk resources have to be online, and all others offline, also the System Attendant. The Distributed
+    disk resources have to be online, and all others offline, also the System Attendant. The Distributed
     Transaction Coordinator has to be online.
     """
     current = state.groups[group]
@@ -276,10 +276,10 @@ def unmet_preconditions(state: ClusterState, group: str, node: str, node_is_upda
         updated = Expected(f"{node} has the update", "update_install")
         missing.append(UnmetPrecondition(f"{node} is not updated", f"Install the update on {node} first.", updated))
     offline = Expected(f"only the addresses, names and disks of {group} are online", "cluster_resource")
-    kept_types = {kind.lower() for kind in STAY_ONLINE_TYPES}
+    kept = staying_online(state.to_dict(), group)
     members = state.resources_of(group)
     for name, resource in members.items():
-        wanted = "online" if resource.type.lower() in kept_types else "offline"
+        wanted = "online" if name in kept else "offline"
         if resource.state != wanted:
             what = f"{name} is {resource.state} but must be {wanted}"
             missing.append(

@@ -24,6 +24,7 @@ from ....updates.problems import Problems
 from ....updates.procedures import PROCEDURES
 from ....updates.updates import Target, Updates
 from ....wording.commands import windows_name
+from ...cluster.staying_online import needed_by_attendant
 
 STORE_TYPE = "Microsoft Exchange Information Store"
 CORE_TYPES = frozenset({STORE_TYPE, "Microsoft Exchange System Attendant"})
@@ -241,7 +242,12 @@ def _read_group(name: str, view: ClusterFacts, spelling: Mapping[str, str], stat
         name=name,
         owner=spelling.get(str(row["owner"]).upper(), str(row["owner"])),
         state=_group_state(
-            row, [resource for resource_name, resource in resources.items() if resource_name not in left_offline]
+            row,
+            {
+                resource_name: resource
+                for resource_name, resource in resources.items()
+                if resource_name not in left_offline
+            },
         ),
         virtual_server=bool(row.get("virtual_server")),
         quorum=bool(row.get("quorum")),
@@ -270,10 +276,10 @@ def _left_offline(resources: Mapping[str, ResourceFacts]) -> tuple[str, ...]:
     return tuple(sorted(resource_name for resource_name, resource in others.items() if resource["state"] == "offline"))
 
 
-def _group_state(row: GroupFacts, resources: list[ResourceFacts]) -> str:
+def _group_state(row: GroupFacts, resources: Mapping[str, ResourceFacts]) -> str:
     """Return the state of a group. For a partly online virtual server its resources decide which state that is."""
     state = str(row["state"])
-    states = {str(resource["state"]) for resource in resources}
+    states = {str(resource["state"]) for resource in resources.values()}
     if state in ("failed", "pending", "unknown") or state not in GROUP_STATES:
         return state
     if row.get("virtual_server") and "failed" in states:
@@ -283,10 +289,14 @@ def _group_state(row: GroupFacts, resources: list[ResourceFacts]) -> str:
     if state != "partially_online" or not row.get("virtual_server"):
         return state
     base_resources_online = [
-        resource["state"] == "online" for resource in resources if resource["type"] in STAY_ONLINE_TYPES
+        resource["state"] == "online" for resource in resources.values() if resource["type"] in STAY_ONLINE_TYPES
     ]
+    # A vendor's disk is in neither list, because a run of release 1.7.0 may have left it offline.
+    needed = needed_by_attendant(row, resources)
     other_resources_online = [
-        resource["state"] == "online" for resource in resources if resource["type"] not in STAY_ONLINE_TYPES
+        resource["state"] == "online"
+        for name, resource in resources.items()
+        if resource["type"] not in STAY_ONLINE_TYPES and name not in needed
     ]
     if not base_resources_online or not all(base_resources_online):
         return state

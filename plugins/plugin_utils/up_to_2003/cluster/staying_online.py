@@ -1,0 +1,46 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The resources of a virtual server that stay online while Exchange is offline for an update."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+
+from ...formats.cluster import STAY_ONLINE_TYPES, ClusterFacts, GroupFacts, ResourceFacts
+
+_PROGRAM_TYPES = ("generic service", "generic application")
+"""Types of resources that run a program, such as a virus scanner."""
+
+
+def staying_online(cluster: ClusterFacts, group: str, kept_types: Iterable[str] = STAY_ONLINE_TYPES) -> set[str]:
+    """Return the resources of a group that stay online. Without one of the usual types, only ``kept_types`` do."""
+    resources = {name: resource for name, resource in cluster["resources"].items() if resource["group"] == group}
+    types = {kind.lower() for kind in kept_types}
+    kept = {name for name, resource in resources.items() if resource["type"].lower() in types}
+    if all(kind.lower() in types for kind in STAY_ONLINE_TYPES):
+        kept |= needed_by_attendant(cluster["groups"][group], resources)
+    return kept
+
+
+def needed_by_attendant(group: GroupFacts, resources: Mapping[str, ResourceFacts]) -> set[str]:
+    """Return the resources on which the System Attendant depends. A program counts only if one of the others needs it.
+
+    The shared disks of most vendors' cluster products do not have the type Physical Disk [V, Q184880].
+    """
+    # ``hold`` names the group's System Attendant resource.
+    hold = group["hold"]
+    providers = _providers_of([hold["resource"]] if hold else [], resources)
+    needed = {name for name in providers if resources[name]["type"].lower() not in _PROGRAM_TYPES}
+    return needed | _providers_of(needed, resources)
+
+
+def _providers_of(names: Iterable[str], resources: Mapping[str, ResourceFacts]) -> set[str]:
+    """Return all resources on which these depend, also indirectly."""
+    providers: set[str] = set()
+    to_visit = resources.keys() & names
+    while to_visit:
+        direct = resources.keys() & resources[to_visit.pop()]["depends_on"]
+        to_visit |= direct - providers
+        providers |= direct
+    return providers
