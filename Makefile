@@ -29,7 +29,7 @@ unexport PYTHONPATH PYTHONHOME VIRTUAL_ENV PYTHONDONTWRITEBYTECODE
 
 # Git for Windows makes text files of symbolic links.
 ifneq ($(and $(shell grep -ls '^__internal/' plugins/filter/run.py),$(filter-out help clean,$(MAKECMDGOALS))),)
-$(error The symbolic links of this clone have become text files, as Git for Windows makes them. Clone it again in Linux: git clone . ~/mailops-exchange && cd ~/mailops-exchange)
+$(error The symbolic links of this clone have become text files, as Git for Windows and some ZIP programs make them. Clone the repository in Linux: git clone $(if $(wildcard .git),.,ADDRESS) ~/mailops-exchange && cd ~/mailops-exchange)
 endif
 
 # --- First steps ---------------------------------------------------------------------------------------------------
@@ -48,6 +48,8 @@ lab: .venv/legacy.ready ## Start only the lab, in the foreground; OUT/inventory.
 
 install: ## Make this machine a control node, or upgrade it: the collection, and an environment in a folder (FOLDER=~/exchange LEGACY=1)
 	@scripts/control_node.sh "$${FOLDER:-}" $(if $(LEGACY),legacy)
+
+setup: .venv/dev.ready ## Create .venv. After `. .venv/bin/activate`, pytest, molecule and Ansible's commands use this clone
 
 help: ## Show the main targets
 	@sed -nE 's/^# --- (.*) -+$$/\n\1/p; s/^([a-z%-]+):.*## /  \1\t/p' Makefile | expand -t 21 | tail -n +2
@@ -88,9 +90,10 @@ generate: .venv/dev.ready ## Write the lists of settings, steps, roles and modul
 	@$(PY) tests/utils/step_list.py
 	@$(PY) tests/utils/folder_indexes.py
 
-build: copy ## The artifact and its SHA-256, in build/
-	@rm -f build/mailops-exchange-*
-	@cd $(COPY) && ansible-galaxy collection build --force --output-path "$$ROOT/build"
+build: .venv/dev.ready ## The artifact and its SHA-256, in build/
+	@rm -rf .cache/sources && rm -f build/mailops-exchange-*
+	@$(PY) scripts/own_files.py .cache/sources
+	@cd .cache/sources && ansible-galaxy collection build --force --output-path "$$ROOT/build"
 	@cd build && artifact=$$(echo mailops-exchange-*.tar.gz) && sha256sum "$$artifact" >"$$artifact.sha256"
 
 clean: ## Remove everything that make has made
@@ -108,4 +111,4 @@ picture: .venv/legacy.ready # The README's picture of a change record, from a re
 
 include scripts/environment.mk scripts/checks.mk
 
-.PHONY: rehearse practice lab install help test ci release-check explore lint generate build clean lock picture
+.PHONY: rehearse practice lab install setup help test ci release-check explore lint generate build clean lock picture

@@ -38,6 +38,7 @@ build_ignore:
   - .pytest_cache
   - .ruff_cache
   - .venv
+  - "*.vault-password"
   - ansible.cfg
   - build
   - changelogs/.plugin-cache.yaml
@@ -46,4 +47,6 @@ build_ignore:
   - mailops-exchange-record
   - playbooks/collections
   - tests
+  - venv
+  - wheels
   - "*.tar.gz"

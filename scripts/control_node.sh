@@ -144,15 +144,10 @@ run_new() { # FOLDER PROGRAM ARGUMENT...
 }
 
 build_collection() {
-  local sources=$root
+  local sources=$staging/sources
   mkdir -p "$staging"
   touch "$staging/ansible.cfg"
-  # An unpacked tarball has no galaxy.yml, whose build_ignore keeps the environments and caches out of the installed collection.
-  if [ ! -e galaxy.yml ]; then
-    sources=$staging/sources
-    mkdir "$sources"
-    tar -c --exclude=./.cache --exclude=./.venv --exclude=./build . | tar -x -C "$sources"
-  fi
+  "$1/$NEW/bin/python" scripts/own_files.py "$sources"
   run_new "$1" ansible-galaxy collection install --force --collections-path "$staging" "$sources"
 }
 

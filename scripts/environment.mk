@@ -4,7 +4,7 @@
 #
 # The Makefile's environments, and the foreign programs of the tests.
 
-# The environment is rebuilt if the checkout was moved, its Python is gone, or PYTHON= specifies another one.
+# The environment is rebuilt if the checkout was moved, its link or its Python is gone, or PYTHON= specifies another one.
 ifneq ($(shell PYTHON="$(PYTHON)" scripts/install.sh check .venv),yes)
 .venv/run.ready .venv/dev.ready: FORCE
 endif
@@ -34,8 +34,6 @@ endif
 	@touch $@
 
 FORCE:
-
-setup: .venv/dev.ready # Create the environment for all tests and linters
 
 # For .ci/run and .ci/release. conda-forge's Python runs the tests much faster than one without profile-guided optimization, such as
 # pyenv's. An existing environment and PYTHON=... are kept, and without micromamba the newest Python of this machine is taken.
@@ -70,4 +68,4 @@ cores: .venv/dev.ready
 		scripts/install.sh legacy .cache/ansible/$$core; \
 	done
 
-.PHONY: FORCE setup newest-setup kerberos powershell packages peers cores
+.PHONY: FORCE newest-setup kerberos powershell packages peers cores

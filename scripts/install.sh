@@ -206,7 +206,7 @@ wheel.extractall(sys.argv[1], [name for name in wheel.namelist() if name.startsw
 }
 
 if [ "$set_name" = check ]; then
-  fits && echo yes
+  fits && [ -L .cache/tree/ansible_collections/mailops/exchange ] && echo yes
   exit 0
 fi
 if [ "$set_name" = python ]; then
@@ -254,7 +254,12 @@ if command -v flock >/dev/null 2>&1; then # two makes at the same time in one ch
   exec 9>.cache/install.lock
   flock 9
 fi
-ln -sfn ../../../.. .cache/tree/ansible_collections/mailops/exchange
+link=.cache/tree/ansible_collections/mailops/exchange
+if [ -e "$link" ] && [ ! -L "$link" ]; then
+  say "Removing the copy that ansible-galaxy has installed in $link. To install the collection, use make install."
+  rm -rf "$link" .cache/tree/ansible_collections/mailops.exchange-*.info
+fi
+ln -sfn ../../../.. "$link"
 
 if ! fits; then
   rm -rf "$environment"

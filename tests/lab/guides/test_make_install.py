@@ -126,14 +126,15 @@ def test_an_upgrade_keeps_the_installation_also_behind_a_private_ca(tmp_path: Pa
         run(["bash", "-ec", f"{script}; pip --version"], site, home, temporary)
         assert {each.name for each in site.iterdir()} == {"venv", "ansible.cfg"} and not (home / "exchange").exists()
         assert (site / "ansible.cfg").read_text(encoding="utf-8") == "# my own\n"
-        return (collection / "NEWS").exists()
+        return (collection / "docs/news.md").exists()
 
     with private_index(tmp_path / "index") as pip_conf:
         make = partial(run, home=home, temporary=temporary, pip_conf=pip_conf)
         make(["make", "install", f"FOLDER={site}"], ROOT)
         (site / "ansible.cfg").write_text("# my own\n", encoding="utf-8")
         (next(site.glob("venv/lib/python*/site-packages")) / "own.py").touch()
-        (release / "NEWS").touch()
+        (release / "docs/news.md").touch()
+        (release / ".vault-password").touch()
 
         pins = (release / "requirements/run.txt").read_text(encoding="utf-8")
         missing = f"not-in-the-index==1.0 --hash=sha256:{'0' * 64}\n"
@@ -146,4 +147,4 @@ def test_an_upgrade_keeps_the_installation_also_behind_a_private_ca(tmp_path: Pa
 
         shutil.copy(ROOT / "playbooks/apply.yml", release / "playbooks")
         make(["make", "install"], release)
-        assert has_the_new_release()
+        assert has_the_new_release() and not (collection / ".vault-password").exists()
