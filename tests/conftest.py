@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import gc
 import os
+import signal
 import sys
 import time
 from collections import Counter
@@ -26,6 +27,8 @@ for name in list(os.environ):
     if name.startswith(("ANSIBLE_", "MAILOPS_")) and name != "ANSIBLE_COLLECTIONS_PATH":
         del os.environ[name]
 os.environ["LC_ALL"] = "C.UTF-8"
+# The collection distrusts a file that others may write.
+os.umask(0o022)
 # Without a maintenance window, times are shown in the time zone of this machine.
 os.environ["TZ"] = "UTC"
 time.tzset()
@@ -92,6 +95,12 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
 def pytest_collection_finish() -> None:
     """Exempt the collected tests from garbage collection."""
     gc.freeze()
+
+
+def pytest_sessionfinish(session: pytest.Session) -> None:
+    """Let a worker clean up in peace. execnet interrupts it after five seconds, and still ends it after fifteen."""
+    if hasattr(session.config, "workerinput"):
+        signal.signal(signal.SIGINT, signal.SIG_IGN)
 
 
 def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:

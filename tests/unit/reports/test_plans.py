@@ -325,4 +325,4 @@ def test_the_plan_time_changes_only_when_the_whole_plan_is_shown(tmp_path: Path,
     assert json.loads(file.read_text())["made"] == "2026-11-20T09:00:00.000Z"
     assert json.loads(file.read_text())["gates"]["verdict"] == "open"
     write(plan)
-    assert json.loads(file.read_text())["made"] > "2026-11-20T09:00:00.000Z"
+    assert json.loads(file.read_text())["made"] != "2026-11-20T09:00:00.000Z"

@@ -17,6 +17,12 @@ GROUP = "exchange_servers"
 INVENTORY = f"{GROUP}:\n  hosts:\n    ex1: {{ansible_host: 192.0.2.1}}\n"
 
 
+@pytest.fixture(autouse=True)
+def private_folder(tmp_path, monkeypatch):
+    """Leave the clone, which gets a hint of its own if everybody may write it."""
+    monkeypatch.chdir(tmp_path)
+
+
 @pytest.mark.parametrize(
     ("data", "groups", "hint"),
     [
