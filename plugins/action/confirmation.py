@@ -18,6 +18,7 @@ from ..plugin_utils.actions.update_action import UpdateAction
 from ..plugin_utils.ansible_internals import FREE_FORM
 from ..plugin_utils.formats.update import Update
 from ..plugin_utils.gates.signed_statements import Statement
+from ..plugin_utils.hosts import rehearsal
 from ..plugin_utils.hosts.errors import Refused
 from ..plugin_utils.readiness.stored_confirmations import (
     is_among,
@@ -78,11 +79,12 @@ class ActionModule(UpdateAction):
 
     def _store(self, confirmations: list[Statement]) -> tuple[bool, list[str]]:
         """Return whether any of them is new, and the sentences that say so. Raises Refused."""
-        path = find_file()
+        source = find_file()
+        path = rehearsal.divert(source)
         warnings: list[str] = []
         try:
             with lock_folder(path.parent):
-                stored = read_confirmations(path, warnings)
+                stored = read_confirmations(source, warnings)
                 new = [confirmation for confirmation in confirmations if not is_among(confirmation, stored)]
                 if new and not self._task.check_mode:
                     write_confirmations(path, with_new(stored, new))

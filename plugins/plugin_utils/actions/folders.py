@@ -27,6 +27,7 @@ from ..files import atomic_files, limits
 from ..files.paths import Folders, find
 from ..files.text import decode, read_text
 from ..formats.plugin_names import RECORD_CALLBACK
+from ..hosts import rehearsal
 from ..hosts.certificates import as_pem
 from ..hosts.errors import Refused
 from .ansible_config import temporary_folder
@@ -111,11 +112,14 @@ def folders() -> Folders:
             # Ansible reads every file in a folder of inventories as one of them, so other files are often next to that
             # folder.
             inventory += [source, source.absolute().parent] if source.is_dir() else [source.absolute().parent]
-    hash_cache = (
-        Path(str(constants.config.get_config_value("ANSIBLE_HOME"))).expanduser() / "mailops.exchange" / "packages"
-    )
     inventory_folders = tuple(dict.fromkeys(str(folder.absolute()) for folder in inventory))
-    return Folders(inventory_folders, _working_folders(), cache_folder=str(hash_cache))
+    return Folders(inventory_folders, _working_folders(), cache_folder=str(own_folder() / "packages"))
+
+
+def own_folder() -> Path:
+    """Return the folder for the collection's own files on the control node, below Ansible's own folder."""
+    home = Path(str(constants.config.get_config_value("ANSIBLE_HOME"))).expanduser()
+    return rehearsal.divert(home / "mailops.exchange")
 
 
 def _working_folders() -> tuple[str, ...]:

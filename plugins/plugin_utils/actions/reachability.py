@@ -20,9 +20,6 @@ from contextlib import suppress
 from pathlib import Path
 from typing import TypeVar, cast
 
-from ansible import constants
-
-from ..hosts import rehearsal
 from ..hosts.errors import (
     LOGON_REFUSED,
     NO_LOGON,
@@ -34,7 +31,7 @@ from ..hosts.errors import (
     WaitTimeout,
 )
 from ..hosts.session import Session
-from .folders import record_folder
+from .folders import own_folder, record_folder
 
 T = TypeVar("T")
 
@@ -139,12 +136,6 @@ def remember_change(address: str) -> None:
 def was_changed_recently(address: str) -> bool:
     """Return whether any run on this control node has changed the host recently."""
     return any(_is_recent(folder / file_name_of(address)) for folder in _folders())
-
-
-def own_folder() -> Path:
-    """Return the folder for the collection's own files on the control node, below Ansible's own folder."""
-    home = Path(str(constants.config.get_config_value("ANSIBLE_HOME"))).expanduser()
-    return rehearsal.divert(home / "mailops.exchange")
 
 
 def _folders() -> Iterator[Path]:

@@ -25,7 +25,8 @@ from ..hosts.jobs import boot_epoch, has_boot_time_changed
 from ..hosts.own_events import own_events
 from ..hosts.restart import RESTART_SECONDS, SETTLE_SECONDS, SHUTDOWN_SECONDS, settle
 from ..hosts.session import Session
-from .reachability import file_name_of, own_folder, read_when_reachable
+from .folders import own_folder
+from .reachability import file_name_of, read_when_reachable
 
 MAX_RESTARTS = 5
 """Maximum of restarts to wait for. If Windows restarts more often, something is wrong."""

@@ -92,3 +92,21 @@ def test_a_server_that_the_estate_lacks_is_refused_before_any_task(tmp_path, rea
 def test_a_syntax_check_succeeds_without_a_call(tmp_path):
     status, last_line, _calls = run(tmp_path, [echo("never")], "--syntax-check")
     assert (status, NO_CALL in last_line) == (0, True)
+
+
+def test_the_metrics_and_confirmations_of_the_site_stay_as_they_are(tmp_path):
+    site = tmp_path / "site"
+    metrics = write(site, "exchange.prom", "real")
+    (site / "mailops-exchange-confirmations.json").write_text('{"release_notes": []}')
+    hosts = write(site, "hosts.yml", {"exchange_servers": {"vars": {"mailops_exchange_metrics": str(metrics)}}})
+    playbook = write(
+        site, "site.yml", [{"import_playbook": f"mailops.exchange.{name}"} for name in ("confirm", "verify")]
+    )
+    before = {path.name: path.read_bytes() for path in site.iterdir()}
+    arguments = ("-i", str(hosts), "-e", "backup=system_state who=Rossi")
+    request = Request(
+        write(tmp_path, "estate.yml", ESTATE), tmp_path / "out", extra=arguments, own_playbook=str(playbook)
+    )
+    rehearse(request)
+    assert {path.name: path.read_bytes() for path in site.iterdir()} == before
+    assert before.keys() - {path.name for path in request.out.rglob("*")} == {hosts.name, playbook.name}

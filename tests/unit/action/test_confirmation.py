@@ -20,6 +20,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.confirmat
     find_file,
     usable_confirmations,
 )
+from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts import rehearsal
 from ansible_collections.mailops.exchange.plugins.plugin_utils.readiness.stored_confirmations import FILE
 
 from .runner import make
@@ -137,3 +138,14 @@ def test_a_backup_is_added_to_a_file_of_release_1_4_0_and_replaces_the_one_befor
         ("backup_databases", "A. Rossi"),
         ("backup_system_state", "B. Meier"),
     ]
+
+
+def test_a_confirmation_of_a_rehearsal_counts_only_there(confirm, tmp_path, monkeypatch):
+    confirm()
+    monkeypatch.setenv(rehearsal.VARIABLE, str(tmp_path / "lab/network.json"))
+    assert stored() == [(KB, "A. Rossi")]
+    assert str(tmp_path / "lab") in confirm(update="KB5999902")["msg"]
+    confirm(update="KB5999903")
+    assert [update for update, _who in stored()] == [KB, "KB5999902", "KB5999903"]
+    monkeypatch.delenv(rehearsal.VARIABLE)
+    assert stored() == [(KB, "A. Rossi")]
