@@ -427,6 +427,11 @@ node:
       hotfixes: []
     cluster:
       service: running
+stopped_at:
+  description: When Exchange was last seen running before Setup, in epoch seconds. Null if it has kept running.
+  returned: when an operator was called to a running server with Exchange 2003 or earlier, outside a cluster
+  type: float
+  version_added: 1.8.0
 events:
   description:
     - When the Exchange 5.5 group went offline and came online, from which the change record calculates downtime.

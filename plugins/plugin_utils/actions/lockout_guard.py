@@ -209,7 +209,7 @@ def try_on_one_host_first(
     attempts = _Attempts(run, user, password, host)
     with attempts.wait_to_try(max_refusing_hosts, max_own_refusals) as known:
         if known.is_wrong(max_refusing_hosts, max_own_refusals):
-            raise NotTried(user, where, known.names)
+            raise NotTried(user, "again" if known.own_refusal_count else where, known.names)
         try:
             with existing_account(user) if known.was_accepted else nullcontext():
                 yield

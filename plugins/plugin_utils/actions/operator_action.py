@@ -13,6 +13,7 @@ import shlex
 import sys
 import textwrap
 from collections.abc import Callable, Sequence
+from functools import partial
 from pathlib import Path
 from typing import Any, NoReturn
 
@@ -24,10 +25,13 @@ from ..files import atomic_files, limits
 from ..files.text import decode
 from ..hosts.errors import Refused
 from ..hosts.session import Session
+from ..reports.plan.manual_tasks import describe_later_step_in_outage
+from ..rolling.data_format import read_plan
 from .action import HostAction
+from .awx import awx_variable
 from .folders import record_folder
 from .operator_output import show
-from .results import hide
+from .results import hide, plain
 
 WIDTH = 100
 UNDER_AWX = bool(os.environ.get("AWX_ISOLATED_DATA_DIR"))
@@ -100,7 +104,21 @@ class OperatorAction(HostAction):
     def operator_options(self, options: dict[str, Any]) -> OperatorOptions:
         """Return how this task can reach an operator."""
         terminal = Terminal(self._host_name, lambda text: str(hide(text, self._secrets)))
-        return OperatorOptions(terminal, call=options["call"] != "made", wait=options["call"] != "only")
+        return OperatorOptions(
+            terminal,
+            call=options["call"] != "made",
+            wait=options["call"] != "only",
+            in_awx=bool(awx_variable(self._task_variables, "job_id")),
+            find_later_step=partial(self._describe_later_step, options) if self._caller.is_ours else None,
+        )
+
+    def _describe_later_step(self, options: dict[str, Any]) -> str:
+        """Return the later step for which the operator has to stay. A task that only calls has no option ``step``."""
+        step = options["step"] or self._templar.template(self._task_variables.get("exchange_roll_step"))
+        plan = self._templar.template(self._task_variables.get("exchange_roll_current"))
+        if not (step and plan and "index" in step):
+            return ""
+        return describe_later_step_in_outage(read_plan(plain(plan), "plan"), step["index"])
 
     def call_operator(self, problem: str) -> NoReturn:
         """End the task, so that the next one can page somebody. ``problem``: why the server does not respond."""

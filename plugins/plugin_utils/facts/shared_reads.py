@@ -25,6 +25,7 @@ from ..hosts.session import Session
 from ..legacy_loader import legacy_for_host
 from ..updates.kinds import kind_of
 from ..updates.security import is_for_same_cu, is_modern
+from ..wording.follow_up_tasks import reported_connector_task
 from . import backup_evidence
 
 _EVENT_LIMIT = 3000
@@ -129,10 +130,7 @@ def read_interfering(
 def describe_skipped_connector(host: str, connector: Connector, catalogue: Mapping[str, Update]) -> str:
     """Return what remains to be done if Active Directory Connector is not upgraded."""
     title = catalogue[connector["update"]]["title"] if connector["update"] else "the service pack"
-    return (
-        f"{host}: Active Directory Connector {connector['version'] or '(unknown version)'} was left as it is; "
-        f"{title} includes a newer one, with its own setup in its folder ADC\\I386."
-    )
+    return reported_connector_task(host, connector["version"] or "(unknown version)", title)
 
 
 def read_backup_due(

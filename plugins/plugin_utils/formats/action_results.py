@@ -33,6 +33,13 @@ class ErrorDetails(TypedDict, total=False):
     """With ``logon_refused``: other hosts have refused the account, so it was not sent to this one."""
 
 
+class StopTime(TypedDict, total=False):
+    """A part of a result, or of an error's details, if the outage does not begin with the step."""
+
+    stopped_at: float | None
+    """When Exchange was last seen running, in epoch seconds. None if it has kept running."""
+
+
 class LevelResult(Result, total=False):
     """A result with the level of Exchange. Any failure may have it, too."""
 

@@ -50,6 +50,12 @@ class Caller:
         """True if the task assumes that the earlier ones have done their work."""
         return self.is_custom and self.check_mode
 
+    def promise(self, *, role: str, task: str, ad_hoc: str) -> str:
+        """Return the text that is true of what follows the module: in our roles, a user's task, or on its own."""
+        if self.is_ours:
+            return role
+        return task if self.is_custom else ad_hoc
+
     def assumes(self, *expected: Expected | None) -> bool:
         """Assume these states, and return whether that is allowed. None stands for one that no module establishes."""
         if not (self.may_assume and expected and all(expected)):

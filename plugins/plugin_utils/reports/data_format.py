@@ -146,6 +146,8 @@ class RecordedStep(TypedDict, total=False):
     after: dict[str, Any]
     switched: str
     """When the server stopped serving users in this step, or began again."""
+    stopped_at: str | None
+    """When Exchange stopped, if the step has left that to an operator. None if it has kept running."""
     no_mail: bool
     """True if the server has returned to service, but its users have no mail."""
     unpredictable: bool

@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import NamedTuple, NotRequired, TypedDict
 
 from ..rolling.data_format import Plan, Step
@@ -43,11 +43,14 @@ class ManualStep(OperatorTime):
     words: str
 
 
-def expected_outages(plan: Plan, schedule: Schedule) -> list[Affected]:
+def expected_outages(plan: Plan, schedule: Schedule, hosts: Collection[str] | None = None) -> list[Affected]:
     """Return the expected outages in the order of their beginning.
 
-    A load-balanced pool of which a member is always in service has a row without outages.
+    A load-balanced pool of which a member is always in service has a row without outages. hosts: only
+    the outages of these servers, and of their pools, clusters and DAGs.
     """
+    if hosts is not None:
+        schedule = _with_outages_of(hosts, plan, schedule)
     rows: list[Affected] = []
     for name, periods in schedule["sets"].items():
         members = plan["load_balanced"][name]
@@ -68,17 +71,31 @@ def expected_outages(plan: Plan, schedule: Schedule) -> list[Affected]:
             only_on = plan["databases"][name].get("only_on")
             impact = f"no mail: the only copy of the database is on {only_on}" if only_on else SWITCHOVER_IMPACT
             rows.append({"name": name, "what": impact, "outages": [{**period, "part": "update"} for period in periods]})
-    rows += _clients_without_cover(plan, schedule)
+    rows += _clients_without_cover(plan, schedule, hosts)
     for row in rows:
         row["seconds"] = sum(period["to"] - period["from"] for period in row["outages"])
     return sorted(rows, key=_start_of_first_outage)
 
 
-def _clients_without_cover(plan: Plan, schedule: Schedule) -> Iterator[Affected]:
+def _with_outages_of(hosts: Collection[str], plan: Plan, schedule: Schedule) -> Schedule:
+    pools = {name for name, members in plan["load_balanced"].items() if set(members) & set(hosts)}
+    groups = tuple(f"{turn['cluster']}/" for host, turn in plan["turns"].items() if host in hosts and turn["cluster"])
+    return {
+        **schedule,
+        "sets": {name: periods for name, periods in schedule["sets"].items() if name in pools},
+        "servers": {name: periods for name, periods in schedule["servers"].items() if name in hosts},
+        "outages": {name: periods for name, periods in schedule["outages"].items() if name.startswith(groups)},
+        "databases": {name: periods for name, periods in schedule["databases"].items() if name.startswith(groups)},
+    }
+
+
+def _clients_without_cover(plan: Plan, schedule: Schedule, hosts: Collection[str] | None) -> Iterator[Affected]:
     if "clients" not in plan or not plan["clients"]["outages"]:
         return
     spans = {index: Span(period["from"], period["to"]) for index, period in enumerate(schedule["steps"])}
     for affected_clients in client_gaps(plan, gaps_by_host(plan, spans, 0.0, {}), {}):
+        if hosts is not None and set(hosts).isdisjoint(affected_clients.outage["hosts"]):
+            continue
         periods: list[ScheduledOutage] = [
             {"from": gap.begin, "to": gap.end, "part": "update"} for gap in affected_clients.gaps
         ]

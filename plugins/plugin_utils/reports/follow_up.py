@@ -11,11 +11,16 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from ..rolling.data_format import Plan
 from ..updates.kinds import kind_of
 from ..updates.procedures import procedure_for
+from ..wording.follow_up_tasks import (
+    backup_task,
+    server_with_old_connector,
+    servers_to_back_up,
+    split_task,
+    task_for,
+    with_nodes,
+)
 from .data_format import RecordedStep
 
-FULL_BACKUP = "full backup due"
-"""Beginning of every text about a backup."""
-_CONNECTOR = "Active Directory Connector"
 _LONGEST_NODE_LIST = 60
 """If names of nodes are longer than this together, they are counted."""
 
@@ -35,6 +40,7 @@ def backups_due(
     may_keep_backups = {
         str(entry["title"]) for entry in plan["entries"] if not procedure_for(entry).invalidates_backups
     }
+    without_store = {host for host, turn in plan["turns"].items() if turn.get("without_store")}
     title_by_server: dict[str, str] = {}
     node_titles_by_cluster: dict[str, dict[str, str]] = {}
     for step in steps:
@@ -45,9 +51,9 @@ def backups_due(
             continue
         if step["cluster"]:
             node_titles_by_cluster.setdefault(step["cluster"], {})[step["host"]] = title
-        else:
+        elif step["host"] not in without_store:
             title_by_server[step["host"]] = title
-    tasks = [f"{host}: {_describe_backup(title, may_keep_backups)}" for host, title in sorted(title_by_server.items())]
+    tasks = [_describe_backup(host, title, may_keep_backups) for host, title in sorted(title_by_server.items())]
     for virtual_server in sorted(plan["outages"]):
         title_by_node = node_titles_by_cluster.get(virtual_server.partition("/")[0])
         is_upgraded = (upgraded or {}).get(virtual_server, True)
@@ -57,8 +63,11 @@ def backups_due(
         if len(nodes) >= _LONGEST_NODE_LIST:
             nodes = f"{len(title_by_node)} nodes"
         title = max(title_by_node.values())
-        backup = _describe_backup(title, may_keep_backups) if is_upgraded else _describe_possible_backup(title)
-        tasks.append(f"{virtual_server} (on {nodes}): {backup}")
+        subject = with_nodes(virtual_server, nodes)
+        if is_upgraded:
+            tasks.append(_describe_backup(subject, title, may_keep_backups))
+        else:
+            tasks.append(_describe_possible_backup(subject, title))
     return tasks
 
 
@@ -73,17 +82,37 @@ def _installed_service_pack(step: RecordedStep, service_packs: Mapping[str, str]
     return None
 
 
-def _describe_backup(title: str, may_keep_backups: Collection[str]) -> str:
+def _describe_backup(subject: str, title: str, may_keep_backups: Collection[str]) -> str:
     """Return the task. may_keep_backups: the service packs after which older backups may still be restored."""
     fate = "may no longer be usable" if title in may_keep_backups else "can no longer be restored"
-    return f"{FULL_BACKUP} of all Exchange databases. {title} was installed; earlier backups {fate}."
+    return backup_task(subject, f"{title} was installed; earlier backups {fate}.")
 
 
-def _describe_possible_backup(title: str) -> str:
-    return (
-        f"{FULL_BACKUP} of all Exchange databases, unless the virtual server still has its former version. It is "
-        f"unknown whether its upgrade to {title} took effect. If it did, earlier backups can no longer be restored."
+def _describe_possible_backup(subject: str, title: str) -> str:
+    return backup_task(
+        subject,
+        f"It is unknown whether its upgrade to {title} took effect. If it did, earlier backups can no longer be "
+        "restored.",
+        unless="the virtual server still has its former version",
     )
+
+
+def without_repeated_backups(tasks: Sequence[str], cluster_of: Mapping[str, str]) -> list[str]:
+    """Return the tasks with each backup once, in its last wording. cluster_of: node -> its cluster.
+
+    Every node reports the databases of its cluster. So they share one task, unless the virtual servers have theirs.
+    """
+    names = list(dict.fromkeys(name for task in tasks for name in servers_to_back_up(task)))
+    task_by_subject: dict[str, str] = {}
+    for task in tasks:
+        servers = servers_to_back_up(task)
+        cluster = cluster_of.get(servers[0]) if servers else None
+        if not cluster:
+            task_by_subject[servers[0] if servers else task] = task
+        elif not any(name.startswith(f"{cluster}/") for name in names):
+            nodes = sorted(name for name in names if cluster_of.get(name) == cluster)
+            task_by_subject[nodes[0]] = task_for(nodes, split_task(task)[1])
+    return list(task_by_subject.values())
 
 
 def planned_follow_up_tasks(plan: Plan, steps: Iterable[RecordedStep], reported: Collection[str]) -> list[str]:
@@ -93,18 +122,15 @@ def planned_follow_up_tasks(plan: Plan, steps: Iterable[RecordedStep], reported:
     Servers that stay on an older Exchange were already named with the plan.
     """
     updated_hosts = {step["host"] for step in steps if step["step"] == "install_update" and step["status"] == "ok"}
-    tasks = [task for task in plan["due"] if task not in reported and task.partition(":")[0] in updated_hosts]
-    if any(_CONNECTOR in task for task in reported):
-        return [task for task in tasks if _CONNECTOR not in task]
-    return tasks
+    tasks = [task for task in plan["due"] if task not in reported and split_task(task)[0] in updated_hosts]
+    with_reported_connector = set(filter(None, map(server_with_old_connector, reported)))
+    return [task for task in tasks if server_with_old_connector(task) not in with_reported_connector]
 
 
 def merge_equal_tasks(tasks: Sequence[str]) -> list[str]:
     """Return the tasks, with one line for all servers that have the same ("mbx1, mbx2: full backup due ...")."""
     servers_by_text: dict[str, list[str]] = {}
     for task in tasks:
-        subject, colon, rest = task.partition(": ")
-        # A virtual server is followed by its nodes.
-        begins_with_server = colon and " " not in subject.partition(" (on ")[0]
-        servers_by_text.setdefault(rest if begins_with_server else task, []).append(subject)
-    return [text if text in tasks else f"{', '.join(servers)}: {text}" for text, servers in servers_by_text.items()]
+        subject, text = split_task(task)
+        servers_by_text.setdefault(text, []).append(subject)
+    return [text if text in tasks else task_for(servers, text) for text, servers in servers_by_text.items()]

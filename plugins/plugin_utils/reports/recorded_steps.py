@@ -37,6 +37,9 @@ def step_from_result(host: str, result: Mapping[str, Any], at: str, status: str)
     details = result.get("details") or {}
     if switched := result.get("switched") or details.get("switched"):
         entry["switched"] = timestamp_or_default(switched, ended)
+    for source in (result, details):
+        if "stopped_at" in source:
+            entry["stopped_at"] = source["stopped_at"] and timestamp_or_default(source["stopped_at"], entry["started"])
     if details.get("serving"):
         # The server returned to service before the task reported an error.
         entry["after"] = {"serving": True}
@@ -46,6 +49,16 @@ def step_from_result(host: str, result: Mapping[str, Any], at: str, status: str)
         entry["msg"] = str(result.get("msg") or "")
     step: RecordedStep = scrub(entry)
     return step
+
+
+def took_effect_at(step: RecordedStep) -> str | None:
+    """Return from when users could notice a step. None if it has left Exchange running, for an operator."""
+    after = step.get("after", {}) if step["status"] == "ok" else {}
+    if step["step"] == "stop_exchange" and set(after.get("services", {}).values()) == {"running"}:
+        return None
+    if step["step"] == "optimize" and after.get("optimized") is False:
+        return None
+    return step.get("stopped_at", step["started"])
 
 
 def unplanned_cluster_step(host: str, cluster: str, result: Mapping[str, Any], at: str) -> RecordedStep:

@@ -32,6 +32,7 @@ from ..wording.servers import Server, same_server
 from .data_format import EstateStatus, RecordedStep, ServerStatesPart
 from .half_updated import HalfUpdatedClusters
 from .mail_service import NO_STAND_IN, NOT_RECOVERED, MailService
+from .recorded_steps import took_effect_at
 from .scrub import scrub
 from .service_gaps import STOPPING_STEPS
 from .times import timestamp_or_default
@@ -203,8 +204,11 @@ class ServerStates:
         self.clusters.step_taken(step)
         if step["changed"]:
             self.mail.forget_locations()
+        began = took_effect_at(step)
+        if began is None:
+            return
         if name in STOPPING_STEPS:
-            self._stopped_at.setdefault(host, step["started"])
+            self._stopped_at.setdefault(host, began)
         if name in _LEAVING_STEPS and (step["changed"] or succeeded):
             if name == "leave_rotation":
                 self._pool_state_read(host, "out", ServerState.INTERRUPTED)

@@ -120,8 +120,8 @@ def _gaps_outside_pool(steps: Iterable[Step], spans: Mapping[int, Span], run_sta
         if span is None:
             continue
         if step["step"] == "leave_rotation":
-            # A member that is left draining gets no new clients, either.
-            since = span.ended if span.done else span.began
+            # A member that drains gets no new clients.
+            since = span.began
         elif step["step"] == JOIN_POOL and since is not None and span.done:
             return [Gap(since, span.ended)]
     return [] if since is None else [Gap(since, None)]

@@ -16,6 +16,8 @@ class UpdateUnits:
     """The clusters and pools of the servers with Exchange 2003 or earlier that a run has read."""
 
     def __init__(self) -> None:
+        self.cluster_of: dict[str, str] = {}
+        """Node -> the name of its cluster."""
         self._computers: dict[str, str] = {}
         self._pools: dict[str, str] = {}
         self._clustered: set[str] = set()
@@ -34,6 +36,8 @@ class UpdateUnits:
         if facts["cluster"]:
             nodes = {short(node) for node in facts["cluster"]["nodes"]}
             self._nodes |= dict.fromkeys(nodes, nodes)
+            if name := facts["cluster"]["name"]:
+                self.cluster_of[host] = name
 
     def of(self, host: str, excluded: Mapping[str, str]) -> list[str] | None:
         """Return a host with its cluster or pool. ``excluded``: each host that the limit excludes -> its pool.

@@ -22,6 +22,7 @@ _ARTICLE = re.compile(r"(?:kb|q)?(\d{5,7})")
 _LIKE_A_RELEASE = re.compile(r"exchange(20[2-9]\d[01]\d|new)")
 _MONTH = re.compile(r"20[2-9]\d-?\d\d(?!\d)")
 _PRODUCT = re.compile(r"5\.?5|2000|2003|2013|2016|2019|(?:(?<=exchange)|\b)se\b")
+_SERVICE_PACK = re.compile(r"(?:exchange)?(?:sp|servicepack)(\d)")
 _MOST_LISTED = 8
 _ADD_IT = "A package in your package folder, or a catalogue file, can add an update"
 
@@ -97,6 +98,9 @@ def update_key(written: str, catalogue: Mapping[str, Update]) -> str:
     if keys:
         remedy = f"Use the key of one of them: {_join_sorted(keys)}"
         raise UnknownUpdate(f"{written} is the KB article of several updates", remedy=remedy)
+    if service_packs := _service_packs_with_number(written, catalogue):
+        remedy = f"Write its name with the product: {_join_sorted(service_packs)}"
+        raise UnknownUpdate(f"the catalogue has no update {written}", remedy=remedy)
     similar_key = nearest(written, _names_of_same_month(written, catalogue))
     if similar_key is None and _bare(written)[:1] in ("k", "q"):
         article = nearest(written, sorted({kb for entry in catalogue.values() if (kb := entry["kb"])}))
@@ -134,6 +138,13 @@ def is_newest(written: str) -> bool:
 def _bare(key: str) -> str:
     """Return a name in small letters and without punctuation, so that all its spellings are equal."""
     return re.sub(r"[\W_]+", "", key.casefold())
+
+
+def _service_packs_with_number(written: str, catalogue: Mapping[str, Update]) -> list[str]:
+    """Return the keys that a bare "SP2" may mean: those whose package the site has, or else all."""
+    number = _SERVICE_PACK.fullmatch(_bare(written))
+    keys = [key for key in catalogue if number and key.endswith(f"-sp{number[1]}")]
+    return [key for key in keys if has_package_path(catalogue[key])] or keys
 
 
 def _names_of_same_month(written: str, names: Iterable[str]) -> list[str]:

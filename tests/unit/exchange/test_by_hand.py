@@ -20,6 +20,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installe
     wait_for_operator,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.setup_job import Limit
+from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.caller import Caller
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import CommandFailed, WaitTimeout
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.rights import (
     ADMINISTRATORS,
@@ -75,6 +76,7 @@ def left(session: LabSession) -> list[str]:
 
 
 def test_the_call_says_all_that_somebody_at_the_server_has_to_know(session: LabSession) -> None:
+    session.caller = Caller(is_ours=True)
     desk = Desk()
     notes: list[str] = []
 
@@ -165,6 +167,9 @@ def test_a_manual_step_times_out_without_an_operator(session: LabSession) -> Non
         wait_for_operator(session, CALL, FOLDER, lambda: None, Limit(session, 3600), OperatorOptions(desk))
     assert caught.value.remedy == CALL.remedy
     assert [again for again, unused in desk.shown] == [False, True, True, True]
+    reminder = desk.shown[-1][1]
+    assert reminder.startswith("Still waiting. If this is under way, do nothing.") and "is needed" not in reminder
+    assert all(step in reminder for step in CALL.steps)
     assert re.search(r"until .*, 1[45] min from now", desk.shown[-1][1])
     assert left(session) == []
 
@@ -198,3 +203,27 @@ def test_the_time_of_day_names_its_zone(session: LabSession, monkeypatch: pytest
     finally:
         monkeypatch.undo()
         time.tzset()
+
+
+def prompt(session: LabSession, options: OperatorOptions) -> str:
+    with pytest.raises(OperatorCalled) as caught:
+        wait_for_operator(session, CALL, FOLDER, lambda: None, Limit(session, 3600), options)
+    return " ".join(caught.value.call["text"])
+
+
+@pytest.mark.parametrize("caller", [Caller(is_custom=True), Caller()], ids=["task", "ad_hoc"])
+def test_only_a_role_promises_a_rescue(session: LabSession, caller: Caller) -> None:
+    session.caller = caller
+    text = prompt(session, OperatorOptions(wait=False))
+    assert "undoes nothing" in text and CALL.reaction_to_failure not in text
+
+
+@pytest.mark.parametrize("in_awx", [False, True])
+def test_a_job_warns_against_cancelling_it(session: LabSession, in_awx: bool) -> None:
+    assert ("Cancel restores nothing" in prompt(session, OperatorOptions(wait=False, in_awx=in_awx))) is in_awx
+
+
+@pytest.mark.parametrize("later_step", ["", "Wash up"])
+def test_the_operator_is_told_to_stay_for_a_later_step(session: LabSession, later_step: str) -> None:
+    text = prompt(session, OperatorOptions(wait=False, find_later_step=lambda: later_step))
+    assert ("3. Stay:" in text and later_step in text) is bool(later_step)

@@ -13,8 +13,11 @@ import pytest
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.recording.running_tasks import RunningTasks
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.last_lines.summary import summary
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.documents import render_plan_files
+from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.manual_tasks import (
+    describe_later_step_in_outage,
+)
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.runbook import runbook
-from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.schedule import make_schedule
+from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.schedule import make_schedule, turn_steps
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.upcoming_steps import (
     describe_next_steps,
     plan_parts,
@@ -23,10 +26,12 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.upco
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.record import Record
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.report import render
+from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.recorded_steps import took_effect_at
 from ansible_collections.mailops.exchange.plugins.plugin_utils.run.run_state import HostState
 from ansible_collections.mailops.exchange.tests.unit.dag.groups import plain
 from ansible_collections.mailops.exchange.tests.unit.reports.records import (
     BEGIN,
+    EPOCH,
     at,
     ended,
     result_of,
@@ -51,6 +56,7 @@ def test_a_pool_is_down_from_the_last_member_leaving_to_the_first_joining() -> N
     joins = [schedule["steps"][step["index"]]["from"] for step in plan["steps"] if step["step"] == "join_rotation"]
     checked = [schedule["steps"][step["index"]]["to"] for step in plan["steps"] if step["step"] == "verify_host"][:2]
     assert min(joins) >= max(checked), "the members join together, when all are updated"
+    assert gap["from"] == schedule["waves"][0]["from"], "a draining pool takes no new clients"
     assert gap["to"] - gap["from"] > 20 * 60
     assert "web (web1, web2), for" in runbook(plan, schedule)
     made = render_plan_files(plan, schedule, [])
@@ -61,7 +67,7 @@ def test_a_pool_is_down_from_the_last_member_leaving_to_the_first_joining() -> N
         times = {"started": at(time["from"] / 60), "ended": at(time["to"] / 60)}
         record.step_done(step["host"], result_of(step, 0, **times), BEGIN)
     found = ended(record)
-    left = max(taken(record, "leave_rotation", name)["ended"] for name in ("web1", "web2"))
+    left = max(taken(record, "leave_rotation", name)["started"] for name in ("web1", "web2"))
     joined = min(taken(record, "join_rotation", name)["ended"] for name in ("web1", "web2"))
     assert found["sets"] == {"web": {"hosts": ["web1", "web2"], "outages": [{"from": left, "to": joined}]}}
     assert list(found["servers"]) == ["mbx1"]
@@ -77,7 +83,7 @@ def test_the_outage_of_a_pool_ends_when_a_rescue_returns_a_member() -> None:
     rescue = {"step": "join_rotation", "host": "web1", "object": "web", "phase": "put_back"}
     record.step_done("web1", {"step": rescue, "changed": True, "started": at(9), "ended": at(10)}, BEGIN)
     made = record.to_dict()
-    assert made["sets"]["web"]["outages"] == [{"from": at(1.5), "to": at(10)}]
+    assert made["sets"]["web"]["outages"] == [{"from": at(1), "to": at(10)}]
     assert made["closing"]["servers"]["web1"]["in_service"]
 
 
@@ -182,6 +188,42 @@ def test_the_next_outage_is_announced_when_it_begins() -> None:
     assert describe_next_steps(plan, schedule, done, BEGIN) == []
 
 
+def headings(batches: list[list[str]], left_out: tuple[str, ...] = ()) -> list[str]:
+    """Return what is announced before each batch of a user's play. The first wave has mbx1 and n2."""
+    world = two_nodes()
+    world.server("mbx1")
+    plan = make_plan(world.estate(), [SP2], {})
+    assert [sorted(wave) for wave in plan["waves"]] == [["mbx1", "n2"], ["n1"]]
+    schedule = make_schedule(plan, {})
+    done = set(plan_parts(plan, schedule)[0].steps)
+    texts = []
+    for batch in batches:
+        texts.append("\n".join(describe_next_steps(plan, schedule, done, BEGIN, left_out, batch=batch)))
+        done |= {step["index"] for host in batch if host not in left_out for step in turn_steps(plan["turns"][host])}
+    return texts
+
+
+def test_a_batch_of_one_server_is_announced_with_its_own_outage() -> None:
+    before, mbx1, between, n2, n1, end = headings([[], ["mbx1"], [], ["n2"], ["n1"], []])
+    assert before == between == ""
+    assert "Wave 1 of 2: mbx1." in mbx1 and "mbx1, for" in mbx1 and "EVS1" not in mbx1
+    assert "Wave 1 of 2: n2." in n2 and "mail/EVS1, for" in n2 and "mbx1" not in n2
+    assert "whole run ends" not in mbx1 + n2
+    assert "Wave 2 of 2: n1." in n1
+    assert "failover test" in end
+
+
+def test_a_batch_of_a_whole_wave_is_announced_as_in_apply() -> None:
+    (text,) = headings([["mbx1", "n2"]])
+    assert all(words in text for words in ("mbx1, for", "mail/EVS1, for", "whole run ends"))
+
+
+def test_a_skipped_server_holds_back_no_heading() -> None:
+    mbx1, n2, n1, end = headings([["mbx1"], ["n2"], ["n1"], []], left_out=("mbx1",))
+    assert mbx1 == ""
+    assert "Wave 1 of 2: n2." in n2 and "Wave 2 of 2: n1." in n1 and "failover test" in end
+
+
 def test_a_step_has_its_time_its_server_and_its_number() -> None:
     world = DagWorld()
     world.dag("DAG1", plain(3, {"DB01": "12", "DB02": "21"}))
@@ -244,3 +286,73 @@ def test_a_failed_drain_is_an_outage() -> None:
 def test_after_a_kill_the_downtime_is_unknown_unless_packages_were_still_copied() -> None:
     assert before_the_pool_drains().to_dict()["sets"]["web"]["not_known"]
     assert "not_known" not in rolled(with_set(World(), "in", "in"), steps=0).to_dict()["sets"]["web"]
+
+
+def until_step(world: World, name: str) -> tuple[Record, dict[str, Any]]:
+    """Return a record up to the first step of that name, and the step."""
+    step = next(step for step in rolled(world, steps=0).plan["steps"] if step["step"] == name)
+    return rolled(world, steps=step["index"]), step
+
+
+@pytest.mark.parametrize(
+    ("result", "begins"),
+    [({"stopped_at": EPOCH + 3600}, [at(60)]), ({"details": {"stopped_at": None}}, []), ({}, [at(5)])],
+    ids=["late", "nobody", "unknown"],
+)
+def test_waiting_for_an_operator_is_no_downtime(result: dict[str, Any], begins: list[str]) -> None:
+    world = World()
+    world.server("mbx1")
+    record, step = until_step(world, "install_update")
+    record.step_done("mbx1", result_of(step, 5, ended=at(120), **result), BEGIN, status="failed")
+    assert [outage["from"] for outage in ended(record)["servers"]["mbx1"]["outages"]] == begins
+
+
+def test_waiting_outside_the_pool_is_downtime() -> None:
+    record, step = until_step(with_set(World(), "in"), "install_update")
+    record.step_done("web1", result_of(step, 5, stopped_at=None), BEGIN, status="failed")
+    left = taken(record, "leave_rotation", "web1")["started"]
+    assert ended(record)["sets"]["web"]["outages"] == [{"from": left, "to": None}]
+
+
+@pytest.mark.parametrize(
+    ("name", "after", "status", "interrupts"),
+    [
+        ("stop_exchange", {"services": {"MSExchangeIS": "running"}}, "ok", False),
+        ("stop_exchange", {"services": {"MSExchangeIS": "stopped"}}, "ok", True),
+        ("stop_exchange", {}, "failed", True),
+        ("optimize", {"optimized": False}, "ok", False),
+        ("optimize", {"optimized": False}, "failed", True),
+        ("optimize", {"optimized": True}, "ok", True),
+    ],
+)
+def test_a_step_of_exchange_55_interrupts_only_if_it_has_work(name, after, status, interrupts) -> None:
+    step = {"step": name, "after": after, "status": status, "started": BEGIN}
+    assert took_effect_at(step) == (BEGIN if interrupts else None)
+
+
+@pytest.mark.parametrize(("state", "is_back"), [("online", True), ("pending", False)])
+def test_a_store_that_starts_after_its_timeout_is_not_still_offline(state: str, is_back: bool) -> None:
+    record, step = until_step(two_nodes(), "bring_online")
+    record.step_done(step["host"], result_of(step, 30), BEGIN, status="failed")
+    cluster = {"name": "mail", "service": "running", "virtual_servers": {"EVS1": {"owner": "N2", "state": state}}}
+    record.status_read("n2", {"exchange": None, "stopped": [], "rotation": None, "cluster": cluster}, at(70))
+    text = " ".join(summary(ended(record), "x"))
+    assert ("Mail is available" in text) is is_back
+    assert ("STILL OFFLINE" in text) is not is_back
+
+
+@pytest.mark.parametrize(("failover_test", "is_named"), [("all", True), ("none", False)])
+def test_check_mode_names_only_a_failover_test_that_is_planned(failover_test: str, is_named: bool) -> None:
+    record = Record(BEGIN, run_id="run", check_mode=True, ansible_version="2.21")
+    record.plan_made(make_plan(two_nodes().estate(), [SP2], {"failover_test": failover_test}))
+    (line,) = [line for line in summary(ended(record), "x") if "would be offline" in line]
+    assert ("failover test" in line) is is_named
+
+
+@pytest.mark.parametrize(("method", "told_on"), [("operator", ["n2"]), ("command", [])])
+def test_an_operator_has_to_stay_only_before_a_manual_step_in_an_outage(method: str, told_on: list[str]) -> None:
+    world = two_nodes()
+    world.server("mbx1")
+    plan = make_plan(world.estate(), [SP2], {"setup_method": "operator", "upgrade_method": method})
+    prompts = [step for step in plan["steps"] if step["step"] in ("install_update", "upgrade_virtual_server")]
+    assert [step["host"] for step in prompts if describe_later_step_in_outage(plan, step["index"])] == told_on

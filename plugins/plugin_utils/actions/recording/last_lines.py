@@ -48,7 +48,9 @@ def next_step_lines(playbook: PlaybookRecord) -> list[str]:
         return [wrap_text(record["next_step"], terminal_width())] if record["next_step"] else []
     situation = playbook.record.situation(record)
     step = next_step(situation)
-    return [*(_command_lines(step, playbook) if step else []), *_confirmation_lines(checks_to_offer(step, situation))]
+    command = _command_lines(step, playbook) if step else []
+    confirmation = _confirmation_lines(checks_to_offer(step, situation))
+    return [*command, "", *confirmation] if command and confirmation else command or confirmation
 
 
 def _confirmation_lines(checks: Sequence[str]) -> list[str]:
@@ -57,7 +59,7 @@ def _confirmation_lines(checks: Sequence[str]) -> list[str]:
     lead = "To confirm what no server shows, add this option in place of any other stated. Keep only what is true:"
     width = terminal_width()
     vouching = [wrap_text(f"  {sentence}", width) for sentence in describe_vouching(checks)]
-    return ["", wrap_text(lead, width, hang=0), f"  {unsigned_option(checks)}", *vouching]
+    return [wrap_text(lead, width, hang=0), f"  {unsigned_option(checks)}", *vouching]
 
 
 def _command_lines(step: NextStep, playbook: PlaybookRecord) -> list[str]:

@@ -139,7 +139,7 @@ class PlaybookRecord:
         has_items = has_loop and isinstance(result_attribute(result, "result").get("results"), list)
         return [] if has_items and status != "unreachable" else [(result, status)]
 
-    def announce_next_steps(self) -> list[str]:
+    def announce_next_steps(self, batch: Collection[str] | None) -> list[str]:
         """Return the next steps and their effects on users, unless they were announced before."""
         record = self.record
         if self._schedule is None or record.check_mode or self._problems:
@@ -147,7 +147,9 @@ class PlaybookRecord:
         has_ended = time.time() >= self._window_closes
         left_out = [host for host, state in self._host_states.items() if state.is_left_out(window_has_ended=has_ended)]
         out = [host for host in record.plan["turns"] if record.servers.is_out(host)]
-        lines = describe_next_steps(record.plan, self._schedule, record.taken_steps, record.time(now()), left_out, out)
+        lines = describe_next_steps(
+            record.plan, self._schedule, record.taken_steps, record.time(now()), left_out, out, batch
+        )
         if not lines or lines[1:] == self._announced_steps:
             return []
         self._announced_steps = lines[1:]

@@ -25,7 +25,8 @@ version_mismatch:
     Error c1037b44: the version on this computer does not match the version on the server. The virtual server is on, or its
     upgrade was run from, a node that does not have its version of Exchange.
   remedy: >-
-    The next run tries it again. The upgrade needs the virtual server on an updated node, its System Attendant offline, only IP Address, Network
+    Bring the virtual server online only on a node with its version. Its upgrade needs it on an updated node,
+    its System Attendant offline, only IP Address, Network
     Name and Physical Disk online in its group, and the Distributed Transaction Coordinator online.
     Open Cluster Administrator on that node itself, not on another computer.
   source: "V: KB 328839; the event's text beside the code: R"
@@ -39,7 +40,7 @@ resource_upgrade_failed:
     updated node, because the Cluster service account lacks rights.
   remedy: >-
     Make the Cluster service account an Exchange Full Administrator and a member of the local administrators of every node.
-    The next run moves the virtual server to the updated node again.
+    Then try again.
   source: "V: KB 887722"
 
 evicted_node:
@@ -52,8 +53,8 @@ evicted_node:
     the menu entry "Upgrade Exchange Virtual Server" is missing there, too. (Where the node has another version of
     Exchange than the virtual server, that is the cause instead.)
   remedy: >-
-    Run Exchange setup with Reinstall on this node. The node then needs its service pack again: the next run installs it if it is one of the
-    run's updates; otherwise install it first.
+    Run Exchange setup with Reinstall on this node. The node then needs its service pack again: a rerun of the roles installs it if it is one of
+    their updates; otherwise install it first.
   source: "V: KB 328839; that the registration is each node's own: V for Exchange 2007 (timmcmic, 2009-06-09)"
 
 database_too_new:

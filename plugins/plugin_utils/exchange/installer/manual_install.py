@@ -10,6 +10,7 @@ from collections.abc import Callable
 from typing import NamedTuple
 
 from ...formats.host import Exchange
+from ...hosts.caller import Caller
 from ...hosts.errors import CommandFailed, Unreadable
 from ...hosts.session import Session
 from ..servers.exchange_info import read_pending_renames, read_version_facts
@@ -26,6 +27,18 @@ _ELEVATION_STEP = (
     "Open a command prompt with Run as administrator, and start the package from there. If you double-click it, it "
     "appears to succeed but breaks Outlook on the web."
 )
+# V: Q235978. In a cluster, Setup itself takes the resources offline.
+_STOP_SERVICES_STEP = (
+    "Stop Exchange's services first, because Setup may fail to (Q235978). Mail is unavailable from then on. Repeat "
+    "the command below until all have stopped, which may take 15 minutes."
+)
+# V: Q178930, Q246337
+_NEVER_IGNORE = (
+    "If Setup says that a file is in use, never choose Ignore: Setup then reports success, but Exchange may not start. "
+    "Close the program that uses the file, and choose Retry."
+)
+# V: KB 328839
+_DO_NOT_MOVE = "Do not move the Exchange group until both nodes have the service pack."
 
 
 class ManualResult(NamedTuple):
@@ -110,16 +123,22 @@ def _describe_call(session: Session, installer: Installer, before: Exchange, pac
     user_impact = ""
     if store_is_stopped:
         user_impact = f"The Exchange services are stopped: mail is unavailable on {computer} until this is done."
-    who_restarts = "The run restarts the server if needed."
-    if session.caller.is_custom:
-        who_restarts = "That is left to a later task (mailops.exchange.host_restart)."
 
-    steps = [f"Log on to {computer} as {installer.kind.rights}. {advice}".strip()]
+    # The role Exchange Full Administrator came with Exchange 2000 [R].
+    is_exchange_55 = installer.procedure.product == "5.5"
+    rights = "an administrator of Windows and of Exchange" if is_exchange_55 else installer.kind.rights
+    steps = [f"Log on to {computer} as {rights}. {advice}".strip()]
+    warnings = [_NEVER_IGNORE] if is_exchange_55 else []
+    if is_exchange_55 and installer.kind.is_service_pack:
+        if before["clustered"]:
+            warnings.append(_DO_NOT_MOVE)
+        elif not store_is_stopped:
+            steps += [f"{_STOP_SERVICES_STEP} {_who_starts_services(session.caller)}", "net stop MSExchangeSA /yes"]
     if installer.kind.needs_elevated_prompt:
         steps.append(_ELEVATION_STEP)
     from_location = f", from {location}" if location else ""
     steps.append(f"Run Setup for {installer.title}{from_location}.")
-    steps.append(f"Answer No if it asks for a restart. {who_restarts}")
+    steps.append(f"Answer No if it asks for a restart. {_who_restarts(installer, session.caller)}")
     return Call(
         about=("setup", installer.key),
         computer=computer,
@@ -127,6 +146,22 @@ def _describe_call(session: Session, installer: Installer, before: Exchange, pac
         user_impact=user_impact,
         steps=tuple(steps),
         paths={"package": str(location)} if location else {},
-        reaction_to_failure="restarts the services that it stopped for Setup, and stops",
+        troubleshooting=warnings,
+        reaction_to_failure="starts the services that ran before Setup, and stops",
         remedy=f"Run Setup for {installer.title} manually on the server.",
+    )
+
+
+def _who_starts_services(caller: Caller) -> str:
+    by_hand = "After Setup, start those that it has left stopped."
+    return caller.promise(role="The run starts them again.", task=by_hand, ad_hoc=by_hand)
+
+
+def _who_restarts(installer: Installer, caller: Caller) -> str:
+    if installer.update["restart"] == "never":
+        return "The server is not restarted for this update."
+    return caller.promise(
+        role="The run restarts the server if needed.",
+        task="That is left to a later task (mailops.exchange.host_restart).",
+        ad_hoc="Restart the server yourself when this command has ended, if Setup or its result asks for that.",
     )

@@ -15,6 +15,7 @@ from dataclasses import dataclass, field, replace
 from typing import NotRequired, Protocol, TypedDict, TypeVar
 
 from ...formats import run_clock
+from ...hosts.caller import Caller
 from ...hosts.errors import CommandFailed, HostError, Unreadable, WaitTimeout
 from ...hosts.legacy_folder import ROOT
 from ...hosts.lost_contact import CONNECTION_ERRORS
@@ -32,6 +33,7 @@ _FAILED_FILES = (FAILED_FILE, f"{FAILED_FILE}.txt", FAILED_FILE.removesuffix(".t
 """Explorer hides the extension of a file, and Notepad appends its own."""
 REMINDER_SECONDS = 900.0
 """Seconds after which the call is repeated, for operators who come to the terminal later."""
+_DO_NOT_CANCEL = "Do not cancel the job: Cancel restores nothing. To give up this step, report a failure (see below)."
 
 
 @dataclass(frozen=True)
@@ -136,6 +138,9 @@ class OperatorOptions:
     terminal: OperatorTerminal | None = None
     call: bool = True
     wait: bool = True
+    in_awx: bool = False
+    find_later_step: Callable[[], str] | None = None
+    """Returns the words for a later step that needs the operator during an outage, or "" if the plan has none."""
 
 
 def stop_if_call_only(operator_options: OperatorOptions | None) -> None:
@@ -166,8 +171,7 @@ def wait_for_operator(
     ``operator_options`` says not to wait.
     """
     operator_options = operator_options or OperatorOptions()
-    if session.caller.is_custom:
-        call = replace(call, reaction_to_failure="fails at this task, which undoes nothing")
+    call = _for_caller(call, session.caller, operator_options)
     terminal = operator_options.terminal or ProgressTerminal(session)
     waiting_file = f"{folder}\\{WAITING_FILE}"
     failure_files = [session.run_path(name) for name in _FAILED_FILES]
@@ -209,7 +213,7 @@ def wait_for_operator(
             raise
         if proof is None and session.clock.now() - shown_at >= REMINDER_SECONDS and limit.remaining_seconds > 60:
             shown_at = session.clock.now()
-            terminal.show(call_lines(call, format_deadline(limit, shown_at), report_files), again=True)
+            terminal.show(call_lines(call, format_deadline(limit, shown_at), report_files, again=True), again=True)
         return proof
 
     try:
@@ -230,6 +234,20 @@ def wait_for_operator(
         _delete_files(session, [waiting_file, *failure_files])
 
 
+def _for_caller(call: Call, caller: Caller, options: OperatorOptions) -> Call:
+    """Return the call with what follows it. Only the collection's roles restore anything."""
+    reaction = caller.promise(
+        role=call.reaction_to_failure,
+        task="fails at this task, which undoes nothing",
+        ad_hoc="ends, and undoes nothing",
+    )
+    steps = list(call.steps)
+    if options.find_later_step and (later_step := options.find_later_step()):
+        steps.append(f"Stay: a later step needs you while mail is offline. Wait for its prompt. ({later_step}.)")
+    troubleshooting = [*call.troubleshooting, _DO_NOT_CANCEL] if options.in_awx else call.troubleshooting
+    return replace(call, reaction_to_failure=reaction, steps=steps, troubleshooting=troubleshooting)
+
+
 def format_deadline(limit: Limit, now: float) -> str:
     """Return the time when the limit ends, with its time zone, and the remaining duration."""
     moment = run_clock.at(limit.at)
@@ -237,13 +255,17 @@ def format_deadline(limit: Limit, now: float) -> str:
     return f"{moment:%H:%M} ({run_clock.zone_name(moment)}), {format_wait(remaining_minutes * 60)} from now"
 
 
-def call_lines(call: Call, deadline: str, report_files: tuple[str, str]) -> list[str]:
+def call_lines(call: Call, deadline: str, report_files: tuple[str, str], *, again: bool = False) -> list[str]:
     """Return the call as lines, for the terminal and for the file on the server.
 
     ``report_files``: where an operator can report a failure: on the server, and on the control node ("" for none).
+    ``again``: as a reminder. The run does not know whether the work has begun.
     """
     on_server, on_control_node = report_files
-    lines = [f"An operator is needed at {call.computer}: {call.task}."]
+    if again:
+        lines = ["Still waiting. If this is under way, do nothing.", f"Asked for at {call.computer}: {call.task}."]
+    else:
+        lines = [f"An operator is needed at {call.computer}: {call.task}."]
     if call.user_impact:
         lines.append(call.user_impact)
     lines.append("")

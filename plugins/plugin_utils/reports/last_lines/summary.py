@@ -187,11 +187,12 @@ def _article_lines(record: ChangeRecord) -> list[str]:
 
 
 def _expected_outage_lines(record: ChangeRecord) -> list[str]:
-    lines = [
-        f"  {name}: would be offline {format_count(outage['times'], 'time')}, including the failover test"
-        for name, outage in (record["plan"].get("outages") or {}).items()
-        if outage.get("times")
-    ]
+    tests_failover = (record["plan"].get("options") or {}).get("failover_test") != "none"
+    lines = []
+    for name, outage in (record["plan"].get("outages") or {}).items():
+        if outage.get("times"):
+            remark = ", including the failover test" if tests_failover and outage["finish"]["times"] else ""
+            lines.append(f"  {name}: would be offline {format_count(outage['times'], 'time')}{remark}")
     databases = record["plan"].get("databases") or {}
     moves = {name: database["moves"] for name, database in databases.items() if database["moves"]}
     if moves:

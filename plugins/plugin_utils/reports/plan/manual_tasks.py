@@ -12,6 +12,8 @@ from typing import NamedTuple
 from ...rolling.data_format import Plan
 from ...wording.lists import summarise_names
 from ..data_format import Schedule
+from ..expected_outages import expected_outages, manual_steps
+from .schedule import make_schedule
 from .window_fit import Clock
 
 
@@ -65,6 +67,20 @@ def warn_of_uncalled_operator(plan: Plan, schedule: Schedule) -> str:
         "NOBODY IS CALLED for the manual steps: AWX sends no notification while a job waits. Have somebody watch the"
         " job's output, or page them with the hook attention (mailops_exchange_hooks)."
     )
+
+
+def describe_later_step_in_outage(plan: Plan, index: int) -> str:
+    """Return the next manual step on a step's server or cluster for which its users wait. Else an empty text."""
+    current = plan["steps"][index]
+    schedule = make_schedule(plan, {})
+    outages = [outage for row in expected_outages(plan, schedule, [current["host"]]) for outage in row["outages"]]
+    for manual_step in manual_steps(plan, schedule):
+        step = plan["steps"][manual_step["index"]]
+        is_same_unit = (step["cluster"] or step["host"]) == (current["cluster"] or current["host"])
+        is_in_outage = any(outage["from"] < manual_step["at"] < outage["to"] for outage in outages)
+        if step["index"] > index and is_same_unit and is_in_outage:
+            return manual_step["words"]
+    return ""
 
 
 def completion_times(schedule: Schedule) -> list[tuple[float, str]]:

@@ -16,6 +16,7 @@ from ...rolling.data_format import Plan
 from ..client_outages import client_gaps
 from ..data_format import Availability, RecordedOutage, RecordedStep
 from ..databases import database_outages
+from ..recorded_steps import took_effect_at
 from ..service_gaps import END_MAINTENANCE, JOIN_POOL, Gap, Span, gaps_by_host, server_and_pool_gaps
 from .change_outages import with_user_downtime
 from .unplanned_switchovers import find_unplanned_switchovers
@@ -142,9 +143,10 @@ def _step_spans(run: RunSoFar) -> dict[int, Span]:
         if index is None:
             # After a failure, steps outside of the plan return the server to service and to its pool.
             index = planned_returns.get((step["host"], step["step"]))
-        if index is not None and (step["changed"] or step["step"] == "verify_host"):
+        began = took_effect_at(step)
+        if index is not None and began and (step["changed"] or step["step"] == "verify_host"):
             has_returned = bool((step.get("after") or {}).get("serving")) and not step.get("no_mail")
-            spans[index] = Span(step["started"], step["ended"], done=step["status"] == "ok" or has_returned)
+            spans[index] = Span(began, step["ended"], done=step["status"] == "ok" or has_returned)
     return spans | _ends_by_status(run, spans)
 
 

@@ -60,6 +60,13 @@ class VirtualServerOutages:
         if kinds.isdisjoint({"offline", "online"}):
             self._add_step_without_events(name, step, move_is_counted="moved" in kinds)
 
+    def add_status(self, cluster: Mapping[str, Any], at: str) -> None:
+        """End the outages that a node's status shows to be over. A store may start after its step has given up."""
+        for group, status in (cluster.get("virtual_servers") or {}).items():
+            name = f"{cluster.get('name')}/{group}"
+            if status["state"] == "online" and self._is_offline(name) and self._outages[name][-1]["from"] <= at:
+                self._end_outage(name, at)
+
     def _add_event(self, name: str, event: Mapping[str, Any], step: RecordedStep) -> None:
         if self.planned_names and name not in self.planned_names:
             return

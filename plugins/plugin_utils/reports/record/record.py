@@ -23,6 +23,7 @@ from ...formats.verdict import Verdict
 from ...rolling.data_format import Plan, no_plan, read_plan
 from ...updates.saved_progress import saved_progress
 from ...updates.server_state import ServerState
+from ...wording.follow_up_tasks import servers_to_back_up
 from ...wording.servers import Server
 from ..data_format import (
     Availability,
@@ -38,7 +39,7 @@ from ..data_format import (
     RecordedStep,
     WindowFit,
 )
-from ..follow_up import FULL_BACKUP, backups_due, planned_follow_up_tasks
+from ..follow_up import backups_due, planned_follow_up_tasks, without_repeated_backups
 from ..mail import mail_results, missing_mail_tests
 from ..next_step import Situation
 from ..recorded_steps import short_turns, step_from_result, step_sort_key, unplanned_cluster_step, virtual_server_events
@@ -445,6 +446,7 @@ class Record:
         at = timestamp_or_default(at, at)
         self._clock.advance_to(at)
         self.servers.status_read(host, status)
+        self._virtual_server_outages.add_status(status.get("cluster") or {}, at)
         self._statuses.add_status(host, scrub(dict(status)), at)
 
     def run_finished(self, at: str) -> None:
@@ -477,7 +479,7 @@ class Record:
             {} if self.check_mode else upgraded_virtual_servers(self._plan, self._steps_of_plan, self._recovered_on)
         )
         restarts = self._unplanned_restarts()
-        follow_up_tasks = self._follow_up_tasks(upgraded)
+        follow_up_tasks = without_repeated_backups(self._follow_up_tasks(upgraded), self.servers.units.cluster_of)
         status = self._estate_status()
         outages = self._outages.to_dict(self._run_so_far(), _without_mail(status))
         virtual_servers = self._virtual_servers()
@@ -641,9 +643,9 @@ class Record:
             return tasks
         tasks += planned_follow_up_tasks(self._plan, self._steps, self._reported_tasks)
         # The texts of modules are more precise, because these have read the host itself.
-        with_reported_backup = {task.partition(":")[0] for task in self._reported_tasks if FULL_BACKUP in task}
+        with_reported_backup = {name for task in self._reported_tasks for name in servers_to_back_up(task)}
         backups = backups_due(self._plan, self._steps, upgraded)
-        tasks += [task for task in backups if task.partition(":")[0] not in with_reported_backup]
+        tasks += [task for task in backups if with_reported_backup.isdisjoint(servers_to_back_up(task))]
         tools_hosts = tools_only_hosts(self._plan)
         server_steps = [step for step in self._steps if step["host"] not in tools_hosts]
         tasks += missing_mail_tests(server_steps, self._mail_tests, has_survey=bool(self._origin["job"]))

@@ -14,8 +14,9 @@ from typing import Any
 
 from ...formats.checks import CheckResult
 from ...updates.task_updates import article_names
+from ...wording.follow_up_tasks import servers_to_back_up
 from ..data_format import Availability, ChangeRecord, FinalServer, FinalState, MailTest, RecordedHost, RecordedStep
-from ..follow_up import FULL_BACKUP
+from ..follow_up import without_repeated_backups
 from ..mail import missing_mail_tests
 from ..rollback import NOT_UPGRADED, describe_rollback, updated_hosts_by_update
 from ..service_gaps import OUTAGE_KINDS
@@ -224,7 +225,7 @@ def _join_follow_up_tasks(runs: Sequence[ChangeRecord], mail: Mapping[str, MailT
     tasks: list[str] = []
     for run in runs[:-1]:
         tasks += describe_restarts(run["restarts"])
-        tasks += [task for task in run["due"] if FULL_BACKUP in task]
+        tasks += [task for task in run["due"] if servers_to_back_up(task)]
         if run["observed"]:
             tasks += run["observed"]["lasting_tasks"]
         if run["digest"] and run["outcome"] == "done":
@@ -232,18 +233,13 @@ def _join_follow_up_tasks(runs: Sequence[ChangeRecord], mail: Mapping[str, MailT
             tasks += _tasks_without_mail_tests(run)
     tasks += _tasks_without_mail_tests(last_run)
     tasks += missing_mail_tests(_server_steps(runs), mail, has_survey=bool(last_run.get("job")))
-    latest_wording = {_task_identity(task): task for task in tasks}
-    return list(latest_wording.values())
+    cluster_of = {turn["host"]: turn["cluster"] for run in runs for turn in run["turns"] if turn["cluster"]}
+    return without_repeated_backups(tasks, cluster_of)
 
 
 def _tasks_without_mail_tests(run: ChangeRecord) -> list[str]:
     mail_tests = missing_mail_tests(_server_steps([run]), run["mail"], has_survey=bool(run.get("job")))
     return [task for task in run["due"] if task not in mail_tests]
-
-
-def _task_identity(task: str) -> str:
-    """Return what identifies a task. Each run has other words for the backup of the same server."""
-    return task.partition(":")[0].partition(" (on ")[0] if FULL_BACKUP in task else task
 
 
 def _tools_hosts(runs: Sequence[ChangeRecord]) -> set[str]:

@@ -34,7 +34,7 @@ from .staying_online import staying_online
 UNDECIDED_STATES = PENDING_RESOURCE_STATES | {"unknown"}
 """States from which nothing is concluded. An unknown word may stand for a transient state."""
 _REPORT_INTERVAL_SECONDS = 600.0
-_STORE_UPGRADE_HINT = "an updated store upgrades its databases first, which can take hours"
+_STORE_UPGRADE_HINT = "if the store has to upgrade its databases first, that can take hours"
 _ADD_LANGUAGE = "Add the language to data/words.yml: a resource that is offline shows the word (cluster res)."
 _CHECK_EVENT_LOGS = "Check the Application and System logs of the node (sources MSExchangeCluster, ClusSvc)."
 

@@ -279,7 +279,7 @@ def _run_by_operator(
     if staged and not unpacked:
         steps.append(f"Copy {' and '.join(staged.values())} into the Setup folder.")
     steps.append(f"Run {setup_location}.")
-    steps.append("If Setup asks for a restart, postpone it. It will be listed as a follow-up task.")
+    steps.append("If Setup asks for a restart, postpone it. Restart the server yourself after the update.")
     call = Call(
         about=("connector", str(update["id"])),
         computer=session.host,

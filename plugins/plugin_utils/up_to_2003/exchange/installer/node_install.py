@@ -15,6 +15,7 @@ from ....hosts.session import Session
 from ....updates.kinds import kind_of
 from ....updates.procedures import procedure_for
 from .exchange55_outage import install_during_outage, outage_to_watch
+from .operator_outage import install_by_operator
 
 
 def install_on_node(
@@ -28,4 +29,5 @@ def install_on_node(
     outage = outage_to_watch(session) if installs_in_place else None
     if outage is not None:
         return install_during_outage(session, update, outage, peers=peers, timeout=timeout, **options)
-    return {**install(session, update, peers=peers, timeout=timeout, **options), "events": []}
+    run_installer = install_by_operator if options.get("method") == "operator" else install
+    return {**run_installer(session, update, peers=peers, timeout=timeout, **options), "events": []}

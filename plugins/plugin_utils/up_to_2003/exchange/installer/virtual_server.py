@@ -193,7 +193,7 @@ def upgrade(
             )
     except (CommandFailed, WaitTimeout) as failure:
         _add_known_cause(failure, session, update, started, old_log_lines, by_hand=call is not None)
-        if session.caller.is_custom:
+        if not session.caller.is_ours:
             failure.remedy += f" {name} stays offline. This module brings it back with state=serving."
         raise
     return {
@@ -379,7 +379,7 @@ def _add_known_cause(
         error.remedy = "Check what the command did, and whether another domain controller shows the upgrade."
     if isinstance(error, CommandFailed) and by_hand:
         next_step = "the next run moves the virtual server to an updated node again and prompts there"
-        if session.caller.is_custom:
+        if not session.caller.is_ours:
             next_step = "fix the cause"
         error.remedy = f"If the menu entry was missing, {_REINSTALL} Otherwise {next_step}."
     lines = [getattr(error, "output", "")]
@@ -435,7 +435,12 @@ def _read_if_upgraded(directory: ServerDirectory, network_name: str, update: Upd
 
 def _operator_call(group: str, network_name: str, node: str, update: Update, caller: Caller) -> Call:
     """Return the steps for an operator in Cluster Administrator [V, KB 328839, windowsitpro 46335]."""
-    who_does = "a later task has to do" if caller.is_custom else "the run does"
+    when = f"when the directory shows {update['title']}"
+    last_step = caller.promise(
+        role=f"Do not bring anything online: the run does that {when}.",
+        task=f"Do not bring anything online: a later task has to do that {when}.",
+        ad_hoc=f"This command leaves {group} offline. When it has succeeded, bring the group online on {node}.",
+    )
     return Call(
         about=("virtual_server", network_name),
         computer=node,
@@ -445,7 +450,7 @@ def _operator_call(group: str, network_name: str, node: str, update: Update, cal
             f"Log on to {node} as an Exchange Full Administrator and open a single Cluster Administrator there.",
             f"Open the group {group} and right-click its System Attendant resource, which is offline.",
             'Choose "Upgrade Exchange Virtual Server" and wait for it to finish.',
-            f"Do not bring anything online: {who_does} that when the directory shows {update['title']}.",
+            last_step,
         ),
         troubleshooting=(
             f'If the entry "Upgrade Exchange Virtual Server" is missing, {node} was evicted from the cluster and'
@@ -454,5 +459,5 @@ def _operator_call(group: str, network_name: str, node: str, update: Update, cal
             f" another computer, or {group} was moved. Retry on {node} itself; if that fails too, report it.",
         ),
         reaction_to_failure=f"brings {network_name} back online on a node that supports its version, and stops",
-        remedy="Have an operator available. The next run resumes here.",
+        remedy="Have an operator available, and try again.",
     )
