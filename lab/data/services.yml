@@ -71,14 +71,14 @@ exchange_2003_only:
   - {name: MSExchangeMGMT, display: Microsoft Exchange Management, image: exmgmt.exe, own: true, after: [RpcSs, winmgmt],
      seconds: [3, 2]}
 # Of Exchange 2000 Conferencing Server: the components are documented (Conference Management Service, T.120 MCU) [V]; the
-# short names and images: [U].
+# first short name: [V, Daugherty's book on Exchange 2000]; the other, and the images: [U].
 conferencing:
-  - {name: MSExConfMgmt, display: Microsoft Exchange Conferencing Management, image: confmgmt.exe, own: true,
+  - {name: MSExchangeCONF, display: Microsoft Exchange Conferencing Management, image: confmgmt.exe, own: true,
      after: [MSExchangeIS, W3SVC], seconds: [4, 3]}
-  - {name: MSExConfMCU, display: Microsoft Exchange T.120 MCU, image: t120mcu.exe, own: true, after: [MSExConfMgmt],
+  - {name: MSExConfMCU, display: Microsoft Exchange T.120 MCU, image: t120mcu.exe, own: true, after: [MSExchangeCONF],
      seconds: [3, 2]}
-# Services of components that not every server has: an estate names them under `services`. Short names: [V, Q263718,
-# Q249834, Q246287] for KMS, MCA and IMC, the others, images and dependencies: [R].
+# Services of components that not every server has: an estate names them under `services`. Short names: [V, Q290226,
+# Q244586, Q140184] for KMS, MCA and IMC, the others, images and dependencies: [R].
 optional:
   "5.5":
     - {name: MSExchangeIMC, display: Microsoft Exchange Internet Mail Service, image: msexcimc.exe, own: true,
@@ -93,7 +93,7 @@ cluster_managed: [MSExchangeSA, MSExchangeIS, MSExchangeMTA, RESvc, MSSEARCH, MS
 # Those of a 5.5 cluster: Generic Service resources [V, Q290651 and a book on clusters].
 cluster_managed_55: [MSExchangeSA, MSExchangeDS, MSExchangeIS, MSExchangeMTA, MSExchangeIMC, MSExchangeMCA]
 # The order in which Exchange's setup stops the services of a server that is not clustered.
-stopped_by_setup: [MSExConfMCU, MSExConfMgmt, MSExchangeES, MSExchangeMTA, MSExchangeIS, MSExchangeDS, MSExchangeMGMT,
+stopped_by_setup: [MSExConfMCU, MSExchangeCONF, MSExchangeES, MSExchangeMTA, MSExchangeIS, MSExchangeDS, MSExchangeMGMT,
                    RESvc, MSExchangeSA, W3SVC]
 # Processes of every host that belong to no service of its own.
 processes: [System Idle Process, System, smss.exe, csrss.exe, winlogon.exe, services.exe, lsass.exe, svchost.exe,

@@ -27,6 +27,9 @@ _KEYS = (
 _KEY = re.compile(
     rf'(?:reg query "?|winreg read )(?:hk\w+)\\(?:{"|".join(map(re.escape, _KEYS))})"?(?: /s)?', re.IGNORECASE
 )
+_SERVICE = re.compile(r'sc (?:query|qc) "(?:MSExchange(?:CoCo|GWRtr|CCMC|CONF)|LME-GWISE|LME-NOTES)"', re.IGNORECASE)
+"""The connectors to other mail systems, and Conferencing Server."""
+_NO_SUCH_SERVICE = 1060
 _INSTALLER_MARK = r"\installer\inprogressinstallinfo.ipi"
 _FILE = re.compile(r'if exist "([^"]+)" \(.*\) else \(echo (\w+)\)', re.IGNORECASE | re.DOTALL)
 
@@ -40,6 +43,8 @@ def answer(line: str) -> tuple[int, str] | None:
     """Return exit code and output of a command line that concerns such a thing, or None for any other."""
     if _KEY.fullmatch(line):
         return 1, ""
+    if _SERVICE.fullmatch(line):
+        return _NO_SUCH_SERVICE, ""
     file = _FILE.fullmatch(line)
     if file and (is_of_runs(file[1]) or file[1].lower().endswith(_INSTALLER_MARK)):
         return 0, f"{file[2]}\n"

@@ -78,12 +78,13 @@ class ActionModule(HealthAction):
         problems = health_baseline.lasting_problems(saved, found)
         has_failed_before = not problems.keys().isdisjoint(saved.get("last", {}))
         reinstallable = saved.get("reinstallable", False)
+        remedy = remedies(problems, check.name, stops, reinstallable=reinstallable, optional=check.optional_services)
         return {
             "host": session.host,
             "build": _read_build(session),
             "updates": saved.get("updates", []),
             "problem": "; ".join(describe_problems(problems)),
-            "remedy": remedies(problems, check.name, stops, reinstallable=reinstallable) if problems else "",
+            "remedy": remedy if problems else "",
             "unknown": "; ".join(f"{TITLES[aspect]} ({why})" for aspect, why in check.unknown.items()),
             "may_recover": bool(recovery.services or recovery.databases)
             or SERVICES in problems

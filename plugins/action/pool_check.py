@@ -75,7 +75,7 @@ class ActionModule(HostAction):
 
     def _refusal_for_services(self, session: Session, members: dict[str, str | None]) -> PoolResult | None:
         """Start the services of a front-end, and return a failure if one that its clients need does not run."""
-        service_health.start_what_ran(session)
+        service_health.start_what_ran(session, front_end=True)
         saved = incomplete_recovery.read_current(session).before or {}
         stopped: list[str] = []
 
@@ -89,11 +89,13 @@ class ActionModule(HostAction):
         if not stopped:
             return None
         failing = {SERVICES: dict.fromkeys(stopped, NOT_RUNNING)}
+        optional = service_health.read_services(session, front_end=True).optional()
+        remedy = remedies(failing, session.host, (), optional=optional)
         return {
             "failed": True,
             "kept_out": True,
             "msg": f"{session.host} {KEPT_OUT}: {'; '.join(describe_problems(failing))}.",
-            "remedy": f"{remedies(failing, session.host, ())} The next run then puts the server back into its pool.",
+            "remedy": f"{remedy} The next run then puts the server back into its pool.",
         }
 
     def _report_pages(self, session: Session, port: int) -> PoolResult:

@@ -7,7 +7,12 @@ DOCUMENTATION:
   short_description: "Internal: Start the services of Exchange 2003 or earlier that ran before an update"
   version_added: 1.7.0
   description: Only for the collection's own roles and playbooks.
-  options: {}
+  options:
+    after_rescue:
+      description: Start nothing, and remove the services that run from the saved list.
+      type: bool
+      default: false
+      version_added: 1.8.0
   extends_documentation_fragment:
     - mailops.exchange.attributes
     - mailops.exchange.attributes.CHANGES

@@ -42,7 +42,7 @@ facts:
   exchange_roll_proved: {type: result of update_install, set_by: [before_server]}
   exchange_roll_peer_states: {type: result of update_install, set_by: [before_install]}
   # The first start of the agents after a failure
-  exchange_roll_agents: {type: result of interfering_services, set_by: [put_back, run/way_back]}
+  exchange_roll_agents: {type: result of interfering_services, set_by: [put_back, run/way_back, run/way_back_up_to_2003]}
   # The step start_services, if its first try has failed
   exchange_roll_failed_start: {type: Step, set_by: [start_agents]}
   # The result of the last step that may call an operator
@@ -233,6 +233,7 @@ computed:
   exchange_roll_failed_result: mapping
   exchange_roll_failure: str
   exchange_roll_group: str
+  exchange_roll_held_servers: list of str
   exchange_roll_installing: Step
   exchange_roll_interrupted: bool
   exchange_roll_new_run: RunState
@@ -259,6 +260,7 @@ computed:
   exchange_roll_stop_on: list of str
   exchange_roll_survey: {type: mapping, set_by: [run/early_end, vars/main]}
   exchange_roll_taken_over: bool
+  exchange_roll_to_return: list of str
   exchange_roll_tools_only: bool
   exchange_roll_under_way: bool
   exchange_roll_updates: list of str

@@ -15,11 +15,12 @@ from ..exchange.servers.server_health import HealthCheck
 from ..facts.host_status import has_modern_exchange
 from ..hosts.addresses import without_brackets
 from . import account_options
-from .action import HostAction, Session, display
+from .action import Session, display
 from .cmdlets import order_shell_servers, shell_for
+from .front_end_action import FrontEndAction
 
 
-class HealthAction(HostAction):
+class HealthAction(FrontEndAction):
     """An action with the option ``web_port``, and those of the fragment ``shell``."""
 
     accounts = (account_options.SHELL,)
@@ -29,7 +30,7 @@ class HealthAction(HostAction):
         """Yield the check of the task's host. Without cmdlets, it covers only the event logs."""
         name, role = identify_server(session, options.get("name"))
         if not (options["servers"] and role in (MAILBOX, CLIENT_ACCESS) and has_modern_exchange(session)):
-            yield HealthCheck(session, None, name)
+            yield HealthCheck(session, None, name, front_end=session.is_legacy and self.is_front_end())
             return
         shell_options = {**options, "servers": order_shell_servers(options["servers"], name, self._address)}
         with shell_for(session, shell_options, display.vvv) as shell:

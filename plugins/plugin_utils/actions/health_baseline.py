@@ -15,7 +15,7 @@ from collections.abc import Collection, Mapping, Sequence
 from ..exchange.maintenance.incomplete_recovery import is_current
 from ..exchange.servers.health_pages import NO_ANSWER, PAGES
 from ..exchange.servers.server_health import COMPONENTS, COPIES, DATABASES, WEB, Aspect, HealthReading, compare_health
-from ..exchange.servers.service_health import SERVICES, still_wanted
+from ..exchange.servers.service_health import SERVICES, mail_problems, still_wanted
 from ..formats.state_files import SavedHealth
 from ..formats.states import PoolState, StartType
 from ..rolling.data_format import Step
@@ -162,6 +162,7 @@ def services_against_pool(saved: SavedHealth, server: ServerServices, states: Ma
     if "ran" in saved:
         ran = still_wanted(saved, server)
         stopped = [name for name in server.for_mail(ran) if name in server.not_back(ran)]
+        stopped += [name for name, problem in mail_problems(saved, server).items() if problem and name not in stopped]
     else:
         stopped = server.failed(None)
     return stopped if "in" in states.values() or not server.runs(WEB_SERVICE) else []

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping
 
 from ..dag.manual_commands import set_state_command
 from ..dag.names import quote
@@ -16,6 +16,7 @@ from ..exchange.servers.server_health import COMPONENTS, COPIES, DATABASES, EVEN
 from ..exchange.servers.service_health import SERVICES
 from ..updates.reinstall import OWA_REPAIR_ADVICE, REINSTALL_ADVICE
 from ..wording.counts import format_count
+from ..wording.names import is_among
 
 TITLES = {
     SERVICES: "the services that mail needs",
@@ -70,12 +71,24 @@ def certificate_change(known: str | None, shown: Certificate | None) -> list[str
     ]
 
 
+def advice_to_turn_off(stopped: Iterable[str], optional: Collection[str]) -> list[str]:
+    """Return a sentence on those of the stopped services that a site may do without."""
+    names = [name for name in stopped if is_among(name, optional)]
+    return [f"If you do not need {' or '.join(names)}, set it to Manual or Disabled."] if names else []
+
+
 def remedies(
-    problems: Mapping[str, Mapping[str, str]], name: str, stops: Collection[str], *, reinstallable: bool = False
+    problems: Mapping[str, Mapping[str, str]],
+    name: str,
+    stops: Collection[str],
+    *,
+    reinstallable: bool = False,
+    optional: Collection[str] = (),
 ) -> str:
     """Return what to do on the server ``name``, and how the run continues.
 
     ``stops``: aspects that stop a run. ``reinstallable``: the server has got a security update, and only once.
+    ``optional``: the services that the site may turn off.
     """
     first_by_aspect = {aspect: next(iter(things)) for aspect, things in problems.items()}
     remedy_by_aspect = {
@@ -101,7 +114,7 @@ def remedies(
         for component, requesters in problems.get(COMPONENTS, {}).items()
         for requester in requesters.split(", ")
     ]
-    sentences = [f"On {name}: {'; '.join(actions)}."]
+    sentences = [f"On {name}: {'; '.join(actions)}.", *advice_to_turn_off(problems.get(SERVICES, ()), optional)]
     if WEB in problems and reinstallable:
         sentences.append(REINSTALL_ADVICE)
     if WEB in problems:

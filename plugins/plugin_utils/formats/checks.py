@@ -32,7 +32,7 @@ class CheckResult(TypedDict, total=False):
     leaves_out: list[str]
     """Only if there are any: servers that the run leaves out because of it."""
     holds_in_pool: list[str]
-    """Only for a refused plan: the servers of ``holds`` that wait even if their pool is under way."""
+    """For a refused plan or a failed health check: the servers of ``holds`` that wait even if their pool has begun."""
     holds_unless_healthy: list[str]
     """Only if ``host`` fails a health check, and the run starts all the same: servers that wait for it to recover."""
     unproven: bool
@@ -43,3 +43,7 @@ class CheckResult(TypedDict, total=False):
     """Only if an earlier run has begun: servers that are not updated because of it."""
     puts_back: list[str]
     """With ``holds``: servers that are returned to service."""
+    returns: list[str]
+    """Waiting servers up to Exchange 2003 on which a run has stopped something. They return without their update."""
+    joins_pool: list[str]
+    """Those of them that go back into their load balancer's pool."""

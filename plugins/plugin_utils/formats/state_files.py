@@ -118,6 +118,8 @@ class SavedHealth(TypedDict, total=False):
     """If the server is kept out of its load balancer's pool: its boot time when that was decided."""
     ran: dict[str, StartType]
     """The services of Exchange that ran -> their start types. Releases up to 1.6.0 have not saved them."""
+    rescued: bool
+    """True if the update has failed, and ``ran`` has only what has not come back. The next attempt reads anew."""
 
 
 class SavedMailFailure(TypedDict):

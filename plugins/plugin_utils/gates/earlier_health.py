@@ -9,11 +9,16 @@ from collections.abc import Iterator
 
 from ..formats.checks import CheckResult
 from ..formats.health import FailedHealth
+from ..formats.states import OUT_OF_POOL, STARTED_PHASES, PoolState
 from ..formats.update import Update
 from ..updates import security
 from ..updates.kinds import kind_of
 from ..updates.missing_releases import release_name
+from ..updates.saved_progress import is_held_out
+from ..updates.server_state import server_state
+from ..updates.service_rules import INSTALLERS
 from ..wording.lists import join_names
+from ..wording.names import is_among
 from .model import FAILED, PASSED, WARNING, Finding, View
 
 EARLIER_HEALTH = "earlier_health"
@@ -43,9 +48,17 @@ def earlier_health(view: View) -> Iterator[Finding]:
 
 
 def changes_for_work_on_server(view: View, finding: Finding) -> CheckResult:
-    """Return the changes to a failed row if the run starts, because it works on the server or on no other."""
-    host = finding.host
-    waiting = list(finding.members)
+    """Return the changes to a failed row: whether the run starts all the same, and who returns to service."""
+    changes = _changes_if_run_starts(view, finding.host, list(finding.members))
+    # Otherwise a pool with a drained member is finished as a whole.
+    in_serving_pools = [host for host in finding.members if not view.is_modern(host) and _pool_serves(view, host)]
+    if in_serving_pools and "holds_unless_healthy" not in changes:
+        changes["holds_in_pool"] = in_serving_pools
+    return {**changes, **_changes_for_return(view, finding)}
+
+
+def _changes_if_run_starts(view: View, host: str, waiting: list[str]) -> CheckResult:
+    """Return the changes if the run works on the unhealthy server, on no other, or on one that has to be finished."""
     if not view.failed_health[host]["problem"]:
         changes: CheckResult = {"result": WARNING, "holds_unless_healthy": waiting, "unproven": True}
         if waiting and host not in view.hosts:
@@ -55,7 +68,72 @@ def changes_for_work_on_server(view: View, finding: Finding) -> CheckResult:
         return {"result": WARNING, "holds": waiting}
     if not waiting or (view.failed_health[host]["may_recover"] and host in view.hosts):
         return {"result": WARNING, "holds_unless_healthy": waiting}
+    to_finish = [name for name in view.readable_hosts if name not in (host, *waiting) and _is_left_out(view, name)]
+    if to_finish:
+        return {"result": WARNING, "holds": waiting}
     return {}
+
+
+def _changes_for_return(view: View, finding: Finding) -> CheckResult:
+    """Return who returns without the update, up to Exchange 2003. Later versions do so whenever they are skipped."""
+    returning = [host for host in finding.members if _has_to_return(view, host)]
+    if not returning:
+        return {}
+    drained = [host for host in returning if _is_drained_by_run(view, host)]
+    joining = [host for host in drained if not _pool_has_other_level(view, host)]
+    changes: CheckResult = {"returns": returning, "joins_pool": joining}
+    if staying_out := [host for host in drained if host not in joining]:
+        changes["observed"] = f"{finding.observed}. Kept out of a pool with another version: {join_names(staying_out)}"
+    return changes
+
+
+def _has_to_return(view: View, host: str) -> bool:
+    """Return whether a run has stopped anything on a server up to Exchange 2003, and no operator's Setup is running."""
+    processes = view.facts(host).get("processes") or ()
+    if view.is_modern(host) or any(is_among(name, INSTALLERS) for name in processes):
+        return False
+    progress = view.progress(host)
+    return progress.stopped_services or progress.installing or _is_left_out(view, host)
+
+
+def _is_left_out(view: View, host: str) -> bool:
+    """Return whether a run has left a server up to Exchange 2003 out of service."""
+    if view.is_modern(host):
+        return False
+    return server_state(host, view.hosts[host]).is_left_by_run or _is_drained_by_run(view, host)
+
+
+def _is_drained_by_run(view: View, host: str) -> bool:
+    """Return whether a run has taken a server out of its pool. With custom tasks, only that run's lock shows it."""
+    rotation = view.hosts[host]["rotation"] or {}
+    if rotation.get("method") == "hook":
+        return rotation["state"] in OUT_OF_POOL and bool(view.other_run(host))
+    return is_held_out(rotation)
+
+
+def _pool_of(view: View, host: str) -> dict[str, PoolState | None]:
+    """Return the members of a server's pool, with their states there."""
+    pool = (view.hosts[host]["rotation"] or {}).get("set")
+    rotations = {name: facts["rotation"] for name, facts in view.readable_hosts.items()}
+    return {name: rotation["state"] for name, rotation in rotations.items() if rotation and rotation["set"] == pool}
+
+
+def _pool_serves(view: View, host: str) -> bool:
+    return "in" in _pool_of(view, host).values()
+
+
+def _pool_has_other_level(view: View, host: str) -> bool:
+    """Return whether a pool of Exchange 2003 would serve two versions with this member (KB 328839: A3)."""
+    if not view.procedure(host).updates_pool_at_once:
+        return False
+    serving = [name for name, state in _pool_of(view, host).items() if state == "in" or _is_drained_by_run(view, name)]
+    return any(_level(view, name) != _level(view, host) or _has_begun(view, name) for name in serving)
+
+
+def _level(view: View, host: str) -> tuple[int | None, list[str]]:
+    """Return the service pack of a server, and the updates of Exchange that it lacks."""
+    missing = [update["id"] for update in view.chain(host) if update["product"] == view.product(host)]
+    return view.hosts[host]["exchange"]["service_pack"], missing
 
 
 def _has_new_package(view: View, health: FailedHealth) -> bool:
@@ -95,7 +173,11 @@ def _users_wait_for(view: View, host: str) -> bool:
 
 def _has_begun(view: View, host: str) -> bool:
     """Return whether an installation has to be finished. A Setup that has broken off counts, also a reported one."""
-    return view.progress(host).installer_started or bool(view.hosts[host]["exchange"].get("unfinished_setup"))
+    facts = view.hosts[host]
+    if view.progress(host).installer_started or facts["exchange"].get("unfinished_setup"):
+        return True
+    has_run_installer = any(job.get("phase") in STARTED_PHASES for job in facts["installations"].values())
+    return (has_run_installer or bool(facts["exchange"].get("failed_setup"))) and _is_left_out(view, host)
 
 
 def _was_installed(update: Update, health: FailedHealth) -> bool:

@@ -198,6 +198,11 @@ class Hosts:
             self._states[host] = HostState.of(self.fact(host, STATE))
         return self._states[host]
 
+    @property
+    def is_held(self) -> bool:
+        """True if a preflight check or an unhealthy server keeps the own host from its update."""
+        return bool(self.own_state.failed_checks) or any(self.name in self.state(host).holds for host in self.planned)
+
     def select_by_state(self, hosts: Iterable[str], test: Callable[[HostState], object]) -> list[str]:
         """Return the hosts whose state passes a test."""
         return [host for host in hosts if test(self.state(host))]

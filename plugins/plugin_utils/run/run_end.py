@@ -19,7 +19,7 @@ from .places import HOOK, last_hooks
 from .progress import FACTS, GATES, RESUMED, Hosts, Progress, progress, unique
 from .role_stop import why_role_was_missed
 from .run_start import saving_host
-from .run_state import ALWAYS, ended_the_play
+from .run_state import ALWAYS, ended_the_play, returns_if_held
 from .server_summary import must_return, stopped_services
 
 _RESUME_FAILBACK: StepName = "remove_databases_note"
@@ -184,6 +184,9 @@ def _was_passed_over(hosts: Hosts) -> bool:
         return False
     if state.has_turn and state.put_back:
         return False
+    if returns_if_held(hosts.name, hosts.fact(hosts.name, GATES)):
+        # A held server has returned at the start of the run, if that has come so far.
+        return not hosts.is_held or state.status == "starting"
     return must_return(hosts.name, hosts.host_facts(hosts.name))
 
 

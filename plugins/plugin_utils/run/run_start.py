@@ -12,7 +12,8 @@ from ..formats.host import HostFacts
 from ..formats.states import StepName
 from ..rolling.data_format import Plan, Step
 from ..updates.saved_progress import is_in_maintenance
-from .progress import Hosts, UncheckedFacts, is_out_of_pool, progress
+from .progress import GATES, Hosts, UncheckedFacts, is_out_of_pool, progress
+from .run_state import returns_if_held
 
 _PREPARATIONS: tuple[StepName, ...] = ("prepare_directory", "stage_package", "note_databases")
 _SAVINGS: tuple[StepName, ...] = ("note_owners", "export_schema_maps", "save_tuning")
@@ -36,6 +37,8 @@ class Start(TypedDict):
     servers outside of this run are read before any is locked."""
     leftovers: bool
     """What interrupted runs have left is deleted."""
+    returns: bool
+    """An earlier run has left the server out of service, and a failed health check keeps it from its update."""
     to_save: list[str]
     """The hooks that end this run, if this host saves them."""
     catch_up: dict[str, bool | int]
@@ -65,6 +68,7 @@ def due_at_start(hosts: Hosts, hooks: Collection[str], *, closed: bool, rehearsa
     return {
         "locks": [] if rehearsal else _locks(hosts, window_has_ended=closed),
         "leftovers": bool(facts["leftovers"]) and may_delete_leftovers,
+        "returns": not rehearsal and returns_if_held(name, hosts.fact(name, GATES)) and hosts.is_held,
         "to_save": [place for place in ("after_run", "always") if place in hooks and saves_hooks],
         "catch_up": {} if name in plan["turns"] else _hooks_to_catch_up(facts, hosts.unchecked_facts().values()),
         "keeps_plan": name in servers_in_order[:1] + servers_in_order[-1:],

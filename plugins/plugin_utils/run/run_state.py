@@ -180,13 +180,19 @@ def _first_in_plan(
     else:
         stopping_checks = [check for check in gates if host in check.get("holds", ())]
     failed_checks = list(dict.fromkeys(check["id"] for check in stopping_checks if check["id"] not in unconfirmed))
+    is_put_back = any(host in check.get("puts_back", ()) for check in gates) and not returns_if_held(host, gates)
     return HostState(
         "planned",
         custom=state.custom,
         failed_checks=failed_checks,
         in_progress=bool(read_host_facts(facts, "facts").get("under_way")) or pool_in_progress,
-        put_back=bool(failed_checks) and any(host in check.get("puts_back", ()) for check in gates),
+        put_back=bool(failed_checks) and is_put_back,
     )
+
+
+def returns_if_held(host: str, gates: Sequence[CheckResult]) -> bool:
+    """Return whether a run has left a server up to Exchange 2003 that now waits for an unhealthy one."""
+    return any(host in check.get("returns", ()) for check in gates)
 
 
 def _with_problem(state: HostState, text: str) -> HostState:

@@ -19,8 +19,19 @@ from .serving import MAIL_SERVICES, MAIL_SERVICES_IN_5_5, MAIL_SERVICES_IN_2000_
 WEB_SERVICE = "W3SVC"
 _DIRECTORY_OF_5_5 = "MSExchangeDS"
 _MAIL_PROTOCOLS = ("POP3Svc", "IMAP4Svc")
-_STARTED_BY_CLUSTER = (*MAIL_SERVICES_IN_5_5, "MSExchangeES", "MSExchangeKMS")
+_CONNECTORS = ("MSExchangeCoCo", "MSExchangeGWRtr", "MSExchangeCCMC", "LME-GWISE", "LME-NOTES")
+_STARTED_BY_CLUSTER = (*MAIL_SERVICES_IN_5_5, "MSExchangeES", "MSExchangeKMS", *_CONNECTORS)
 """On a node, these follow their virtual server."""
+ALWAYS_NEEDED = (WEB_SERVICE, "IISADMIN", "MSExchangeSA", CLUSTER_SERVICE)
+"""Web clients or the other services depend on these, on a front-end as on a back-end."""
+_TURNED_OFF: tuple[StartType, ...] = ("manual", "disabled")
+INSTALLERS = ("setup.exe", "update.exe")
+"""No service is started while one of these runs, as it may have stopped the service itself."""
+
+
+def is_turned_off(before: StartType | None, now: StartType | None) -> bool:
+    """Return whether a start type was changed to Manual or Disabled."""
+    return now != before and now in _TURNED_OFF
 
 
 @dataclass(frozen=True)
@@ -67,9 +78,18 @@ class ServerServices:
         """Return the services of the list that still exist, and do not run."""
         return [name for name in ran if is_among(name, self.services) and not self.runs(name)]
 
-    def without_disabled(self, ran: Mapping[str, StartType]) -> dict[str, StartType]:
-        """Return the list without the services that are disabled now."""
-        return {name: start_type for name, start_type in ran.items() if self.start_type(name) != "disabled"}
+    def optional(self) -> list[str]:
+        """Return the services that a site may do without. Since Exchange 2013, none of those that are read."""
+        if self.modern:
+            return []
+        needed = (*ALWAYS_NEEDED, *(() if self.front_end else self._mail_services()))
+        return [name for name in self.services if not is_among(name, needed)]
+
+    def turned_off(self, ran: Mapping[str, StartType]) -> list[str]:
+        """Return the services of the list that are disabled now, and the optional ones that have become manual."""
+        optional = self.optional()
+        changed = [name for name, before in ran.items() if is_turned_off(before, self.start_type(name))]
+        return [name for name in changed if is_among(name, optional) or self.start_type(name) == "disabled"]
 
     def failed(self, ran: Mapping[str, StartType] | None) -> list[str]:
         """Return the automatic services that have to run, and do not. ``ran``: None if no list is known."""

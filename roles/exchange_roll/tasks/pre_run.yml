@@ -44,6 +44,10 @@
     loop_var: exchange_roll_excluded_host
   when: not exchange_roll_check_mode
 
+- name: Return an interrupted server to service without the update that it must not get
+  ansible.builtin.include_tasks: run/passed_over.yml
+  when: exchange_roll_due_at_start.returns
+
 # On the first and the last server. The rest of an interrupted plan is another plan, and does not replace the
 # approved one.
 - name: Save the approved plan for a job that continues it

@@ -33,3 +33,14 @@
       loop_control:
         label: "{{ item.object }}"
       when: not exchange_roll_current.virtual_servers[exchange_roll_turn.cluster | default('', true)] | default('', true)
+
+  always:
+    # A restart would stop the manual ones again.
+    - name: Save which Exchange services have not come back, and forget the others
+      mailops.exchange.service_start:
+        after_rescue: true
+      register: exchange_roll_ignored
+      ignore_errors: true # The whole list stays then.
+      when:
+        - not (exchange_roll_server.modern or exchange_roll_check_mode)
+        - not (exchange_roll_state.restart_due or (exchange_roll_reread | mailops.exchange.summary).restart_pending)

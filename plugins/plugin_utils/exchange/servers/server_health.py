@@ -22,6 +22,7 @@ from ...formats.state_files import SavedHealth
 from ...hosts.errors import HostError, Unreadable
 from ...hosts.session import Session
 from ...legacy_loader import legacy_for_host
+from ...updates.service_rules import ServerServices
 from ...wording.names import ByName, is_among
 from ...wording.servers import short
 from ..maintenance import dags, standalone_databases
@@ -78,6 +79,10 @@ class HealthCheck:
     """Aspect -> why it is unknown."""
     baseline: SavedHealth = field(default_factory=SavedHealth)
     """The health before the update. It names the services to check."""
+    front_end: bool = False
+    """True for a front-end of Exchange 2000 or 2003."""
+    optional_services: list[str] = field(default_factory=list)
+    """The services that the site may turn off, once ``read_services`` has run."""
 
     def read_status(self, aspects: Iterable[str], since: float) -> HealthReading:
         """Check these aspects. One that cannot be read is unknown, and no error. ``since``: for errors in the logs."""
@@ -107,8 +112,14 @@ class HealthCheck:
             self.unknown[aspect] = error.message
             return None
 
+    def read_services(self) -> ServerServices:
+        """Return the services of Exchange. Raises HostError."""
+        server = service_health.read_services(self.session, front_end=self.front_end)
+        self.optional_services = server.optional()
+        return server
+
     def _services(self) -> Aspect:
-        return service_health.mail_problems(self.baseline, service_health.read_services(self.session))
+        return service_health.mail_problems(self.baseline, self.read_services())
 
     def _web(self) -> Aspect:
         pages = health_pages.check_pages(self.address, self.port)

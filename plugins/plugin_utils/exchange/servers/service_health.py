@@ -18,12 +18,12 @@ from ...formats.states import INACTIVE_STATES, StartType
 from ...hosts.errors import Unreadable
 from ...hosts.process_names import running_on
 from ...hosts.session import Session
-from ...updates.service_rules import ServerServices
+from ...updates.service_rules import INSTALLERS, ServerServices
 from ...updates.serving import MAIL_SERVICES
 from ...wording.names import is_among
 from ..maintenance import incomplete_recovery
 from ..maintenance.restore_services import SERVICE_ERRORS
-from ..state_files.server_record import OTHER_SERVICES, read_entry
+from ..state_files.server_record import OTHER_SERVICES, UNRECOVERED, read_entry
 from .exchange_info import exchange_services
 
 SERVICES: Final = "services"
@@ -31,7 +31,6 @@ SERVICES: Final = "services"
 NOT_RUNNING = "not running"
 _START_SECONDS = 120.0
 """Seconds after which the next service is started. The checks wait longer for those that have to run."""
-_INSTALLERS = ("setup.exe", "update.exe")
 
 
 def read_services(session: Session, *, front_end: bool = False) -> ServerServices:
@@ -45,14 +44,15 @@ def read_services(session: Session, *, front_end: bool = False) -> ServerService
 
 
 def was_checked(saved: SavedHealth) -> bool:
-    """Return whether a run has enabled the services since the update, so that a disabled one is somebody's choice."""
+    """Return whether a run has restored what Setup changed, so that another start type is the site's choice."""
     return SERVICES in saved.get("last", {})
 
 
 def still_wanted(saved: SavedHealth, server: ServerServices) -> dict[str, StartType]:
-    """Return the saved list of the services that ran, without those that an administrator has disabled since."""
+    """Return the saved list of the services that ran, without those that an administrator has turned off since."""
     ran = saved.get("ran", {})
-    return server.without_disabled(ran) if was_checked(saved) or server.modern else ran
+    turned_off = server.turned_off(ran) if was_checked(saved) or server.modern else ()
+    return {name: start_type for name, start_type in ran.items() if name not in turned_off}
 
 
 def list_to_save(saved: SavedHealth, server: ServerServices, updates: Collection[str]) -> dict[str, StartType]:
@@ -63,18 +63,37 @@ def list_to_save(saved: SavedHealth, server: ServerServices, updates: Collection
 
 def mail_problems(saved: SavedHealth, server: ServerServices) -> dict[str, str]:
     """Return the aspect ``SERVICES`` for the services that it had before the update."""
-    not_back = server.not_back(still_wanted(saved, server))
-    return {name: NOT_RUNNING if name in not_back else "" for name in saved.get("found", {}).get(SERVICES) or ()}
+    for_mail = saved.get("found", {}).get(SERVICES) or {}
+    # One that has left the list counts by its present start type.
+    automatic: dict[str, StartType] = {name: "auto" for name in for_mail if server.start_type(name) == "auto"}
+    not_back = server.not_back({**automatic, **still_wanted(saved, server)})
+    return {name: NOT_RUNNING if name in not_back else "" for name in for_mail}
 
 
-def start_what_ran(session: Session) -> list[str]:
+def after_rescue(saved: SavedHealth, server: ServerServices) -> SavedHealth:
+    """Return the saved health without the services that run as before. What happens to them next is not the update."""
+    ran = still_wanted(saved, server)
+    turned_off = server.turned_off(ran)
+    remaining = {name: ran[name] for name in (*server.not_back(ran), *turned_off)}
+    rescued: SavedHealth = {**saved, "ran": remaining, "rescued": True}
+    if remaining and not turned_off and not was_checked(saved):
+        # Setup has changed no start type, so there is none to restore.
+        return _as_checked(rescued, server)
+    return rescued
+
+
+def _as_checked(saved: SavedHealth, server: ServerServices) -> SavedHealth:
+    return {**saved, "last": {**saved.get("last", {}), SERVICES: mail_problems(saved, server)}}
+
+
+def start_what_ran(session: Session, *, front_end: bool) -> list[str]:
     """Enable and start the services of the saved list that did not come back, and return them. Some may have failed."""
     if session.read_only or not session.is_legacy:
         return []
     saved = incomplete_recovery.read_current(session).before
     if not saved:
         return []
-    server = read_services(session)
+    server = read_services(session, front_end=front_end)
     ran = still_wanted(saved, server)
     not_back = server.not_back(ran)
     if not not_back or _installer_is_running(session):
@@ -82,12 +101,19 @@ def start_what_ran(session: Session) -> list[str]:
     stopped_by_run = read_entry(session, OTHER_SERVICES) or {}
     # The state file is sorted by name, and the table begins with the System Attendant and the store.
     names = [name for name in exchange_services() if name in not_back and not is_among(name, stopped_by_run)]
-    _enable(session, {name: ran[name] for name in names if server.start_type(name) == "disabled"})
+    _enable(session, {name: ran[name] for name in names if name in server.turned_off(ran)})
     started = start_each(session, names)
     if not was_checked(saved):
-        last = {**saved.get("last", {}), SERVICES: mail_problems(saved, read_services(session))}
-        incomplete_recovery.save_health_baseline(session, {**saved, "last": last})
+        incomplete_recovery.save_health_baseline(session, _as_checked(saved, read_services(session)))
     return started
+
+
+def forget_what_runs(session: Session, *, front_end: bool) -> None:
+    """Shorten the saved list after the rescue of a failed update, unless its installer has not started or not ended."""
+    saved = incomplete_recovery.IncompleteRecovery.read(read_entry(session, UNRECOVERED)).before or {}
+    if "ran" in saved and incomplete_recovery.NO_INSTALLER_YET not in saved and not _installer_is_running(session):
+        server = read_services(session, front_end=front_end)
+        incomplete_recovery.save_health_baseline(session, after_rescue(saved, server))
 
 
 def start_each(session: Session, names: Iterable[str]) -> list[str]:
@@ -104,14 +130,14 @@ def start_each(session: Session, names: Iterable[str]) -> list[str]:
 
 def _enable(session: Session, start_types: Mapping[str, StartType]) -> None:
     for name, start_type in start_types.items():
-        session.progress(f"{name} was left disabled by an installer, and gets its start type back")
+        session.progress(f"{name} was turned off by an installer, and gets its start type back")
         session.set_start_type(name, "auto" if start_type == "auto" else "manual")
 
 
 def _installer_is_running(session: Session) -> bool:
     """Return whether an installer runs. It may have stopped the services itself."""
     with suppress(Unreadable):
-        if programs := running_on(session, _INSTALLERS):
+        if programs := running_on(session, INSTALLERS):
             session.progress(f"no service is started while {', '.join(programs)} is running")
             return True
     return False

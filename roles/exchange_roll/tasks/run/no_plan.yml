@@ -7,7 +7,7 @@
 
 - name: Return a server to service that an interrupted run has left
   ansible.builtin.include_tasks: run/interrupted_server.yml
-  when: inventory_hostname in exchange_roll_survey.to_return
+  when: inventory_hostname in exchange_roll_to_return
 
 - name: Report that Active Directory or the DAGs cannot be read
   ansible.builtin.fail:

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# At the end of a run that has stopped before it got to an interrupted server. No host may fail before the last play.
+# For an interrupted server that a run holds, or has stopped before getting to. No host may fail before the last play.
 
 - name: Return the server to service
   block:

@@ -133,7 +133,7 @@ def test_a_conferencing_server_by_its_services() -> None:
         with opened(lab, "conf1") as session:
             found = read_exchange(session)
         assert (found["edition"], found["suite_service_pack"]) == ("conferencing", None)
-        assert found["services"]["MSExConfMgmt"] == {"state": "running", "start_type": "auto"}
+        assert found["services"]["MSExchangeCONF"] == {"state": "running", "start_type": "auto"}
         with opened(lab, "mbx1") as session:
             assert read_exchange(session)["edition"] is None
 

@@ -27,6 +27,7 @@ from ....hosts.console.commands import Raw, command
 from ....hosts.errors import CommandFailed, Refused, WaitTimeout
 from ....hosts.models import Output, Service
 from ....hosts.session import Session
+from ....updates.service_rules import ALWAYS_NEEDED, is_turned_off
 from ....updates.serving import MAIL_SERVICES_IN_5_5
 from ....wording.names import is_among
 from .server import SERVICES_FILE, exchange55_data, in_start_order, is_exchange_service, read_saved_services
@@ -144,7 +145,7 @@ def restore(session: Session, timeout: float) -> RestoredServices:
     before, missing_services = start_again(session, saved, timeout, SERVICES_FILE)
     remove_json(session, SERVICES_FILE)
     after = {name: entry["state"] for name, entry in saved.items() if name not in missing_services}
-    after |= current_states(session, [name for name in after if _may_stay_stopped(name, saved[name])])
+    after |= current_states(session, [name for name in after if not _is_needed(name)])
     return {"changed": True, "before": before, "after": after, "gone": missing_services}
 
 
@@ -160,11 +161,18 @@ def start_again(
     missing_services = [name for name in saved if name not in services]
 
     def start(name: str) -> None:
+        start_type = services[name].start_type
+        if is_turned_off(saved[name]["start_type"], start_type) and not _is_needed(name):
+            # If Setup has done that, the list of what ran restores it.
+            session.caller.warnings.append(f"{session.host}: {name} is not started, because it is {start_type} now.")
+            return
         session.progress(f"starting {name} again")
         try:
             session.start_service(name, timeout)
         except SERVICE_ERRORS as error:
             if not _may_stay_stopped(name, saved[name]):
+                if not _is_needed(name):
+                    error.message += " (if you do not need it, set it to Manual or Disabled)"
                 raise
             session.progress(f"{error.message}; continuing, because its start type is manual")
 
@@ -183,6 +191,10 @@ def start_again(
     for name in missing_services:
         session.progress(f"the service {name} no longer exists and is skipped")
     return {name: _running_or_stopped(service) for name, service in services.items()}, missing_services
+
+
+def _is_needed(name: str) -> bool:
+    return is_among(name, (*MAIL_SERVICES_IN_5_5, *ALWAYS_NEEDED))
 
 
 def _may_stay_stopped(name: str, saved: SavedService) -> bool:

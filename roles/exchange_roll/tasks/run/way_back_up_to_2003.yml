@@ -1,0 +1,43 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# Internal task file.
+# Returns a server to service whose Setup has not started. It needs no plan, and moves no group.
+# Parameters: exchange_roll_return.
+
+- name: Restore what was stopped
+  block:
+    - name: Run the site's own step start_services
+      ansible.builtin.include_tasks: run/way_back_step.yml
+      vars:
+        exchange_roll_steps: ["{{ exchange_roll_return_step | combine({'step': 'start_services'}) }}"]
+      when: exchange_roll_return.custom_steps
+
+    - name: Start antivirus and backup agents, before the server takes mail
+      mailops.exchange.interfering_services: &start_agents
+        state: restored
+        step: "{{ exchange_roll_return_step | combine({'step': 'start_services'}) }}"
+      register: exchange_roll_agents
+      ignore_errors: true # They may need Exchange's services. The last task tries it again.
+
+    - name: Start the services of Exchange 5.5 again
+      mailops.exchange.exchange_services:
+        state: restored
+        step: "{{ exchange_roll_return_step | combine({'step': 'start_exchange'}) }}"
+      when: exchange_roll_facts.exchange55.note | default(none) is mapping
+
+    - name: Start the Cluster service again
+      mailops.exchange.cluster_service:
+        state: started
+        step: "{{ exchange_roll_return_step | combine({'step': 'start_cluster_service', 'object': exchange_roll_facts.exchange.computer_name}) }}"
+      when: exchange_roll_facts.exchange.clustered
+
+    - name: Put the front-end back into its pool, unless that has another version
+      ansible.builtin.include_tasks: run/way_back_pool.yml
+      when: inventory_hostname in exchange_roll_gates | map(attribute='joins_pool', default=[]) | flatten
+
+  always:
+    - name: Start the agents that need Exchange's services
+      mailops.exchange.interfering_services: *start_agents
+      when: exchange_roll_agents is failed
