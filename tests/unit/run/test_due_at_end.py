@@ -71,6 +71,7 @@ NEVER_BY_ITSELF = {"dag1": {"host": "ex2", "by": "ex2", "steps": [{**RESUME["ex1
 VERSION = {"service_pack": 0, "hotfixes": [], "build": "predicted"}
 STOPPED = {"facts": {"ex1": {"exchange": {"services": {"MSExchangeIS": {"start_type": "auto", "state": "stopped"}}}}}}
 RUNNING = {"facts": {"ex1": {"exchange": {"build": "15.2.2562.17"}}}}
+WAITING = {"results": {"ex1": {"exchange_roll_gates": [{"returns": ["ex1"]}]}}}
 INTERRUPTED = {"facts": {"ex1": {"exchange": {"build": "15.2.2562.17"}, "maintenance": {"offline": True}}}}
 LISTED = {"plan": {"in_directory": {"ex1": {"name": "EX1", "service_pack": 2, "version": 2}}}}
 #: Key -> case -> the arguments of ``due``, and the value of that key. Hosts are done unless a case names their state.
@@ -150,6 +151,8 @@ CASES: dict[str, dict[str, tuple[dict[str, Any], Any]]] = {
             {"ex1": {**READY, "status": "skipped", "put_back": True}, **INTERRUPTED},
             False,
         ),
+        "it waits for a server that has failed in its wave": ({"ex1": READY, **WAITING}, True),
+        "it has returned at the start": ({"ex1": READY, "ex2": {**READY, "holds": ["ex1"]}, **WAITING}, False),
         "its rescue has tried that": ({"ex1": FAILED, **INTERRUPTED}, False),
         "check mode": ({"ex1": READY, **INTERRUPTED, **CHECK_MODE}, False),
     },

@@ -25,6 +25,8 @@ NOTHING_SAVED = {"note_databases": [], "note_owners": [], "export_schema_maps": 
 SAVED = {name: [step(name)] for name in NOTHING_SAVED}
 UNCHANGED = {"prepare_directory": [], "stage_package": []}
 OWN_PLAYBOOK = {"run": {"in_apply": False}}
+RETURNS = {"results": {"ex1": {"exchange_roll_gates": [{"returns": ["ex1"]}]}}}
+HELD = {"ex2": {**READY, "holds": ["ex1"]}}
 #: Key -> case -> the arguments of ``due``, and the value of that key.
 CASES: dict[str, dict[str, tuple[dict[str, Any], Any]]] = {
     "locks": {
@@ -44,6 +46,13 @@ CASES: dict[str, dict[str, tuple[dict[str, Any], Any]]] = {
         "check mode": ({**LEFTOVERS, **CHECK_MODE}, False),
         "after the window": ({**LEFTOVERS, **CLOSED, "run": {"locked": []}}, False),
         "after the window, with locks": ({**LEFTOVERS, **CLOSED}, True),
+    },
+    "returns": {
+        "another server has not recovered": (RETURNS | HELD, True),
+        "a preflight check holds it": ({**RETURNS, "ex1": {**READY, "failed_checks": ["earlier_health"]}}, True),
+        "the other server has recovered": (RETURNS, False),
+        "no run has taken it out": (HELD, False),
+        "check mode": (RETURNS | HELD | CHECK_MODE, False),
     },
     "to_save": {
         "the server of the first step": (HOOKS, ["after_run", "always"]),
