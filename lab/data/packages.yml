@@ -15,6 +15,7 @@
 # content_filter: the first one makes an object for the whole organisation [V, Exchange team blog of 2005-09-02].
 # form: sms_installer = a package that returns long before it has finished, and goes on under its own name: Qnnnnnn.exe as
 # packages were called then [V, KB 257946, MS06-003]; without it update.exe of the Package Installer.
+# without_log_switch: its update.exe is of 2004, and older than /log [I, KB 832475, MS04-035]; that it then fails: [U].
 # edition, suite, windows: Small Business Server 2000 SP1, which brings itself, a service pack of Windows and the one of
 # Exchange [V, KB 328839]; the names of its file and of its setup program, and that it asks for one restart: [U].
 packages:
@@ -49,7 +50,8 @@ packages:
     {file: Exchange5.5-KB894689-x86-ENU.exe, size: 4194304, kind: hotfix, product: "5.5", from: [4], hotfix: KB894689,
      form: sms_installer}
   exchange2000-kb870540:
-    {file: Exchange2000-KB870540-x86-ENU.exe, size: 22020096, kind: hotfix, product: "2000", from: [3], hotfix: KB870540}
+    {file: Exchange2000-KB870540-x86-ENU.exe, size: 22020096, kind: hotfix, product: "2000", from: [3], hotfix: KB870540,
+     without_log_switch: true}
   exchange2000-kb912442:
     {file: Exchange2000-KB912442-x86-ENU.exe, size: 6291456, kind: hotfix, product: "2000", from: [3], hotfix: KB912442,
      requires: KB870540}
@@ -75,7 +77,7 @@ packages:
     {file: Exchange2003-KB931832-x86-ENU.exe, size: 6291456, kind: hotfix, product: "2003", from: [2], hotfix: KB931832}
   windows2003-kb831464:
     {file: WindowsServer2003-KB831464-x86-ENU.exe, size: 1048576, kind: hotfix, product: windows, from: [],
-     hotfix: KB831464, restart: always, os: [server2003], os_service_packs: [0]}
+     hotfix: KB831464, restart: always, os: [server2003], os_service_packs: [0], without_log_switch: true}
   # Updates of today's Windows: one for each generation, with the numbers of October 2025 [R].
   windows2016-kb5066836: &msu
     {file: windows10.0-kb5066836-x64.msu, size: 838860800, kind: hotfix, product: windows, from: [], hotfix: KB5066836,

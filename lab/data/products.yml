@@ -15,8 +15,6 @@ products:
     title: Microsoft Exchange Server 5.5
     version: "5.5"
     services_version: 55
-    major: 5
-    minor: 5
     updates: Exchange Server 5.5
     prefix: ""
     virtual_server_upgrade: none
@@ -32,8 +30,6 @@ products:
     title: Microsoft Exchange 2000 Server
     version: "6.0"
     services_version: 60
-    major: 6
-    minor: 0
     updates: Exchange Server 2000
     prefix: KB
     # the System Attendant upgrades the virtual server by itself as it comes online [V, KB 887722 and a team blog]
@@ -49,8 +45,6 @@ products:
     title: Microsoft Exchange Server 2003
     version: "6.5"
     services_version: 65
-    major: 6
-    minor: 5
     updates: Exchange Server 2003
     prefix: KB
     # a menu entry of Cluster Administrator, no documented unattended form [V, KB 328839, KB 822582]

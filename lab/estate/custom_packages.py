@@ -65,4 +65,7 @@ def _whole(key: str, known: dict[str, Any] | None, given: dict[str, Any]) -> dic
         usual = {"file": f"{key}.msu", "size": _SIZE, "hotfix": key, "os": [], "os_service_packs": [0]}
     else:
         usual = {"file": f"{key}.exe", "size": _SIZE, "hotfix": key, "setup": r"setup\i386\update.exe"}
+        usual["from"] = [level["service_pack"] for level in table("products")["products"][product]["levels"]]
+        if (product, kind) == ("5.5", "hotfix"):
+            usual["form"] = "sms_installer"
     return {"kind": kind, "product": product, "from": [], **usual, **own}

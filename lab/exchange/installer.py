@@ -53,6 +53,11 @@ class Packages:
         """The keys of all packages."""
         return list(self._packages)
 
+    def store_versions(self, product: str) -> dict[str, str]:
+        """Return hotfix -> the version of store.exe that it brings, for the packages of the estate that give one."""
+        packages = [each for each in self._packages.values() if each["product"] == product]
+        return {package["hotfix"]: package["store_version"] for package in packages if "store_version" in package}
+
     def security_builds(self) -> list[str]:
         """Return the builds of the security updates of Exchange 2013 and later."""
         return [each["build"] for each in self._packages.values() if each.get("form") == "security_update"]
@@ -174,6 +179,8 @@ class Installation:
 
     def _work(self, others: list[str]) -> int:
         host, package = self._host, self._package
+        if package.get("without_log_switch") and any(switch.startswith("/log") for switch in self._switches):
+            return FATAL
         self._open_log()
         refusal = self._refusal(others)
         if refusal:
@@ -195,23 +202,26 @@ class Installation:
         if fault and fault.do == "hang":
             self._log("Waiting for the user.")
             return dialog(self._context, self._process)
-        if self._service_pack:
-            self._log("Error code 0XC0070424 (1060): The specified service does not exist as an installed service.")
-            self._log("=== IGNORING PREVIOUS ERRORS === ScDetermineServiceState: The operation has completed.")
+        self._log_routine_error()
         if self._wait(seconds / 2):
             return 1
         code = int(fault.settings["code"]) if fault and fault.do == "exit" else int(host.setup["exit_code"])
         if package.get("restart") == "always" and code == 0:
             code = ASKS
         held = str(fault.settings.get("file", "store.exe")) if fault and fault.do == "file_in_use" else self._held()
+        component_fails = bool(fault and fault.do == "component_fails")
         if held:
             self._in_use = True
             code = code if code in SUCCESS else 0
             self._log(f"FileInUse:: Added to FileList: {held}", plain=True)
+        elif code in SUCCESS and component_fails:
+            # The operator cancels the step, and Setup goes on [V, KB 296095]. That the registry shows the service pack
+            # afterwards is an assumption [U].
+            self._log_failed_step(FATAL, "Fatal error during installation.")
+            self._log_routine_error()
+            self._succeed()
+            self._log_closing_entry()
         elif code in SUCCESS:
-            if fault and fault.do == "component_fails":
-                # That the registry shows the service pack afterwards is an assumption [U].
-                self._log("Error code 0XC0070643 (1603): Fatal error during installation.")
             self._succeed()
         else:
             self._fail(code, "Fatal error during installation.")
@@ -341,7 +351,7 @@ class Installation:
             host.log_event("Application", "MSExchangeSetup", 1001, "information", text)
             return
         number = package["hotfix"]
-        self._log(f"{number} installation completed.")
+        self._log_end_of_hotfix()
         host.log_event("System", "NtServicePack", 4377, "information", f"{number} was installed.", [number])
 
     def _fail(self, code: int, reason: str) -> int:
@@ -353,9 +363,8 @@ class Installation:
             if code == FATAL:
                 self._log("Update.exe return code was masked to 0x643 for MSI custom action compliance.")
             return code
-        self._log("Process has exited with 0x000643")
-        self._log(f"Error code 0XC007{code & 0xFFFF:04X} ({code}): {reason}")
-        self._log(f"Setup failed while installing sub-component with error code 0xC007{code & 0xFFFF:04x}.")
+        self._log_failed_step(code, reason)
+        self._log_closing_entry()
         self._host.log_event(
             "Application",
             "MSExchangeSetup",
@@ -391,6 +400,30 @@ class Installation:
         text = f"Exchange Setup (build {self._host.build}) was started."
         build = [str(self._host.build)]
         self._host.log_event("Application", "MSExchangeSetup", 1000, "information", text, build)
+
+    def _log_routine_error(self) -> None:
+        """Log a missing service, which Setup expects and revokes [V, Exchange team blog of 2004-04-07]."""
+        if self._service_pack and self._package["product"] != "5.5":
+            self._log("Entering CAtomServices::ScStopAtomServices")
+            self._log("Error code 0XC0070424 (1060): The specified service does not exist as an installed service.")
+            self._log("=== IGNORING PREVIOUS ERRORS === CServiceManager::ScStopService")
+
+    def _log_failed_step(self, code: int, reason: str) -> None:
+        """Log a command of Setup that has failed [V for the layout, KB 296095 and KB 822583; U for Exchange 5.5]."""
+        self._log(f"Process has exited with 0x{code & 0xFFFFFFFF:06x}")
+        self._log("The command")
+        self._log("  regsvr32 /s cdowfevt.dll", plain=True)
+        self._log(f"  failed, returning error code {code} ({reason}). ScCreateProcess", plain=True)
+        self._log(f"  Error code 0XC007{code & 0xFFFF:04X} ({code}): {reason}", plain=True)
+
+    def _log_closing_entry(self) -> None:
+        """Log the last entry of a failed Setup [V, KB 307785]. No log of a good one is published."""
+        if self._service_pack and self._package["product"] != "5.5":
+            self._log("CComBOIFacesFactory::QueryInterface")
+            self._log("  Error code 0X80004002 (16386): No interface.", plain=True)
+
+    def _log_end_of_hotfix(self) -> None:
+        self._log(f"{self._package['hotfix']} installation completed.")
 
     def _log(self, text: str, plain: bool = False) -> None:
         if self._service_pack:

@@ -117,6 +117,7 @@ class ServicePack55(Installation):
         patience = float(table("exchange55")["retry"]) if self._context.interactive else 0.0
         name = file_in_use(self._host)
         while name:
+            # KB 328839 has this phrase for later installers. What Setup of 5.5 logs here is not published [U].
             self._log(f"The file {name} is in use (error 32). FileInUse:: Added to FileList: {name}")
             if patience <= 0 or super()._wait(_LOOK):
                 raise _GivenUp(f"The file {name} is in use.")
@@ -135,6 +136,11 @@ class ServicePack55(Installation):
             group.virtual_server.service_pack = max(group.virtual_server.service_pack, host.service_pack)
             server = group.virtual_server
             self._world.directory_model.set_level(server.network_name, server.product, server.service_pack)
+
+    def _fail(self, code: int, reason: str) -> int:
+        # The published logs of a failed Setup have no phrase of later versions [V, Q202258, Q290226].
+        self._log(reason)
+        return code
 
     def _open_log(self) -> None:
         # [V, Q158545] for the first line; that new text is appended to the log [V, Q290226]
@@ -221,9 +227,24 @@ class _Course(Installation):
         self._world.changed()
         return code
 
+    def _fail(self, code: int, reason: str) -> int:
+        # No log of a failed one is published [U].
+        self._log(reason, plain=True)
+        return code
+
+    def _open_log(self) -> None:
+        # [V, Q275292] for these lines and the last ones, none of which says how it has ended
+        self._log(f"*** Installation Started {self._host.local_time:%m/%d/%y %H:%M:%S} ***", plain=True)
+        self._log("Title: Service Update", plain=True)
+        self._log(f"Made Dir: {self._folder}", plain=True)
+
+    def _log_end_of_hotfix(self) -> None:
+        self._log(f"File Overwrite: {self._host.exchange_root}\\bin\\store.exe", plain=True)
+        self._log("User Rights: Admin", plain=True)
+
     @property
     def _folder(self) -> str:
-        # [V, MS06-003] for the folder and the uninstallation; the name of the log: [R]
+        # [V, MS06-003] for the folder and the uninstallation; the name of the log: [V, Q257946]
         return f"{self._host.exchange_root}\\{self._package['hotfix'].removeprefix('KB')}"
 
     @property

@@ -261,12 +261,7 @@ class Directory:
         """Set the version in the entry of a server."""
         if name.upper() not in self._servers:
             return  # Exchange 5.5 without a newer server: Active Directory has no entry of it
-        level, settings = level_of(product, service_pack), table("products")["products"][product]
-        # it is unsure that Exchange 2003's setup writes versionNumber in exactly this form; serialNumber is what counts
-        number = ((settings["major"] << 28) | (settings["minor"] << 24) | level["build"]) + 30000
-        attributes = self._servers[name.upper()]["attributes"]
-        attributes["serialNumber"] = [level["serial"]]
-        attributes["versionNumber"] = [str(number)]
+        self._servers[name.upper()]["attributes"]["serialNumber"] = [level_of(product, service_pack)["serial"]]
 
     def server(self, name: str) -> dict[str, Any]:
         """Return the entry of a server by its name in any case; raises KeyError."""

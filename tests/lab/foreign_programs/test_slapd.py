@@ -170,7 +170,7 @@ SEARCHES: dict[str, tuple[str, str, str, list[str]]] = {
         ["legacyExchangeDN"],
     ),
     "one of two names": (BASE, "sub", "(|(cn=FE1)(cn=mbx1))", ["serialNumber"]),
-    "with a number above": (BASE, "sub", "(versionNumber>=1)", ["versionNumber"]),
+    "with a number above": (BASE, "sub", "(serverRole>=1)", ["serverRole"]),
     "one level": (EXCHANGE, "one", "(objectClass=*)", ["cn"]),
     "the entry itself": (EXCHANGE, "base", "(objectClass=*)", []),
     "names alone": (EXCHANGE, "sub", "(cn=Servers)", ["1.1"]),

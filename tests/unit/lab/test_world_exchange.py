@@ -15,7 +15,6 @@ from ansible_collections.mailops.exchange.lab.exchange.servers import (
 from ansible_collections.mailops.exchange.lab.world import World
 from ansible_collections.mailops.exchange.tests.unit.lab.world_builder import (
     estate,
-    install,
     mail,
     make,
     offline_for_upgrade,
@@ -273,16 +272,6 @@ def test_the_directory_has_single_servers_and_virtual_servers_but_no_nodes() -> 
     assert evs["attributes"]["legacyExchangeDN"][0].startswith("/o=acme/ou=First Administrative Group/")
     assert servers["MBX1"]["attributes"]["serverRole"] == ["1"]
     assert evs["attributes"]["serverRole"] == ["0"]
-
-
-def test_the_low_part_of_the_version_number_is_the_build() -> None:
-    world = make()
-    number = int(world.directory_model.server("MBX1")["attributes"]["versionNumber"][0])
-    assert (number - 30000) & 0xFFFF == 7226
-    install(world, "mbx1")
-    number = int(world.directory_model.server("MBX1")["attributes"]["versionNumber"][0])
-    assert (number - 30000) & 0xFFFF == 7638
-    assert number < 2**31
 
 
 def test_every_entry_has_the_entries_above_it() -> None:

@@ -207,7 +207,7 @@ def test_a_hotfix_that_is_refused_returns_success_too() -> None:
     assert hand.install("mbx1", FIX, "/s") == 0
     hand.wait(1200)
     assert hand.host("mbx1").hotfixes == []
-    assert "did not complete" in hand.line("mbx1", "type C:\\EXCHSRVR\\894689\\INSTALL.LOG")
+    assert "not for the Exchange that is installed" in hand.line("mbx1", "type C:\\EXCHSRVR\\894689\\INSTALL.LOG")
 
 
 def test_without_its_switch_a_hotfix_opens_a_window() -> None:
