@@ -118,7 +118,8 @@ def _cover_updates(updates: Iterable[Update]) -> Iterator[Covered]:
             continue
         if digest := _hash_package(update):
             yield Covered(PACKAGES, _package_name(update), _hash_media(update, digest) or digest, digest)
-        lines = [*(update[key] for key in _COMMAND_KEYS), update["log"]["path"]]
+        as_approved: Update = {**update, "command": update.get("digest_command", update["command"])}
+        lines = [*(as_approved[key] for key in _COMMAND_KEYS), update["log"]["path"]]
         yield _cover_command(row_name(COMMANDS, update["id"]), lines)
 
 

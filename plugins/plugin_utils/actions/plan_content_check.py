@@ -9,6 +9,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
+from ..exchange.catalogue.hotfixes import describe_own_hotfix
 from ..formats.update import Update
 from ..rolling.content import compare_content
 from ..rolling.data_format import Plan
@@ -52,11 +53,14 @@ def check_content(
     if verdict.refusals and plan["begun"] and not custom_tasks.updates_servers:
         # In a workflow, the job that returns the servers to service follows only after a plan.
         verdict = Verdict(doubts=verdict.refusals | verdict.doubts)
+    updates = read_updates({})
+    installed = {step["object"] for step in plan["steps"] if step["step"] == "install_update"}
     plan["notices"] = [
         *plan["notices"],
+        *(notice for update in updates if update["id"] in installed for notice in describe_own_hotfix(update)),
         *verdict.warnings(),
         *plan_content.not_covered(content.uses, custom_tasks),
         *comparison.notices,
-        *plan_content.missing_packages(plan, read_updates({})),
+        *plan_content.missing_packages(plan, updates),
     ]
     return ContentCheck(verdict.sentences(), comparison.differences, content.sources)

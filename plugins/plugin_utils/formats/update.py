@@ -117,6 +117,14 @@ class ValueSource(TypedDict):
     source: str
 
 
+class OwnHotfix(TypedDict):
+    """How a site has described a hotfix that is not built in."""
+
+    is_short: bool
+    """True if its entry has got all defaults of its version."""
+    own_keys: list[str]
+
+
 _From = TypedDict("_From", {"from": list[StartLevel]})
 
 
@@ -174,6 +182,11 @@ class Update(_From):  # pylint: disable=inherit-non-class
     instead: NotRequired[str]
     """The release that replaces a withdrawn one, for the reason in ``why``."""
     why: NotRequired[str]
+
+    # Only a hotfix for Exchange 2003 and earlier has these.
+    own_hotfix: NotRequired[OwnHotfix]
+    digest_command: NotRequired[str]
+    """The earlier form of a built-in ``command``. Digests have it instead, so that approvals outlast its correction."""
 
     # Only an update without a package has these task files.
     check: NotRequired[str | None]

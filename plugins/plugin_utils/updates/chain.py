@@ -14,6 +14,7 @@ from ..formats.states import JOB_PHASES, JobPhase
 from ..formats.update import Requirement, Update
 from . import cumulative, levels, reinstall, security, task_updates
 from .broken_updates import describe_broken_update, describe_failed_setup, half_installed_updates
+from .hotfix_log import effective_log_path
 from .kinds import kind_of
 from .levels import Level
 from .not_upgraded import has_no_update_for
@@ -212,7 +213,7 @@ def _installation_phases(host: str, facts: HostFacts, updates: Updates, problems
 def _describe_log(entry: Update, job_folder: str) -> str:
     """Return where an operator finds the log of an update's installer."""
     log = entry["log"]
-    path = f"the newest file in {log['folder']}" if log["folder"] else str(log["path"] or "")
+    path = f"the newest file in {log['folder']}" if log["folder"] else effective_log_path(entry) or ""
     return path.replace("{folder}", job_folder).replace("{drive}\\", "") or "the installer's log"
 
 

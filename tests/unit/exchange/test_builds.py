@@ -122,6 +122,7 @@ def test_hotfix_names(name: str, normal: str | None) -> None:
         ("2003", 1, ["KB931832"], "6.5.7235.2"),
         ("2000", 3, ["KB870540"], "6.0.6603.1"),
         ("5.5", 1, [], "5.5.2232.11"),
+        ("5.5", 3, ["KB248838"], "5.5.2653.22"),
         ("5.5", 4, ["KB894689"], "5.5.2658.34"),
     ],
 )
@@ -134,6 +135,7 @@ def test_a_store_that_fits(product: str, level: int, hotfixes: list[str], versio
     [
         ("2003", 2, [], "6.5.7235.2", "build 7638 or later"),
         ("2003", 1, [], "6.5.7638.1", "later service pack than 1"),
+        ("5.5", 3, [], "5.5.2653.23", "later service pack than 3"),
         ("2003", 2, ["KB912442"], "6.5.7638.1", "6.5.7650.28 is expected with KB912442"),
         ("2003", 2, [], "6.0.6603.1", "not an Exchange 2003 version"),
         ("2003", 2, [], "unreadable", "not an Exchange 2003 version"),

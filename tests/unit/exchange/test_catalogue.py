@@ -107,7 +107,7 @@ site-fix:
 def test_a_new_update_needs_little(tmp_path: Path) -> None:
     update = load([site_file(tmp_path, NEW)])["site-fix"]
     assert update["restart"] == "asked"
-    assert update["log"]["failure"] == []
+    assert "did not complete" in update["log"]["failure"]
     assert update["package"]["verify"] == "sha256"
 
 

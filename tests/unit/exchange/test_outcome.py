@@ -29,6 +29,8 @@ HOTFIX = load()["exchange2003-kb912442"]
 IGNORE = "[12:00:00] === IGNORING PREVIOUS ERRORS === ScIsServiceThere: The operation has completed successfully."
 ERROR = "[12:00:00] Error code 0XC0070424 (1060): The specified service does not exist as an installed service."
 FINAL = "Setup failed while installing sub-component Microsoft Exchange with error code 0xC0070643"
+FAILED_STEP = "  failed, returning error code 5 (Access is denied.). ScCreateProcess"
+CLOSING = "  Error code 0X80004002 (16386): No interface."
 HARMLESS = "[12:00:00] Entering CAtomWhatever::ScInstall"
 
 
@@ -117,7 +119,24 @@ def test_a_file_in_use_is_reported_even_if_all_else_succeeded() -> None:
 def test_without_an_exit_code_new_pending_files_ask_for_the_restart() -> None:
     assert evaluate_installation(SP2, None, [], OLD, host(restart=True)).restart_required
     assert not evaluate_installation(SP2, None, [], host(1, 7226, restart=True), host(restart=True)).restart_required
-    assert not evaluate_installation(SP2, 0, [], OLD, host(restart=True)).restart_required
+
+
+@pytest.mark.parametrize(
+    ("key", "shown", "restart"),
+    [
+        ("exchange2003-sp2", {}, True),
+        ("exchange2000-sp3", {"product": "2000", "service_pack": 3}, True),
+        ("exchange55-sp4", {"product": "5.5", "service_pack": 4}, False),
+        ("exchange2003-kb912442", {"hotfixes": ["KB912442"]}, False),
+        ("exchange2019-cu15-kb5128896", {"product": "2019", "build": "15.2.1748.55"}, False),
+    ],
+)
+def test_after_a_command_they_count_only_for_service_packs_of_2000_and_2003(key, shown, restart):
+    update = {**load()[key], "restart": "asked"}
+    after = host(restart=True) | shown
+    outcome = evaluate_installation(update, 0, [], OLD, after)
+    assert (outcome.success, outcome.restart_required) == (True, restart)
+    assert not evaluate_installation(update, 0, [], host(restart=True), after).restart_required
 
 
 def test_an_update_that_always_needs_a_restart() -> None:
@@ -246,3 +265,65 @@ def test_the_log_of_a_failed_hotfix_is_quoted_with_the_lines_before_its_code():
     assert "Failed to install catalog files. / 9.200: KB912442" in text and "0xf01e" in text
     assert "step 4" not in text
     assert log_problems(HOTFIX, fetched[:-2]) == []
+
+
+@pytest.mark.parametrize("key", ["exchange55-sp4", "exchange2000-sp3", "exchange2003-sp2"])
+@pytest.mark.parametrize(
+    ("lines", "quoted"),
+    [
+        ([ERROR, IGNORE, CLOSING], []),
+        ([FAILED_STEP, ERROR, IGNORE, CLOSING], [FAILED_STEP]),
+        ([ERROR, CLOSING], [ERROR]),
+        (["Error code 0X80004005"], ["Error code 0X80004005"]),
+        (["Setup failed while X with error code 0x80004002"], ["Setup failed while X with error code 0x80004002"]),
+    ],
+)
+def test_a_failed_step_is_final_and_the_closing_code_decides_nothing(key, lines, quoted):
+    said = [problem["what"] for problem in log_problems(load()[key], lines)]
+    assert said == [f"the installer log says: {line.strip()}" for line in quoted]
+
+
+def test_a_site_may_count_the_closing_code() -> None:
+    assert log_problems({**SP2, "log": {**SP2["log"], "failure": ["0X80004002"]}}, [CLOSING])
+
+
+@pytest.mark.parametrize(
+    ("phrase", "line", "files"),
+    [
+        ("FileInUse::", "1.2: FileInUse:: Detection disabled.", []),
+        ("FileInUse::", "1.2: FileInUse:: aggiunto a FileList: store.exe", ["store.exe"]),
+        ("FileInUse::", "Größe: FILEINUSE:: Added to Filelist: mad.exe\r", ["mad.exe"]),
+        ("FileInUse::", "FileInUse:: Added to FileList:", ["(no name in the log)"]),
+        ("FileInUse:: Added to FileList:", "FileInUse:: Added to FileList: store.exe", ["store.exe"]),
+        ("locked:", "1.2: locked: store.exe", ["store.exe"]),
+    ],
+)
+def test_which_lines_name_a_file_in_use(phrase: str, line: str, files: list[str]) -> None:
+    update = {**HOTFIX, "log": {**HOTFIX["log"], "in_use": phrase}}
+    assert files_in_use(update, [line]) == files
+    assert len(log_problems(update, [line])) == len(files)
+
+
+@pytest.mark.parametrize(
+    ("update", "line", "way_on"),
+    [
+        (SP2, ERROR, "exchange2003-sp2.log.failure"),
+        (HOTFIX, "KB912442 installation did not complete.", "a rerun goes by the registry"),
+        (HOTFIX, "FileInUse:: Added to FileList: store.exe", r"delete exchange2003-kb912442\in-use.txt"),
+    ],
+)
+def test_a_log_that_alone_contradicts_the_registry_is_quoted_with_a_way_on(update, line, way_on):
+    def said(code: int, after: Exchange) -> str:
+        problems = evaluate_installation(update, code, [line], OLD, after).problems
+        return " ".join(text for problem in problems for text in problem.values())
+
+    updated = host(hotfixes=("KB912442",))
+    assert line in said(0, updated) and way_on in said(0, updated)
+    assert way_on not in said(1603, updated) + said(0, OLD)
+
+
+@pytest.mark.parametrize(("code", "advised"), [(0, True), (1603, False)])
+def test_a_hotfix_that_succeeds_without_its_registry_key_gets_advice(code: int, advised: bool) -> None:
+    outcome = evaluate_installation(HOTFIX, code, [], host(), host())
+    assert not outcome.success
+    assert ("exchange2003-kb912442.result.hotfix" in outcome.problems[-1]["remedy"]) is advised

@@ -187,6 +187,9 @@ def store_version_mismatch(
     lowest_build = max(first_build(product, service_pack) or 0, build or 0)
     if numbers[2] < lowest_build:
         return f"store.exe has version {version}, but build {lowest_build} or later is expected"
+    last_fix = entry.get("last_store_fix", {}).get(service_pack)
+    if last_fix and numbers <= version_tuple(last_fix):
+        return None
     next_service_pack_build = first_build(product, service_pack + 1)
     if next_service_pack_build is not None and numbers[2] >= next_service_pack_build:
         return f"store.exe has version {version}, which belongs to a later service pack than {service_pack}"

@@ -154,6 +154,8 @@ def _read_entry(file: CatalogueFile, key: str, written: Mapping[Any, Any]) -> di
     for name in _NUMBER_KEYS:
         if name in entry:
             entry[name] = _read_number(entry[name])
+    if entry.get("databases") is False:
+        entry.setdefault("database_minutes", 0)
     if isinstance(entry.get("product"), int | float):
         entry["product"] = str(entry["product"])
     if "kb" in entry:

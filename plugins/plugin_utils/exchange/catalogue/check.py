@@ -44,6 +44,15 @@ _SUITE_PARTS = frozenset({"windows_service_pack", "suite_service_pack"})
 
 REQUIRED_KEYS = ("id", "title", "kind", "product", "from", "result", "package", "exit_codes", "log")
 """Keys of an entry without a default."""
+KEYS_OF_NEW_ENTRY = {
+    "title": "a text",
+    "kind": join_with("or", KIND_NAMES),
+    "product": join_with("or", [*reversed(PROCEDURES), WINDOWS]),
+    "from": "such as [{service_pack: 2}]",
+    "result": "such as {hotfix: KB123456}",
+    "exit_codes": "such as {0: {meaning: success, success: true}}",
+}
+"""What a site has to write if nothing supplies it, and in which form."""
 DEFAULTS: dict[str, Any] = {
     "kb": None,
     "release": None,
@@ -128,13 +137,31 @@ def _is_complete(entry: Mapping[str, object]) -> TypeGuard[Update]:
     return entry.keys() >= {*REQUIRED_KEYS, *DEFAULTS}
 
 
+def describe_missing_keys(entry: Mapping[str, Any]) -> str:
+    """Return all required keys that an entry lacks, each with its form."""
+    forms = _missing_keys(entry)
+    text = join_with("and", [f"{name} ({form})" for name, form in forms.items()])
+    if "exit_codes" in forms and entry.get("product") != WINDOWS:
+        text += ". A hotfix of Exchange 5.5, 2000 or 2003 needs only package, if it is named like exchange2003-kb123456"
+    return text
+
+
+def _missing_keys(entry: Mapping[str, Any]) -> dict[str, str]:
+    forms = dict(KEYS_OF_NEW_ENTRY)
+    if entry.get("product") == WINDOWS and kind_of(entry).has_package:
+        forms["applies"] = "such as {os: [server2003], os_service_pack: [2]}"
+    return {name: form for name, form in forms.items() if entry.get(name) is None}
+
+
 def check(key: str, update: dict[str, Any]) -> None:
-    """Validate every field of an update. Raises Mistake for the first one that is wrong."""
+    """Validate every field of an update. Raises Mistake for all missing ones, or for the first wrong one."""
 
     def require(is_valid: bool, name: str, expected: str) -> None:
         if not is_valid:
             raise Mistake(f"{key}.{name}", expected)
 
+    if missing := list(_missing_keys(update)):
+        raise Mistake(f"{key}.{missing[0]}", f"the entry needs {describe_missing_keys(update)}")
     require(isinstance(update.get("title"), str), "title", "a string is expected")
     require(update.get("kind") in KIND_NAMES, "kind", f"{join_with('or', KIND_NAMES)} is expected")
     kind = kind_of(update)

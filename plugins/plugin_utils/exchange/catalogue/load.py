@@ -19,6 +19,7 @@ from ...files.yaml_text import Content
 from ...formats.update import Update
 from ...hosts.errors import Refused
 from ...updates.kinds import has_four_part_build
+from . import hotfixes
 from .builds import DATA, load_data
 from .catalogue_file import (
     CatalogueFile,
@@ -39,6 +40,7 @@ from .check import (
     Mistake,
     as_update,
     check,
+    describe_missing_keys,
     without_package,
 )
 from .cumulative_updates import apply_site_choices, complete_new_entry, site_choices
@@ -97,6 +99,10 @@ def load(
         files_with_hash = [file for file in custom_files if _hash_in(file.entries.get(key, {}))]
         if files_with_hash and isinstance(entry["package"], dict):
             entry["package"]["sha256"] = _hash_in(files_with_hash[-1].entries[key])
+        if key not in _builtin_file().entries and not is_msu(entry):
+            entry = merge(hotfixes.site_defaults(key, entry), entry)
+        if any("command" in file.entries.get(key, {}) for file in custom_files):
+            entry.pop("digest_command", None)
         try:
             update = _complete(key, apply_site_choices(complete_new_entry(key, entry), choices), known_keys)
         except Mistake as mistake:
@@ -144,7 +150,7 @@ def _locate_mistake(
     # The built-in file is correct, so blame the custom file with that key, or the last one that changes the entry.
     source = next((file for file in reversed(sources) if file.has(mistake.key) and file is not builtin), sources[-1])
     if key not in builtin.entries and not {"title", "tasks"} & set(entry) and not has_four_part_build(entry):
-        hint = "a new one needs title, kind, product, from, result and exit_codes"
+        hint = f"a new one needs {describe_missing_keys(entry)}"
         return source.mistake(key, f"this update is unknown{suggest_key(key, builtin.entries)}; {hint}")
     return source.wrong_value(mistake.key, mistake.expected)
 
@@ -171,7 +177,9 @@ def _builtin_file() -> CatalogueFile:
     """Return the built-in entries: those of the file, and those of the tables of cumulative and security updates."""
     # Line numbers are not needed for this file, and finding them would take most of the time.
     file = normalise_content(str(DATA / "updates.yml"), Content(load_data("updates.yml")))
-    for entry in file.entries.values():
+    for key, entry in file.entries.items():
+        if defaults := hotfixes.builtin_defaults(key, entry):
+            entry |= merge(defaults, entry)
         entry |= {name: str(_BUILTIN_TASKS / entry[name]) for name in TASK_FILES if name in entry}
     return replace(file, entries={**file.entries, **cumulative_updates(), **security_updates()})
 
@@ -254,7 +262,7 @@ def _complete(key: str, entry: Mapping[str, Any], known: set[str]) -> Update:
     if is_msu(entry):
         result = {"result": {"hotfix": entry["kb"]}} if entry.get("kb") else {}
         entry = merge({**load_data("msu.yml"), **result}, entry)
-    entry = with_cumulative_defaults(with_defaults(entry))
+    entry = with_cumulative_defaults(with_defaults(hotfixes.with_implied_databases(entry)))
     update = {**copy.deepcopy(DEFAULTS), **entry, "id": key}
     for name, defaults in (("package", PACKAGE_DEFAULTS), ("log", LOG_DEFAULTS)):
         given = update.get(name)

@@ -15,6 +15,7 @@
 #                      SP3, and 7234 and 7651 as bounds within 2003 SP1 and SP2, V: ExBPA 240c00aa, fcef7300)
 #   store_hotfixes     version of bin\store.exe that a hotfix on a service pack brings (V: file tables of MS06-003,
 #                      MS06-029, MS07-026; KB870540: evand blog)
+#   last_store_fix     service pack -> its last version of bin\store.exe, if that has the build of the next service pack
 
 "5.5":
   version: "5.5"
@@ -25,6 +26,7 @@
   store: {0: 5.5.1960.6, 1: 5.5.2232.11}         # V: Q243604
   store_hotfixes:
     4: {KB894689: 5.5.2658.34}
+  last_store_fix: {3: 5.5.2653.22}               # V: Q248838
 
 "2000":
   version: "6.0"

@@ -7,7 +7,7 @@
 #   updates    product folders below SOFTWARE\Microsoft\Updates. A hotfix of Exchange stands in the folder of the
 #              *next* service pack (SP3\KB912442 on 2003 SP2), with or without "KB" before the number
 #              (V: MS04-035, MS05-021, MS06-003, MS06-019, MS06-029, MS07-026, MS08-039, MS09-003, MS10-024).
-#   flat       keys whose subkeys are hotfixes (V: KB 262841; Uninstall\KBn: Exchange's own code tests it)
+#   flat       keys whose subkeys are hotfixes (HotFix: V, KB 262841; Uninstall\KBn: U)
 
 updates:
   key: SOFTWARE\Microsoft\Updates

@@ -11,7 +11,7 @@
 # `log.path` may contain {folder}, the update's own folder on the host, {exchange}, that of Exchange 5.5, and {drive}, its drive.
 # `notes` gives the certainty of each value, and its source:
 #   V = read in the source, I = follows from verified facts, R = general knowledge, U = unsure.
-# No service pack has a command: 5.5 has no unattended form (Q180404), and that of later versions needs the site's `answer_file`.
+# No service pack has a command: no unattended form is known for 5.5, and that of later versions needs the site's `answer_file`.
 # Without one, or a custom command line, an operator runs it.
 # No hash is known here: the operator gives the SHA-256 of the downloaded file.
 
@@ -50,8 +50,8 @@ exchange55-sp1:
     1618: {meaning: another installation is running, success: false, again: true}
   log: &log55
     path: '{drive}\Exchange Server Setup.log'
-    failure: ["did not complete", "Error code 0X", "failed, returning error code"]
-    final: ["Setup failed while"]
+    failure: ["did not complete", "Error code 0X"]
+    final: ["failed, returning error code", "Setup failed while"]
     in_use: "FileInUse::"
     ignore: "IGNORING PREVIOUS ERRORS"
   # A self-extracting archive; without -d all files would lie in one folder. By itself it asks nothing.
@@ -65,7 +65,8 @@ exchange55-sp1:
     - {about: "where setup lies: ENG\\Server\\Setup\\I386\\Update.exe", sureness: V, source: "Q241757, Q248138"}
     - {about: result.build, sureness: V, source: "build table, Q158530, Q243604"}
     - {about: package.file, sureness: I, source: "naming SPn_55xx.EXE, Q241757"}
-    - {about: "command: there is no silent form for an upgrade", sureness: V, source: Q180404}
+    - {about: command, sureness: U, source: no unattended form was found}
+    - {about: "log: all phrases", sureness: U, source: "those of later versions; the failed logs in Q202258 and Q290226 have none"}
     - {about: "log.path: in the root of the drive on which Exchange is installed", sureness: V, source: "Q158545, Q290226"}
     - {about: exit_codes, sureness: R, source: no documentation of Setup's exit codes was found}
     - {about: minutes, sureness: U, source: estimate}
@@ -130,8 +131,8 @@ exchange2000-sp1:
   exit_codes: *setup_codes
   log: &log2000
     path: 'C:\Exchange Server Setup Progress.log'
-    failure: ["did not complete", "Error code 0X", "failed, returning error code"]
-    final: ["Setup failed while"]
+    failure: ["did not complete", "Error code 0X"]
+    final: ["failed, returning error code", "Setup failed while"]
     in_use: "FileInUse::"
     ignore: "IGNORING PREVIOUS ERRORS"
   minutes: 30
@@ -145,7 +146,9 @@ exchange2000-sp1:
     - {about: database_minutes, sureness: U, source: estimate; it grows with the databases}
     - {about: package.file, sureness: U, source: the name of the file was not found; the site gives it}
     - {about: "command: whether update.exe takes an answer file", sureness: U, source: TechNet cc164308 (opening only)}
-    - {about: "log.path, log.failure", sureness: V, source: "Exchange team blog 2004-04-07, geekswithblogs 2006-01-27"}
+    - {about: "log.path, log.ignore, 'Error code 0X'", sureness: V, source: "Exchange team blog 2004-04-07, geekswithblogs 2006-01-27"}
+    - {about: "log.final: Setup goes on after a failed step", sureness: V, source: "KB 296095, KB 822583"}
+    - {about: "log.in_use, 'did not complete', 'Setup failed while'", sureness: U, source: "published only for hotfixes, or as a dialog"}
     - {about: exit_codes, sureness: R, source: no documentation of update.exe's exit codes was found}
     - {about: minutes, sureness: U, source: estimate}
 
@@ -234,7 +237,9 @@ exchange2003-sp1:
     - {about: package.file, sureness: R, source: E3SPnENG.EXE}
     - {about: extract, sureness: U, source: common form of self-extracting packages of that time}
     - {about: "answer_file: update.exe /UnattendFile", sureness: V, source: "XenServer's test system, github.com/gagomes/xenrt"}
-    - {about: "log.path, log.failure", sureness: V, source: "Exchange team blog 2004-04-07, geekswithblogs 2006-01-27"}
+    - {about: "log.path, log.ignore, 'Error code 0X'", sureness: V, source: "Exchange team blog 2004-04-07, geekswithblogs 2006-01-27"}
+    - {about: "log.final: Setup goes on after a failed step", sureness: V, source: "KB 296095, KB 822583"}
+    - {about: "log.in_use, 'did not complete', 'Setup failed while'", sureness: U, source: "published only for hotfixes, or as a dialog"}
     - {about: exit_codes, sureness: R, source: no documentation of update.exe's exit codes was found}
     - {about: minutes, sureness: U, source: estimate}
 
@@ -255,203 +260,58 @@ exchange2003-sp2:
   processes: *processes2003
   notes: *notes2003
 
+# The other keys of a hotfix follow from its name, and from hotfixes.yml.
 exchange2003-sp2-kb912442: &kb912442_on_sp2
   title: Security update for Exchange Server 2003 SP2 (MS06-029)
-  kind: hotfix
-  product: "2003"
-  kb: KB912442
-  from: [{service_pack: 2}]
-  result: {hotfix: KB912442}
   package: {file: Exchange2003-KB912442-x86-ENU.exe}
-  command: &quiet '"{package}" /quiet /norestart /log:"{log}"'
-  exit_codes: &hotfix_codes
-    0: {meaning: success, success: true}
-    3010: {meaning: "success, a restart is required", success: true, restart: true}
-    1641: {meaning: "success, a restart has been started", success: true, restart: true}
-    1602: {meaning: canceled by the user, success: false}
-    1603: {meaning: "fatal error during installation (extended codes are masked to this one)", success: false}
-    1618: {meaning: another installation is running, success: false, again: true}
-  log: &hotfix_log
-    path: '{folder}\update.log'
-    failure: ["did not complete", "Update.exe extended error code", "return code was masked to"]
-    in_use: "FileInUse::"
-    ignore: "IGNORING PREVIOUS ERRORS"
-  minutes: 10
-  processes: &hotfix_processes [update.exe]
-  notes: &hotfix_notes
-    - {about: command, sureness: V, source: "switches: MS06-019, MS05-021"}
-    - {about: "package.file, result, from", sureness: V, source: "KB 817903 (naming), MS06-029, MS07-026, MS05-021"}
-    - {about: "exit_codes 0, 3010, 1603", sureness: V, source: "Microsoft's update metadata (other products), log of a failure"}
-    - {about: "exit_codes 1602, 1618, 1641", sureness: R, source: codes of Windows Installer}
-    - {about: log.in_use, sureness: V, source: "KB 328839; no second source"}
-    - {about: "log.failure: KBnnnnnn installation did not complete", sureness: V, source: "documentation of update.exe"}
-    - {about: "restart: as the installer asks", sureness: V, source: "MS06-003, MS06-019, MS08-039, MS09-003"}
-    - {about: "upgrades_virtual_server: skipped for a hotfix", sureness: V, source: KB 328839}
-    - {about: minutes, sureness: U, source: estimate}
+  command: &with_log '"{package}" /quiet /norestart /log:"{log}"'         # V: MS05-021, MS06-003, MS06-019
 
 exchange2003-kb912442: *kb912442_on_sp2
 
+# The files for SP1 have the same names as those for SP2, so the site specifies them.
 exchange2003-sp1-kb912442:
   title: Security update for Exchange Server 2003 SP1 (MS06-029)
-  kind: hotfix
-  product: "2003"
-  kb: KB912442
-  from: [{service_pack: 1}]
-  result: {hotfix: KB912442}
-  package: {}                                # the same name as the file for SP2 is given by the site: it is another file
-  command: *quiet
-  exit_codes: *hotfix_codes
-  log: *hotfix_log
-  minutes: 10
-  processes: *hotfix_processes
-  notes: *hotfix_notes
+  command: *with_log
 
 exchange2003-kb931832:
   title: Security update for Exchange Server 2003 SP2 (MS07-026)
-  kind: hotfix
-  product: "2003"
-  kb: KB931832
-  from: [{service_pack: 2}]
-  result: {hotfix: KB931832}
   package: {file: Exchange2003-KB931832-x86-ENU.exe}
-  command: *quiet
-  exit_codes: *hotfix_codes
-  log: *hotfix_log
-  minutes: 10
-  processes: *hotfix_processes
-  notes: *hotfix_notes
+  command: *with_log
 
 exchange2003-sp1-kb931832:
   title: Security update for Exchange Server 2003 SP1 (MS07-026)
-  kind: hotfix
-  product: "2003"
-  kb: KB931832
-  from: [{service_pack: 1}]
-  result: {hotfix: KB931832}
-  package: {}
-  command: *quiet
-  exit_codes: *hotfix_codes
-  log: *hotfix_log
-  minutes: 10
-  processes: *hotfix_processes
-  notes: *hotfix_notes
+  command: *with_log
 
 exchange2000-kb870540:
   title: Rollup for Exchange 2000 SP3 (August 2004)
-  kind: hotfix
-  product: "2000"
-  kb: KB870540
-  from: [{service_pack: 3}]
-  result: {hotfix: KB870540}
   package: {file: Exchange2000-KB870540-x86-ENU.exe}
-  command: *quiet
-  exit_codes: *hotfix_codes
-  log: *hotfix_log
-  minutes: 10
-  databases: true
-  database_minutes: 10
-  processes: *hotfix_processes
-  notes: &hotfix2000_notes
-    - {about: command, sureness: V, source: "switches: MS06-003 (Exchange2000-KB894689-x86-enu /quiet), MS06-019"}
-    - {about: "package.file, result, from", sureness: V, source: "KB 817903 (naming), MS06-003, MS06-029, MS07-026"}
-    - {about: "requires: the rollup KB 870540, for the hotfixes after Service Pack 3", sureness: V, source: bulletins}
-    - {about: "databases: each of them brings another store.exe", sureness: V, source: "file tables of the bulletins; KB870540: evand blog"}
-    - {about: "databases: that the store then upgrades them", sureness: V, source: KB 328839 (hotfixes of the store)}
-    - {about: "exit_codes 0, 3010, 1603", sureness: V, source: "Microsoft's update metadata (other products), log of a failure"}
-    - {about: "exit_codes 1602, 1618, 1641", sureness: R, source: codes of Windows Installer}
-    - {about: log.in_use, sureness: V, source: "KB 328839; no second source"}
-    - {about: "restart: as the installer asks", sureness: V, source: "MS06-003, MS06-019"}
-    - {about: "upgrades_virtual_server: skipped for a hotfix", sureness: V, source: KB 328839}
-    - {about: "minutes, database_minutes", sureness: U, source: estimates}
 
 exchange2000-kb894689:
   title: Security update for Exchange 2000 SP3 (MS06-003)
-  kind: hotfix
-  product: "2000"
-  kb: KB894689
-  from: [{service_pack: 3, hotfix: KB870540}]               # V: bulletins (the rollup comes first)
+  from: &after_rollup [{service_pack: 3, hotfix: KB870540}]               # V: bulletins (the rollup comes first)
   requires: &rollup [{update: exchange2000-kb870540, "on": any}]
-  result: {hotfix: KB894689}
   package: {file: Exchange2000-KB894689-x86-ENU.exe}
-  command: *quiet
-  exit_codes: *hotfix_codes
-  log: *hotfix_log
-  minutes: 10
-  databases: true
-  database_minutes: 10
-  processes: *hotfix_processes
-  notes: *hotfix2000_notes
+  command: *with_log
 
 exchange2000-kb912442:
   title: Security update for Exchange 2000 SP3 (MS06-029)
-  kind: hotfix
-  product: "2000"
-  kb: KB912442
-  from: [{service_pack: 3, hotfix: KB870540}]               # V: bulletins (the rollup comes first)
+  from: *after_rollup
   requires: *rollup
-  result: {hotfix: KB912442}
   package: {file: Exchange2000-KB912442-x86-ENU.exe}
-  command: *quiet
-  exit_codes: *hotfix_codes
-  log: *hotfix_log
-  minutes: 10
-  databases: true
-  database_minutes: 10
-  processes: *hotfix_processes
-  notes: *hotfix2000_notes
+  command: *with_log
 
 exchange2000-kb931832:
   title: Security update for Exchange 2000 SP3 (MS07-026)
-  kind: hotfix
-  product: "2000"
-  kb: KB931832
-  from: [{service_pack: 3, hotfix: KB870540}]               # V: bulletins (the rollup comes first)
+  from: *after_rollup
   requires: *rollup
-  result: {hotfix: KB931832}
   package: {file: Exchange2000-KB931832-x86-ENU.exe}
-  command: *quiet
-  exit_codes: *hotfix_codes
-  log: *hotfix_log
-  minutes: 10
-  databases: true
-  database_minutes: 10
-  processes: *hotfix_processes
-  notes: *hotfix2000_notes
+  command: *with_log
 
 exchange55-kb894689:
   title: Security update for Exchange 5.5 SP4 (MS06-003)
-  kind: hotfix
-  product: "5.5"
-  kb: KB894689
-  from: [{service_pack: 4}]
-  result: {hotfix: KB894689}
   package: {file: Exchange5.5-KB894689-x86-ENU.exe}
-  # Returns before it has finished (V: KB 257946), so the run waits until its processes have ended. Its exit code proves nothing.
-  command: '"{package}" /s'
-  returns_early: true
-  restart: never
-  exit_codes:
-    0: {meaning: "accepted, but the outcome is still unknown", success: true}
-  log:
-    path: '{exchange}\894689\INSTALL.LOG'
-    success: ["installation completed"]
-    failure: ["did not complete"]
-    final: []
-    in_use: "FileInUse::"
-    ignore: null
-  minutes: 10
-  processes: [Exchange5.5-KB894689-x86-ENU.exe, Q894689.exe]
-  notes:
-    - {about: "returns_early: wait until Qnnnnnn.exe has gone", sureness: V, source: "KB 257946, Q326322, MS06-003"}
-    - {about: "processes: the package's own name; before 2003 that was Q and the number", sureness: I, source: "KB 257946, KB 817903"}
-    - {about: "restart: none; it restarts IIS, the store and the System Attendant", sureness: V, source: MS06-003}
-    - {about: "log.path: folder below the install root, where uninst.exe lies", sureness: V, source: MS06-003}
-    - {about: "log.path: INSTALL.LOG, and its words", sureness: R, source: "the usual log of the SMS Installer"}
-    - {about: command, sureness: V, source: "KB 257946, MS06-003"}
-    - {about: package.file, sureness: I, source: "KB 257946 (Exchange5.5-KBnnnnnn-x86-enu)"}
-    - {about: exit_codes, sureness: R, source: "the code says little, because the package returns early"}
-    - {about: minutes, sureness: U, source: estimate}
 
+# It has the installer of Exchange 2003's hotfixes, and gets their command, exit codes and log.
 windows2003-kb831464:
   title: Hotfix for IIS 6.0 compression on Windows Server 2003
   kind: windows_hotfix
@@ -462,17 +322,12 @@ windows2003-kb831464:
   from: []
   result: {hotfix: KB831464}
   package: {file: WindowsServer2003-KB831464-x86-ENU.exe}
-  command: *quiet
-  exit_codes: *hotfix_codes
-  log: *hotfix_log
   restart: always
-  minutes: 10
-  processes: *hotfix_processes
   notes:
     - {about: "restart, and that cluster nodes need it", sureness: V, source: KB 328839}
     - {about: "applies: contained in SP1 of Windows Server 2003", sureness: R, source: "no file list of KB 831464 was found"}
     - {about: "result: key below Updates", sureness: I, source: "pattern of Windows Server 2003\\SP1\\KB824146"}
     - {about: "result: HotFix key", sureness: V, source: KB 262841}
     - {about: package.file, sureness: R, source: naming of Windows hotfixes}
-    - {about: command, sureness: R, source: switches of Windows' Package Installer}
+    - {about: "command: it is older than /log", sureness: I, source: KB 832475}
     - {about: minutes, sureness: U, source: estimate}

@@ -55,13 +55,14 @@ from .installer_logs import (
     parse_files_in_use,
     read_files_in_use,
     save_files_in_use,
-    with_exchange_folder,
+    with_log_folder,
 )
 from .installer_progress import InstallerProgress
 from .installer_restart import finished_if_logged, wait_for_restart
 from .manual_install import install_manually
 from .operator_call import OperatorOptions, stop_if_call_only
 from .outcome import Outcome, restart_follows, superseded_by
+from .pending_files import PendingFiles, has_left_files
 from .setup_job import Limit, SetupJob, check_account
 from .verdict import can_run_old_version, evaluate_job, phrases, was_blocked_by_other_installer
 
@@ -169,6 +170,8 @@ def observe(session: Session, update: Update, exchange: Exchange | None = None) 
     ):
         # An operator has installed the update, and the run that was to restart the server was interrupted.
         installation |= {"phase": "finished", "restart_pending": True}
+    if state.phase == "finished" and not reported and exchange and has_left_files(boot_time_at_call, exchange):
+        installation["restart_pending"] = True
     return installation
 
 
@@ -221,7 +224,7 @@ def install(
     is_edge_or_tools = before["role"] in (EDGE, TOOLS)
     if is_edge_or_tools:
         update = edge_setup.adapt_update(update)
-    installer = Installer(with_exchange_folder(session, update), session.run_folder)
+    installer = Installer(with_log_folder(session, update), session.run_folder)
     if is_edge_or_tools:
         # The setup of the tools reads Active Directory, which a local account of the computer cannot do.
         setup_account = connection_account if before["role"] == EDGE else (account, password)
@@ -265,6 +268,7 @@ def install(
         needs_restart = setup_session.restart_due(boot_time_at_call, installer, before)
         outcome = Outcome(success=True, restart_required=needs_restart)
         return _result(installer, before, before, outcome, state, [], changed=False)
+    pending_files = PendingFiles(session, installer)
     if not was_started_before:
         check_applies(session, installer, before)
         if method == "command":
@@ -297,6 +301,7 @@ def install(
             )
         installer_backup.save_services(session, installer)
         state = start()
+        pending_files.save(before)
     # Only after a successful start. A run that continues the installation does the same.
     incomplete_recovery.reset_health_baseline(session)
     stop_if_call_only(operator_options)
@@ -323,7 +328,7 @@ def install(
         began_at -= installer.minutes * 60
     # Some installers restart the host when they end.
     return session.wait(
-        lambda: _evaluate_ended_job(setup, installer, before, state, limit, database_timeout, began_at),
+        lambda: _evaluate_ended_job(setup, installer, before, state, limit, database_timeout, began_at, pending_files),
         what=f"{session.host} to come back after the installation",
         timeout=RESTART_SECONDS,
         tolerate=CONNECTION_ERRORS,
@@ -378,6 +383,7 @@ def _evaluate_ended_job(
     limit: Limit,
     database_timeout: float,
     began_at: float,
+    pending_files: PendingFiles,
 ) -> InstallOutcome:
     """Evaluate a job that has ended. ``began_at``: when it began, at the latest."""
     session = setup.session
@@ -404,8 +410,10 @@ def _evaluate_ended_job(
     after = read_after_startup(session, database_timeout)
     proved_state = finished_if_logged(setup, installer, state, after)
     if proved_state != state:
-        return _evaluate_ended_job(setup, installer, before, proved_state, limit, database_timeout, began_at)
-    outcome = evaluate_job(installer, state, lines, before, after)
+        return _evaluate_ended_job(
+            setup, installer, before, proved_state, limit, database_timeout, began_at, pending_files
+        )
+    outcome = evaluate_job(installer, state, lines, before, after, pending_files.has_new_ones(after))
     outcome = failed_setup.save(session, installer.update, outcome, after)
     if is_msu(installer.update):
         later_updates = superseded_by(installer.update, state.exit_code, after)
@@ -430,6 +438,8 @@ def _evaluate_ended_job(
         setup.report(broken_jobs.HALF_INSTALLED if half_installed else f"exit code {state.exit_code}")
     if state.restart_since and outcome.restart_required:
         outcome = replace(outcome, restart_required=False)
+    if not (outcome.success and outcome.restart_required):
+        pending_files.forget()
     return _result(installer, before, after, outcome, state, lines, changed=True, log_was_written=log_was_written)
 
 

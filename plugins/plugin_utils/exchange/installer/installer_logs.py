@@ -12,14 +12,11 @@ from collections.abc import Sequence
 from ...formats.update import Update
 from ...hosts import logs
 from ...hosts.session import Session
+from ...updates.hotfix_log import SYSTEM_ROOT, effective_log_path
 from ...updates.levels import hotfix_number
 from ..servers.exchange_info import WINDOWS_KEY, exchange_root
 from .installer import Installer
-from .outcome import files_in_use, relevant_phrases
-
-IN_USE_FILE = "in-use.txt"
-"""List of the files that were in use during an installation. Until an installation succeeds, the update counts as
-missing."""
+from .outcome import IN_USE_FILE, files_in_use, relevant_phrases
 
 
 def read_files_in_use(session: Session, installer: Installer) -> list[str]:
@@ -48,12 +45,18 @@ def save_files_in_use(
         session.delete(in_use_path(installer))
 
 
-def with_exchange_folder(session: Session, update: Update) -> Update:
-    """Return the update, with the folder of Exchange on this host if the path of its log depends on it."""
-    path = str(update["log"]["path"] or "")
+def with_log_folder(session: Session, update: Update) -> Update:
+    """Return the update, with the folder of Windows or Exchange on this host if the path of its log depends on it."""
+    path = effective_log_path(update) or ""
+    if path.startswith(SYSTEM_ROOT) and (windows_folder := _windows_folder(session)):
+        return {**update, "log": {**update["log"], "path": path.replace(SYSTEM_ROOT, windows_folder)}}
     if "{drive}" not in path and "{exchange}" not in path:
         return update
     return {**update, "exchange": exchange_root(session)}
+
+
+def _windows_folder(session: Session) -> str:
+    return str(session.registry_key(WINDOWS_KEY).value("SystemRoot", ""))
 
 
 def missing_log_warning(installer: Installer, *, log_was_written: bool) -> str:
@@ -69,8 +72,7 @@ def missing_log_warning(installer: Installer, *, log_was_written: bool) -> str:
 class ManualInstallLogs:
     """Logs of an installer that an operator starts, from now on.
 
-    They are the catalogue's log, and for a hotfix ``%windir%\\KBn.log``: bulletins give the name [V], but not the
-    folder [R].
+    They are the catalogue's log, and for a hotfix ``%SystemRoot%\\KBn.log`` [V, KB 888791].
     """
 
     def __init__(self, session: Session, installer: Installer) -> None:
@@ -78,10 +80,9 @@ class ManualInstallLogs:
         self._session = session
         self._update = installer.update
         self._paths = [installer.log] if installer.log else []
-        if installer.kind.writes_own_log:
-            windows_folder = session.registry_key(WINDOWS_KEY).value("SystemRoot")
-            if windows_folder:
-                self._paths.append(f"{windows_folder}\\{hotfix_number(installer.update)}.log")
+        if installer.kind.writes_own_log and (windows_folder := _windows_folder(session)):
+            own_log = f"{windows_folder}\\{hotfix_number(installer.update)}.log"
+            self._paths = list(dict.fromkeys([*self._paths, own_log]))
         self._line_counts_at_start = logs.line_counts(session, self._paths)
 
     def has_changed(self) -> bool:

@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 
@@ -13,9 +14,19 @@ from ...formats.host import Exchange
 from ...formats.update import ExitCode, Update
 from ...updates import levels
 from ...updates.kinds import kind_of
+from ...updates.procedures import procedure_for
 from ..catalogue.load import is_msu
 from . import virtual_server_troubles
 
+IN_USE_FILE = "in-use.txt"
+"""List of the files that were in use during an installation. Until an installation succeeds, the update counts as
+missing."""
+_IN_USE = "FileInUse::"
+_FILE_LIST = "FileList"
+"""A line with ``_IN_USE`` names a file only behind this word. The words between may be translated [V, KB 328839]."""
+_ANY_ERROR = "Error code 0X"
+_CLOSING_ERROR = "Error code 0X80004002"
+"""Setup ends its log with this code, and does not revoke it [V for a failed Setup, KB 307785; R for a good one]."""
 _AFTER_TIME_STAMP = ": "
 """A phrase of every line that update.exe logs, as in "960.484: InstallSingleCatalogFile" [V, Microsoft's SBS blog]."""
 _LINES_BEFORE_CODE = 5
@@ -102,24 +113,27 @@ def evaluate_installation(
     """
     problems: list[dict[str, str]] = []
     meaning: ExitCode | None = None
-    if exit_code is None:
-        # After a manual installation, files that wait for a restart show whether the installer has asked for one.
-        has_new_pending_restart = bool(after.get("pending_restart")) and not before.get("pending_restart")
-        installer_asks = has_new_pending_files or has_new_pending_restart
-    else:
+    installer_asks = False
+    if exit_code is not None:
         unsigned_code = exit_code & 0xFFFFFFFF
         meaning = update["exit_codes"].get(unsigned_code) or update["exit_codes"].get(exit_code)
         problems += _exit_code_problems(exit_code, meaning, log_path)
         installer_asks = bool(meaning and meaning["success"] and meaning["restart"])
+    if exit_code is None or restarts_for_pending_files(update):
+        has_new_pending_restart = bool(after.get("pending_restart")) and not before.get("pending_restart")
+        installer_asks = installer_asks or has_new_pending_files or has_new_pending_restart
     needs_restart = restart_follows(update, installer_asks)
-    problems += log_problems(update, log_lines)
     shows_update = shows_installation(update, after)
+    problems_in_log = log_problems(update, log_lines)
+    if problems_in_log and shows_update and not problems and not kind_of(update).is_shown_by_build:
+        problems_in_log.append(_log_contradiction(update, log_lines))
+    problems += problems_in_log
     # If wusa.exe has failed, the missing update is no second problem.
     if not shows_update and not (problems and is_msu(update)):
         problems.append(
             _problem(
                 f"the host does not show {_expected_level(update)}: it shows {_actual_level(update, after)}",
-                "Read the installer log, and fix the cause.",
+                f"Read the installer log, and fix the cause. {'' if problems else missing_key_advice(update)}".strip(),
             )
         )
     elif meaning is not None and not meaning["success"] and (not is_msu(update) or has_update(update, after)):
@@ -131,6 +145,45 @@ def evaluate_installation(
             )
         )
     return Outcome(success=not problems, restart_required=needs_restart and shows_update, problems=problems)
+
+
+def restarts_for_pending_files(update: Update) -> bool:
+    """Return whether files that newly wait for a restart ask for one, whatever the exit code.
+
+    That holds for the service packs of Exchange 2000 and 2003, because no source says what their Setup returns.
+    """
+    may_need_restart = procedure_for(update).restarts_after_session and update["restart"] == "asked"
+    return kind_of(update).is_service_pack and may_need_restart
+
+
+def missing_key_advice(update: Update) -> str:
+    """Return what to do if a hotfix of Exchange 2003 or earlier is not in the registry, or "" for any other update."""
+    if kind_of(update).shown_by != "hotfix" or not procedure_for(update).legacy:
+        return ""
+    return (
+        r"If the installer has succeeded, look for its key below HKLM\SOFTWARE\Microsoft\Updates. If that has another "
+        f"number, set {update['id']}.result.hotfix to it in your catalogue file. No run can verify a hotfix that "
+        "leaves no key: install it manually on the other servers."
+    )
+
+
+def _log_contradiction(update: Update, lines: Sequence[str]) -> dict[str, str]:
+    """Return the problem that only the log speaks against a success, with the ways to go on."""
+    key = update["id"]
+    in_use_lines = [line.strip() for line in lines if _file_in_use(update, line)]
+    if in_use_lines:
+        remedy = (
+            f'The log says "{in_use_lines[0]}". If you have checked that the file is the new one, delete '
+            f"{key}\\{IN_USE_FILE} in the server's working folder (mailops), and rerun."
+        )
+    else:
+        remedy = (
+            f"If the quoted lines are harmless, set {key}.log.failure and {key}.log.final in your catalogue file to "
+            "phrases that they do not contain, so that the other servers pass."
+        )
+        if not kind_of(update).is_service_pack:
+            remedy += " Otherwise install it again manually before you rerun, because a rerun goes by the registry."
+    return _problem(f"only the log contradicts the registry, which shows {_expected_level(update)}", remedy)
 
 
 def _exit_code_problems(exit_code: int, meaning: ExitCode | None, log_path: str | None) -> list[dict[str, str]]:
@@ -169,9 +222,7 @@ def restart_follows(update: Update, installer_asks: bool) -> bool:
 
 def files_in_use(update: Update, lines: Iterable[str]) -> list[str]:
     """Return the files that were in use according to the installer's log, each once."""
-    phrase = update["log"]["in_use"]
-    names = [_file_name_in_line(line.strip(), phrase) for line in lines if phrase and _contains_any(line, [phrase])]
-    return list(dict.fromkeys(names))
+    return list(dict.fromkeys(filter(None, (_file_in_use(update, line) for line in lines))))
 
 
 def log_problems(update: Update, lines: Iterable[str]) -> list[dict[str, str]]:
@@ -189,11 +240,11 @@ def log_problems(update: Update, lines: Iterable[str]) -> list[dict[str, str]]:
         text = line.strip()
         if log["ignore"] and _contains_any(text, [log["ignore"]]):
             open_errors = []
-        elif log["in_use"] and _contains_any(text, [log["in_use"]]):
+        elif _file_in_use(update, text):
             continue
         elif _contains_any(text, log["final"]):
             final_errors.append(text)
-        elif _contains_any(text, log["failure"]):
+        elif _is_failure(text, log["failure"]):
             open_errors.append(text)
     problems = [
         _problem(f"a file was in use during the installation: {name}", _file_in_use_remedy(name, update["product"]))
@@ -231,13 +282,28 @@ def _contains_any(text: str, phrases: Iterable[str]) -> bool:
     return any(phrase.casefold() in folded for phrase in phrases)
 
 
-def _file_name_in_line(text: str, phrase: str) -> str:
-    """Return the name of a file in use: ``FileInUse:: Added to FileList: store.exe`` -> ``store.exe``."""
-    rest = text[text.casefold().index(phrase.casefold()) + len(phrase) :].strip()
-    introduction = "added to filelist"
-    if rest.casefold().startswith(introduction):
-        rest = rest[len(introduction) :].lstrip(": ")
-    return rest or "(no name in the log)"
+def _is_failure(line: str, phrases: Iterable[str]) -> bool:
+    """Return whether a line has a phrase of a failure. Setup's closing code counts only for a site's own phrase."""
+    if _contains_any(line, [_CLOSING_ERROR]):
+        phrases = [phrase for phrase in phrases if phrase != _ANY_ERROR]
+    return _contains_any(line, phrases)
+
+
+def _file_in_use(update: Update, line: str) -> str:
+    """Return the file that a line names, or "": ``FileInUse:: Added to FileList: store.exe`` -> ``store.exe``."""
+    phrase = update["log"]["in_use"]
+    rest = _text_after(phrase, line) if phrase else None
+    if rest is None:
+        return ""
+    name = _text_after(_FILE_LIST, rest)
+    if name is None and phrase == _IN_USE:
+        return ""
+    return (rest if name is None else name).strip().lstrip(": ") or "(no name in the log)"
+
+
+def _text_after(phrase: str, text: str) -> str | None:
+    match = re.search(re.escape(phrase), text, re.IGNORECASE)
+    return text[match.end() :] if match else None
 
 
 def _expected_level(update: Update) -> str:

@@ -17,8 +17,8 @@ from ...hosts.session import Session
 from .installer import Installer
 
 STATE_FILE = "by-hand.txt"
-"""State file with the start time of Windows when the operator was called. The restart is due until Windows starts
-again."""
+"""State file with the start time of Windows when the operator was called, or the job started (``pending_files``). The
+restart is due until Windows starts again."""
 _TERMINAL_SERVICES = "TermService"
 _CONSOLE_SESSION = 0
 

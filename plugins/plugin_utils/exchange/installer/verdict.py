@@ -43,6 +43,7 @@ def evaluate_job(
     lines: Sequence[str],
     before: Exchange,
     after: Exchange,
+    has_new_pending_files: bool = False,
 ) -> Outcome:
     """Return the outcome of a job that has ended. ``lines``: what the log contains since its start."""
     interruption = ""
@@ -50,7 +51,9 @@ def evaluate_job(
         interruption = "by a restart of the host" if state.restart_since else "without leaving an exit code"
     if installer.kind.result_source == "setup":
         return evaluate_setup(installer.update, state.exit_code, lines, after, interruption=interruption)
-    outcome = evaluate_installation(installer.update, state.exit_code, lines, before, after, installer.log_to_read)
+    outcome = evaluate_installation(
+        installer.update, state.exit_code, lines, before, after, installer.log_to_read, has_new_pending_files
+    )
     if not interruption:
         return outcome
     if installer.is_repeated_on(after):

@@ -1,0 +1,158 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Hotfixes of Exchange 5.5, 2000 and 2003: the defaults of their entries, and what a plan says about them. Pure.
+
+A short entry has a name such as ``exchange2000-kb123456``, and gets all defaults of its version. A long one has every
+required key. It gains nothing that would change its steps or its digest, so the plan names what it lacks.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+from ...formats.update import Update
+from ...updates.hotfix_log import effective_log_path
+from ...updates.kinds import has_four_part_build, kind_of
+from ...updates.levels import hotfix_number
+from .builds import load_data
+from .check import KEYS_OF_NEW_ENTRY
+
+_NAME = re.compile(r"exchange(?P<version>55|2000|2003)(?:-sp(?P<service_pack>[0-4]))?-kb(?P<number>[0-9]{6,7}[a-z]?)")
+_ROLLUP = "exchange2000-kb870540"
+_IIS_FIX = "windows2003-kb831464"
+_DIGEST_COMMANDS = dict.fromkeys((_ROLLUP, _IIS_FIX), '"{package}" /quiet /norestart /log:"{log}"')
+"""The built-in lines up to version 1.7.0, with a switch that these packages do not have."""
+_SAFEGUARDS = {
+    "databases": (
+        "If the hotfix replaces store.exe, set it to true: the run then waits for the database upgrade, and keeps "
+        "virtual servers off nodes without the hotfix. Otherwise set it to false."
+    ),
+    "returns_early": "Set it to true if the package ends before its installation, as those of Exchange 5.5 do.",
+    "restart": "Set it to never, unless the KB article asks for a restart.",
+}
+"""Keys that a long entry should have if its version has a default for them, with the advice."""
+
+
+def builtin_defaults(key: str, entry: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the defaults of a built-in entry, or nothing if it is no such hotfix."""
+    defaults = dict(_of_version("2003")) if key == _IIS_FIX else _of_short_entry(key, entry)
+    if key in _DIGEST_COMMANDS:
+        defaults["digest_command"] = _DIGEST_COMMANDS[key]
+    return defaults
+
+
+def site_defaults(key: str, entry: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the defaults of a site's own entry, or nothing if it is no such hotfix."""
+    is_long = entry.keys() >= KEYS_OF_NEW_ENTRY.keys()
+    defaults = _of_long_entry(entry) if is_long else _of_short_entry(key, entry)
+    if not defaults:
+        return {}
+    own_keys = [*entry, "databases"] if entry.get("database_minutes") else list(entry)
+    return {**defaults, "own_hotfix": {"is_short": not is_long, "own_keys": own_keys}}
+
+
+def with_implied_databases(entry: Mapping[str, Any]) -> dict[str, Any]:
+    """Return an entry in which a hotfix upgrades the databases if it has an estimate for that."""
+    implied = {"databases": True} if _is_old_hotfix(entry) and entry.get("database_minutes") else {}
+    return {**implied, **entry}
+
+
+def _of_version(product: object) -> Mapping[str, Any]:
+    defaults: Mapping[str, Any] = load_data("hotfixes.yml").get(str(product), {})
+    return defaults
+
+
+def _is_old_hotfix(entry: Mapping[str, Any]) -> bool:
+    return kind_of(entry).shown_by == "hotfix" and bool(_of_version(entry.get("product")))
+
+
+def _of_long_entry(entry: Mapping[str, Any]) -> dict[str, Any]:
+    if not _is_old_hotfix(entry):
+        return {}
+    # ``ignore`` would revoke the site's own phrases.
+    log = _of_version(entry["product"])["log"]
+    return {"log": {name: phrases for name, phrases in log.items() if name not in ("path", "ignore")}}
+
+
+def _of_short_entry(key: str, entry: Mapping[str, Any]) -> dict[str, Any]:
+    name = _NAME.fullmatch(key)
+    if not name or "tasks" in entry or has_four_part_build(entry):
+        return {}
+    product = name["version"].replace("55", "5.5")
+    identity = {"kind": "hotfix", "product": product}
+    if any(entry.get(field, value) != value for field, value in identity.items()):
+        return {}
+    number = name["number"]
+    defaults = {
+        **_of_version(product),
+        **identity,
+        "title": f"Hotfix KB{number} for Exchange {product}",
+        "kb": f"KB{number}",
+        "result": {"hotfix": f"KB{number}"},
+    }
+    if name["service_pack"]:
+        defaults["from"] = [{"service_pack": int(name["service_pack"])}]
+    file = _file_name(entry)
+    # Only this name shows which installer it is [V, KB 817903]. With an older one, and so with any file for
+    # Exchange 5.5, /z restarts the computer [V, Q257946].
+    if not re.fullmatch(rf"Exchange{product.replace('.', '[.]?')}(-.*)?-KB{number}-.*\.exe", file, re.IGNORECASE):
+        defaults["command"] = None
+    if defaults.get("returns_early"):
+        folder = f"Q{number}" if file.upper().startswith("Q") else number
+        defaults["log"] = {**defaults["log"], "path": rf"{{exchange}}\{folder}\INSTALL.LOG"}
+        defaults["processes"] = list(dict.fromkeys(filter(None, [file, f"Q{number}.exe"])))
+    return defaults
+
+
+def _file_name(entry: Mapping[str, Any]) -> str:
+    """Return the name of the file that would run, or "". ``package.path`` may be its folder."""
+    package = entry.get("package")
+    if not isinstance(package, Mapping):
+        return ""
+    end_of_path = re.split(r"[\\/]", str(package.get("path") or ""))[-1]
+    return end_of_path if end_of_path.lower().endswith(".exe") else str(package.get("file") or "")
+
+
+def describe_own_hotfix(update: Update) -> Iterator[str]:
+    """Yield the plan's notices on a site's own hotfix: what was assumed, and which safeguards it lacks."""
+    if "own_hotfix" not in update:
+        return
+    key = update["id"]
+    own_keys = update["own_hotfix"]["own_keys"]
+    if update["own_hotfix"]["is_short"]:
+        assumed = [f"{text} ({name})" for name, text in _assumptions(update).items() if name not in own_keys]
+        if assumed:
+            yield f"Assumed for {key}: {'; '.join(assumed)}. Set these keys if its KB article says otherwise."
+    else:
+        for name, advice in _SAFEGUARDS.items():
+            if name in _of_version(update["product"]) and name not in own_keys:
+                yield f"{key}.{name} is not set. {advice}"
+    if not effective_log_path(update):
+        yield f"{key}.log.path is not set, so a file in use is not noticed. Set it to the installer's log."
+    if update["product"] == "2000" and "requires" not in own_keys and {"service_pack": 3} in update["from"]:
+        yield (
+            f"{key}.requires is not set. If its KB article asks for the rollup KB870540 of August 2004, set it to "
+            f"[{{update: {_ROLLUP}, on: any}}], and otherwise to []."
+        )
+
+
+def _assumptions(update: Update) -> dict[str, str]:
+    """Return key -> what its default means."""
+    levels = ", ".join(str(level.get("service_pack")) for level in update["from"])
+    successes = ", ".join(str(code) for code, meaning in update["exit_codes"].items() if meaning["success"])
+    usual_name = f"Exchange{update['product']}-{hotfix_number(update)}-*.exe"
+    command = f"an operator installs it, because its file is not named {usual_name}"
+    if update["command"]:
+        command = f"it runs as {update['command']}"
+    return {
+        "from": f"it is for service pack {levels}",
+        "command": command,
+        "exit_codes": f"it succeeds with {successes}",
+        "restart": "it needs no restart" if update["restart"] == "never" else "a restart follows if it asks for one",
+        "log": f"it logs to {effective_log_path(update)}",
+        "databases": "it upgrades the databases" if update["databases"] else "it upgrades no database",
+    }

@@ -1,0 +1,31 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Where the installer of an old hotfix writes its log. Pure."""
+
+from __future__ import annotations
+
+from ..formats.update import Update
+from .kinds import kind_of
+from .levels import hotfix_number
+
+SYSTEM_ROOT = "%SystemRoot%"
+_PATH_FOR_SWITCH = r"{folder}\update.log"
+_WORDS_THAT_NAME_A_LOG = ("/log", "{log}", "update.log")
+
+
+def effective_log_path(update: Update) -> str | None:
+    """Return ``log.path``, or the log that update.exe writes if its command names none [V, KB 888791].
+
+    That is not decided in the catalogue, because a task can give another command, and digests cover ``log.path``.
+    """
+    log = update["log"]
+    has_update_exe = kind_of(update).shown_by == "hotfix" and update["product"] != "5.5"
+    has_phrases = bool(log["in_use"] or log["failure"])
+    if not has_update_exe or not has_phrases or log["path"] not in (None, _PATH_FOR_SWITCH):
+        return log["path"]
+    command = (update["command"] or "").lower()
+    if any(word in command for word in _WORDS_THAT_NAME_A_LOG):
+        return log["path"]
+    return f"{SYSTEM_ROOT}\\{hotfix_number(update)}.log"

@@ -1,0 +1,42 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Whole runs with a hotfix that is not built in, whose entry has only its package."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+
+from ansible_collections.mailops.exchange.lab.estate.loader import complete
+from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
+
+NODE = {"os": "2000", "service_pack": 3, "cluster": "mail"}
+GROUPS = {"EVS1": {"owner": "n1", "database_minutes": 40}, "EVS2": {"owner": "n2"}}
+ESTATES = {
+    "5.5": {"hosts": {"s1": {"os": "nt4", "service_pack": 4}}},
+    "2000": {"hosts": {"n1": NODE, "n2": NODE}, "clusters": {"mail": {"virtual_servers": GROUPS}}},
+    "2003": {"hosts": {"s1": {"service_pack": 2}}},
+}
+
+
+@pytest.mark.parametrize(
+    ("product", "file", "store", "operator"),
+    [
+        ("5.5", "Exchange5.5-KB899999-x86-ENU.exe", "5.5.2658.40", None),
+        ("2000", "Exchange2000-KB899999-x86-ENU.exe", "6.0.6620.1", None),
+        ("2003", "Q899999.exe", "6.5.7655.1", {}),
+    ],
+)
+def test_it_is_installed_and_verified(tmp_path: Path, product, file, store, operator):
+    key = f"exchange{product.replace('.', '')}-kb899999"
+    package = {"file": file, "size": 2**20, "product": product, "hotfix": "KB899999", "store_version": store}
+    estate = {**ESTATES[product], "update": key, "packages": {key: package}, "operator": operator, "speed": 0}
+    with bench(complete(estate), tmp_path, imitated=True) as lab:
+        run = lab.run()
+        assert run.outcome == "done", run.record["problems"]
+        assert any(notice.startswith(f"Assumed for {key}") for notice in run.plan["notices"])
+        assert {host.file_version for host in lab.world.hosts.values()} == {store}
+        assert lab.world.referee.report()["violations"] == []
+        assert {verdict["fails"] for verdict in lab.run("verify").record["verdicts"].values()} == {False}
