@@ -46,6 +46,7 @@ class RunFacts:
         """Create the cache. ``memory``: private folder of this run, or None for this session alone."""
         self._memory = memory
         self._known: set[str] = set()
+        self._data: dict[str, bytes] = {}
         self.run = memory or Path(token_hex(8))
         """Unique to this run: the folder, or a random name."""
 
@@ -68,6 +69,27 @@ class RunFacts:
         self._known.discard(fact)
         if self._memory is not None:
             self._path(self._memory, fact).unlink(missing_ok=True)
+
+    def save(self, name: str, data: bytes) -> None:
+        """Keep data for later tasks, which see all of it or none. On a full disk they do without it."""
+        if self._memory is None:
+            self._data[name] = data
+            return
+        path = self._path(self._memory, name)
+        unfinished = path.with_suffix(f".{token_hex(8)}")
+        try:
+            unfinished.write_bytes(data)
+            unfinished.replace(path)
+        except OSError:
+            with suppress(OSError):
+                unfinished.unlink()
+
+    def load(self, name: str) -> bytes | None:
+        """Return what ``save`` has kept, or None."""
+        if self._memory is not None:
+            with suppress(OSError):
+                return self._path(self._memory, name).read_bytes()
+        return self._data.get(name)
 
     @contextmanager
     def exclusively(self, fact: str) -> Iterator[None]:

@@ -31,7 +31,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.
     descriptor,
     rights_of,
 )
-from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.rpc.events import parse
+from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.rpc.event_records import parse
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.rpc.files import split_share_path
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.rpc.host import process_table
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.rpc.registry import decode_value
@@ -238,7 +238,7 @@ def record(number: int, made: int, source: str, id_: int, kind: int, strings: li
 def test_records_of_an_event_log() -> None:
     block = record(8, 100, "MSExchangeIS Mailbox", 0x400025B9, 4, ["größe", ""]) + record(7, 90, "Ü", 1, 16, [])
     rows = list(parse(block))
-    first, second = (row[2] for row in rows)
+    first, second = (row.decode() for row in rows)
     assert [row[:2] for row in rows] == [(8, 101.0), (7, 91.0)]
     assert (first.time, first.source, first.id, first.type) == (100.0, "MSExchangeIS Mailbox", 9657, "information")
     assert first.strings == ("größe", "")

@@ -12,6 +12,7 @@ deleted afterwards.
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from contextlib import closing
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
@@ -237,14 +238,13 @@ class RpcSession(ConnectedSession):
         if log not in _STANDARD_LOGS and self.registry_values(f"{_EVENT_LOGS_KEY}\\{log}") is None:
             # Windows would silently open the log Application instead [V, MS, OpenEventLog].
             raise Unreadable(f"{self.host} has no event log {log}")
+
+        def read(link: Link) -> list[Event]:
+            with closing(rpc_events.records(link.pipes, log, self.run_facts)) as records:
+                return rpc_events.select(records, sources, numbers, since, limit, errors, until)
+
         try:
-            return self.attempt_and_record(
-                "events",
-                log,
-                lambda link: rpc_events.read(link.pipes, log, sources, numbers, since, limit, errors, until),
-                sources=sources,
-                ids=numbers,
-            )
+            return self.attempt_and_record("events", log, read, sources=sources, ids=numbers)
         except RpcFailed as error:
             raise Unreadable(error.message, remedy=error.remedy) from None
 
