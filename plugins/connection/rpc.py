@@ -195,6 +195,7 @@ from dataclasses import replace
 from typing import Any
 
 from ..plugin_utils.actions.connection import HostConnection, NoModules, missing_credential, text
+from ..plugin_utils.actions.warm_up import RPC_IS_USED
 from ..plugin_utils.up_to_2003.hosts.rpc.session import Endpoint, RpcSession
 
 _NO_MODULES = (
@@ -208,6 +209,11 @@ class Connection(HostConnection):
 
     transport = "mailops.exchange.rpc"
     module_implementation_preferences = NoModules(_NO_MODULES)
+
+    def __init__(self, *arguments: Any, **options: Any) -> None:
+        """Ask the main process to load this plugin, so that later workers need not import its libraries."""
+        super().__init__(*arguments, **options)
+        self.run_facts.remember(RPC_IS_USED)
 
     def make_session(self, address: str, trace: Callable[[str], None], **common: Any) -> RpcSession:
         """Return a session with one connection for files and calls."""

@@ -12,12 +12,23 @@ from functools import cache
 from ansible.plugins.loader import connection_loader, filter_loader
 
 from ..exchange.catalogue import load as catalogue
+from ..hosts.run_folder import RunFacts
+from .ansible_config import temporary_folder
 from .kerberos import load_kerberos_configuration
+
+RPC_IS_USED = "a host has the connection rpc"
+"""A fact of the run. Only a worker learns a host's connection, which may be a template."""
+
+
+def warm_up() -> None:
+    """Load what the workers use. This is called for each action, before its first task."""
+    _load_common_parts()
+    if RunFacts(temporary_folder()).knows(RPC_IS_USED):
+        connection_loader.get("mailops.exchange.rpc", class_only=True)
 
 
 @cache
-def warm_up() -> None:
-    """Load what most workers use. This is called when the first action is loaded."""
+def _load_common_parts() -> None:
     # The workers log on, and playbooks of users do not begin with `start_check`.
     with suppress(Exception):
         load_kerberos_configuration()
