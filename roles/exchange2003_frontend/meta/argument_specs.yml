@@ -54,7 +54,8 @@ argument_specs:
         C(mailops_exchange_rotation): How the server leaves its pool: V(nlb), V(hook) or V(none). One of V(auto),
         V(nlb), V(none), V(hook). Default: V(auto).
       - >-
-        C(mailops_exchange_drain_timeout): Seconds allowed for client connections to drain. Default: V(600).
+        C(mailops_exchange_drain_timeout): Seconds allowed for client connections to drain; if unset, 60 for an Exchange
+        2003 pool under NLB. Default: V(600).
       - >-
         C(mailops_exchange_set_failure): What the updated members of a pool do if another member's update fails. One of
         V(hold), V(serve_with_updated). Default: V(hold).

@@ -59,7 +59,8 @@ argument_specs:
         C(mailops_exchange_rotation): How the server leaves its pool: V(nlb), V(hook) or V(none). One of V(auto),
         V(nlb), V(none), V(hook). Default: V(auto).
       - >-
-        C(mailops_exchange_drain_timeout): Seconds allowed for client connections to drain. Default: V(600).
+        C(mailops_exchange_drain_timeout): Seconds allowed for client connections to drain; if unset, 60 for an Exchange
+        2003 pool under NLB. Default: V(600).
       - >-
         C(mailops_exchange_web_failure): Whether failed client access stops the run. One of V(stop), V(continue).
         Default: V(stop).

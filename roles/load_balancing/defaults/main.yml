@@ -11,7 +11,9 @@ load_balancing_leave_tasks: >-
 load_balancing_join_tasks: >-
   {{ mailops_exchange_rotation_join_tasks | default(none) | mailops.exchange.setting('rotation_join_tasks')
   | default('', true) }}
-load_balancing_drain_timeout: "{{ mailops_exchange_drain_timeout | default(none) | mailops.exchange.setting('drain_timeout') }}"
+load_balancing_drain_timeout: >-
+  {{ 60 if load_balancing_drains_briefly
+  else mailops_exchange_drain_timeout | default(none) | mailops.exchange.setting('drain_timeout') }}
 load_balancing_join_timeout: "{{ mailops_exchange_join_timeout | default(none) | mailops.exchange.setting('join_timeout') }}"
 
 # A caller may still pass the released name.

@@ -29,6 +29,10 @@ argument_specs:
       load_balancing_rehearsal:
         description: The released name of C(load_balancing_check_mode), which is enough by itself.
         type: bool
+      load_balancing_together:
+        description: Whether all members leave the pool at once. Network Load Balancing then has a shorter default drain.
+        type: bool
+        default: false
       load_balancing_restarts:
         description: Whether the server may restart afterward. If so, a server that was already out of the pool is kept
           out as well.

@@ -12,5 +12,6 @@
   vars:
     load_balancing_found: "{{ exchange_roll_rotation }}"
     load_balancing_steps: "{{ exchange_roll_steps }}"
+    load_balancing_together: "{{ exchange_roll_turn.role == 'exchange2003_frontend' }}"
     load_balancing_restarts: "{{ exchange_roll_turn.install }}"
     load_balancing_check_mode: "{{ exchange_roll_check_mode }}"
