@@ -119,9 +119,10 @@ next-month: copy # The unit tests in a copy whose catalogue has a further securi
 	@$(MAKE) -C $(COPY) test ARGS=tests/unit
 
 # The benchmark runs as a user's installation does: with compiled byte code, but without the tests' cache for templates.
-benchmark: .venv/dev.ready # Count what one apply costs on five servers (ARGS=--write saves the counts; ESTATE=file for others)
+benchmark: .venv/dev.ready # Count the cost of an apply, and the article's outages (ARGS=--write saves the counts; ESTATE=file for others)
 	@$(PY) -m compileall -q plugins
 	@PYTHONPATH="$$ANSIBLE_COLLECTIONS_PATH" $(PY) tests/benchmarks/apply.py $${ESTATE:+--estate "$$ESTATE"} $(ARGS)
+	@$(if $(ARGS),true,[ -n "$${ESTATE:-}" ] || $(PY) -m pytest -qs tests/benchmarks/test_outages.py)
 
 # --- Measurements ----------------------------------------------------------------------------------------------------
 

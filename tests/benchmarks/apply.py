@@ -157,17 +157,23 @@ def write_nothing(folder: Path, tasks: int) -> str:
     return "nothing.yml"
 
 
+def prepare(lab: Lab, folder: Path) -> tuple[list[str], Mapping[str, str]]:
+    """Write a user's files for a run against the lab, and return the arguments and environment of ansible-playbook."""
+    write_files(lab, folder)
+    lab.world.clock.step()
+    RunningTasks(folder).watch(lab.world)
+    environment = playbook.environment(folder, lab.controller_address.rpartition(".")[0], alone=True)
+    (folder / playbook.CONFIGURATION).write_text(CONFIGURATION_WITH_INVENTORY, encoding="utf-8")
+    arguments = ["-i", str(folder / INVENTORY), *(["--connection-password-file", PASSWORD] if typed(lab) else [])]
+    lab.world.referee.run_started()
+    return arguments, environment
+
+
 def measure(estate: dict[str, Any], folder: Path, extra: Sequence[str]) -> tuple[dict[str, float], list[str]]:
     """Update an estate, and return the counts for a server, and lines with the figures that are not judged."""
     with counted(HttpConnection, "_handle") as requests, counted(Shells, "_create") as sessions, Lab(estate) as lab:
-        write_files(lab, folder)
-        lab.world.clock.step()
         own = OwnTime(lab.world)
-        RunningTasks(folder).watch(lab.world)
-        environment = playbook.environment(folder, lab.controller_address.rpartition(".")[0], alone=True)
-        (folder / playbook.CONFIGURATION).write_text(CONFIGURATION_WITH_INVENTORY, encoding="utf-8")
-        arguments = ["-i", str(folder / INVENTORY), *(["--connection-password-file", PASSWORD] if typed(lab) else [])]
-        lab.world.referee.run_started()
+        arguments, environment = prepare(lab, folder)
         processor = run([playbook.PLAYBOOK, *arguments, *extra], folder, environment)
         with lab.world.clock.lock:
             broken = [*lab.world.referee.report()["violations"], *lab.trouble]

@@ -39,6 +39,9 @@ class Clock:
         if seconds > 0:
             time.sleep(seconds)
 
+    def end_wait(self) -> None:
+        """Note that a wait is over, so that no similar pause follows the last one."""
+
     def drift(self, moment: float, before: float) -> float:
         """Return the minimum of seconds by which a clock that showed ``moment`` is ahead of this one.
 
@@ -124,6 +127,10 @@ class SteppedClock(RehearsalClock):
         super().sleep(seconds)
         self._pause = seconds
         self._wait_deadline = self.wait_deadline
+
+    def end_wait(self) -> None:
+        """Keep the estate from skipping further pauses. It has not heard of the last if the directory was checked."""
+        self._wait_deadline = 0.0
 
     def headers(self) -> dict[str, str]:
         """Return the header by which a simulated estate lets the time pass that this clock has waited.

@@ -23,6 +23,8 @@ _SHORT_PAUSE = 5.0
 """The same once it runs again."""
 _NEAR_END_SECONDS = 300.0
 """Seconds for which the end counts as near."""
+_LEGACY_SETUP_SECONDS = 3600.0
+"""Up to Server 2003 nothing shows the end, and users often wait for it. So pauses grow only after these seconds."""
 
 
 class JobWatch:
@@ -34,6 +36,7 @@ class JobWatch:
         self._exit_file = exit_file
         self._next_full_check = self._near_until = 0.0
         self._wmi_stopped = False
+        self._began = session.clock.now()
 
     def seems_to_run(self) -> bool:
         """Return True if the job has no exit code, and no full check is due. Raises Unreachable."""
@@ -62,7 +65,9 @@ class JobWatch:
             self._next_full_check = self._session.clock.now() + FULL_CHECK_SECONDS
 
     def pause(self) -> float | None:
-        """Return the seconds until the next check, or None if nothing shows how near the end is."""
+        """Return the seconds until the next check, or None for the usual pauses, which grow."""
+        if self._session.is_legacy and self._session.clock.now() - self._began < _LEGACY_SETUP_SECONDS:
+            return self._session.poll_interval
         if self._wmi_stopped:
             return max(self._session.poll_interval, _LONG_PAUSE)
         return min(self._session.poll_interval, _SHORT_PAUSE) if self._session.clock.now() < self._near_until else None

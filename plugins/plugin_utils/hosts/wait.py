@@ -100,6 +100,9 @@ def wait_for(
             last_error = error
             on_error(error)
         if answer is not None:
+            # A wait that needed no pause may be a part of another one's check.
+            if checks > 1:
+                clock.end_wait()
             return answer
         now = clock.now()
         if now >= deadline and checks > 1 and time.monotonic() - real_start >= clock.min_real_seconds:

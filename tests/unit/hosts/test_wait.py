@@ -176,3 +176,12 @@ def test_an_estate_with_a_frozen_clock_reports_the_duration_of_a_wait(real_pause
     assert clock.now() == 8660
     clock.read_estate_time = lambda: 9000.0
     assert clock.now() == 9000
+
+
+def test_the_lab_skips_no_pauses_of_a_wait_that_has_ended() -> None:
+    """The last check went to the directory, so the host hears of the last pause only with the next command."""
+    clock = SteppedClock()
+    clock.set_time(1000)
+    answers = iter([None, "upgraded"])
+    wait_for(lambda: next(answers), what="the upgrade", timeout=3600, clock=clock, interval=2)
+    assert clock.headers() == {"X-Rehearsal-Waited": "1002.000 2.000 0.000"}

@@ -160,12 +160,13 @@ def wait_for_operator(
     programs: Sequence[str] = (),
     tolerate: tuple[type[Exception], ...] = (),
     absence: float | None = None,
+    interval: float | None = None,
 ) -> T:
     """Call an operator, wait until ``find_proof`` returns the proof of the work, and return that.
 
     ``folder``: on the host, for the file with the call. ``programs``: programs that must have ended then.
     ``tolerate``: transient errors of ``find_proof``. ``absence``: seconds after which the run gives up an unreachable
-    host, if the work does not restart it.
+    host, if the work does not restart it. ``interval``: seconds between the first checks, if not the usual ones.
 
     Raises WaitTimeout if no operator came in time, CommandFailed if one reports a failure, and OperatorCalled if
     ``operator_options`` says not to wait.
@@ -222,6 +223,7 @@ def wait_for_operator(
             what=f"an operator to {call.task}",
             timeout=limit.remaining_seconds,
             tolerate=(*CONNECTION_ERRORS, *tolerate),
+            interval=interval,
         )
         if programs:
             _wait_for_programs(session, programs, limit)

@@ -114,6 +114,8 @@ class Balancing:
     """Source of the state: number, words or none."""
     state_file: Mapping[str, int | None] | None
     """Registry key -> mode before this collection changed it."""
+    computer: str = ""
+    """The host's own name. It is read once, and not again while users wait."""
 
     @property
     def present(self) -> bool:
@@ -148,8 +150,9 @@ def read(session: Session) -> Balancing:
     interfaces = _read_interfaces(session)
     if not interfaces:
         return Balancing((), UNKNOWN, "none", None)
-    state, source = _read_state(session, interfaces)
-    return Balancing(interfaces, state, source, _read_state_file(session))
+    computer = computer_name(session)
+    state, source = _read_state(session, computer, interfaces)
+    return Balancing(interfaces, state, source, _read_state_file(session), computer)
 
 
 def check_present(session: Session, balancing: Balancing, name: str | None) -> None:
@@ -273,11 +276,11 @@ def _read_interfaces(session: Session) -> tuple[Interface, ...]:
     return tuple(interfaces)
 
 
-def _read_state(session: Session, interfaces: Sequence[Interface]) -> tuple[str, str]:
+def _read_state(session: Session, computer: str, interfaces: Sequence[Interface]) -> tuple[str, str]:
     """Return the state of the host in all of its clusters together, and the source of that state."""
     wmi_output, query_output = session.run_all([_WMI_STATUS_QUERY, f"{PROGRAM} query"])
     addresses = [interface.address for interface in interfaces]
-    by_number = states_by_number(wmi_output.stdout, computer_name(session), addresses)
+    by_number = states_by_number(wmi_output.stdout, computer, addresses)
     if by_number is not None:
         return combined_state(by_number), "number"
     by_words = states_by_words(query_output.stdout, addresses)
@@ -362,7 +365,7 @@ def _wait_for(session: Session, balancing: Balancing, wanted: str, what: str, ti
 
     def is_reached() -> bool | None:
         nonlocal state
-        state, _unused = _read_state(session, balancing.interfaces)
+        state, _unused = _read_state(session, balancing.computer, balancing.interfaces)
         return True if wanted in (state, _ROTATION_BY_STATE.get(state)) else None
 
     try:

@@ -374,7 +374,10 @@ def _read_settled_group(
 
 
 def _dependents_first(state: ClusterState, group: str) -> list[str]:
-    """Return the resources of a group in such an order that each comes before those on which it depends."""
+    """Return the resources of a group in such an order that each comes before those on which it depends.
+
+    The store comes last among its equals, so that users keep their mailboxes while the others stop or start.
+    """
     members = state.resources_of(group)
     ordered: list[str] = []
     remaining = dict(members)
@@ -383,7 +386,7 @@ def _dependents_first(state: ClusterState, group: str) -> list[str]:
         without_dependents = [name for name in remaining if name not in providers] or list(remaining)
         for name in without_dependents:
             del remaining[name]
-        ordered += without_dependents
+        ordered += sorted(without_dependents, key=lambda name: members[name].type == INFORMATION_STORE)
     return ordered
 
 

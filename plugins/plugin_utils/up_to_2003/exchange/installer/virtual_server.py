@@ -50,6 +50,8 @@ _REPLICATION_SECONDS = 900.0
 """Seconds to wait for the directory after a tool has succeeded, as it may have changed another domain controller."""
 _NODE_LOST_SECONDS = 300.0
 """Seconds without a response after which a node counts as lost while an operator works on it."""
+_POLL_SECONDS = 2.0
+"""Seconds between the first checks of the directory. Mail is offline until one shows the upgrade."""
 _OUTPUT_FILE = "output.txt"
 _REINSTALL = "run Exchange Setup with Reinstall there. The node then needs its service pack again."
 NO_DIRECTORY = "the upgrade of a virtual server cannot be verified without Active Directory"
@@ -177,6 +179,7 @@ def upgrade(
                 read_if_upgraded,
                 what=f"the directory to show {network_name} upgraded",
                 timeout=min(_REPLICATION_SECONDS, timeout),
+                expect_soon=True,
                 tolerate=(DirectoryError,),
             )
         else:
@@ -190,6 +193,7 @@ def upgrade(
                 operator_options,
                 tolerate=(DirectoryError,),
                 absence=_NODE_LOST_SECONDS,
+                interval=min(session.poll_interval, _POLL_SECONDS),
             )
     except (CommandFailed, WaitTimeout) as failure:
         _add_known_cause(failure, session, update, started, old_log_lines, by_hand=call is not None)

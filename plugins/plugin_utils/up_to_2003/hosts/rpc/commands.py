@@ -276,7 +276,8 @@ class Run:
                     remedy="check on the host what it is waiting for",
                 )
             clock.sleep(pause)
-            pause = min(pause * 1.5, max(session.poll_interval, 1.0), 5.0)
+            # Users may be waiting, as for a group that moves. The end is noticed a tenth of the duration later.
+            pause = min(max(elapsed / 10, _FIRST_PAUSE_SECONDS * 2), max(session.poll_interval, 1.0), 5.0)
 
     def _read_status(self, link: Link) -> tuple[bool, bool]:
         """Return whether the lines are running, and whether they have ended. With this order, no end is missed."""

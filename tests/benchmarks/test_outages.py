@@ -1,0 +1,105 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Measure the outages of KB 328839 on the lab's clock, beside the sum of its steps. ``make benchmark`` shows them."""
+
+from __future__ import annotations
+
+import io
+from contextlib import redirect_stdout
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from ansible_collections.mailops.exchange.lab import polling
+from ansible_collections.mailops.exchange.lab.estate.loader import complete
+from ansible_collections.mailops.exchange.lab.exchange.servers import UPGRADE_SECONDS
+from ansible_collections.mailops.exchange.lab.invariants.availability import is_online
+from ansible_collections.mailops.exchange.lab.rehearsal import playbook
+from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
+from ansible_collections.mailops.exchange.lab.world import World
+from ansible_collections.mailops.exchange.tests.benchmarks import apply
+from ansible_collections.mailops.exchange.tests.lab.driven import actions
+from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
+
+POLL_INTERVAL = 10
+"""The collection's default. Other runs against the lab check less often."""
+ESTATE = {"update": "exchange2003-sp2", "speed": 0, "weather": "calm"}
+SERVER = {"hotfixes": ["KB831464"]}
+
+
+class ClusterWork:
+    """Seconds in which the cluster stops, moves and starts resources, during a virtual server's first outage."""
+
+    def __init__(self, world: World) -> None:
+        self.seconds = 0.0
+        self._clock = world.clock
+        self._group = world.clusters["mail"].groups["EVS1"]
+        self._last_event: float | None = None
+        self._is_back = False
+        world.observers.append(self._observe)
+
+    def _observe(self, kind: str, facts: dict[str, Any]) -> None:
+        if kind not in ("resource", "owner") or facts["group"] is not self._group or self._is_back:
+            return
+        if self._last_event is not None:
+            # The lab works on one resource at a time. So only the time before it begins with one can be a pause.
+            if not facts.get("state", "").endswith("pending"):
+                self.seconds += self._clock.time - self._last_event
+            self._is_back = is_online(self._group)
+        if not is_online(self._group):
+            self._last_event = self._clock.time
+
+
+def watch_times(world: World) -> dict[str, dict[str, float]]:
+    """Return a mapping that gets the last time of each kind of event, by host."""
+    times: dict[str, dict[str, float]] = {name: {} for name in world.hosts}
+
+    def observe(kind: str, facts: dict[str, Any]) -> None:
+        if kind in ("installer_started", "installer_ended", "shutdown", "service"):
+            times[facts["host"].name][kind] = world.clock.time
+
+    world.observers.append(observe)
+    return times
+
+
+def judge(what: str, seconds: float, steps: float, most: float) -> None:
+    print(f"\n{seconds:8.0f} seconds {what} (its steps alone: {steps:.0f}, at most: {most})")
+    assert steps < seconds <= most
+
+
+@pytest.mark.parametrize(("channel", "most"), [("winrm", 185), ("rpc", 195)])
+def test_a_virtual_server_is_offline_briefly(
+    channel: str, most: int, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    # Time passes when the run sleeps, and not also when the lab takes a repeated question for a wait.
+    monkeypatch.setattr(polling.PollDetector, "put", lambda *arguments, **options: polling.Asks.ANEW)
+    monkeypatch.setattr(actions, "POLL", POLL_INTERVAL)
+    nodes = {name: {**SERVER, "cluster": "mail", "channel": channel} for name in ("n1", "n2")}
+    cluster = {"quorum": {"owner": "n1"}, "virtual_servers": {"EVS1": {"owner": "n1", "preferred_owners": ["n1"]}}}
+    estate = complete({**ESTATE, "hosts": nodes, "clusters": {"mail": cluster}})
+    with bench(estate, tmp_path, imitated=True) as lab, redirect_stdout(io.StringIO()):
+        work = ClusterWork(lab.world)
+        outcome = lab.run("apply").outcome
+        report = lab.world.referee.report()
+    assert (outcome, report["violations"]) == ("done", [])
+    steps = work.seconds + estate["operator"]["reacts_after"] + UPGRADE_SECONDS
+    seconds = report["availability"]["mail/EVS1"]["before_failover_test"]["seconds"]
+    judge(f"without mailboxes on a virtual server, over {channel}", seconds, steps, most)
+
+
+def test_a_pool_is_out_briefly(tmp_path: Path) -> None:
+    member = {**SERVER, "role": "front_end", "load_balanced": "web", "setup": {"exit_code": 3010}}
+    # Only ansible-playbook itself updates the members at the same time.
+    with Lab(complete({**ESTATE, "hosts": {"fe1": dict(member), "fe2": dict(member)}})) as lab:
+        times = watch_times(lab.world)
+        arguments, environment = apply.prepare(lab, tmp_path)
+        setting = f"-emailops_exchange_poll_interval={POLL_INTERVAL}"
+        apply.run([playbook.PLAYBOOK, *arguments, setting], tmp_path, environment)
+        with lab.world.clock.lock:
+            report = lab.world.referee.report()
+    assert report["violations"] == []
+    setup = max(at["installer_ended"] - at["installer_started"] for at in times.values())
+    restart = max(at["service"] - at["shutdown"] for at in times.values())
+    judge("without a member in a pool of two front-ends", report["sets"]["web"]["seconds"], setup + restart, 980)
