@@ -80,10 +80,10 @@ def test_a_password_that_two_hosts_refuse_is_not_tried_on_others(tmp_path: Path)
 
 def test_a_host_that_may_be_starting_asks_once_more_and_not_again(tmp_path: Path) -> None:
     said = [log_on(tmp_path, "ex1", PasswordRefused()) for unused in range(3)]
-    assert said[:2] == ["PasswordRefused"] * 2 and "was not tried here after ex1 had" in said[2]
+    assert said[:2] == ["PasswordRefused"] * 2 and "was not tried again after ex1 had" in said[2]
 
 
-@pytest.mark.parametrize(("user", "last"), [(USER, "let in"), (".\\exadmin", "was not tried here after ex1")])
+@pytest.mark.parametrize(("user", "last"), [(USER, "let in"), (".\\exadmin", "was not tried again after ex1")])
 def test_a_starting_host_may_refuse_a_right_password_as_often_as_it_locks_no_account(
     tmp_path: Path, user: str, last: str
 ) -> None:

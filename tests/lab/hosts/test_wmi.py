@@ -323,7 +323,7 @@ def test_a_share_is_opened_without_a_password_on_a_command_line(tmp_path: Path) 
             pass
         assert len(calls(lab)) == attempts + 1, "another attempt would help to lock the account"
         session.trying = partial(try_on_one_host_first, tmp_path, max_refusing_hosts=1)
-        for words in ("", "user .* was not tried here after n1 had refused it"):
+        for words in ("", "user .* was not tried again after n1 had refused it"):
             with pytest.raises(CommandFailed, match="cannot be opened as") as refused:
                 open_share(session, share, user, "mistyped")
             assert re.search(words, refused.value.output)
@@ -388,7 +388,7 @@ def test_a_setup_account_that_one_host_refuses_is_left_out_by_the_next(tmp_path:
         once = SetupJob(session, r"C:\mailops\x", "mailops-x", "the setup")
         for error, words in (
             (AccountRefused, "cannot be created"),
-            (Refused, "was not tried here after n1 had refused it"),
+            (Refused, "was not tried again after n1 had refused it"),
         ):
             with pytest.raises(error, match=words):
                 once.start(["ver"], rf"{lab.world.prefix}\exsetup", "mistyped", rights="an administrator")

@@ -385,9 +385,9 @@ def test_the_directory(lab: Lab, tmp_path: Any, monkeypatch: pytest.MonkeyPatch)
         assert words in doctor.check_directory(options).seen
         monkeypatch.undo()
     seen = [doctor.check_directory({**options, "password": "wrong"}).seen for unused in range(3)]
-    assert ["was not tried here after" in each for each in seen] == [False, True, True], "each counts for the domain"
+    assert ["was not tried again after" in each for each in seen] == [False, True, True], "each counts for the domain"
     (skipped,) = doctor.check_setup_logon(options, options["user"], "wrong", [])
-    assert skipped.result == "skipped" and "was not tried here after" in skipped.seen
+    assert skipped.result == "skipped" and "was not tried again after" in skipped.seen
     checks = examine(endpoint(lab, password="no"), {"directory": {**options, "password": "other"}})[0]
     assert checks["directory"]["result"] == "failed", "it is asked also where the host does not answer"
     given = {"directory": options, "setup_account": "CONTOSO\\exsetup", "setup_password": lab.password("exsetup")}

@@ -9,7 +9,11 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.follow_up
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.data_format import no_plan
 
 PLAN = {
-    "due": ["n1: the Performance Optimizer.", "n2: the Performance Optimizer.", "n2: the Active Directory Connector."]
+    "due": [
+        "n1: the Performance Optimizer.",
+        "n2: the Performance Optimizer.",
+        "n2: the upgrade of the Active Directory Connector (the option connector is leave).",
+    ]
 }
 
 

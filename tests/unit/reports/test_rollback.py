@@ -108,7 +108,7 @@ def step(word: str, host: str, obj: str, cluster: str | None = None, **more: Any
     return {"step": word, "host": host, "object": obj, "cluster": cluster, "changed": True, "status": "ok", **more}
 
 
-PLAN = {"entries": [FIX, SP2], "outages": {"mail/EVS1": {}, "other/EVS9": {}}}
+PLAN = {"entries": [FIX, SP2], "turns": {}, "outages": {"mail/EVS1": {}, "other/EVS9": {}}}
 
 
 def test_every_updated_server_has_a_backup_due() -> None:
@@ -127,6 +127,12 @@ def test_every_updated_server_has_a_backup_due() -> None:
     assert all("full backup due" in text and SP2["title"] in text for text in found)
 
 
+def test_a_front_end_without_a_store_needs_no_backup() -> None:
+    plan = {**PLAN, "turns": {"fe1": {"without_store": True}, "fe2": {}}}
+    (task,) = backups_due(plan, [step("install_update", host, SP2["id"]) for host in plan["turns"]])
+    assert task.startswith("fe2: ")
+
+
 def test_a_follow_up_task_of_several_servers_is_listed_once() -> None:
     backup = "full backup due of all Exchange databases. It was installed: backups are old."
     due = [
@@ -139,7 +145,7 @@ def test_a_follow_up_task_of_several_servers_is_listed_once() -> None:
 
 
 def test_an_upgrade_for_a_hotfix_leaves_nothing_due() -> None:
-    plan = {"entries": [FIX], "outages": {"mail/EVS1": {}}}
+    plan = {"entries": [FIX], "turns": {}, "outages": {"mail/EVS1": {}}}
     assert backups_due(plan, [step("upgrade_virtual_server", "n2", "EVS1", "mail")]) == []
 
 

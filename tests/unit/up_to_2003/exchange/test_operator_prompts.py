@@ -1,0 +1,95 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What an operator of Exchange 2003 or earlier is promised, and when the outage of a manual Setup begins."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.installer import Installer
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.manual_install import _describe_call
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers.exchange_info import read_exchange
+from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.caller import Caller
+from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Unreachable
+from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.installer.operator_outage import (
+    ServiceWatch,
+)
+from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.installer.virtual_server import (
+    _operator_call,
+)
+from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import CLUSTER, LabSession, world_of
+
+SP2 = "exchange2003-sp2"
+CALLERS = {"role": Caller(is_ours=True), "task": Caller(is_custom=True), "ad_hoc": Caller()}
+
+
+@pytest.fixture
+def session() -> LabSession:
+    return LabSession(world_of(CLUSTER), "mbx1")
+
+
+def setup_prompt(session: LabSession, update: str, caller: str, **facts: Any) -> str:
+    session.caller = CALLERS[caller]
+    call = _describe_call(session, Installer(load()[update], "C:"), read_exchange(session) | facts, None, "")
+    return " ".join([*call.steps, *call.troubleshooting])
+
+
+@pytest.mark.parametrize(
+    ("caller", "restart", "online"),
+    [
+        ("role", "The run restarts", "the run does that"),
+        ("task", "left to a later task", "a later task has to do that"),
+        ("ad_hoc", "Restart the server yourself", "This command leaves EVS1 offline"),
+    ],
+)
+def test_a_prompt_promises_what_its_caller_does(session: LabSession, caller: str, restart: str, online: str) -> None:
+    text = setup_prompt(session, SP2, caller)
+    assert restart in text and "Ignore" not in text and "net stop" not in text
+    assert online in _operator_call("EVS1", "EVS1", "N2", load()[SP2], CALLERS[caller]).steps[-1]
+
+
+@pytest.mark.parametrize("clustered", [False, True])
+def test_exchange_55_has_its_own_prompt(session: LabSession, clustered: bool) -> None:
+    text = setup_prompt(session, "exchange55-sp4", "role", clustered=clustered)
+    assert "never choose Ignore" in text
+    assert "run restarts" not in text and "Full Administrator" not in text
+    assert ("Do not move the Exchange group" in text) is clustered
+    assert ("net stop MSExchangeSA /yes" in text.partition("Run Setup")[0]) is not clustered
+
+
+def watched(session: LabSession) -> ServiceWatch:
+    watch = ServiceWatch(session, load()[SP2])
+    watch.poll()
+    return watch
+
+
+def test_an_outage_begins_at_the_last_reading_before_the_stop(session: LabSession) -> None:
+    watch = watched(session)
+    session.clock.sleep(3600)
+    watch.poll()
+    last_seen = session.clock.now()
+    session.stop_service("MSExchangeIS", 600)
+    watch.poll()
+    session.start_service("MSExchangeIS", 600)
+    watch.poll()
+    assert watch.stop_time(is_installed=False) == {"stopped_at": last_seen}
+
+
+def test_only_a_server_that_answers_has_kept_running(session: LabSession, monkeypatch: pytest.MonkeyPatch) -> None:
+    def no_answer(names: object) -> None:
+        raise Unreachable("no answer")
+
+    watch = watched(session)
+    assert watch.stop_time(is_installed=False) == {"stopped_at": None}
+    monkeypatch.setattr(session, "services", no_answer)
+    assert watch.stop_time(is_installed=False) == {"stopped_at": session.clock.now()}
+
+
+def test_a_stopped_server_or_a_node_is_out_for_the_whole_step(session: LabSession) -> None:
+    session.stop_service("MSExchangeIS", 600)
+    assert watched(session).stop_time(is_installed=True) == {}
+    assert watched(LabSession(session.world, "n1")).stop_time(is_installed=True) == {}
