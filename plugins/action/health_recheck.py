@@ -14,20 +14,11 @@ from ..plugin_utils.actions.health_messages import TITLES, describe_problems, re
 from ..plugin_utils.exchange.catalogue.modern_exchange import read_installed
 from ..plugin_utils.exchange.maintenance import incomplete_recovery, obsolete_state
 from ..plugin_utils.exchange.maintenance.incomplete_recovery import IncompleteRecovery
+from ..plugin_utils.exchange.servers.server_health import DATABASES
 from ..plugin_utils.exchange.servers.service_health import SERVICES
 from ..plugin_utils.exchange.state_files.server_record import MAINTENANCE, UNRECOVERED
-from ..plugin_utils.formats.health import FailedHealth, unknown_health
-from ..plugin_utils.formats.results import Result
+from ..plugin_utils.formats.health import FailedHealth, RecheckResult, unknown_health
 from ..plugin_utils.hosts.errors import HostError
-
-
-class RecheckResult(Result, total=False):
-    """The result of ``health_recheck``."""
-
-    health: FailedHealth
-    """Missing if the server has no failed check that counts."""
-    unread: bool
-    """True if not even that is known."""
 
 
 class ActionModule(HealthAction):
@@ -78,13 +69,21 @@ class ActionModule(HealthAction):
         problems = health_baseline.lasting_problems(saved, found)
         has_failed_before = not problems.keys().isdisjoint(saved.get("last", {}))
         reinstallable = saved.get("reinstallable", False)
-        remedy = remedies(problems, check.name, stops, reinstallable=reinstallable, optional=check.optional_services)
+        remedy = remedies(
+            problems,
+            check.name,
+            stops,
+            reinstallable=reinstallable,
+            optional=check.optional_services,
+            may_move_back=saved.get("may_move_back"),
+        )
         return {
             "host": session.host,
             "build": _read_build(session),
             "updates": saved.get("updates", []),
             "problem": "; ".join(describe_problems(problems)),
             "remedy": remedy if problems else "",
+            "databases": list(problems.get(DATABASES, ())),
             "unknown": "; ".join(f"{TITLES[aspect]} ({why})" for aspect, why in check.unknown.items()),
             "may_recover": bool(recovery.services or recovery.databases)
             or SERVICES in problems

@@ -13,11 +13,20 @@ from ..exchange.catalogue.modern_exchange import CLIENT_ACCESS, MAILBOX
 from ..exchange.maintenance.maintenance_base import identify_server
 from ..exchange.servers.server_health import HealthCheck
 from ..facts.host_status import has_modern_exchange
+from ..formats.cluster import ClusterFacts
+from ..formats.host import DirectoryServer
+from ..formats.incoming import read_as
 from ..hosts.addresses import without_brackets
+from ..run.progress import FACTS
+from ..updates.store_rules import ListedStores
+from ..wording.names import is_among
+from ..wording.servers import short
 from . import account_options
 from .action import Session, display
 from .cmdlets import order_shell_servers, shell_for
 from .front_end_action import FrontEndAction
+
+_DIRECTORY = "exchange_roll_directory_info"
 
 
 class HealthAction(FrontEndAction):
@@ -30,8 +39,29 @@ class HealthAction(FrontEndAction):
         """Yield the check of the task's host. Without cmdlets, it covers only the event logs."""
         name, role = identify_server(session, options.get("name"))
         if not (options["servers"] and role in (MAILBOX, CLIENT_ACCESS) and has_modern_exchange(session)):
-            yield HealthCheck(session, None, name, front_end=session.is_legacy and self.is_front_end())
+            check = HealthCheck(session, None, name)
+            if session.is_legacy:
+                check.front_end = self.is_front_end()
+                check.stores = self._listed_stores(short(name))
+            yield check
             return
         shell_options = {**options, "servers": order_shell_servers(options["servers"], name, self._address)}
         with shell_for(session, shell_options, display.vvv) as shell:
             yield HealthCheck(session, shell, name, without_brackets(self._address), options["web_port"])
+
+    def cluster_of(self, computer: str) -> ClusterFacts | None:
+        """Return the cluster of a node as the run has found it. One that was out of it, or excluded, has not told."""
+        hosts = self._task_variables.get("hostvars", {})
+        for host in dict.fromkeys([self._task_variables["inventory_hostname"], *hosts]):
+            cluster = (hosts[host].get(FACTS) or {}).get("cluster")
+            if cluster and is_among(computer, cluster.get("nodes") or ()) and cluster.get("groups"):
+                return read_as(ClusterFacts, cluster, FACTS)
+        return None
+
+    def _listed_stores(self, computer: str) -> ListedStores:
+        """Return the stores that the run has read from the directory. A task outside of a run knows none."""
+        directory = (self._task_variables.get(_DIRECTORY) or {}).get("directory")
+        if not directory:
+            return ListedStores()
+        servers = read_as(dict[str, DirectoryServer], directory["servers"], _DIRECTORY)
+        return ListedStores.of(computer, None if is_among(computer, servers) else self.cluster_of(computer), servers)

@@ -14,13 +14,27 @@ from collections.abc import Collection, Mapping, Sequence
 
 from ..exchange.maintenance.incomplete_recovery import is_current
 from ..exchange.servers.health_pages import NO_ANSWER, PAGES
-from ..exchange.servers.server_health import COMPONENTS, COPIES, DATABASES, WEB, Aspect, HealthReading, compare_health
+from ..exchange.servers.server_health import (
+    COMPONENTS,
+    COPIES,
+    DATABASES,
+    FAILED_IN_LOG,
+    NOT_AT_STARTUP,
+    WEB,
+    Aspect,
+    HealthReading,
+    compare_health,
+)
 from ..exchange.servers.service_health import SERVICES, mail_problems, still_wanted
+from ..formats.cluster import ClusterFacts
 from ..formats.state_files import SavedHealth
 from ..formats.states import PoolState, StartType
 from ..rolling.data_format import Step
 from ..updates.security import build_numbers
 from ..updates.service_rules import WEB_SERVICE, ServerServices
+from ..updates.store_rules import ListedStores, name_in_log
+from ..wording.names import is_among
+from ..wording.servers import same_server
 
 HOLDING_ASPECTS = (SERVICES, WEB, DATABASES, COPIES, COMPONENTS)
 """The checks that count until they pass. Errors stay in the event log for good, and health sets come and go."""
@@ -49,6 +63,34 @@ def describe_change(
     if "kept_out" in saved and not was_in_pool:
         change["kept_out"] = saved["kept_out"]
     return change
+
+
+def upgrades_virtual_server(steps: Sequence[Step]) -> bool:
+    """Return whether these steps keep a virtual server from running on a node that has not had them."""
+    installations = [step for step in steps if step["step"] == "install_update"]
+    if any(step["before"].get("service_pack") != step["after"].get("service_pack") for step in installations):
+        return True
+    return any(step.get("upgrades") or step["step"] == "upgrade_virtual_server" for step in steps)
+
+
+def stores_not_at_startup(health: HealthReading, listed: ListedStores, inherited: Mapping[str, Aspect]) -> list[str]:
+    """Return the mounted stores that will not mount again, and those that an earlier attempt has left so."""
+    names = [name_in_log(store) for store in listed.not_at_startup()]
+    names += [name for name, why in inherited.get(DATABASES, {}).items() if why == NOT_AT_STARTUP]
+    return [name for name, why in (health.get(DATABASES) or {}).items() if not why and is_among(name, names)]
+
+
+def groups_to_move_back(
+    saved: SavedHealth, failing: Aspect, listed: ListedStores, cluster: ClusterFacts, node: str
+) -> dict[str, str]:
+    """Return group -> node, for those that an administrator has moved away from a store's failure that is still there.
+
+    ``cluster``: as this run has found it.
+    """
+    failed_before = saved.get("last", {}).get(DATABASES) or {}
+    again = [name for name, why in failing.items() if why == FAILED_IN_LOG and failed_before.get(name)]
+    owners = {group: cluster["groups"][group]["owner"] for group in listed.groups_with(again)}
+    return {group: owner for group, owner in owners.items() if not same_server(owner, node)}
 
 
 def installs_again(steps: Sequence[Step]) -> bool:
@@ -115,7 +157,17 @@ def with_partial_check(saved: SavedHealth, checked: SavedHealth) -> SavedHealth:
     merged["found"] = {**saved.get("found", {}), **checked["found"]}
     merged["last"] = {**saved.get("last", {}), **checked["last"]}
     merged["excused"] = {**saved.get("excused", {}), **checked["excused"]}
-    return merged
+    return {**merged, **about_stores(checked)}
+
+
+def about_stores(health: SavedHealth) -> SavedHealth:
+    """Return the keys that only servers with stores of Exchange 2000 or 2003 have."""
+    keys: SavedHealth = {}
+    if "not_at_startup" in health:
+        keys["not_at_startup"] = health["not_at_startup"]
+    if "may_move_back" in health:
+        keys["may_move_back"] = health["may_move_back"]
+    return keys
 
 
 def aspects_to_recheck(saved: SavedHealth, stops: Collection[str]) -> list[str]:

@@ -12,9 +12,19 @@ from ..dag.names import quote
 from ..exchange.maintenance.components import ACTIVE
 from ..exchange.servers.certificates import Certificate
 from ..exchange.servers.health_pages import PAGES
-from ..exchange.servers.server_health import COMPONENTS, COPIES, DATABASES, EVENTS, FAILED_IN_LOG, HEALTH, WEB
+from ..exchange.servers.server_health import (
+    COMPONENTS,
+    COPIES,
+    DATABASES,
+    EVENTS,
+    FAILED_IN_LOG,
+    HEALTH,
+    NOT_AT_STARTUP,
+    WEB,
+)
 from ..exchange.servers.service_health import SERVICES
 from ..updates.reinstall import OWA_REPAIR_ADVICE, REINSTALL_ADVICE
+from ..updates.store_rules import CLEAR_THE_BOX
 from ..wording.counts import format_count
 from ..wording.names import is_among
 
@@ -36,6 +46,12 @@ _PROBLEM_TEXTS = {
     HEALTH: "the health set {} is {}",
     EVENTS: "error {} in the event log ({})",
 }
+_STORE_REMEDIES = {
+    FAILED_IN_LOG: "check the Application log (MSExchangeIS, ESE), then mount the store in Exchange System Manager",
+    NOT_AT_STARTUP: f"{CLEAR_THE_BOX}, then mount it",
+}
+_MOVE_BACK = "Moving the group back to its previous node may help until then, because the store was mounted there."
+_DO_NOT_MOVE_BACK = "Moving the group back to its previous node would not help."
 _MAX_LISTED = 8
 """Maximum of things that are listed for one aspect. The others are counted."""
 
@@ -71,6 +87,18 @@ def certificate_change(known: str | None, shown: Certificate | None) -> list[str
     ]
 
 
+def warning_before_outage(host: str, store: str) -> str:
+    """Return the warning of a mounted store that does not mount at start-up."""
+    return (
+        f"{host}: The store {store} is mounted, but will not mount again by itself. To prevent that, {CLEAR_THE_BOX}."
+    )
+
+
+def task_to_check_store(host: str, store: str) -> str:
+    """Return the follow-up task for such a store, if no event shows it dismounted after the update."""
+    return f"{host}: Check that the store {store} is mounted. If not, {CLEAR_THE_BOX}, then mount it."
+
+
 def advice_to_turn_off(stopped: Iterable[str], optional: Collection[str]) -> list[str]:
     """Return a sentence on those of the stopped services that a site may do without."""
     names = [name for name in stopped if is_among(name, optional)]
@@ -84,11 +112,12 @@ def remedies(
     *,
     reinstallable: bool = False,
     optional: Collection[str] = (),
+    may_move_back: bool | None = None,
 ) -> str:
     """Return what to do on the server ``name``, and how the run continues.
 
     ``stops``: aspects that stop a run. ``reinstallable``: the server has got a security update, and only once.
-    ``optional``: the services that the site may turn off.
+    ``optional``: the services that the site may turn off. ``may_move_back``: as in ``SavedHealth``.
     """
     first_by_aspect = {aspect: next(iter(things)) for aspect, things in problems.items()}
     remedy_by_aspect = {
@@ -99,10 +128,9 @@ def remedies(
         HEALTH: "Get-ServerHealth {server} -HealthSet {quoted} lists the monitors",
         EVENTS: "check the errors in the event logs",
     }
-    if FAILED_IN_LOG in problems.get(DATABASES, {}).values():
-        remedy_by_aspect[DATABASES] = (
-            "check the Application log (MSExchangeIS, ESE), then mount the store in Exchange System Manager"
-        )
+    store_problems = [why for why in _STORE_REMEDIES if why in problems.get(DATABASES, {}).values()]
+    if store_problems:
+        remedy_by_aspect[DATABASES] = "; ".join(_STORE_REMEDIES[why] for why in store_problems)
     server = quote(name)
     actions = [
         remedy_by_aspect[aspect].format(name=name, server=server, thing=thing, quoted=quote(thing))
@@ -115,6 +143,8 @@ def remedies(
         for requester in requesters.split(", ")
     ]
     sentences = [f"On {name}: {'; '.join(actions)}.", *advice_to_turn_off(problems.get(SERVICES, ()), optional)]
+    if store_problems and may_move_back is not None:
+        sentences.append(_MOVE_BACK if may_move_back and FAILED_IN_LOG in store_problems else _DO_NOT_MOVE_BACK)
     if WEB in problems and reinstallable:
         sentences.append(REINSTALL_ADVICE)
     if WEB in problems:

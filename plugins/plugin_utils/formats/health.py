@@ -7,6 +7,8 @@ from __future__ import annotations
 
 from typing import NotRequired, TypedDict
 
+from .results import Result
+
 
 class FailedHealth(TypedDict):
     """The health checks that are set to ``stop``, and that an updated server does not pass or cannot be read for."""
@@ -22,8 +24,19 @@ class FailedHealth(TypedDict):
     """What could not be read, and why."""
     may_recover: bool
     """True if a run has something to start or mount there, or no run has waited for the server to recover."""
+    databases: NotRequired[list[str]]
+    """The databases of ``problem``."""
     failed_mail: NotRequired[list[str]]
     """The host or its virtual servers, if their mail test has failed. Only ``apply`` can repeat it."""
+
+
+class RecheckResult(Result, total=False):
+    """The result of ``health_recheck``."""
+
+    health: FailedHealth
+    """Missing if the server has no failed check that counts."""
+    unread: bool
+    """True if not even that is known."""
 
 
 def unknown_health(host: str, why: str) -> FailedHealth:

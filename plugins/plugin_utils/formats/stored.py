@@ -28,6 +28,8 @@ from typing import (
 
 _MOST_SECONDS = 1e12
 """Each float is a number of seconds. The longest time span of .NET is below this, and a time in milliseconds above."""
+_LATEST_TIME = 1e11
+"""In the year 5138. Python has no dates after 9999."""
 
 
 class Check(Enum):
@@ -66,6 +68,11 @@ def has_type(value: object, annotation: Any) -> bool:
     if expected is float:
         return isinstance(value, int | float) and abs(value) < _MOST_SECONDS
     return isinstance(value, expected)
+
+
+def is_time(seconds: float) -> bool:
+    """Return whether a number can be a time in epoch seconds."""
+    return 0 <= seconds < _LATEST_TIME
 
 
 def missing_fields(value: object, annotation: Any) -> Iterator[str]:

@@ -5,15 +5,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from typing import Any
 
 from ..dag.dead_partner import stranded_in
+from ..formats.cluster import ClusterFacts
 from ..formats.dag import DagFacts
 from ..formats.host import DirectoryServer, HostFacts
 from ..updates.security import is_modern
 from ..updates.server_state import ServerState, has_no_failover_partner
 from ..updates.serving import FRONT_END_TRANSPORT, virtual_servers_without_mail
+from ..updates.store_rules import ListedStores
 from ..wording.names import ByName
 from ..wording.servers import Server, short
 from .data_format import EstateStatus
@@ -22,6 +24,7 @@ NO_STAND_IN = "no other server has its mailboxes"
 NOT_RECOVERED = "not running or not mounted: {}"
 _OFFLINE = "offline"
 _NOT_MOUNTED = "not mounted"
+_NO_MAILBOX_STORE = "no mailbox store is mounted"
 
 
 class MailService:
@@ -50,6 +53,11 @@ class MailService:
         self._node_states: dict[str, str | None] = {}
         self._stranded: set[str] = set()
         """The databases that the run has failed to move off a dead member."""
+        self._directory: Mapping[str, DirectoryServer] = {}
+        self._clusters: dict[str, ClusterFacts] = {}
+        """Node -> its cluster."""
+        self._failed_stores: dict[str, Collection[str]] = {}
+        """Host with Exchange 2000 or 2003 -> the stores that have not mounted since its update."""
 
     @property
     def without_stand_in(self) -> set[str]:
@@ -99,6 +107,7 @@ class MailService:
             self.stopped_by_setup.add(host)
         if facts["cluster"] and (cluster := facts["cluster"]["name"]):
             self._offline[cluster] = list(virtual_servers_without_mail(facts))
+            self._clusters |= dict.fromkeys(map(short, facts["cluster"]["nodes"]), facts["cluster"])
 
     def role_read(self, host: str, facts: HostFacts) -> None:
         """Record the result of ``exchange_info``, which shows neither a cluster nor a pool."""
@@ -111,6 +120,30 @@ class MailService:
         """Record the servers of Active Directory. Only it knows all front-ends of Exchange 2000 and 2003."""
         self._front_ends = {short(name) for name, entry in servers.items() if entry["front_end"] and not entry["role"]}
         self._sites = {short(name): entry["site"] for name, entry in servers.items()}
+        self._directory = servers
+
+    def stores_read(self, host: str, failed: Collection[str]) -> None:
+        """Record the databases that have not mounted since the update of a host. The last reading counts."""
+        if host in self.nodes or host in self.stopped_by_setup:
+            self._failed_stores[host] = failed
+
+    def _without_mailbox_stores(self, status: EstateStatus | None) -> Iterator[str]:
+        """Yield the back-ends and virtual servers whose mailbox stores have all failed."""
+        last_seen = status["virtual_servers"] if status else {}
+        for host, failed in sorted(self._failed_stores.items()):
+            computer = self.server(host).computer
+            cluster = self._clusters.get(computer)
+            groups = ListedStores.of(computer, cluster, self._directory).without_mailboxes(failed)
+            if not cluster:
+                if groups and computer not in self._front_ends:
+                    yield host
+                continue
+            for group in groups:
+                name = f"{cluster['name']}/{group}"
+                owner = last_seen[name]["owner"] if name in last_seen else cluster["groups"][group]["owner"]
+                # The log of another node may lack what has happened since.
+                if owner and short(owner) == computer:
+                    yield name
 
     def has_partner_for_incoming_mail(self, host: str, states: Mapping[str, ServerState]) -> bool:
         """Return whether another server of its site is in service, and was read to accept mail."""
@@ -189,6 +222,7 @@ class MailService:
             if server not in explained and (none_mounted or server in failed):
                 reasons[name] = _NOT_MOUNTED
         reasons |= dict.fromkeys(sorted(self._stranded), _NOT_MOUNTED)
+        reasons |= {name: _NO_MAILBOX_STORE for name in self._without_mailbox_stores(status) if name not in reasons}
         if status and status["none_mounted"] and not reasons:
             reasons = dict.fromkeys(status["dismounted"], _NOT_MOUNTED)
         return reasons

@@ -32,6 +32,16 @@
       loop_control:
         label: "{{ item.group }}"
 
+    - name: Return a virtual server to where an administrator had moved it, if its stores still fail here
+      mailops.exchange.cluster_group:
+        name: "{{ item.key }}"
+        node: "{{ item.value }}"
+        timeout: "{{ cluster_node_online_timeout }}"
+        step: "{{ exchange_roll_put_back | combine({'step': 'move_group', 'object': item.key, 'node': item.value}) }}"
+      loop: "{{ ansible_failed_result.look.move_back | default({}) | dict2items }}"
+      loop_control:
+        label: "{{ item.key }}"
+
   # If the node itself is unreachable, nothing can be started there. Another node takes its virtual servers.
   rescue:
     - name: Bring the virtual servers back online from another node

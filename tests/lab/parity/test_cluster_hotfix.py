@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from ansible_collections.mailops.exchange.tests.lab.driven.administrator import wait
-from ansible_collections.mailops.exchange.tests.lab.parity.stage import Stage
+from ansible_collections.mailops.exchange.tests.lab.parity.stage import Stage, last_lines
 from ansible_collections.mailops.exchange.tests.lab.parity.table import Topology
 
 FAULTS = {
@@ -24,10 +24,13 @@ def test_the_last_good_node_is_not_updated_until_the_fault_is_repaired(tmp_path:
     with Stage(Topology("2003", "cluster"), tmp_path) as stage:
         stage.build({"service_pack": 2}, update="exchange2003-kb912442", mail_test="mailtest@contoso.example")
         stage.world.faults.load([dict(FAULTS[fault])])
-        assert (stage.run().outcome, stage.installations) == ("stopped", ["ex2"])
+        run = stage.run()
+        assert (run.outcome, stage.installations) == ("stopped", ["ex2"])
+        assert ("previous node may help" in last_lines(run)) is (fault == "store")
         with stage.world.clock.lock:
             stage.group.cluster.move_group("EVS1", "EX1")
         wait(stage.lab, 600)
         assert (stage.run().outcome, stage.installations) == ("stopped", ["ex2"])
+        assert stage.unserved() == []
         stage.repair()
         assert (stage.run().outcome, stage.installations) == ("done", ["ex2", "ex1"])

@@ -11,7 +11,7 @@ from __future__ import annotations
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime
-from typing import Final
+from typing import Final, cast
 
 from ...formats.host import HostFacts, Unrecovered
 from ...formats.state_files import (
@@ -23,6 +23,7 @@ from ...formats.state_files import (
     SavedRecovery,
 )
 from ...formats.states import OUT_OF_POOL
+from ...formats.stored import is_time
 from ...hosts.session import Session
 from ...updates.catalogue_age import is_same_patch_month
 from ...wording.names import is_among
@@ -86,10 +87,12 @@ class IncompleteRecovery:
     def read(cls, state_file: SavedRecovery | None) -> IncompleteRecovery:
         """Return the contents of a state file, which are empty if there is none."""
         saved = state_file or {}
+        # A refusal of server.json would keep its server in maintenance mode, so there null counts as missing.
+        health = {key: value for key, value in (saved.get("before") or {}).items() if value is not None or key == "at"}
         return cls(
             services=tuple(saved.get("services") or ()),
             databases=tuple(saved.get("databases") or ()),
-            before=saved.get("before") or None,
+            before=cast(SavedHealth, health) or None,
             member=saved.get("member"),
             mail=saved.get("mail"),
         )
@@ -158,7 +161,7 @@ def save_mail_failure(session: Session, failure: SavedMailFailure | None) -> Non
 def is_current(saved: SavedHealth, now: float) -> bool:
     """Return whether no Patch Tuesday has passed since something was saved."""
     saved_at = saved.get("at")
-    if not saved_at:
+    if not saved_at or not is_time(saved_at):
         return False
     return is_same_patch_month(datetime.fromtimestamp(saved_at, UTC), datetime.fromtimestamp(now, UTC))
 

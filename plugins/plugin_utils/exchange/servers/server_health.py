@@ -9,7 +9,7 @@ was wrong before an update, and what has been wrong since.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Collection, Iterable, Mapping
 from dataclasses import dataclass, field
 from functools import partial
 
@@ -23,6 +23,7 @@ from ...hosts.errors import HostError, Unreadable
 from ...hosts.session import Session
 from ...legacy_loader import legacy_for_host
 from ...updates.service_rules import ServerServices
+from ...updates.store_rules import ListedStores
 from ...wording.names import ByName, is_among
 from ...wording.servers import short
 from ..maintenance import dags, standalone_databases
@@ -44,6 +45,7 @@ COMPONENTS = "components"
 ASPECTS = (SERVICES, WEB, DATABASES, COPIES, COMPONENTS, HEALTH, EVENTS)
 FAILED_IN_LOG = "not mounted (event 9519 or 9518)"
 DISMOUNTED_IN_LOG = "dismounted (event 9539)"
+NOT_AT_STARTUP = "dismounted, because it was set not to mount at start-up"
 """The problems of a store of Exchange 2000 or 2003, whose state is read from the event log."""
 _OPTIONAL_COMPONENTS = {"ImapProxy": "MSExchangeImap4", "PopProxy": "MSExchangePop3"}
 """Components that count only if the site runs their service, which does not start by default [V]."""
@@ -83,6 +85,10 @@ class HealthCheck:
     """True for a front-end of Exchange 2000 or 2003."""
     optional_services: list[str] = field(default_factory=list)
     """The services that the site may turn off, once ``read_services`` has run."""
+    stores: ListedStores = field(default_factory=ListedStores)
+    """The stores of Exchange 2000 or 2003 in the directory. One that it no longer lists has no problem."""
+    not_at_startup: Collection[str] = ()
+    """Without a ``baseline``: the key of that name in the saved health of an earlier update."""
 
     def read_status(self, aspects: Iterable[str], since: float) -> HealthReading:
         """Check these aspects. One that cannot be read is unknown, and no error. ``since``: for errors in the logs."""
@@ -101,7 +107,9 @@ class HealthCheck:
             if self.port:
                 readers[WEB] = self._web
         elif legacy := legacy_for_host(self.session):
-            readers[DATABASES] = partial(legacy.read_stores, self.session, self.baseline.get("at") or since)
+            read_log = partial(legacy.read_stores, self.session, self.baseline.get("at") or since)
+            not_at_startup = self.baseline.get("not_at_startup", self.not_at_startup)
+            readers[DATABASES] = lambda: judge_stores(read_log(), self.stores, not_at_startup)
         return {aspect: self._read_or_none(aspect, readers[aspect]) for aspect in aspects if aspect in readers}
 
     def _read_or_none(self, aspect: str, read: Callable[[], Aspect]) -> Aspect | None:
@@ -167,6 +175,16 @@ class HealthCheck:
             for member, lag in values.pairs(database.value("ReplayLagTimes")).items()
             if short(member) == computer and values.seconds(lag)
         }
+
+
+def judge_stores(logged: Aspect, listed: ListedStores, not_at_startup: Collection[str]) -> Aspect:
+    """Return the stores of the event log without the problems of deleted ones, and with the cause of a dismount."""
+    gone = listed.gone(logged)
+    return {
+        name: NOT_AT_STARTUP if why == DISMOUNTED_IN_LOG and is_among(name, not_at_startup) else why
+        for name, why in logged.items()
+        if not (why and name in gone)
+    }
 
 
 def failed_checks(reading: HealthReading) -> dict[str, Aspect]:

@@ -29,7 +29,7 @@ from ...formats.state_files import (
     SavedRotation,
     ServerRecord,
 )
-from ...formats.stored import field_types, has_type, missing_fields
+from ...formats.stored import field_types, has_type, is_time, missing_fields
 from ...hosts.errors import Unreadable
 from ...hosts.session import Session
 from .json_files import has_legacy_file, parse_json, path_of, read_command, read_json, remove_json, write_json
@@ -104,8 +104,28 @@ def read_entry(session: Session, name: str) -> object:
         return read_record(session).get(name)
     entry = read_json(session, FORMAT_1_FILES[name])
     if name == UNRECOVERED and entry is not None:
-        _check_entries(session, {name: entry})
+        recovery = _check_entries(session, {name: entry})[UNRECOVERED]
+        if fault := next(_faults_of_recovery(recovery), None):
+            raise Unreadable(
+                f"{entry_path(session, name)} on {session.host} is not a valid state file: {fault}",
+                remedy="Check that the server's services run and its stores are mounted, then delete the file",
+            )
     return entry
+
+
+def _faults_of_recovery(recovery: SavedRecovery) -> Iterator[str]:
+    """Yield what its type lets pass, although no release writes it."""
+    health: Mapping[str, object] = recovery.get("before") or {}
+    for field in ("ran", "found", "last", "excused", "idle"):
+        if not isinstance(health.get(field, {}), dict):
+            yield f"before.{field} must be a mapping"
+    for field in ("updates", "not_at_startup"):
+        if not isinstance(health.get(field, []), list):
+            yield f"before.{field} must be a list"
+    mail = recovery.get("mail")
+    for field, seconds in (("before", health.get("at")), ("mail", mail["at"] if mail else None)):
+        if isinstance(seconds, int | float) and not is_time(seconds):
+            yield f"{field}.at must be a time in seconds since 1970"
 
 
 def select_entries(session: Session, record: ServerRecord, names: Container[str]) -> ServerRecord:

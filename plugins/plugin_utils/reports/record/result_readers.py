@@ -36,6 +36,7 @@ from ...formats.action_results import (
     ServerStateResult,
 )
 from ...formats.dag import read_dag_facts
+from ...formats.health import RecheckResult
 from ...formats.host import DirectoryServer, Exchange, read_host_facts
 from ...formats.incoming import WrongForm, read_as
 from ...formats.results import Result
@@ -243,6 +244,13 @@ def _read_directory(record: Record, task: FinishedTask, result: DirectoryInfoRes
 def _read_health(record: Record, task: FinishedTask, result: HealthResult) -> None:
     if "look" in result:
         record.server_checked(task.server, result["look"])
+        if "since" in result["look"]:
+            record.servers.mail.stores_read(task.server, result["look"]["since"].get("databases", ()))
+
+
+def _read_earlier_health(record: Record, task: FinishedTask, result: RecheckResult) -> None:
+    if "health" in result:
+        record.servers.mail.stores_read(result["health"]["host"], result["health"].get("databases", ()))
 
 
 def _read_pool_check(record: Record, task: FinishedTask, result: PoolResult) -> None:
@@ -254,6 +262,8 @@ def _read_pool_check(record: Record, task: FinishedTask, result: PoolResult) -> 
 def _read_host_status(record: Record, task: FinishedTask, result: HostStatusResult) -> None:
     if "standing" in result:
         record.status_read(task.server, result["standing"], _end_time(record, task, result))
+        if not result["standing"].get("problem"):
+            record.servers.mail.stores_read(task.server, result["standing"].get("failed_stores", ()))
 
 
 def _read_mail_tests(record: Record, task: FinishedTask, result: MailResult) -> None:
@@ -280,6 +290,7 @@ READERS: Final[dict[str, tuple[Reader, ...]]] = {
     "database_info": (_read_databases,),
     "directory_info": (_read_directory,),
     "exchange_info": (_read_role_and_work,),
+    "health_recheck": (_read_earlier_health,),
     "host_info": (_read_host, _read_final_state),
     "host_restart": (_read_restart,),
     "host_status": (_read_host_status,),

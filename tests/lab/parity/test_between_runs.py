@@ -1,0 +1,123 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""An administrator acts between two runs. tests/unit/updates/test_between_runs.py has the whole table."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from pathlib import Path
+
+import pytest
+
+from ansible_collections.mailops.exchange.tests.lab.driven.administrator import wait
+from ansible_collections.mailops.exchange.tests.lab.parity.stage import HOSTS, Stage, last_lines
+from ansible_collections.mailops.exchange.tests.lab.parity.table import Topology
+
+AUTOMATIC = {"state": "running", "start_type": "auto"}
+SINGLE, CLUSTER = Topology("2003", "single"), Topology("2003", "cluster")
+TEN_WEEKS = 70 * 86400
+
+
+@pytest.mark.parametrize(
+    ("topology", "service", "choice"),
+    [
+        (Topology("2000", "pool"), "SMTPSVC", "manual"),
+        (SINGLE, "LME-NOTES", "disabled"),
+        (Topology("5.5", "single"), "MSExchangeES", "manual"),
+    ],
+    ids=str,
+)
+def test_the_advice_to_turn_a_service_off_leads_to_the_end(
+    tmp_path: Path, topology: Topology, service: str, choice: str
+) -> None:
+    with Stage(topology, tmp_path) as stage:
+        stage.build({"services": {service: AUTOMATIC}})
+        first = stage.hosts["ex1"]
+        stage.on("installer_ended", lambda host: host is first and stage.break_service(host, service))
+        assert "set it to Manual or Disabled" in last_lines(stage.run())
+        first.services[service].start_type = choice
+        assert (stage.run().outcome, stage.installations, stage.unserved()) == ("done", list(HOSTS), [])
+        assert (stage.run("verify").outcome, first.services[service].start_type) == ("done", choice)
+
+
+def test_a_manual_connector_runs_again_after_a_failed_setup_and_a_restart(tmp_path: Path) -> None:
+    services = {"LME-NOTES": {**AUTOMATIC, "start_type": "manual"}, "POP3Svc": AUTOMATIC}
+    with Stage(SINGLE, tmp_path) as stage:
+        stage.build({"services": services, "setup": {"exit_code": 3010}}, names=("ex1",), imitated=False)
+        host = stage.hosts["ex1"]
+        stage.fault(host, "install", "exit", times=1, code=1603)
+        assert stage.run().outcome == "stopped"
+        host.services["POP3Svc"].start_type = "disabled"
+        assert stage.run().outcome == "done"
+        assert [host.service_running(name) for name in services] == [True, False]
+
+
+@pytest.mark.parametrize(
+    ("topology", "fault", "outcome"),
+    [
+        (Topology("5.5", "single"), "mail", "stopped"),
+        (Topology("2000", "pool"), "mail", "stopped"),
+        (Topology("2000", "pool"), "mount Mailbox Store", "refused"),
+        (CLUSTER, "mount Public Folder Store", "refused"),
+    ],
+    ids=str,
+)
+def test_a_held_server_returns_without_its_update(tmp_path: Path, topology: Topology, fault: str, outcome: str) -> None:
+    with Stage(topology, tmp_path) as stage:
+        stage.build(imitated=not topology.is_cluster, mail_test="mailtest@contoso.example")
+        first, second = reversed(HOSTS) if topology.is_cluster else HOSTS
+        stage.fault(stage.hosts[first], fault, "stay" if fault == "mail" else "fail")
+        assert (stage.run().outcome, stage.installations) == ("stopped", [first])
+
+        def kill_when_out(kill: Callable[[], None]) -> None:
+            if stage.witness.state(second) != "in_service" and not stage.in_pool()[1:]:
+                kill()
+
+        # Parallel lanes give this order by chance.
+        state_file = f"{stage.hosts[first].system_root}\\mailops\\roll\\unwell.json"
+        files = stage.hosts[first].files
+        failure = files.read(state_file)
+        files.delete(state_file)
+        assert stage.run(between=kill_when_out, extra={"mailops_exchange_mail_failure": "continue"}).killed
+        files.write(state_file, failure)
+
+        assert (stage.run().outcome, stage.installations) == (outcome, [first])
+        assert stage.witness.state(second) == "in_service"
+        assert not topology.is_cluster or stage.group.owner == first.upper()
+        stage.repair()
+        assert (stage.run().outcome, stage.installations) == ("done", [first, second])
+
+
+def test_a_failed_store_counts_until_the_directory_lacks_it(tmp_path: Path) -> None:
+    with Stage(SINGLE, tmp_path) as stage:
+        stage.build(names=("ex1",))
+        stage.fault(stage.hosts["ex1"], "mount Public Folder Store")
+        run = stage.run()
+        assert (run.outcome, run.record["no_mail"]) == ("stopped", {})
+        wait(stage.lab, TEN_WEEKS)
+        assert stage.run("verify").outcome != "done"
+        entries = stage.world.directory_model.entries
+        entries[:] = [entry for entry in entries if not entry["dn"].startswith("CN=Public Folder Store")]
+        assert stage.run("verify").outcome == "done"
+
+
+@pytest.mark.parametrize(("topology", "without_mail"), [(SINGLE, "ex1"), (CLUSTER, "mail/EVS1")], ids=str)
+def test_a_store_that_does_not_mount_at_startup_counts_until_it_is_mounted(
+    tmp_path: Path, topology: Topology, without_mail: str
+) -> None:
+    with Stage(topology, tmp_path) as stage:
+        stage.build()
+        store = (stage.group if topology.is_cluster else stage.hosts["ex1"]).databases[0]
+        (entry,) = [each for each in stage.world.directory_model.entries if each["dn"].startswith(f"CN={store.name},")]
+        entry["attributes"]["msExchEDBOffline"] = ["TRUE"]
+        stage.world.stores.mounted_by_hand.add(store)
+        for outcome in ("stopped", "refused"):
+            run = stage.run()
+            assert (run.outcome, list(run.record["no_mail"])) == (outcome, [without_mail])
+            assert "Do not mount this store at start-up" in last_lines(run)
+            # Clearing the box does not mount it.
+            entry["attributes"]["msExchEDBOffline"] = ["FALSE"]
+            stage.world.stores.mounted_by_hand.clear()
+        stage.repair()
+        assert (stage.run().outcome, stage.run("verify").outcome) == ("done", "done")
