@@ -39,7 +39,8 @@ def _module_lines() -> Iterator[str]:
     yield "| Module | Purpose | |"
     yield "|---|---|---|"
     for page in sorted(ROOT.glob("plugins/modules/*.py")):
-        yield f"| [`{page.stem}`](modules/{page.name}) | {_short_description(page)} | [code](action/{page.name}) |"
+        links = f"[code](action/{page.name}), [tests](../tests/unit/modules/test_{page.name})"
+        yield f"| [`{page.stem}`](modules/{page.name}) | {_short_description(page)} | {links} |"
 
 
 def indexes() -> dict[Path, str]:

@@ -1,7 +1,7 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A member leaves its availability group and returns unchanged, and databases are moved where they should."""
+"""A member leaves its availability group and returns unchanged."""
 
 from __future__ import annotations
 
@@ -11,7 +11,6 @@ import pytest
 
 from ansible_collections.mailops.exchange.lab.powershell.organization import Queue
 from ansible_collections.mailops.exchange.plugins.action import (
-    dag_hold,
     database_move,
     server_check,
     server_maintenance,
@@ -25,44 +24,6 @@ from ansible_collections.mailops.exchange.tests.lab.actions.three_members import
 )
 
 pytestmark = pytest.mark.ci
-
-
-def test_a_group_is_read_by_a_handful_of_cmdlets() -> None:
-    with estate(every=60) as lab:
-        found = group(lab)
-        calls = [entry["call"] for entry in lab.world.journal.entries if entry["channel"] == "shell"]
-    assert len(calls) == 5 + 3, calls
-    assert found["manager"] == "EX1" and found["moves_home_every"] == 3600
-    assert found["members"]["EX2"] == {
-        "up": True,
-        "node": "up",
-        "site": "Default-First-Site-Name",
-        "fqdn": "ex2.contoso.example",
-        "policy": "Unrestricted",
-        "move_now": False,
-        "max_active": None,
-        "max_preferred": None,
-        "held": {},
-        "dead": False,
-    }
-    assert found["databases"]["DB04"] == {
-        "active": "EX3",
-        "mounted": True,
-        "recovery": False,
-        "copies": {
-            "EX3": {**COPY, "preference": 1, "status": "Mounted"},
-            "EX1": {**COPY, "preference": 2, "status": "Healthy"},
-        },
-    }
-
-
-def test_each_copy_has_its_own_preference_on_exchange_2016() -> None:
-    with estate(product="2016") as lab:
-        copies = group(lab)["databases"]["DB03"]["copies"]
-    assert {member: copy["preference"] for member, copy in copies.items()} == {"EX2": 1, "EX3": 2, "EX1": 3}
-
-
-COPY = {"copy_queue": 0, "replay_queue": 0, "activation_suspended": False, "lag": 0.0, "index": "NotApplicable"}
 
 
 def test_a_member_leaves_and_comes_back_as_it_was() -> None:
@@ -225,93 +186,6 @@ def test_a_content_index_that_stays_failed_is_reported_with_a_remedy(state: str)
         lab.world.clock.after(600, lambda: setattr(copies["DB03"], "broken_index", ""))
         back = perform(lab, server_maintenance, state="left")
         assert not back["failed"] and not copies["DB03"].broken_index, back
-
-
-def test_databases_move_where_they_are_named() -> None:
-    wanted = [{"database": "db01", "to": "ex2"}, {"database": "DB03", "to": "EX2"}, {"database": "DB02", "to": "EX3"}]
-    with estate() as lab:
-        would = perform(lab, database_move, moves=wanted, check=True)
-        assert (would["changed"], active(lab)["DB01"]) == (True, "EX1"), would
-        done = perform(lab, database_move, moves=wanted)
-        assert (done["failed"], done["msg"]) == (False, "2 databases switched over."), done
-        assert [row["changed"] for row in done["steps"]] == [True, False, True]
-        assert active(lab) == {"DB01": "EX2", "DB02": "EX3", "DB03": "EX2", "DB04": "EX3"}
-        assert not perform(lab, database_move, moves=wanted)["changed"]
-
-
-def test_a_database_dismounted_after_planning_is_not_switched_over() -> None:
-    old = "Chief's old mail"
-    steps = [
-        {
-            "step": "move_database",
-            "object": name,
-            "node": "EX2",
-            "host": "ex1",
-            "before": {},
-            "after": {"active": "EX2"},
-        }
-        for name in (old, "DB01")
-    ]
-    with estate(databases={**DATABASES, old: {"mounted": False}}) as lab:
-        done = perform(lab, database_move, steps=steps)
-        assert (done["failed"], [row["changed"] for row in done["steps"]]) == (False, [False, True]), done
-        assert active(lab)[old] == "EX1" and active(lab)["DB01"] == "EX2"
-
-
-@pytest.mark.parametrize(("step", "due"), [("move_database", False), ("move_database_home", True)])
-def test_only_a_database_that_does_not_fail_back_gets_a_follow_up_task(step: str, *, due: bool) -> None:
-    away = {"step": step, "object": "DB03", "node": "EX1", "host": "ex2", "before": {}, "after": {"active": "EX1"}}
-    with estate() as lab:
-        (organization,) = lab.organizations.values()
-        next(each for each in organization.databases if each.name == "DB03").copy_on("ex1").lasting = "Suspended"
-        done = perform(lab, database_move, steps=[away])
-        assert not done["failed"] and bool(done["due"]) is due, done
-
-
-def test_the_dag_state_file_lists_only_databases_in_use() -> None:
-    with estate(databases={"DB01": {}, "OLD02": {"mounted": False}, "RDB": {"recovery": True}}) as lab:
-        held = perform(lab, dag_hold, dag="dag1")
-        assert held["after"]["databases"] == {"DB01": "EX1"}, held
-        assert not perform(lab, dag_hold, dag="DAG1")["failed"]
-
-
-@pytest.mark.parametrize(
-    ("do", "times", "said"),
-    [("fail", 1, ""), ("fail", 2, "could not be mounted"), ("suppressed", 1, "moved too often recently")],
-)
-def test_a_move_that_is_refused_is_explained(do: str, times: int, said: str) -> None:
-    moves = [{"database": name, "to": "EX2"} for name in ("DB01", "DB02")]
-    with estate([{"dag": "DAG1", "on": "move DB01", "do": do, "times": times}]) as lab:
-        done = perform(lab, database_move, moves=moves)
-        assert done["failed"] is bool(said) and said in done["msg"] and bool(done.get("remedy")) is bool(said), done
-        assert active(lab)["DB02"] == ("EX1" if said else "EX2"), "nothing moves after a failure"
-
-
-def test_an_unknown_database_is_named_in_the_error() -> None:
-    with estate() as lab:
-        for database, to in (("DB99", "EX2"), ("DB04", "EX2")):
-            done = perform(lab, database_move, moves=[{"database": database, "to": to}])
-            assert done["failed"] and database in done["msg"] and done["remedy"], done
-
-
-def test_the_group_rests_and_does_as_before_again() -> None:
-    with estate(every=60) as lab:
-        assert perform(lab, dag_hold, dag="DAG1", check=True)["changed"]
-        assert group(lab)["moves_home_every"] == 3600
-        for host in ("ex1", "ex2"):
-            # The second member gets what the first one has recorded, because automatic moves are off by now.
-            noted = {} if host == "ex1" else {"moves_home_every": 3600.0, "databases": {"DB01": "EX1"}}
-            held = perform(lab, dag_hold, dag="DAG1", host=host, **noted)
-            assert (held["failed"], held["changed"], held["before"]) == (False, True, {"databases": None}), held
-            assert (held["after"]["databases"]["DB01"], held["after"]["moves_home_every"]) == ("EX1", 3600.0)
-        assert group(lab)["moves_home_every"] is None
-        assert not perform(lab, dag_hold, dag="DAG1")["changed"]
-
-        kept = perform(lab, dag_hold, dag="DAG1", state="released", keep_note=True)
-        assert kept["after"]["dag"] == "DAG1" and group(lab)["moves_home_every"] == 3600
-        for host in ("ex1", "ex2"):
-            assert perform(lab, dag_hold, dag="DAG1", host=host, state="released")["after"] == {"databases": None}
-        assert group(lab)["moves_home_every"] == 3600
 
 
 @pytest.mark.parametrize(("times", "leaves"), [(3, True), (99, False)])

@@ -17,7 +17,6 @@ from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.directory.forest import Forest
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.directory_preparation import (
-    clear,
     prepare,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import SteppedClock
@@ -112,16 +111,6 @@ def test_what_is_known_of_the_forest(site: Site) -> None:
         ("dc1.contoso.example", BEFORE),
         ("dc2.contoso.example", BEFORE),
     ]
-
-
-@pytest.mark.parametrize("method", ["run", "person"])
-def test_it_is_prepared_once(site: Site, method: str) -> None:
-    first, again = (site.prepare(method=method) for unused in range(2))
-    assert first == {"changed": True, "before": BEFORE, "after": AFTER, "problems": []}
-    assert again == {"changed": False, "before": AFTER, "after": AFTER, "problems": []}
-    assert site.preparations == 1
-    with site.session() as session:
-        assert clear(session) is False, "nothing of the job is left"
 
 
 @pytest.mark.parametrize("calls", [18, 21, 27, 30])

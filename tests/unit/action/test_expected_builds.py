@@ -24,6 +24,7 @@ def world():
     return world_of(CLUSTER)
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize("build", [*SP1, *OTHERS], ids=repr)
 def test_every_module_reads_a_build_alike(world, build) -> None:
     server = on(LabSession(world, "mbx1"), exchange_info.ActionModule, {"expect": {"build": build}})
@@ -31,20 +32,6 @@ def test_every_module_reads_a_build_alike(world, build) -> None:
     group = on(LabSession(world, "n1"), cluster_info.ActionModule, {"expect": expect})
     in_directory = is_at_version({"product": "2003", "service_pack": 1, "build": 7226, "full_build": None}, build)
     assert [not server["failed"], not group["failed"], in_directory] == [build in SP1] * 3
-
-
-@pytest.mark.parametrize(
-    ("expect", "message"),
-    [
-        ({"build": "Version 6.5 (Build 7226.6: Service Pack 1)"}, "This is as expected."),
-        ({"hotfixes": ["kb831464", "Q831464", 831464]}, "This is as expected."),
-        ({"hotfixes": ["kb912442"]}, "hotfix KB912442 is missing"),
-        ({"build": 7226.7}, "but build 7226.7 or later is expected"),
-        ({"build": "SP1"}, "expect.build is 'SP1', which is no build"),
-    ],
-)
-def test_other_expectations(world, expect, message) -> None:
-    assert message in on(LabSession(world, "mbx1"), exchange_info.ActionModule, {"expect": expect})["msg"]
 
 
 @pytest.mark.parametrize(

@@ -6,22 +6,17 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from pathlib import Path
 from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.lab.estate.loader import complete
-from ansible_collections.mailops.exchange.lab.rehearsal.inventory import AUTHORITY, write_files
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
-from ansible_collections.mailops.exchange.plugins.action import directory_preparation
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.directory_preparation import prepare
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.install import install
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files import lock_file
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Refused
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.jobs import Job
-from ansible_collections.mailops.exchange.tests.unit.action.runner import run
 from ansible_collections.mailops.exchange.tests.unit.action.small_estates import lab_of, session_to, unchanged
 
 SECURITY, CUMULATIVE = "exchange2019-cu15-kb5128896", "exchange2019-cu15"
@@ -75,28 +70,6 @@ def test_active_directory_is_not_prepared_beside_a_running_setup(lab: Lab, progr
         pytest.raises(Refused, match=f"not started: {program} is running"),
     ):
         prepare(session, load()[CUMULATIVE], lambda: numbers, account=ACCOUNT, password=lab.password("exsetup"))
-
-
-def test_active_directory_does_not_count_as_prepared_without_a_domain_controller(lab: Lab) -> None:
-    with unchanged(lab.world):
-        result = run(directory_preparation.ActionModule, {"update": CUMULATIVE}, session_to(lab))
-    assert result["failed"] and "cannot be checked without a domain controller" in result["msg"], result
-
-
-def test_active_directory_does_not_count_as_prepared_if_its_numbers_are_hidden(tmp_path: Path) -> None:
-    hidden = {"host": "dc1", "on": "answer ldap rangeUpper", "do": "missing", "times": 99}
-    with Lab(complete({"speed": 0, "hosts": {"ex1": {"product": "2019"}}}), [hidden]) as lab:
-        write_files(lab, tmp_path)
-        directory = {
-            "uri": f"ldaps://{lab.controller_address}:{lab.ldaps_port}",
-            "user": "exadmin@contoso.example",
-            "password": lab.password("exadmin"),
-            "ca_file": str(tmp_path / AUTHORITY),
-        }
-        with unchanged(lab.world):
-            options = {"update": CUMULATIVE, "directory": directory}
-            result = run(directory_preparation.ActionModule, options, session_to(lab))
-    assert result["failed"] and "preparation cannot be checked: " in result["msg"], result
 
 
 def test_a_running_job_is_neither_started_again_nor_removed(lab: Lab) -> None:

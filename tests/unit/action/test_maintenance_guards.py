@@ -1,7 +1,7 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The last checks before a server enters or leaves maintenance mode, or a database is moved.
+"""The last checks before a server enters or leaves maintenance mode.
 
 They count if something changes after the preflight checks, and if a playbook uses the modules alone.
 """
@@ -16,17 +16,12 @@ import pytest
 from ansible_collections.mailops.exchange.lab.powershell.copies import Database
 from ansible_collections.mailops.exchange.lab.powershell.organization import Server
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
-from ansible_collections.mailops.exchange.plugins.action import dag_hold, database_move, server_maintenance
+from ansible_collections.mailops.exchange.plugins.action import server_maintenance
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance import dag_member
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files.server_record import (
-    DAG_LAYOUT,
-    write_entries,
-)
 from ansible_collections.mailops.exchange.tests.unit.action.small_estates import (
     dag,
     lab_of,
     perform,
-    session_to,
     unchanged,
 )
 
@@ -36,10 +31,10 @@ SINGLE = {"ex1": {"product": "2019"}}
 DRAINING = {"HubTransport": {"Maintenance": "Draining"}}
 
 
-def refused(lab: Lab, action: Any, message: str, **options: Any) -> None:
-    """Check that an action fails with this message, and changes nothing."""
+def refused(lab: Lab, message: str, **options: Any) -> None:
+    """Check that server_maintenance fails with this message, and changes nothing."""
     with unchanged(lab.world):
-        result = perform(lab, action, **options)
+        result = perform(lab, server_maintenance, **options)
     assert result["failed"] and message in result["msg"], result
     assert not result["changed"]
 
@@ -76,7 +71,7 @@ def after_the_check(monkeypatch: pytest.MonkeyPatch, lab: Lab, event: Callable[[
 @pytest.mark.parametrize("state", ["entered", "left"])
 def test_maintenance_mode_of_somebody_else_is_left_alone(state: str) -> None:
     with lab_of(hosts={"ex1": {"product": "2019", "components": DRAINING}}) as lab:
-        refused(lab, server_maintenance, "but this collection did not put it", state=state)
+        refused(lab, "but this collection did not put it", state=state)
 
 
 @pytest.mark.parametrize("state", ["entered", "left"])
@@ -84,7 +79,7 @@ def test_an_edge_server_that_somebody_else_has_paused_is_left_alone(state: str) 
     with lab_of(hosts={**SINGLE, "edge1": {"product": "2019", "role": "edge"}}) as lab:
         with lab.world.clock.lock:
             lab.world.hosts["edge1"].service_manager.set_at_once("MSExchangeTransport", "paused", "command")
-        refused(lab, server_maintenance, "is paused, but not by this collection", host="edge1", state=state)
+        refused(lab, "is paused, but not by this collection", host="edge1", state=state)
 
 
 @pytest.mark.parametrize(
@@ -99,7 +94,7 @@ def test_an_edge_server_that_somebody_else_has_paused_is_left_alone(state: str) 
 )
 def test_a_server_with_unknown_component_states_stays_in_service(fault: dict[str, Any], message: str) -> None:
     with lab_of({"host": "ex1", **fault}, hosts=SINGLE) as lab:
-        refused(lab, server_maintenance, message, state="entered")
+        refused(lab, message, state="entered")
 
 
 @pytest.mark.parametrize("program", ["ExSetup.exe", "ExSetupUI.exe", "wusa.exe"])
@@ -110,7 +105,7 @@ def test_services_that_a_running_installer_has_disabled_stay_disabled(program: s
             host.service_manager.set_at_once("MSExchangeDelivery", "stopped", "installer")
             host.service_manager.configure("MSExchangeDelivery", "disabled")
             host.spawn(program, "SYSTEM")
-        refused(lab, server_maintenance, f"{program} is running on ", state="left")
+        refused(lab, f"{program} is running on ", state="left")
 
 
 def test_the_snap_in_is_not_used_beside_another_server() -> None:
@@ -126,13 +121,13 @@ def test_the_snap_in_is_not_used_beside_another_server() -> None:
 
 def test_a_member_stays_while_another_one_is_in_maintenance_mode() -> None:
     with lab_of(**dag(3, components=DRAINING)) as lab:
-        refused(lab, server_maintenance, "EX2 in DAG1 cannot enter maintenance mode now", host="ex2", state="entered")
+        refused(lab, "EX2 in DAG1 cannot enter maintenance mode now", host="ex2", state="entered")
 
 
 def test_a_member_with_the_last_healthy_copy_stays() -> None:
     with lab_of(**dag()) as lab:
         database(lab).copy_on("ex2").lasting = "Failed"
-        refused(lab, server_maintenance, "EX1 in DAG1 cannot enter maintenance mode now", state="entered")
+        refused(lab, "EX1 in DAG1 cannot enter maintenance mode now", state="entered")
 
 
 @pytest.mark.parametrize(
@@ -147,7 +142,7 @@ def test_a_member_with_the_last_healthy_copy_stays() -> None:
 )
 def test_a_member_stays_if_exchange_hides_a_part_of_its_dag(fault: dict[str, Any], message: str) -> None:
     with lab_of(fault, **dag()) as lab:
-        refused(lab, server_maintenance, message, state="entered")
+        refused(lab, message, state="entered")
 
 
 def test_the_second_of_two_members_that_leave_at_once_stays(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -205,25 +200,3 @@ def test_a_primary_active_manager_without_a_successor_is_not_taken_offline(monke
         result = perform(lab, server_maintenance, state="entered")
         assert result["failed"] and "no other member of DAG1 can become" in result["msg"], result
         assert (cluster.core_owner.name, server(lab).offline) == ("ex1", False)
-
-
-def test_a_dag_is_not_held_by_a_member_with_the_state_file_of_another_one() -> None:
-    with lab_of(**dag()) as lab:
-        with session_to(lab) as session:
-            write_entries(session, {DAG_LAYOUT: {"dag": "OLD", "databases": {}, "moves_home_every": 3600}})
-        refused(lab, dag_hold, "belongs to DAG OLD", dag="DAG1")
-
-
-@pytest.mark.parametrize(
-    ("name", "to", "message"),
-    [
-        ("DB09", "ex2", "there is no database DB09"),
-        ("DB01", "ex9", "EX9 has no copy of DB01"),
-        ("DB01", "ex2", "DB01 was not switched over: its copy on EX2 is Failed"),
-    ],
-)
-def test_a_database_moves_to_a_healthy_copy_only(name: str, to: str, message: str) -> None:
-    with lab_of(**dag()) as lab:
-        database(lab).copy_on("ex2").lasting = "Failed"
-        refused(lab, database_move, message, moves=[{"database": name, "to": to}], timeout=10)
-        assert "Move-ActiveMailboxDatabase" not in str(lab.world.journal.entries)

@@ -10,18 +10,18 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.action.cluster_group import ActionModule
-from ansible_collections.mailops.exchange.tests.unit.action.runner import run
-from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import CLUSTER, LabSession, world_of
+from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabSession
+from ansible_collections.mailops.exchange.tests.unit.modules.servers import cluster_commands, node_session, run_task
 
 
 @pytest.fixture
 def node() -> LabSession:
     """Return the node N1 of an Exchange 2003 cluster. It has the quorum and the virtual server EVS1."""
-    return LabSession(world_of(CLUSTER), "n1")
+    return node_session("n1")
 
 
 def cluster_group(node: LabSession, /, *, check_mode: bool = False, **options: Any) -> dict[str, Any]:
-    return run(ActionModule, options, node, check=check_mode)
+    return run_task(node, ActionModule, options, check_mode)
 
 
 def evs1(node: LabSession) -> dict[str, str]:
@@ -30,15 +30,10 @@ def evs1(node: LabSession) -> dict[str, str]:
     return {"owner": group.owner, "state": group.state}
 
 
-def commands(node: LabSession) -> list[str]:
-    """Return the commands that have changed the cluster, without their timeouts."""
-    return [line.partition(" /wait:")[0] for line in node.changes]
-
-
 def test_move(node: LabSession) -> None:
     result = cluster_group(node, name="EVS1", node="N2")
 
-    assert commands(node) == ['cluster group "EVS1" /moveto:"N2"']
+    assert cluster_commands(node) == ['cluster group "EVS1" /moveto:"N2"']
     assert result["changed"]
     assert result["before"] == {"owner": "N1", "state": "online"}
     assert result["after"] == evs1(node) == {"owner": "N2", "state": "online"}
@@ -57,7 +52,7 @@ def test_online(node: LabSession) -> None:
 
     result = cluster_group(node, name="EVS1", state="online")
 
-    assert commands(node)[-1] == 'cluster group "EVS1" /on'
+    assert cluster_commands(node)[-1] == 'cluster group "EVS1" /on'
     assert result["changed"]
     assert evs1(node) == {"owner": "N1", "state": "online"}
 
@@ -65,13 +60,13 @@ def test_online(node: LabSession) -> None:
 @pytest.mark.parametrize("options", [{"node": "N2"}, {"state": "offline"}, {"state": "online"}], ids=str)
 def test_a_second_run_changes_nothing(node: LabSession, options: dict[str, str]) -> None:
     cluster_group(node, name="EVS1", **options)
-    first_commands = commands(node)
+    first_commands = cluster_commands(node)
 
     result = cluster_group(node, name="EVS1", **options)
 
     assert not result["failed"]
     assert not result["changed"]
-    assert commands(node) == first_commands
+    assert cluster_commands(node) == first_commands
 
 
 @pytest.mark.parametrize("options", [{"node": "N2"}, {"node": "n2.contoso.example"}, {"state": "offline"}], ids=str)
@@ -79,7 +74,7 @@ def test_check_mode_predicts_the_change(node: LabSession, options: dict[str, str
     predicted = cluster_group(node, name="EVS1", **options, check_mode=True)
 
     assert predicted["changed"]
-    assert commands(node) == []
+    assert cluster_commands(node) == []
     cluster_group(node, name="EVS1", **options)
     assert predicted["after"] == evs1(node)
 
@@ -99,7 +94,7 @@ def test_refused_before_any_change(node: LabSession, options: dict[str, str], me
 
     assert result["failed"]
     assert message in result["msg"]
-    assert commands(node) == []
+    assert cluster_commands(node) == []
 
 
 def test_the_timeout_ends_the_wait(node: LabSession) -> None:
@@ -110,7 +105,7 @@ def test_the_timeout_ends_the_wait(node: LabSession) -> None:
 
 
 def test_event_1025_is_explained() -> None:
-    node = LabSession(world_of(CLUSTER), "n2")
+    node = node_session("n2")
     node.world.hosts["n2"].reinstall_needed = True
 
     result = cluster_group(node, name="EVS1", node="N2")

@@ -5,39 +5,214 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+import json
 from pathlib import Path
 from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
-from ansible_collections.mailops.exchange.plugins.action import (
-    update_install,
-)
-from ansible_collections.mailops.exchange.tests.unit.action.runner import run
-from ansible_collections.mailops.exchange.tests.unit.modules.servers import changes
-from ansible_collections.mailops.exchange.tests.unit.up_to_2003.exchange.support55 import (
-    FULL,
-    SP4,
+from ansible_collections.mailops.exchange.plugins.action import exchange_info
+from ansible_collections.mailops.exchange.plugins.action.update_install import ActionModule
+from ansible_collections.mailops.exchange.tests.unit.action.runner import on
+from ansible_collections.mailops.exchange.tests.unit.action.small_estates import (
     lab_of,
-    opened,
 )
+from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabSession
+from ansible_collections.mailops.exchange.tests.unit.modules.servers import (
+    SP1,
+    SP2,
+    node_session,
+    run_task,
+    server_session,
+    setup_account,
+    site_catalogue,
+)
+from ansible_collections.mailops.exchange.tests.unit.up_to_2003.exchange.support55 import opened
 
-pytestmark = pytest.mark.ci
+SERVICE_PACK = "exchange2003-sp2"
+HOTFIX = "exchange2003-kb912442"
+PACKAGE = r"C:\Exchange2003-KB912442-x86-ENU.exe"
+FIXED = {**SP2, "hotfixes": ["KB831464", "KB912442"]}
 
 
 @pytest.fixture
-def lab(tmp_path: Path) -> Iterator[Lab]:
-    with lab_of(tmp_path, FULL) as running:
-        yield running
+def server() -> LabSession:
+    """Return a server with Exchange 2003 SP2, and the package of a hotfix on its disk."""
+    session = server_session(HOTFIX, service_pack=2, setup={"minutes": 1, "exit_code": 0})
+    session.world.packages.place(session.world.hosts["mbx1"].files.volumes["C:"])
+    return session
+
+
+def update_install(server: LabSession, /, *, check_mode: bool = False, **options: Any) -> dict[str, Any]:
+    return run_task(server, ActionModule, options, check_mode)
+
+
+def install_hotfix(server: LabSession, /, **options: Any) -> dict[str, Any]:
+    task = {"update": HOTFIX, "source": PACKAGE, "verify": "size", **setup_account(server.world)}
+    return update_install(server, **task | options)
+
+
+def has_hotfix(server: LabSession) -> bool:
+    return "KB912442" in server.world.hosts["mbx1"].hotfixes
+
+
+def commands(server: LabSession) -> str:
+    """Return the commands that have changed the server, without the escapes of cmd.exe."""
+    return "\n".join(server.changes).replace("^", "")
+
+
+def test_a_hotfix_is_installed_by_a_scheduled_task(server: LabSession) -> None:
+    result = install_hotfix(server)
+
+    assert r'\Exchange2003-KB912442-x86-ENU.exe" /quiet /norestart' in commands(server)
+    assert "schtasks /run" in commands(server)
+    assert has_hotfix(server)
+    assert (result["failed"], result["changed"], result["before"], result["after"]) == (False, True, SP2, FIXED)
+    assert (result["method"], result["exit_code"], result["restart_required"]) == ("command", 0, False)
+    assert setup_account(server.world)["password"] not in json.dumps(result)
+
+
+def test_a_service_pack_is_installed_by_an_operator() -> None:
+    server = server_session(setup={"minutes": 1})
+
+    result = update_install(server, update=SERVICE_PACK, source=r"\\dc1\updates\E3SP2ENG.EXE")
+
+    assert "E3SP2ENG.EXE" in commands(server), "the note on the server names the package"
+    assert "schtasks" not in commands(server)
+    assert server.world.hosts["mbx1"].service_pack == result["exchange"]["service_pack"] == 2
+    assert (result["method"], result["changed"], result["before"], result["after"]) == ("operator", True, SP1, SP2)
+
+
+def test_the_command_of_the_task_wins(server: LabSession) -> None:
+    result = install_hotfix(server, command="cmd /c exit 1603")
+
+    assert not has_hotfix(server)
+    assert (result["failed"], result["exit_code"], result["after"]) == (True, 1603, SP2)
+
+
+def test_a_restart_is_reported_and_left_to_the_next_task(server: LabSession) -> None:
+    server.world.hosts["mbx1"].setup["exit_code"] = 3010
+    boot_time = server.boot_time()
+
+    result = install_hotfix(server)
+
+    assert (result["failed"], result["exit_code"], result["restart_required"]) == (False, 3010, True)
+    assert result["boot_time"] == server.boot_time() == boot_time
+
+
+def test_a_second_run_changes_nothing_and_the_job_is_cleared_once(server: LabSession) -> None:
+    install_hotfix(server)
+
+    for check_mode in (True, False):
+        result = install_hotfix(server, check_mode=check_mode)
+        assert (result["failed"], result["changed"]) == (False, False)
+    assert commands(server).count("schtasks /run") == 1
+
+    assert install_hotfix(server, state="cleared")["before"] == {"phase": "finished"}
+    assert not install_hotfix(server, state="cleared")["changed"]
+
+
+def test_a_rerun_after_the_timeout_waits_for_the_same_installer(server: LabSession) -> None:
+    assert install_hotfix(server, timeout=10)["failed"]
+
+    assert not install_hotfix(server)["failed"]
+    assert has_hotfix(server)
+    assert commands(server).count("schtasks /run") == 1
+
+
+def test_a_hotfix_that_has_met_a_file_in_use_does_not_count(server: LabSession) -> None:
+    server.world.faults.load([{"host": "mbx1", "on": "install", "do": "file_in_use", "file": "store.exe"}])
+
+    result = install_hotfix(server)
+
+    assert (result["failed"], result["changed"]) == (True, True)
+    problem = next(problem for problem in result["problems"] if "store.exe" in problem["what"])
+    assert problem["host"] == "mbx1"
+    assert problem["remedy"] in result["remedy"]
+
+    # The installer may have written its registry key all the same.
+    server.world.hosts["mbx1"].hotfixes.append("KB912442")
+    exchange = run_task(server, exchange_info.ActionModule, {"updates": [HOTFIX]})["exchange"]
+    assert (exchange["hotfixes"], exchange["unproven_hotfixes"]) == (["KB831464"], ["KB912442"])
+
+
+def test_check_mode_predicts_a_hotfix(server: LabSession) -> None:
+    result = install_hotfix(server, check_mode=True)
+
+    assert (result["changed"], result["before"], result["after"]) == (True, SP2, FIXED)
+    assert server.changes == []
+
+
+def test_check_mode_predicts_a_service_pack() -> None:
+    server = server_session()
+
+    result = update_install(server, update=SERVICE_PACK, check_mode=True)
+
+    assert (result["changed"], result["before"], result["after"]) == (True, SP1, SP2)
+    assert result["restart_required"] is None
+    assert server.changes == []
+
+
+@pytest.mark.parametrize(("rule", "predicted"), [("asked", None), ("always", True), ("never", False)])
+def test_check_mode_knows_a_restart_only_from_the_catalogue(
+    server: LabSession, tmp_path: Path, rule: str, predicted: bool | None
+) -> None:
+    step = {"step": "install_update", "before": SP1, "after": SP2}
+    catalogue = site_catalogue(tmp_path, SERVICE_PACK, restart=rule)
+
+    result = update_install(server, update=SERVICE_PACK, catalogue=catalogue, step=step, check_mode=True)
+
+    assert (result["changed"], result["restart_required"]) == (True, predicted)
+
+
+@pytest.mark.ci
+def test_the_level_of_small_business_server_includes_windows_and_the_suite() -> None:
+    mbx1 = {"os": "2000", "edition": "small_business", "service_pack": 1, "os_service_pack": 2, "suite_service_pack": 0}
+    with lab_of(update="sbs2000-sp1", hosts={"mbx1": mbx1}) as lab:
+        result = on(opened(lab), ActionModule, {"update": "sbs2000-sp1"}, check=True)
+
+    assert (result["before"]["windows_service_pack"], result["before"]["suite_service_pack"]) == (2, 0)
+    assert result["after"] == {
+        "service_pack": 3,
+        "build": 6249,
+        "hotfixes": [],
+        "windows_service_pack": 3,
+        "suite_service_pack": 1,
+    }
 
 
 @pytest.mark.parametrize(
-    ("peer", "said"),
-    [({"installing": []}, "peers[0] lacks the key node"), ({"node": "N2", "cluster": "up"}, "peers[0].cluster is a")],
+    ("options", "message"),
+    [
+        ({"command": "{packages} /q"}, "packages"),
+        ({"source": r"C:\missing.exe"}, "is not on the host"),
+        ({"update": "exchange2000-sp3"}, "is not for mbx1"),
+        ({"peers": [{"installing": []}]}, "peers[0] lacks the key node"),
+        ({"peers": [{"node": "N2", "cluster": "up"}]}, "peers[0].cluster is a"),
+    ],
 )
-def test_a_report_of_another_node_in_a_wrong_form_starts_nothing(lab: Lab, peer: dict[str, Any], said: str) -> None:
-    result = run(update_install.ActionModule, {"update": SP4, "peers": [peer]}, opened(lab))
-    assert result["failed"] and said in result["msg"]
-    assert not result["changed"] and changes(lab.world) == []
+def test_refused_before_any_change(server: LabSession, options: dict[str, Any], message: str) -> None:
+    result = install_hotfix(server, **options)
+
+    assert result["failed"]
+    assert message in result["msg"]
+    assert server.changes == []
+
+
+def test_a_package_with_another_hash_is_not_run(server: LabSession, tmp_path: Path) -> None:
+    result = install_hotfix(
+        server, verify="hash", catalogue=site_catalogue(tmp_path, HOTFIX, package={"sha256": "ab" * 32})
+    )
+
+    assert result["failed"]
+    assert "schtasks /run" not in commands(server)
+
+
+def test_a_node_whose_cluster_service_runs_is_refused() -> None:
+    node = node_session("n2")
+
+    result = update_install(node, update=SERVICE_PACK)
+
+    assert result["failed"]
+    assert "mailops.exchange.cluster_service" in result["remedy"]
+    assert node.changes == []

@@ -5,20 +5,17 @@
 
 from __future__ import annotations
 
-import json
 from datetime import date
 from pathlib import Path
 from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.action.patch_report import ActionModule
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue import load as catalogue
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import read_hosts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.patches.patch_report import metrics, page, table
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.patch_baseline import PatchBaseline
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.patches import Row, describe_verdict, patch_rows
-from ansible_collections.mailops.exchange.tests.unit.action.runner import FakeSession, make
 from ansible_collections.mailops.exchange.tests.unit.updates.reported_servers import AT, report, server
 
 BROKEN = {"MSExchangeIS": {"state": "stopped", "start_type": "disabled"}}
@@ -128,24 +125,6 @@ def test_users_text_stays_text_on_the_page() -> None:
     shown = page(report({"<b>": {"unreachable": "<script>"}}), AT)
     assert "<script>" not in shown
     assert "&lt;script&gt;" in shown
-
-
-def test_the_action_writes_all_of_it(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
-    options = {"hosts": HOSTS, "folder": str(tmp_path / "record"), "metrics": str(tmp_path / "prom" / "exchange.prom")}
-    found = make(ActionModule, options, FakeSession()).run(task_vars={"inventory_hostname": "ex1"})
-    assert (found["failed"], found["changed"]) == (False, False), found["msg"]
-    written = json.loads((tmp_path / "record" / "patches.json").read_text(encoding="utf-8"))
-    assert [row["host"] for row in written["servers"]] == [row["host"] for row in found["servers"]]
-    assert "Exchange SE RTM" in (tmp_path / "record" / "patches.html").read_text(encoding="utf-8")
-    assert "# TYPE" in (tmp_path / "prom" / "exchange.prom").read_text(encoding="utf-8")
-
-
-def test_a_folder_that_cannot_be_written_to_is_named(tmp_path: Path) -> None:
-    (tmp_path / "file").write_text("", encoding="utf-8")
-    options = {"hosts": HOSTS, "folder": str(tmp_path / "file" / "record")}
-    found = make(ActionModule, options, FakeSession()).run(task_vars={"inventory_hostname": "ex1"})
-    assert found["failed"]
-    assert "cannot be written" in found["msg"]
 
 
 def test_a_missing_update_is_listed_by_its_searchable_name() -> None:

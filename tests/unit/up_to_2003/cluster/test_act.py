@@ -130,14 +130,6 @@ def test_a_group_that_is_no_virtual_server_has_no_outage(session: LabSession) ->
     assert move_group(session, "Cluster Group", "N2", 600)["events"] == []
 
 
-def test_a_move_is_refused_before_anything_is_sent(session: LabSession) -> None:
-    with pytest.raises(Refused, match="no node N9"):
-        move_group(session, "EVS1", "N9", 600)
-    with pytest.raises(Refused, match="no group EVS9"):
-        move_group(session, "EVS9", "N2", 600)
-    assert session.changes == []
-
-
 def test_possible_owners_are_kept() -> None:
     changed = estate()
     changed["clusters"]["mail"]["virtual_servers"]["EVS1"]["possible_owners"] = ["n1"]
@@ -155,6 +147,7 @@ def test_a_move_that_fails_on_the_target_is_a_failure() -> None:
     assert [event["event"] for event in caught.value.details["events"]][:1] == ["offline"]
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize("do", ["drop", "refuse"])
 @pytest.mark.parametrize("call", [1, 2, 3, 4])
 def test_a_lost_connection_moves_the_group_exactly_once(do: str, call: int) -> None:
@@ -163,26 +156,6 @@ def test_a_lost_connection_moves_the_group_exactly_once(do: str, call: int) -> N
     assert result["after"] == {"owner": "N2", "state": "online"}
     assert owner(session, "EVS1")[0] in ("N2", "n2")
     assert len(session.changes) == 1
-
-
-def test_offline_but_for_address_name_and_disk_and_online_again(session: LabSession) -> None:
-    result = take_offline(session, "EVS1", timeout=900)
-    assert result["changed"] is True
-    assert result["after"]["state"] == "partially_online"
-    state = read_cluster(session)
-    for resource in state.resources_of("EVS1").values():
-        kept = resource.type in ("IP Address", "Network Name", "Physical Disk")
-        assert resource.state == ("online" if kept else "offline")
-    assert events(result) == ["offline"]
-    assert result["left"] == []
-    assert set(result["taken"]) == {
-        name for name, entry in state.resources_of("EVS1").items() if entry.state == "offline"
-    }
-    assert take_offline(session, "EVS1", timeout=900)["changed"] is False
-    online = bring_online(session, "EVS1", 900)
-    assert online["after"]["state"] == "online"
-    assert events(online) == ["online"]
-    assert bring_online(session, "EVS1", 900)["changed"] is False
 
 
 def test_dependent_resources_go_offline_before_those_that_they_need(session: LabSession) -> None:
@@ -205,23 +178,6 @@ def test_a_group_is_not_taken_offline_if_its_state_cannot_be_verified() -> None:
     with pytest.raises(Refused, match="unknown language"):
         take_offline(session, "EVS1", timeout=900)
     assert owner(session, "EVS1") == ("N2", "online")
-
-
-def test_resources_that_were_offline_before_stay_so(session: LabSession) -> None:
-    state = read_cluster(session)
-    spared = next(n for n, r in state.resources_of("EVS1").items() if "Message Transfer" in r.type)
-    session.run(f'cluster res "{spared}" /off /wait:60', changes=True)
-    result = take_offline(session, "EVS1", timeout=900)
-    assert result["left"] == [spared]
-    after = bring_online(session, "EVS1", 900, leave_offline=result["left"])["after"]
-    assert after["resources"][spared] == "offline"
-    assert {state for name, state in after["resources"].items() if name != spared} == {"online"}
-
-
-def test_the_group_of_the_quorum_resource_is_never_taken_offline(session: LabSession) -> None:
-    with pytest.raises(Refused, match="quorum"):
-        take_offline(session, "Cluster Group", timeout=60)
-    assert session.changes == []
 
 
 def test_a_group_that_fails_to_come_online() -> None:
@@ -264,6 +220,7 @@ def test_an_exit_code_that_nobody_knows_says_nothing_while_something_is_on_its_w
         move_group(session, "EVS1", "N1", 900)
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize("do", ["drop", "refuse"])
 @pytest.mark.parametrize("call", range(2, 9))
 def test_offline_and_online_outlive_a_lost_connection(do: str, call: int) -> None:

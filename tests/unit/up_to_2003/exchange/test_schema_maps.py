@@ -7,30 +7,17 @@
 from __future__ import annotations
 
 import base64
-from collections.abc import Iterator
-from pathlib import Path
-from typing import Any
 
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from ansible_collections.mailops.exchange.lab.estate.loader import complete
-from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
-from ansible_collections.mailops.exchange.plugins.action import adc_schema_maps
-from ansible_collections.mailops.exchange.plugins.action.adc_schema_maps import ActionModule
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.directory.controller import (
-    Directory,
-    DirectoryError,
-)
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Refused
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.directory import schema_maps
-from ansible_collections.mailops.exchange.tests.unit.action.runner import run
 
 ONE, TWO = "msExchServer1SchemaMap", "msExchServer2SchemaMap"
 POLICY = "CN=Default ADC Policy,CN=Active Directory Connections,CN=Microsoft Exchange,CN=Services,CN=Configuration,DC=x"
 MAPS = st.dictionaries(st.sampled_from([ONE, TWO]), st.lists(st.binary(max_size=300), max_size=3), max_size=2)
-STEP = {"step": "export_schema_maps", "host": "mbx1", "object": "mbx1", "before": {}, "after": {}}
 
 
 def parse_ldif(text: str) -> tuple[str, dict[str, list[bytes]]]:
@@ -84,158 +71,3 @@ def test_differences_by_line() -> None:
     assert found == [{"attribute": ONE, "removed": ["b"], "added": ["c"]}]
     assert schema_maps.describe_differences(found) == f"{ONE} (1 lines removed, 1 added)"
     assert schema_maps.differences({ONE: []}, {}) == []
-
-
-# ---- with the lab's directory -------------------------------------------------------------------
-
-
-@pytest.fixture(scope="module")
-def lab() -> Iterator[Lab]:
-    estate = {"speed": 0, "hosts": {"mbx1": None}, "directory_connector": {"host": "mbx1", "custom_maps": True}}
-    with Lab(complete(estate)) as running:
-        yield running
-
-
-@pytest.fixture
-def policy(lab: Lab) -> Iterator[dict[str, Any]]:
-    """Yield the attributes of the policy in the directory, and restore them afterwards."""
-    (entry,) = [each for each in lab.world.directory if each["dn"].startswith("CN=Default ADC Policy")]
-    kept = {name: list(values) for name, values in entry["attributes"].items()}
-    yield entry["attributes"]
-    entry["attributes"].clear()
-    entry["attributes"].update(kept)
-
-
-@pytest.fixture
-def options(lab: Lab, tmp_path: Path) -> dict[str, Any]:
-    """Return the arguments of the action."""
-    authority = tmp_path / "ca.pem"
-    authority.write_text(lab.authority.pem, encoding="ascii")
-    directory = {
-        "uri": f"ldaps://{lab.controller_address}:{lab.ldaps_port}",
-        "user": "exadmin@contoso.example",
-        "password": lab.password("exadmin"),
-        "ca_file": str(authority),
-    }
-    return {"host": "mbx1", "folder": str(tmp_path / "record"), "directory": directory}
-
-
-def act(options: dict[str, Any], state: str, check: bool = False, **more: Any) -> dict[str, Any]:
-    result: dict[str, Any] = run(ActionModule, {**options, "state": state, **more}, check=check, transport="local")
-    return result
-
-
-def test_both_attributes_are_read(lab: Lab, options: dict[str, Any]) -> None:
-    name, maps = schema_maps.read_maps(Directory(**options["directory"]))
-    assert name.startswith("CN=Default ADC Policy,CN=Active Directory Connections,CN=Microsoft Exchange")
-    assert set(maps) == {ONE, TWO} and b"Custom-Employee" in maps[TWO][0]
-
-
-def test_a_missing_policy_is_reported(options: dict[str, Any], monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setitem(schema_maps.policy_data(), "policy", "CN=Nothing,CN=Services")
-    with pytest.raises(DirectoryError, match="CN=Nothing"):
-        schema_maps.read_maps(Directory(**options["directory"]))
-
-
-def test_exported_and_unchanged(options: dict[str, Any], policy: dict[str, Any]) -> None:
-    result = act(options, "exported")
-    assert (result["failed"], result["changed"]) == (False, True)
-    path, back = map(Path, result["files"])
-    assert parse_ldif(back.read_text())[1] == schema_maps.parse_export(path.read_text(), "x")[1]
-    assert act(options, "exported")["changed"] is False
-    compared = act(options, "compared")
-    assert (compared["failed"], compared["differences"], "due" in compared) == (False, [], False)
-
-
-def test_an_export_that_notepad_has_saved_again(options: dict[str, Any], policy: dict[str, Any]) -> None:
-    path = Path(act(options, "exported")["files"][0])
-    path.write_bytes(path.read_text(encoding="utf-8").replace("\n", "\r\n").encode("utf-16"))
-    assert act(options, "compared")["differences"] == []
-
-
-def test_a_difference_becomes_a_follow_up_task_with_a_restore_command(
-    options: dict[str, Any], policy: dict[str, Any]
-) -> None:
-    act(options, "exported")
-    policy[TWO] = [policy[TWO][0].replace("Custom-Employee", "Standard")]
-    compared = act(options, "compared")
-    assert compared["failed"] is False, "whether that is wrong only a person knows"
-    assert [each["attribute"] for each in compared["differences"]] == [TWO]
-    assert "ldapmodify -f" in compared["due"][0] and "connector-maps-mbx1.ldif" in compared["due"][0]
-
-
-def test_an_export_that_others_could_have_written_is_not_recommended(
-    options: dict[str, Any], policy: dict[str, Any], monkeypatch: pytest.MonkeyPatch
-) -> None:
-    path, back = map(Path, act(options, "exported")["files"])
-    kept, before = back.read_text(), policy[ONE]
-    policy[ONE] = ["another"]
-
-    def way() -> str:
-        [due] = act(options, "compared")["due"]
-        return str(due)
-
-    back.write_text(kept.replace("replace: ", "delete: "))
-    assert "ldapmodify" not in way() and f"Review {back} before" in way()
-    back.write_text(kept)
-    assert "ldapmodify" in way()
-    path.chmod(0o666)
-    assert "ldapmodify" not in way()
-    policy[ONE] = before
-    assert "someone else may have written" in act(options, "compared")["msg"]
-    assert act(options, "exported")["changed"] is True, "what others can have written is not safe"
-    policy[ONE] = ["another"]
-    assert "ldapmodify" in way()
-    # In AWX all jobs can write to the folder, mostly as the same user.
-    monkeypatch.setattr(adc_schema_maps, "load_extra_vars", lambda loader: {"awx_job_id": 7})
-    assert "ldapmodify" not in way()
-
-
-def test_an_export_of_earlier_is_kept(options: dict[str, Any], policy: dict[str, Any]) -> None:
-    act(options, "exported")
-    policy[ONE] = ["another"]
-    assert act(options, "exported")["changed"] is True
-    kept = sorted(path.name for path in Path(options["folder"]).glob("connector-maps-mbx1-*"))
-    assert [name.rpartition(".")[2] for name in kept] == ["json", "ldif"]
-
-
-def test_once_the_setup_was_begun_the_first_export_counts(options: dict[str, Any], policy: dict[str, Any]) -> None:
-    act(options, "exported")
-    policy[ONE] = ["another"]
-    assert act(options, "exported", begun=True)["changed"] is False
-    assert [each["attribute"] for each in act(options, "compared")["differences"]] == [ONE]
-
-
-def test_an_export_of_another_person_counts_once_the_setup_was_begun(
-    options: dict[str, Any], policy: dict[str, Any]
-) -> None:
-    Path(act(options, "exported")["files"][0]).chmod(0o666)
-    policy[ONE] = ["another"]
-    assert act(options, "exported", begun=True)["changed"] is False
-    [due] = act(options, "compared")["due"]
-    assert "someone else may have written it" in due and "ldapmodify" not in due
-
-
-def test_a_late_export_is_reported(options: dict[str, Any]) -> None:
-    assert "only after Setup had started" in act(options, "exported", begun=True)["due"][0]
-
-
-def test_check_mode_writes_and_compares_nothing(options: dict[str, Any]) -> None:
-    assert act(options, "exported", check=True, step=STEP)["changed"] is True
-    assert act(options, "compared", check=True, step=STEP)["failed"] is False
-    assert not Path(options["folder"]).exists()
-
-
-def test_a_step_says_the_same_in_a_run_that_goes_on(options: dict[str, Any]) -> None:
-    act(options, "exported")
-    assert act(options, "exported", step=STEP)["changed"] is True
-
-
-def test_a_comparison_without_an_export_fails(options: dict[str, Any]) -> None:
-    result = act(options, "compared")
-    assert result["failed"] is True and "no export" in result["msg"]
-
-
-def test_without_a_directory(options: dict[str, Any]) -> None:
-    result = act({**options, "directory": {}}, "exported")
-    assert result["failed"] is True and "mailops_exchange_connector to leave" in result["remedy"]

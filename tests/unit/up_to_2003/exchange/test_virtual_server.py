@@ -13,8 +13,6 @@ import pytest
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import CommandFailed, Refused, WaitTimeout
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.cluster.operations import (
-    bring_online,
-    move_group,
     take_offline,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.cluster.state_reader import read_cluster
@@ -37,32 +35,10 @@ def run(session: LabSession, **options: Any) -> dict[str, Any]:
     return upgrade(session, "evs1", load()["exchange2003-sp2"], WorldDirectory(session), **given)
 
 
-def test_a_person_upgrades_it() -> None:
-    session = ready({"reacts_after": 60})
-    result = run(session)
-    assert result["changed"] is True
-    assert (result["before"]["service_pack"], result["after"]["service_pack"]) == (1, 2)
-    assert any("Upgrade Exchange Virtual Server" in text for text in session.said)
-    assert any("N1" in text for text in result["instructions"])
-    again = run(session)
-    assert again["changed"] is False
-    assert bring_online(session, "EVS1", 900)["after"]["state"] == "online"
-
-
 def test_a_vendors_disk_stays_online_for_the_upgrade() -> None:
     session = ready({"reacts_after": 60}, disk_type="Vendor Disk")
     assert take_offline(session, "EVS1")["after"]["resources"]["Disk E:"] == "online"
     assert run(session)["after"]["service_pack"] == 2
-
-
-def test_the_sites_tool_upgrades_it() -> None:
-    session = ready()
-    result = run(session, method="command", command=TOOL)
-    assert (result["changed"], result["exit_code"]) == (True, 0)
-    assert result["after"]["build"] == 7638
-    assert any('UpgradeVirtualServer.exe ^"EVS1^"' in line for line in session.lines)
-    assert run(session, method="command", command=TOOL)["changed"] is False
-    assert session.world.referee.violations == []
 
 
 def test_a_manual_upgrade_times_out_without_an_operator() -> None:
@@ -136,13 +112,6 @@ def test_each_precondition() -> None:
     assert any("System Attendant" in entry.what for entry in unmet_preconditions(state, "Cluster Group", "N1", True))
 
 
-def test_a_virtual_server_on_the_other_node_is_refused() -> None:
-    session = ready()
-    move_group(session, "EVS1", "N2", 600)
-    with pytest.raises(Refused, match="it is on N2"):
-        run(session)
-
-
 @pytest.mark.parametrize(
     ("options", "message"),
     [
@@ -178,16 +147,6 @@ def test_a_hotfix_that_says_so_upgrades_it() -> None:
     result = upgrade(session, "EVS1", fix, Later(session), timeout=600)
     assert (result["changed"], result["before"]["build"], result["after"]["build"]) == (True, 7638, 7651)
     assert result["instructions"]
-
-
-def test_no_directory_no_upgrade() -> None:
-    with pytest.raises(Refused, match="without Active Directory"):
-        upgrade(ready(), "EVS1", load()["exchange2003-sp2"], None)
-
-
-def test_a_hotfix_upgrades_nothing() -> None:
-    with pytest.raises(Refused, match="does not require"):
-        upgrade(ready(), "EVS1", load()["exchange2003-kb912442"], None)
 
 
 def test_commands_are_filled_in_for_a_command_file() -> None:

@@ -1,0 +1,117 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The module adc_upgrade, from its options to the Setup of Active Directory Connector in the lab."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+
+from ansible_collections.mailops.exchange.plugins.action.adc_upgrade import ActionModule
+from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.installer.connector_setup import (
+    FOLDER,
+)
+from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabSession
+from ansible_collections.mailops.exchange.tests.unit.modules.servers import (
+    run_task,
+    setup_account,
+)
+from ansible_collections.mailops.exchange.tests.unit.up_to_2003.exchange.connector_lab import (
+    HASHES,
+    OWN,
+    SETUP,
+    make,
+    setups,
+)
+
+pytestmark = pytest.mark.ci
+
+
+@pytest.fixture
+def server() -> LabSession:
+    """Return a server with SP2, whose connector still has SP1."""
+    return LabSession(make(), "mbx1")
+
+
+@pytest.fixture
+def customized() -> LabSession:
+    """Return such a server with the site's own rules in local.map."""
+    return LabSession(make(custom_maps=True), "mbx1")
+
+
+def adc_upgrade(server: LabSession, /, *, check_mode: bool = False, **options: Any) -> dict[str, Any]:
+    task = {"updates": ["exchange2003-sp2"], "command": SETUP, "shipped_maps": HASHES, **setup_account(server.world)}
+    return run_task(server, ActionModule, task | options, check_mode)
+
+
+def test_the_command_upgrades_it(server: LabSession) -> None:
+    result = adc_upgrade(server)
+
+    assert any(r"ADC\I386\setup.exe" in line and "/unattend" in line for line in server.changes)
+    assert setups(server.world) == 1
+    assert server.world.hosts["mbx1"].service_running("MSADC")
+    assert (result["changed"], result["problems"], result["exit_code"]) == (True, [], 0)
+    assert result["connector"]["version"] == "6.5.7638.0"
+
+
+def test_an_operator_upgrades_it(server: LabSession, capsys: pytest.CaptureFixture[str]) -> None:
+    result = adc_upgrade(server, command=None)
+
+    assert r"ADC\I386" in capsys.readouterr().out
+    assert (result["method"], result["exit_code"], result["after"]) == ("operator", None, {"due": False})
+    assert server.read_text(rf"{FOLDER}\WAITING-FOR-OPERATOR.txt") is None
+
+
+def test_a_second_run_changes_nothing_and_the_files_are_cleared_once(server: LabSession) -> None:
+    adc_upgrade(server)
+
+    second = adc_upgrade(server)
+    assert (second["failed"], second["changed"]) == (False, False)
+    assert adc_upgrade(server, state="cleared")["changed"]
+    assert not adc_upgrade(server, state="cleared")["changed"]
+
+    third = adc_upgrade(server)
+    assert (third["changed"], third["connector"]["due"], third["connector"]["begun"]) == (False, False, False)
+    assert setups(server.world) == 1
+
+
+def test_check_mode_predicts_the_upgrade(server: LabSession) -> None:
+    result = adc_upgrade(server, check_mode=True)
+
+    assert (result["changed"], result["before"], result["after"]) == (True, {"due": True}, {"due": False})
+    assert server.changes == []
+
+
+def test_after_a_failed_setup_the_next_run_tries_again(server: LabSession) -> None:
+    result = adc_upgrade(server, command="cmd /c exit 1603")
+
+    assert (result["failed"], result["exit_code"]) == (True, 1603)
+    assert "1603" in result["msg"]
+    assert not adc_upgrade(server)["failed"]
+    assert setups(server.world) == 1
+
+
+def test_customised_maps_go_into_the_setup(customized: LabSession) -> None:
+    assert not adc_upgrade(customized, maps={"local": OWN["local"]})["failed"]
+
+    files = customized.world.hosts["mbx1"].files
+    assert files.read(r"C:\Program Files\MSADC\local.map").startswith(b"Own-Rule")
+    assert not files.read(r"C:\Program Files\MSADC\remote.map").startswith(b"Own-Rule")
+
+
+def test_customised_maps_are_asked_for(customized: LabSession) -> None:
+    result = adc_upgrade(customized)
+
+    assert result["failed"]
+    assert "local.map" in result["msg"] and "mailops_exchange_connector_maps" in result["remedy"]
+    assert customized.changes == []
+
+
+def test_a_missing_map_is_refused_before_setup(customized: LabSession) -> None:
+    result = adc_upgrade(customized, maps={"local": r"C:\nowhere\local.map"})
+
+    assert result["failed"]
+    assert "no file" in result["msg"]
+    assert setups(customized.world) == 0

@@ -1,0 +1,72 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The module cluster_info: what it reads from a node of the lab, and what it can expect of a group."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+
+from ansible_collections.mailops.exchange.plugins.action.cluster_info import ActionModule
+from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabSession
+from ansible_collections.mailops.exchange.tests.unit.modules.servers import (
+    node_session,
+    run_task,
+    server_session,
+)
+
+
+@pytest.fixture
+def node() -> LabSession:
+    return node_session("n1")
+
+
+def cluster_info(node: LabSession, /, *, check_mode: bool = False, **options: Any) -> dict[str, Any]:
+    return run_task(node, ActionModule, options, check_mode)
+
+
+def test_the_cluster_is_read_alike_in_check_mode(node: LabSession) -> None:
+    result = cluster_info(node)
+
+    assert (result["failed"], result["changed"]) == (False, False)
+    assert result["cluster"]["nodes"] == {"N1": {"id": 1, "state": "up"}, "N2": {"id": 2, "state": "up"}}
+    owners = {name: group["owner"] for name, group in result["cluster"]["groups"].items()}
+    assert owners == {"Cluster Group": "N1", "EVS1": "N1", "File Share": "N2"}
+    assert any("cluster group" in line for line in node.lines)
+    assert cluster_info(node, check_mode=True)["cluster"] == result["cluster"]
+    assert node.changes == []
+
+
+def test_a_standalone_server_is_no_failure() -> None:
+    result = cluster_info(server_session())
+
+    assert (result["failed"], result["cluster"]["service"]) == (False, "absent")
+
+
+def test_a_group_that_is_as_expected(node: LabSession) -> None:
+    expect = {"group": "evs1", "owner": "n1.contoso.example", "state": "online", "version": {"service_pack": 1}}
+
+    assert not cluster_info(node, expect=expect)["failed"]
+
+
+@pytest.mark.parametrize(
+    ("expect", "message"),
+    [
+        ({"group": "EVS9"}, "no group EVS9"),
+        ({"group": "EVS1", "owner": "N2", "state": "offline"}, "owner is N1, not N2, state is online, not offline"),
+        ({"group": "EVS1", "version": {"service_pack": 2}}, "service pack 1, not 2"),
+        ({"group": "File Share", "version": {"service_pack": 1}}, "only be read on its owner N2"),
+    ],
+)
+def test_a_group_that_is_not_as_expected(node: LabSession, expect: dict[str, Any], message: str) -> None:
+    result = cluster_info(node, expect=expect)
+
+    assert result["failed"]
+    assert message in result["msg"]
+
+
+def test_check_mode_assumes_a_move_only_to_a_node_that_exists(node: LabSession) -> None:
+    assert not cluster_info(node, expect={"group": "EVS1", "owner": "N2"}, check_mode=True)["failed"]
+    assert cluster_info(node, expect={"group": "EVS1", "owner": "N9"}, check_mode=True)["failed"]

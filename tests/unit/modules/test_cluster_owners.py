@@ -1,0 +1,77 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The module cluster_owners, from its options to the commands that a node of the lab gets."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+
+from ansible_collections.mailops.exchange.plugins.action.cluster_owners import ActionModule
+from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabSession
+from ansible_collections.mailops.exchange.tests.unit.modules.servers import (
+    node_session,
+    run_task,
+)
+
+ATTENDANT = "Exchange System Attendant (EVS1)"
+
+
+@pytest.fixture
+def node() -> LabSession:
+    return node_session("n1")
+
+
+def cluster_owners(node: LabSession, /, *, check_mode: bool = False, **options: Any) -> dict[str, Any]:
+    return run_task(node, ActionModule, {"resource": ATTENDANT, **options}, check_mode)
+
+
+def possible_owners(node: LabSession) -> list[str]:
+    resources = node.world.clusters["mail"].groups["EVS1"].resources
+    return next(resource.possible_owners for resource in resources if resource.name == ATTENDANT)
+
+
+def test_a_node_is_removed_once_and_added_again(node: LabSession) -> None:
+    result = cluster_owners(node, nodes=["N1"])
+
+    assert result["changed"]
+    assert result["after"]["possible_owners"] == possible_owners(node) == ["N1"]
+    assert result["msg"] == f"{ATTENDANT} can be owned by N1."
+    assert not cluster_owners(node, nodes=["N1"])["changed"]
+
+    assert cluster_owners(node, nodes=["N1", "N2"])["changed"]
+    assert possible_owners(node) == ["N1", "N2"]
+    assert node.changes == [f'cluster res "{ATTENDANT}" /removeowner:"N2"', f'cluster res "{ATTENDANT}" /addowner:"N2"']
+
+
+def test_check_mode_predicts_the_change(node: LabSession) -> None:
+    result = cluster_owners(node, nodes=["n1.contoso.example"], check_mode=True)
+
+    assert node.changes == []
+    assert result["changed"]
+    assert (result["before"], result["after"]) == ({"possible_owners": ["N1", "N2"]}, {"possible_owners": ["N1"]})
+
+
+def test_check_mode_compares_the_task_with_its_step(node: LabSession) -> None:
+    step = {"step": "limit_owners", "before": {"possible_owners": ["N1", "N2"]}, "after": {"possible_owners": ["N1"]}}
+
+    assert cluster_owners(node, nodes=["N1"], step=step, check_mode=True)["changed"]
+    assert cluster_owners(node, nodes=["N2"], step=step, check_mode=True)["failed"]
+
+
+@pytest.mark.parametrize(
+    ("options", "message"),
+    [
+        ({"nodes": ["N1"], "resource": "Printer"}, "no resource Printer"),
+        ({"nodes": ["N1", "N9"]}, "no node N9"),
+        ({"nodes": ["N2"]}, "N1"),
+    ],
+)
+def test_refused_before_any_change(node: LabSession, options: dict[str, Any], message: str) -> None:
+    result = cluster_owners(node, **options)
+
+    assert result["failed"]
+    assert message in result["msg"]
+    assert node.changes == []

@@ -1,0 +1,140 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The module cluster_resource, from its options to the commands that a node of the lab gets."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+
+from ansible_collections.mailops.exchange.plugins.action.cluster_resource import ActionModule
+from ansible_collections.mailops.exchange.tests.unit.action.small_estates import (
+    unchanged,
+)
+from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabSession
+from ansible_collections.mailops.exchange.tests.unit.modules.servers import (
+    cluster_commands,
+    node_session,
+    run_task,
+)
+
+KEPT_TYPES = {"IP Address", "Network Name", "Physical Disk"}
+ATTENDANT = "Exchange System Attendant (EVS1)"
+
+
+@pytest.fixture
+def node() -> LabSession:
+    return node_session("n1")
+
+
+def cluster_resource(node: LabSession, /, *, check_mode: bool = False, **options: Any) -> dict[str, Any]:
+    return run_task(node, ActionModule, {"group": "EVS1", **options}, check_mode)
+
+
+def resources(node: LabSession) -> list[Any]:
+    return node.world.clusters["mail"].groups["EVS1"].resources
+
+
+def states(node: LabSession) -> dict[str, str]:
+    """Return the real state of each resource of the virtual server."""
+    return {resource.name: resource.state for resource in resources(node)}
+
+
+def online_types(node: LabSession) -> set[str]:
+    return {resource.type for resource in resources(node) if resource.state == "online"}
+
+
+def test_offline_keeps_address_name_and_disk(node: LabSession) -> None:
+    result = cluster_resource(node, state="offline")
+
+    assert cluster_commands(node)[-1] == f'cluster res "{ATTENDANT}" /off'
+    assert online_types(node) == KEPT_TYPES
+    assert result["changed"]
+    assert result["after"] == {"owner": "N1", "state": "partially_online", "resources": states(node)}
+    assert set(result["taken"]) == {name for name, state in states(node).items() if state == "offline"}
+    assert result["left"] == []
+    assert [event["event"] for event in result["events"]] == ["offline"]
+
+
+def test_online(node: LabSession) -> None:
+    cluster_resource(node, state="offline")
+
+    result = cluster_resource(node, state="online")
+
+    assert cluster_commands(node)[-1] == 'cluster group "EVS1" /on'
+    assert set(states(node).values()) == {"online"}
+    assert result["changed"]
+    assert result["after"]["state"] == "online"
+    assert [event["event"] for event in result["events"]] == ["online"]
+
+
+def test_a_resource_that_was_offline_can_stay_so(node: LabSession) -> None:
+    (mta,) = (resource.name for resource in resources(node) if "Message Transfer" in resource.type)
+    node.run(f'cluster res "{mta}" /off /wait:60', changes=True)
+    left = cluster_resource(node, state="offline")["left"]
+    predicted = cluster_resource(node, state="online", leave_offline=left, check_mode=True)
+
+    result = cluster_resource(node, state="online", leave_offline=left)
+
+    assert left == [mta]
+    assert {name: state for name, state in states(node).items() if state != "online"} == {mta: "offline"}
+    assert result["after"]["resources"] == states(node)
+    assert predicted["after"] == result["after"]
+
+
+@pytest.mark.parametrize("state", ["offline", "online"])
+def test_a_second_run_changes_nothing(node: LabSession, state: str) -> None:
+    cluster_resource(node, state=state)
+
+    with unchanged(node.world):
+        result = cluster_resource(node, state=state)
+
+    assert not result["failed"]
+    assert not result["changed"]
+
+
+@pytest.mark.parametrize("keep_types", [["Physical Disk"], []], ids=str)
+def test_check_mode_predicts_what_stays_online(node: LabSession, keep_types: list[str]) -> None:
+    predicted = cluster_resource(node, state="offline", keep_types=keep_types, check_mode=True)
+
+    assert predicted["changed"]
+    assert node.changes == []
+    assert predicted["after"] == cluster_resource(node, state="offline", keep_types=keep_types)["after"]
+    assert online_types(node) == set(keep_types)
+
+
+@pytest.mark.parametrize(
+    ("options", "message"),
+    [
+        ({"state": "paused"}, "state is 'paused'"),
+        ({"group": "EVS9", "state": "online"}, "no group EVS9"),
+        ({"group": "Cluster Group", "state": "offline"}, "holds the quorum resource"),
+    ],
+)
+def test_refused_before_any_change(node: LabSession, options: dict[str, Any], message: str) -> None:
+    result = cluster_resource(node, **options)
+
+    assert result["failed"]
+    assert message in result["msg"]
+    assert node.changes == []
+
+
+def test_the_timeout_ends_the_wait(node: LabSession) -> None:
+    cluster_resource(node, state="offline")
+
+    result = cluster_resource(node, state="online", timeout=1)
+
+    assert result["failed"]
+    assert "bringing EVS1 online" in result["msg"]
+
+
+def test_event_1025_is_explained(node: LabSession) -> None:
+    cluster_resource(node, state="offline")
+    node.world.hosts["n1"].reinstall_needed = True
+
+    result = cluster_resource(node, state="online")
+
+    assert result["failed"]
+    assert result["trouble"]["id"] == "evicted_node"

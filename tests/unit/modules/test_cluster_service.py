@@ -1,0 +1,148 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The module cluster_service, from its options to the commands that a node of the lab gets."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from ansible_collections.mailops.exchange.plugins.action.cluster_service import ActionModule
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.install import job_of
+from ansible_collections.mailops.exchange.tests.unit.action.small_estates import (
+    unchanged,
+)
+from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabSession
+from ansible_collections.mailops.exchange.tests.unit.modules.servers import (
+    node_session,
+    run_task,
+    setup_account,
+    site_catalogue,
+)
+
+HOTFIX = "exchange2003-kb912442"
+
+
+@pytest.fixture
+def node() -> LabSession:
+    """Return the passive node."""
+    return node_session("n2")
+
+
+@pytest.fixture
+def stopped_node(node: LabSession) -> LabSession:
+    cluster_service(node, state="stopped")
+    return node
+
+
+def cluster_service(node: LabSession, /, *, check_mode: bool = False, **options: Any) -> dict[str, Any]:
+    return run_task(node, ActionModule, options, check_mode)
+
+
+def service_state(node: LabSession) -> str:
+    return node.world.hosts[node.host].services["ClusSvc"].state
+
+
+def test_stop(node: LabSession) -> None:
+    result = cluster_service(node, state="stopped")
+
+    assert node.changes == ['sc stop "ClusSvc"']
+    assert service_state(node) == "stopped"
+    assert result["changed"]
+    assert (result["before"], result["after"]) == ({"state": "running"}, {"state": "stopped"})
+
+
+def test_start(stopped_node: LabSession) -> None:
+    result = cluster_service(stopped_node, state="started")
+
+    assert stopped_node.changes[1:] == ['sc start "ClusSvc"']
+    assert service_state(stopped_node) == "running"
+    assert result["changed"]
+    assert (result["before"], result["after"]) == ({"state": "stopped"}, {"state": "running"})
+
+
+@pytest.mark.parametrize("state", ["stopped", "started"])
+def test_a_second_run_changes_nothing(stopped_node: LabSession, state: str) -> None:
+    cluster_service(stopped_node, state=state)
+
+    with unchanged(stopped_node.world):
+        result = cluster_service(stopped_node, state=state)
+
+    assert not result["failed"]
+    assert not result["changed"]
+
+
+def test_check_mode_predicts_the_stop(node: LabSession) -> None:
+    result = cluster_service(node, state="stopped", check_mode=True)
+
+    assert node.changes == []
+    assert result["changed"]
+    assert (result["before"], result["after"]) == ({"state": "running"}, {"state": "stopped"})
+
+
+def test_a_planned_start_counts_as_a_change_if_a_restart_has_made_it(node: LabSession) -> None:
+    step = {"step": "start_cluster_service", "before": {"state": "stopped"}, "after": {"state": "running"}}
+
+    result = cluster_service(node, state="started", step=step)
+
+    assert node.changes == []
+    assert (result["changed"], result["before"]) == (True, {"state": "stopped"})
+
+
+def test_the_active_node_is_not_stopped() -> None:
+    node = node_session("n1")
+
+    result = cluster_service(node, state="stopped")
+
+    assert result["failed"]
+    assert result["details"]["groups"] == ["Cluster Group", "EVS1"]
+    assert node.changes == []
+
+
+@pytest.mark.parametrize(
+    ("state", "program"),
+    [
+        ("started", "Update.EXE"),
+        ("started", "Exchange2003-KB912442-x86-ENU.exe"),
+        ("started", "ours.EXE"),
+        ("stopped", "ours.EXE"),
+    ],
+)
+def test_refused_beside_an_installer(node: LabSession, tmp_path: Path, state: str, program: str) -> None:
+    """A hotfix runs under the name of its package, which the site may have chosen."""
+    catalogue = site_catalogue(tmp_path, "exchange2003-kb931832", package={"path": r"\\dc1\updates\Ours.exe"})
+    if state == "started":
+        cluster_service(node, state="stopped")
+    with node.world.clock.lock:
+        node.world.hosts["n2"].spawn(program, "SYSTEM")
+
+    with unchanged(node.world):
+        result = cluster_service(node, state=state, catalogue=catalogue)
+
+    assert (result["failed"], result["changed"]) == (True, False)
+    assert program in result["msg"]
+
+
+def test_no_start_beside_the_job_of_an_update(stopped_node: LabSession) -> None:
+    job = job_of(stopped_node, load()[HOTFIX])
+    job.start(["ping -n 600 127.0.0.1 >nul"], *setup_account(stopped_node.world).values())
+
+    result = cluster_service(stopped_node, state="started", updates=[HOTFIX])
+
+    assert (result["failed"], result["changed"]) == (True, False)
+    assert f"the job of {HOTFIX}" in result["msg"]
+    assert service_state(stopped_node) == "stopped"
+
+
+def test_the_timeout_ends_the_wait(node: LabSession) -> None:
+    node.world.hosts["n2"].services["ClusSvc"].state = "start_pending"
+    began = node.clock.now()
+
+    result = cluster_service(node, state="started", timeout=30)
+
+    assert result["failed"]
+    assert 30 <= node.clock.now() - began < 600, "600 s is the default"

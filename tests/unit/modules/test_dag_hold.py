@@ -1,0 +1,64 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The module dag_hold: the automatic failback of a DAG of the lab is paused, and resumed."""
+
+from __future__ import annotations
+
+import pytest
+
+from ansible_collections.mailops.exchange.plugins.action import (
+    dag_hold,
+)
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files.server_record import (
+    DAG_LAYOUT,
+    write_entries,
+)
+from ansible_collections.mailops.exchange.tests.lab.actions.three_members import (
+    estate,
+    group,
+    perform,
+)
+from ansible_collections.mailops.exchange.tests.unit.action.small_estates import session_to, unchanged
+from ansible_collections.mailops.exchange.tests.unit.modules.servers import changes
+
+pytestmark = pytest.mark.ci
+
+
+def test_held_and_released() -> None:
+    with estate(every=60) as lab:
+        assert perform(lab, dag_hold, dag="DAG1", check=True)["changed"]
+        assert group(lab)["moves_home_every"] == 3600
+        for host in ("ex1", "ex2"):
+            # The second member gets what the first one has recorded, because automatic moves are off by now.
+            noted = {} if host == "ex1" else {"moves_home_every": 3600.0, "databases": {"DB01": "EX1"}}
+            held = perform(lab, dag_hold, dag="DAG1", host=host, **noted)
+            assert (held["failed"], held["changed"], held["before"]) == (False, True, {"databases": None}), held
+            assert (held["after"]["databases"]["DB01"], held["after"]["moves_home_every"]) == ("EX1", 3600.0)
+        assert group(lab)["moves_home_every"] is None
+        (command,) = (call for call in changes(lab.world) if call.startswith("Set-DatabaseAvailabilityGroup"))
+        assert "-PreferenceMoveFrequency" in command
+        assert not perform(lab, dag_hold, dag="DAG1")["changed"]
+
+        kept = perform(lab, dag_hold, dag="DAG1", state="released", keep_note=True)
+        assert kept["after"]["dag"] == "DAG1" and group(lab)["moves_home_every"] == 3600
+        for host in ("ex1", "ex2"):
+            assert perform(lab, dag_hold, dag="DAG1", host=host, state="released")["after"] == {"databases": None}
+        assert group(lab)["moves_home_every"] == 3600
+
+
+def test_the_dag_state_file_lists_only_databases_in_use() -> None:
+    with estate(databases={"DB01": {}, "OLD02": {"mounted": False}, "RDB": {"recovery": True}}) as lab:
+        held = perform(lab, dag_hold, dag="dag1")
+        assert held["after"]["databases"] == {"DB01": "EX1"}, held
+        assert not perform(lab, dag_hold, dag="DAG1")["failed"]
+
+
+def test_a_dag_is_not_held_by_a_member_with_the_state_file_of_another_one() -> None:
+    with estate() as lab:
+        with session_to(lab) as session:
+            write_entries(session, {DAG_LAYOUT: {"dag": "OLD", "databases": {}, "moves_home_every": 3600}})
+        with unchanged(lab.world):
+            result = perform(lab, dag_hold, dag="DAG1")
+    assert (result["failed"], result["changed"]) == (True, False)
+    assert "belongs to DAG OLD" in result["msg"]

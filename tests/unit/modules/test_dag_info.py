@@ -1,0 +1,70 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The module dag_info: the members, databases and copies that it reads from the lab."""
+
+from __future__ import annotations
+
+import pytest
+
+from ansible_collections.mailops.exchange.plugins.action import (
+    dag_info,
+)
+from ansible_collections.mailops.exchange.tests.lab.actions.three_members import (
+    estate,
+    group,
+    perform,
+)
+from ansible_collections.mailops.exchange.tests.unit.action.small_estates import unchanged
+
+pytestmark = pytest.mark.ci
+
+
+COPY = {"copy_queue": 0, "replay_queue": 0, "activation_suspended": False, "lag": 0.0, "index": "NotApplicable"}
+
+
+def test_a_group_is_read_by_a_handful_of_cmdlets() -> None:
+    with estate(every=60) as lab:
+        found = group(lab)
+        calls = [entry["call"] for entry in lab.world.journal.entries if entry["channel"] == "shell"]
+    assert len(calls) == 5 + 3, calls
+    assert found["manager"] == "EX1" and found["moves_home_every"] == 3600
+    assert found["members"]["EX2"] == {
+        "up": True,
+        "node": "up",
+        "site": "Default-First-Site-Name",
+        "fqdn": "ex2.contoso.example",
+        "policy": "Unrestricted",
+        "move_now": False,
+        "max_active": None,
+        "max_preferred": None,
+        "held": {},
+        "dead": False,
+    }
+    assert found["databases"]["DB04"] == {
+        "active": "EX3",
+        "mounted": True,
+        "recovery": False,
+        "copies": {
+            "EX3": {**COPY, "preference": 1, "status": "Mounted"},
+            "EX1": {**COPY, "preference": 2, "status": "Healthy"},
+        },
+    }
+
+
+def test_each_copy_has_its_own_preference_on_exchange_2016() -> None:
+    with estate(product="2016") as lab:
+        copies = group(lab)["databases"]["DB03"]["copies"]
+    assert {member: copy["preference"] for member, copy in copies.items()} == {"EX2": 1, "EX3": 2, "EX1": 3}
+
+
+def test_a_named_dag_is_read_in_check_mode() -> None:
+    with estate() as lab, unchanged(lab.world):
+        result = perform(lab, dag_info, only=["DAG1"], check=True)
+    assert (result["changed"], list(result["dags"]["DAG1"]["members"])) == (False, ["EX1", "EX2", "EX3"])
+
+
+def test_an_unknown_dag_is_refused() -> None:
+    with estate() as lab:
+        result = perform(lab, dag_info, only=["DAG9"])
+    assert result["failed"] and "DAG9" in result["msg"]

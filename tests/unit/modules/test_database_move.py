@@ -1,0 +1,98 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The module database_move, from its options to the switchovers in a DAG of the lab."""
+
+from __future__ import annotations
+
+import pytest
+
+from ansible_collections.mailops.exchange.plugins.action import (
+    database_move,
+)
+from ansible_collections.mailops.exchange.tests.lab.actions.three_members import (
+    DATABASES,
+    active,
+    estate,
+    perform,
+)
+from ansible_collections.mailops.exchange.tests.unit.action.small_estates import unchanged
+from ansible_collections.mailops.exchange.tests.unit.modules.servers import changes
+
+pytestmark = pytest.mark.ci
+
+
+def test_databases_move_where_they_are_named() -> None:
+    wanted = [{"database": "db01", "to": "ex2"}, {"database": "DB03", "to": "EX2"}, {"database": "DB02", "to": "EX3"}]
+    with estate() as lab:
+        would = perform(lab, database_move, moves=wanted, check=True)
+        assert (would["changed"], active(lab)["DB01"]) == (True, "EX1"), would
+        done = perform(lab, database_move, moves=wanted)
+        assert (done["failed"], done["msg"]) == (False, "2 databases switched over."), done
+        assert [row["changed"] for row in done["steps"]] == [True, False, True]
+        assert active(lab) == {"DB01": "EX2", "DB02": "EX3", "DB03": "EX2", "DB04": "EX3"}
+        assert not perform(lab, database_move, moves=wanted)["changed"]
+        first, second = changes(lab.world)
+        assert first.startswith("Move-ActiveMailboxDatabase") and "-ActivateOnServer EX2" in first
+        assert "DB02" in second and "-ActivateOnServer EX3" in second
+
+
+def test_a_database_dismounted_after_planning_is_not_switched_over() -> None:
+    old = "Chief's old mail"
+    steps = [
+        {
+            "step": "move_database",
+            "object": name,
+            "node": "EX2",
+            "host": "ex1",
+            "before": {},
+            "after": {"active": "EX2"},
+        }
+        for name in (old, "DB01")
+    ]
+    with estate(databases={**DATABASES, old: {"mounted": False}}) as lab:
+        done = perform(lab, database_move, steps=steps)
+        assert (done["failed"], [row["changed"] for row in done["steps"]]) == (False, [False, True]), done
+        assert active(lab)[old] == "EX1" and active(lab)["DB01"] == "EX2"
+
+
+@pytest.mark.parametrize(("step", "due"), [("move_database", False), ("move_database_home", True)])
+def test_only_a_database_that_does_not_fail_back_gets_a_follow_up_task(step: str, *, due: bool) -> None:
+    away = {"step": step, "object": "DB03", "node": "EX1", "host": "ex2", "before": {}, "after": {"active": "EX1"}}
+    with estate() as lab:
+        (organization,) = lab.organizations.values()
+        next(each for each in organization.databases if each.name == "DB03").copy_on("ex1").lasting = "Suspended"
+        done = perform(lab, database_move, steps=[away])
+        assert not done["failed"] and bool(done["due"]) is due, done
+
+
+@pytest.mark.parametrize(
+    ("do", "times", "said"),
+    [("fail", 1, ""), ("fail", 2, "could not be mounted"), ("suppressed", 1, "moved too often recently")],
+)
+def test_a_move_that_is_refused_is_explained(do: str, times: int, said: str) -> None:
+    moves = [{"database": name, "to": "EX2"} for name in ("DB01", "DB02")]
+    with estate([{"dag": "DAG1", "on": "move DB01", "do": do, "times": times}]) as lab:
+        done = perform(lab, database_move, moves=moves)
+        assert done["failed"] is bool(said) and said in done["msg"] and bool(done.get("remedy")) is bool(said), done
+        assert active(lab)["DB02"] == ("EX1" if said else "EX2"), "nothing moves after a failure"
+
+
+@pytest.mark.parametrize(
+    ("database", "to", "message"),
+    [
+        ("DB09", "ex2", "there is no database DB09"),
+        ("DB01", "ex9", "EX9 has no copy of DB01"),
+        ("DB01", "ex3", "EX3 has no copy of DB01"),
+        ("DB01", "ex2", "DB01 was not switched over: its copy on EX2 is Failed"),
+    ],
+)
+def test_a_database_moves_to_a_healthy_copy_only(database: str, to: str, message: str) -> None:
+    with (
+        estate(databases={"DB01": {"copies": ["ex1", "ex2"], "states": {"ex2": "Failed"}}}) as lab,
+        unchanged(lab.world),
+    ):
+        result = perform(lab, database_move, moves=[{"database": database, "to": to}], timeout=10)
+    assert (result["failed"], result["changed"]) == (True, False)
+    assert message in result["msg"] and result["remedy"]
+    assert "Move-ActiveMailboxDatabase" not in str(lab.world.journal.entries)

@@ -1,0 +1,105 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The module directory_preparation, from its options to the numbers in the lab's directory."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from ansible_collections.mailops.exchange.lab.rehearsal.inventory import catalogue
+from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
+from ansible_collections.mailops.exchange.plugins.action.directory_preparation import ActionModule
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.directory_preparation import clear
+from ansible_collections.mailops.exchange.tests.unit.action.runner import on
+from ansible_collections.mailops.exchange.tests.unit.action.small_estates import (
+    lab_of,
+    session_to,
+    unchanged,
+)
+from ansible_collections.mailops.exchange.tests.unit.modules.servers import (
+    changes,
+    directory_options,
+    setup_account,
+    site_catalogue,
+)
+
+pytestmark = pytest.mark.ci
+
+UPDATE = "exchange2019-cu15"
+BEFORE = {"schema": 17003, "organization": 16762, "domain": 13243}
+AFTER = {**BEFORE, "organization": 16763}
+
+
+@pytest.fixture
+def lab() -> Iterator[Lab]:
+    """Yield a forest with two domain controllers. It is prepared for CU14, which its server has."""
+    with lab_of(
+        update=UPDATE,
+        directory={"prepared_for": "exchange2019-cu14"},
+        controllers={"dc1": {}, "dc2": {}},
+        hosts={"ex1": {"product": "2019", "build": "15.2.1544.25"}},
+    ) as running:
+        yield running
+
+
+def directory_preparation(lab: Lab, folder: Path, /, *, check_mode: bool = False, **options: Any) -> dict[str, Any]:
+    task = {
+        "update": UPDATE,
+        "catalogue": site_catalogue(folder, UPDATE, **catalogue(lab)[UPDATE]),
+        "directory": directory_options(lab, folder),
+        "addresses": {name: host.address for name, host in lab.world.controller_hosts.items()},
+        "share_user": r"CONTOSO\updshare",
+        "share_password": lab.password("updshare"),
+        **setup_account(lab.world),
+    }
+    return on(session_to(lab), ActionModule, task | options, check=check_mode)
+
+
+@pytest.mark.parametrize("method", ["run", "person"])
+def test_it_is_prepared_once(lab: Lab, tmp_path: Path, method: str) -> None:
+    result = directory_preparation(lab, tmp_path, method=method)
+    second = directory_preparation(lab, tmp_path, method=method)
+
+    assert (result["changed"], result["before"], result["after"], result["problems"]) == (True, BEFORE, AFTER, [])
+    assert (second["changed"], second["before"], second["after"], second["problems"]) == (False, AFTER, AFTER, [])
+    assert any("/PrepareAD" in call for call in changes(lab.world)), "in the job, or in the note for the operator"
+    assert lab.world.hosts["ex1"].files.read(r"C:\ExchangeSetupLogs\ExchangeSetup.log").count(b"Name='preparead'") == 1
+    with session_to(lab) as session:
+        assert clear(session) is False, "nothing of the job is left"
+
+
+def test_check_mode_predicts_the_numbers(lab: Lab, tmp_path: Path) -> None:
+    result = directory_preparation(lab, tmp_path, check_mode=True)
+
+    assert (result["changed"], result["before"], result["after"]) == (True, BEFORE, AFTER)
+    assert changes(lab.world) == []
+
+
+@pytest.mark.parametrize(
+    ("options", "message"),
+    [
+        ({"directory": {}}, "cannot be checked without a domain controller"),
+        ({"update": "exchange2019-cu15-kb5128896"}, "needs no Active Directory preparation"),
+    ],
+)
+def test_refused_before_any_change(lab: Lab, tmp_path: Path, options: dict[str, Any], message: str) -> None:
+    result = directory_preparation(lab, tmp_path, **options)
+
+    assert result["failed"]
+    assert message in result["msg"]
+    assert changes(lab.world) == []
+
+
+def test_hidden_numbers_do_not_count_as_prepared(lab: Lab, tmp_path: Path) -> None:
+    lab.world.faults.load([{"host": "dc1", "on": "answer ldap rangeUpper", "do": "missing", "times": 99}])
+
+    with unchanged(lab.world):
+        result = directory_preparation(lab, tmp_path)
+
+    assert result["failed"]
+    assert "preparation cannot be checked: " in result["msg"]

@@ -1,0 +1,169 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The module host_restart, from its options to the restart of a server of the lab."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+
+from ansible_collections.mailops.exchange.lab.protocols import wmi
+from ansible_collections.mailops.exchange.lab.windows.wmi import CLUSTER
+from ansible_collections.mailops.exchange.plugins.action.host_restart import ActionModule
+from ansible_collections.mailops.exchange.tests.unit.action.runner import run
+from ansible_collections.mailops.exchange.tests.unit.action.small_estates import (
+    lab_of,
+    session_to,
+    unchanged,
+)
+from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabSession
+from ansible_collections.mailops.exchange.tests.unit.modules.servers import (
+    run_task,
+    server_session,
+)
+
+pytestmark = pytest.mark.ci
+
+
+@pytest.fixture
+def server() -> LabSession:
+    return server_session()
+
+
+def host_restart(server: LabSession, /, *, check_mode: bool = False, **options: Any) -> dict[str, Any]:
+    return run_task(server, ActionModule, {"reason": "an update", "web_port": 0, **options}, check_mode)
+
+
+def test_restart(server: LabSession) -> None:
+    boot_time = server.boot_time()
+
+    result = host_restart(server, boot_time=boot_time, required=None)
+
+    (command,) = server.changes
+    assert "shutdown -r" in command and "an update" in command
+    assert server.world.hosts["mbx1"].service_running("MSExchangeIS")
+    assert result["changed"]
+    assert result["before"]["boot_time"] == boot_time
+    assert result["after"]["boot_time"] == server.boot_time() != boot_time
+    assert result["seconds"] > 0
+
+
+def test_a_second_run_with_the_same_boot_time_changes_nothing(server: LabSession) -> None:
+    boot_time = server.boot_time()
+    host_restart(server, boot_time=boot_time)
+
+    with unchanged(server.world):
+        result = host_restart(server, boot_time=boot_time)
+
+    assert (result["failed"], result["changed"]) == (False, False)
+
+
+def test_restart_that_is_not_required_sends_nothing(server: LabSession) -> None:
+    result = host_restart(server, required=False)
+
+    assert (result["failed"], result["changed"], server.lines) == (False, False, [])
+
+
+def test_a_host_that_restarts_by_itself_is_waited_for(server: LabSession) -> None:
+    boot_time = server.boot_time()
+    with server.world.clock.lock:
+        server.world.hosts["mbx1"].crash(comes_back=True)
+
+    result = host_restart(server, boot_time=boot_time)
+
+    assert (result["changed"], result["msg"]) == (False, "The host has already been restarted.")
+    assert server.changes == []
+
+
+def test_check_mode_and_only_check_restart_nothing(server: LabSession) -> None:
+    checked = host_restart(server, only_check=True)
+    predicted = host_restart(server, check_mode=True)
+
+    assert (checked["failed"], checked["changed"]) == (False, False)
+    assert (predicted["failed"], predicted["changed"]) == (False, True)
+    assert server.changes == []
+
+
+def test_a_restart_that_nobody_can_predict_is_not_called_a_change(server: LabSession) -> None:
+    step = {"step": "restart_host", "unpredictable": True, "before": {}, "after": {}}
+
+    result = host_restart(server, step=step, check_mode=True)
+
+    assert (result["changed"], result["step"]["unpredictable"]) == (False, True)
+
+
+def test_a_host_that_stays_down_fails_the_task(server: LabSession) -> None:
+    server.world.faults.load([{"host": "mbx1", "on": "restart", "do": "stay_down"}])
+
+    result = host_restart(server, timeout=600)
+
+    assert (result["failed"], result["changed"]) == (True, True)
+    assert not server.world.hosts["mbx1"].up
+
+
+@pytest.mark.parametrize(
+    ("options", "message"),
+    [
+        ({"step": {"before": ["up"]}}, "step.before is a list"),
+        ({"step": {"before": ["up"]}, "check_mode": True}, "step.before is a list"),
+    ],
+)
+def test_refused_before_any_change(server: LabSession, options: dict[str, Any], message: str) -> None:
+    result = host_restart(server, **options)
+
+    assert result["failed"]
+    assert message in result["msg"]
+    assert server.changes == []
+
+
+NO_WITNESS, LOST, OLD = "the witness is down", "another member is down", "before Windows Server 2012"
+STOPPED, SILENT = "its Cluster service is stopped", "its cluster lists nothing"
+
+
+@pytest.mark.parametrize(
+    ("members", "circumstances", "restarts"),
+    [
+        (3, (), True),
+        (3, (LOST,), True),
+        (3, (LOST, NO_WITNESS), False),
+        (3, (OLD,), True),
+        (3, (OLD, LOST, NO_WITNESS), False),
+        (3, (SILENT,), False),
+        (3, (STOPPED, LOST), True),
+        (1, (), True),
+    ],
+    ids=str,
+)
+def test_the_restart_never_costs_other_members_their_quorum(
+    monkeypatch: pytest.MonkeyPatch, members: int, circumstances: tuple[str, ...], *, restarts: bool
+) -> None:
+    hosts = {f"ex{number + 1}": {"product": "2019"} for number in range(members)}
+    dag = {"members": list(hosts), "databases": {"DB01": {"copies": list(hosts)}}}
+    with lab_of(hosts=hosts, dags={"DAG1": dag}) as lab:
+        here, cluster = lab.world.hosts["ex1"], lab.world.failover["DAG1"]
+        with lab.world.clock.lock:
+            cluster.witness_fails = NO_WITNESS in circumstances
+            if LOST in circumstances:
+                lab.world.hosts["ex3"].crash(comes_back=False)
+            if STOPPED in circumstances:
+                here.stop_service("ClusSvc")
+            lab.world.clock.sleep(60)
+        if OLD in circumstances:
+            monkeypatch.delitem(wmi.METHODS, (CLUSTER, "mscluster_node", "WillOfflineLoseQuorum"))
+        if SILENT in circumstances:
+            cluster.members["ex1"].joined = False
+        started = here.boot_time
+        session = session_to(lab)
+        result = run(ActionModule, {"reason": "test", "cluster_node": "EX1", "web_port": 0}, session)
+        assert (here.boot_time != started, result.get("rule")) == (restarts, None if restarts else "quorum"), result
+
+
+def test_a_host_without_a_cluster_service_has_no_quorum_to_keep() -> None:
+    with lab_of(hosts={"ex1": {"product": "2019"}}) as lab:
+        here = lab.world.hosts["ex1"]
+        started = here.boot_time
+        session = session_to(lab)
+        result = run(ActionModule, {"reason": "test", "cluster_node": "EX1", "web_port": 0}, session)
+        assert (result["failed"], here.boot_time != started) == (False, True), result

@@ -1,0 +1,96 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The module interfering_services: services of a server of the lab are stopped, and restored exactly."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+
+from ansible_collections.mailops.exchange.plugins.action.interfering_services import ActionModule
+from ansible_collections.mailops.exchange.tests.unit.action.small_estates import (
+    unchanged,
+)
+from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabSession
+from ansible_collections.mailops.exchange.tests.unit.modules.servers import (
+    run_task,
+    server_session,
+)
+
+pytestmark = pytest.mark.ci
+
+AT_FIRST = {
+    "SNMP": ("running", "auto"),
+    "CqMgServ": ("running", "manual"),
+    "UPS": ("stopped", "auto"),
+    "Faxes": ("running", "auto"),
+}
+
+
+@pytest.fixture
+def server() -> LabSession:
+    """Return a server with three services that are known to interfere, and the site's own Faxes."""
+    return server_session(
+        services={name: {"state": state, "start_type": start} for name, (state, start) in AT_FIRST.items()}
+    )
+
+
+def interfering_services(server: LabSession, /, *, check_mode: bool = False, **options: Any) -> dict[str, Any]:
+    return run_task(server, ActionModule, options, check_mode)
+
+
+def services(server: LabSession) -> dict[str, tuple[str, str]]:
+    """Return the real state and start type of these services."""
+    installed = server.world.hosts["mbx1"].services
+    return {name: (installed[name].state, installed[name].start_type) for name in AT_FIRST}
+
+
+def running(server: LabSession) -> list[str]:
+    return [name for name in AT_FIRST if server.world.hosts["mbx1"].service_running(name)]
+
+
+def test_stopped_and_restored(server: LabSession) -> None:
+    result = interfering_services(server, state="stopped")
+
+    assert 'sc stop "SNMP"' in server.changes
+    assert running(server) == ["Faxes"]
+    assert result["changed"]
+    assert result["after"] == {"services": {"SNMP": "stopped", "CqMgServ": "stopped"}}
+
+    assert interfering_services(server, state="restored")["changed"]
+    assert services(server) == AT_FIRST
+
+
+def test_the_site_adds_and_keeps_services(server: LabSession) -> None:
+    interfering_services(server, state="stopped", extra=["Faxes"], keep=["SNMP"])
+
+    assert running(server) == ["SNMP"]
+
+
+def test_check_mode_predicts_each_change_and_a_second_run_makes_none(server: LabSession) -> None:
+    for state in ("stopped", "restored"):
+        with unchanged(server.world):
+            predicted = interfering_services(server, state=state, check_mode=True)
+        result = interfering_services(server, state=state)
+        with unchanged(server.world):
+            second = interfering_services(server, state=state)
+
+        assert (predicted["changed"], predicted["after"]) == (True, result["after"])
+        assert (second["failed"], second["changed"]) == (False, False)
+
+
+@pytest.mark.parametrize(
+    ("options", "message"),
+    [
+        ({"state": "stopped", "extra": ["MSExchangeIS"]}, "MSExchangeIS"),
+        ({"state": "started"}, "state is 'started'"),
+    ],
+)
+def test_refused_before_any_change(server: LabSession, options: dict[str, Any], message: str) -> None:
+    result = interfering_services(server, **options)
+
+    assert result["failed"]
+    assert message in result["msg"]
+    assert server.changes == []

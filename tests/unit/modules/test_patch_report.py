@@ -1,0 +1,73 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The module patch_report: the files that it writes from what exchange_info has read in the lab."""
+
+from __future__ import annotations
+
+import json
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from ansible_collections.mailops.exchange.plugins.action import exchange_info
+from ansible_collections.mailops.exchange.plugins.action.patch_report import ActionModule
+from ansible_collections.mailops.exchange.tests.unit.action.runner import on, run
+from ansible_collections.mailops.exchange.tests.unit.action.small_estates import (
+    lab_of,
+    session_to,
+)
+
+pytestmark = pytest.mark.ci
+
+
+@pytest.fixture(scope="module")
+def hosts() -> dict[str, Any]:
+    """Return the facts of a server with Exchange SE, which has no security update, and of one that is down."""
+    with lab_of(hosts={"ex1": {"product": "se"}}) as lab:
+        exchange = on(session_to(lab), exchange_info.ActionModule, {})["exchange"]
+    return {"ex1": {"exchange": exchange}, "ex2": {"unreachable": "no route to host"}}
+
+
+def patch_report(folder: Path, /, *, check_mode: bool = False, **options: Any) -> dict[str, Any]:
+    return run(ActionModule, {"folder": str(folder), **options}, check=check_mode)
+
+
+def states(report: dict[str, Any]) -> dict[str, str]:
+    return {row["host"]: row["state"] for row in report["servers"]}
+
+
+@pytest.mark.parametrize("check_mode", [False, True], ids=["run", "check mode"])
+def test_page_json_and_metrics_are_written(hosts: dict[str, Any], tmp_path: Path, check_mode: bool) -> None:
+    folder = tmp_path / "record"
+    metrics = tmp_path / "prometheus" / "exchange.prom"
+
+    result = patch_report(folder, hosts=hosts, metrics=str(metrics), check_mode=check_mode)
+
+    assert (result["failed"], result["changed"]) == (False, False)
+    assert (
+        states(result)
+        == states(json.loads((folder / "patches.json").read_bytes()))
+        == {"ex1": "behind", "ex2": "unknown"}
+    )
+    assert "Exchange SE RTM" in (folder / "patches.html").read_text(encoding="utf-8")
+    assert "# TYPE" in metrics.read_text(encoding="utf-8")
+
+
+def test_a_second_run_replaces_the_report(hosts: dict[str, Any], tmp_path: Path) -> None:
+    patch_report(tmp_path, hosts=hosts)
+
+    result = patch_report(tmp_path, hosts=hosts, expected=["ex1", "ex3"])
+
+    assert not result["changed"]
+    assert states(json.loads((tmp_path / "patches.json").read_bytes())) == {"ex1": "behind", "ex3": "unknown"}
+
+
+def test_a_folder_that_cannot_be_written_is_refused(hosts: dict[str, Any], tmp_path: Path) -> None:
+    (tmp_path / "file").touch()
+
+    result = patch_report(tmp_path / "file" / "record", hosts=hosts)
+
+    assert result["failed"]
+    assert "cannot be written" in result["msg"]

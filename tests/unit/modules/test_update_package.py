@@ -1,0 +1,124 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The module update_package, from its options to the file on a server of the lab."""
+
+from __future__ import annotations
+
+import hashlib
+import json
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from ansible_collections.mailops.exchange.plugins.action.update_package import ActionModule
+from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.rpc.session import open_files
+from ansible_collections.mailops.exchange.tests.unit.action.runner import make
+from ansible_collections.mailops.exchange.tests.unit.action.small_estates import (
+    lab_of,
+    unchanged,
+)
+from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabSession
+from ansible_collections.mailops.exchange.tests.unit.modules.servers import (
+    run_task,
+    server_session,
+    site_catalogue,
+)
+
+pytestmark = pytest.mark.ci
+
+UPDATE = "exchange2003-sp2"
+ON_SHARE = r"\\dc1\updates\E3SP2ENG.EXE"
+ON_SERVER = r"C:\WINDOWS\mailops\exchange2003-sp2\E3SP2ENG.EXE"
+
+
+@pytest.fixture
+def server() -> LabSession:
+    return server_session()
+
+
+@pytest.fixture
+def task(server: LabSession, tmp_path: Path) -> dict[str, Any]:
+    """Return the options for the package on the lab's share, with its hash."""
+    account = server.world.accounts[server.world.account_key("updshare")]
+    package = {"path": ON_SHARE, "sha256": server.world.packages.package(UPDATE)["sha256"]}
+    return {
+        "catalogue": site_catalogue(tmp_path, UPDATE, package=package),
+        "share_user": account.name,
+        "share_password": account.password,
+    }
+
+
+def update_package(server: LabSession, /, *, check_mode: bool = False, **options: Any) -> dict[str, Any]:
+    return run_task(server, ActionModule, {"update": UPDATE, **options}, check_mode)
+
+
+def has_package(server: LabSession) -> bool:
+    return server.world.hosts["mbx1"].files.exists(ON_SERVER)
+
+
+def test_the_server_copies_it_from_the_share_once(server: LabSession, task: dict[str, Any]) -> None:
+    result = update_package(server, **task)
+
+    assert any("copy " in line and ON_SHARE in line for line in server.changes)
+    assert has_package(server)
+    assert (result["changed"], result["before"], result["after"]) == (True, {"staged": False}, {"staged": True})
+    assert result["package"]["path"] == ON_SERVER
+    assert task["share_password"] not in json.dumps(result)
+
+    with unchanged(server.world):
+        second = update_package(server, **task)
+    assert (second["failed"], second["changed"]) == (False, False)
+
+
+def test_check_mode_predicts_the_copy(server: LabSession, task: dict[str, Any]) -> None:
+    result = update_package(server, **task, check_mode=True)
+
+    assert (result["changed"], result["package"]["path"]) == (True, ON_SERVER)
+    assert server.changes == []
+
+
+def test_a_package_with_another_hash_is_not_kept(server: LabSession, task: dict[str, Any], tmp_path: Path) -> None:
+    task["catalogue"] = site_catalogue(tmp_path, UPDATE, package={"path": ON_SHARE, "sha256": "ab" * 32})
+
+    result = update_package(server, **task)
+
+    assert result["failed"]
+    assert "ab" * 32 in result["msg"]
+    assert not has_package(server)
+
+
+def test_a_package_of_the_control_node_goes_over_smb(tmp_path: Path) -> None:
+    content = b"MZ, a service pack"
+    path = tmp_path / "E3SP2ENG.EXE"
+    path.write_bytes(content)
+    catalogue = site_catalogue(
+        tmp_path, UPDATE, package={"path": str(path), "sha256": hashlib.sha256(content).hexdigest()}
+    )
+    with lab_of(hosts={"mbx1": {}}) as lab:
+        host = lab.world.hosts["mbx1"]
+        action = make(ActionModule, {"update": UPDATE, "catalogue": catalogue}, LabSession(lab.world, "mbx1"))
+        action._connection.open_files = lambda session: open_files(
+            host.address, session.user, lab.password("exadmin"), port=lab.smb_port, clock=session.clock
+        )
+
+        result = action.run(task_vars={"inventory_hostname": "mbx1"})
+
+        assert (result["failed"], result["changed"]) == (False, True)
+        assert host.files.read(ON_SERVER) == content
+
+
+@pytest.mark.parametrize(
+    ("options", "message"),
+    [
+        ({"update": "exchange2003-sp9"}, "exchange2003-sp9"),
+        ({"source": r"C:\missing.exe", "verify": "size"}, r"C:\missing.exe"),
+    ],
+)
+def test_refused_before_any_change(server: LabSession, options: dict[str, Any], message: str) -> None:
+    result = update_package(server, **options)
+
+    assert result["failed"]
+    assert message in result["msg"]
+    assert server.changes == []

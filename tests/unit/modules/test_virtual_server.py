@@ -1,0 +1,196 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The module virtual_server, from its options to the version that the directory of the lab shows."""
+
+from __future__ import annotations
+
+import copy
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
+from ansible_collections.mailops.exchange.plugins.action.virtual_server import ActionModule
+from ansible_collections.mailops.exchange.tests.unit.action.runner import run
+from ansible_collections.mailops.exchange.tests.unit.action.small_estates import (
+    lab_of,
+    unchanged,
+)
+from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import CLUSTER, LabSession
+from ansible_collections.mailops.exchange.tests.unit.modules.servers import (
+    changes,
+    cluster_commands,
+    directory_options,
+    run_task,
+    setup_account,
+)
+from ansible_collections.mailops.exchange.tests.unit.up_to_2003.exchange.upgradable_cluster import WorldDirectory
+
+TOOL = r'C:\Site\UpgradeVirtualServer.exe "{group}"'
+OLD = {"version": {"service_pack": 1, "build": 7226}}
+NEW = {"version": {"service_pack": 2, "build": 7638}}
+
+
+@pytest.fixture
+def lab(request: pytest.FixtureRequest) -> Iterator[Lab]:
+    """Yield a cluster before the upgrade: N1 has SP2, and EVS1 is offline there with SP1, which N2 still has."""
+    estate = copy.deepcopy(CLUSTER)
+    estate["hosts"]["n1"]["service_pack"] = 2
+    estate["clusters"]["mail"]["virtual_servers"]["EVS1"]["service_pack"] = 1
+    with lab_of(**estate, operator=getattr(request, "param", {"reacts_after": 120})) as running:
+        yield running
+
+
+@pytest.fixture
+def node(lab: Lab) -> LabSession:
+    return LabSession(lab.world, "n1")
+
+
+@pytest.fixture
+def task(lab: Lab, tmp_path: Path) -> dict[str, Any]:
+    """Return the options that every task has."""
+    return {
+        "group": "evs1",
+        "update": "exchange2003-sp2",
+        "directory": directory_options(lab, tmp_path),
+        **setup_account(lab.world),
+    }
+
+
+def virtual_server(
+    node: LabSession, task: dict[str, Any], /, *, check_mode: bool = False, **options: Any
+) -> dict[str, Any]:
+    return run_task(node, ActionModule, task | options, check_mode)
+
+
+def service_pack_in_directory(node: LabSession) -> int:
+    return WorldDirectory(node).servers()["EVS1"]["service_pack"]
+
+
+def evs1(node: LabSession) -> Any:
+    return node.world.clusters["mail"].groups["EVS1"]
+
+
+def test_an_operator_upgrades_it(node: LabSession, task: dict[str, Any]) -> None:
+    result = virtual_server(node, task)
+
+    assert "Upgrade Exchange Virtual Server" in " ".join(result["instructions"])
+    assert "N1" in " ".join(result["instructions"])
+    assert service_pack_in_directory(node) == 2
+    assert (result["changed"], result["before"], result["after"]) == (True, OLD, NEW)
+    assert "7638.2" in result["version_shown"]
+
+
+def test_the_command_of_the_task_upgrades_it_once(node: LabSession, task: dict[str, Any]) -> None:
+    result = virtual_server(node, task, command=TOOL)
+
+    assert any('UpgradeVirtualServer.exe ^"EVS1^"' in line for line in node.changes)
+    assert (result["changed"], result["exit_code"], result["after"]) == (True, 0, NEW)
+    assert node.world.referee.violations == []
+
+    with unchanged(node.world):
+        second = virtual_server(node, task, command=TOOL)
+    assert (second["changed"], second["after"]) == (False, NEW)
+
+
+@pytest.mark.ci
+def test_an_upgrade_since_the_plan_counts_as_a_change(node: LabSession, task: dict[str, Any]) -> None:
+    virtual_server(node, task)
+    step = {"step": "upgrade_virtual_server", "after": NEW}
+
+    assert not virtual_server(node, task)["changed"]
+    assert not virtual_server(node, task, step={**step, "before": NEW})["changed"]
+    assert virtual_server(node, task, step={**step, "before": OLD})["changed"]
+
+
+def test_check_mode_predicts_the_upgrade(node: LabSession, task: dict[str, Any]) -> None:
+    result = virtual_server(node, task, check_mode=True)
+
+    assert (result["changed"], result["after"]["version"]) == (True, NEW["version"])
+    assert node.changes == []
+
+
+@pytest.mark.parametrize("lab", [None], ids=["nobody comes"], indirect=True)
+def test_the_timeout_ends_the_wait_for_the_operator(node: LabSession, task: dict[str, Any]) -> None:
+    began = node.clock.now()
+
+    result = virtual_server(node, task, timeout=60)
+
+    assert result["failed"]
+    assert "Upgrade Exchange Virtual Server" in result["remedy"]
+    assert service_pack_in_directory(node) == 1
+    assert node.clock.now() - began < 3600, "3600 s is the default"
+
+
+def test_without_its_upgrade_it_goes_online_on_the_fallback_node(node: LabSession, task: dict[str, Any]) -> None:
+    result = virtual_server(node, task, state="serving", fallback_node="n2.contoso.example")
+
+    assert cluster_commands(node)[0] == 'cluster group "EVS1" /moveto:"N2"'
+    assert result["changed"]
+    assert (evs1(node).owner, evs1(node).state) == ("N2", "online")
+    assert virtual_server(node, task, state="verified", timeout=10)["failed"], "the directory still shows SP1"
+
+
+def test_after_its_upgrade_it_goes_online_and_is_verified(node: LabSession, task: dict[str, Any]) -> None:
+    virtual_server(node, task, command=TOOL)
+    virtual_server(node, task, state="serving", fallback_node="N2")
+
+    with unchanged(node.world):
+        result = virtual_server(node, task, state="verified", owner="N1")
+        elsewhere = virtual_server(node, task, state="verified", owner="N2", timeout=10)
+
+    assert (result["failed"], result["changed"]) == (False, False)
+    assert result["before"] == result["after"] == {"owner": "N1", "state": "online", **NEW}
+    assert "the directory shows Exchange Server 2003 Service Pack 2" in result["msg"]
+    assert elsewhere["failed"] and elsewhere["remedy"]
+
+
+@pytest.mark.parametrize(("owner", "fails"), [("N2", False), ("n2", False), ("N1", True)])
+def test_check_mode_believes_the_plan_and_compares_the_owner(owner: str, fails: bool) -> None:
+    state = {"owner": "N2", "state": "online", "version": {"service_pack": 3, "build": 6249}}
+    step = {"step": "verify_virtual_server", "before": state, "after": state}
+    options = {"group": "EVS1", "update": "exchange2000-sp3", "state": "verified", "owner": owner, "step": step}
+
+    result = run(ActionModule, options, check=True)
+
+    assert (result["changed"], result["failed"]) == (False, fails)
+
+
+@pytest.mark.parametrize(
+    ("options", "message"),
+    [
+        ({"method": "command"}, "missing: command"),
+        ({"directory": {}}, "without Active Directory"),
+        ({"update": "exchange2003-kb912442"}, "does not require"),
+        ({"group": "EVS9"}, "no group EVS9"),
+    ],
+)
+def test_refused_before_any_change(
+    node: LabSession, task: dict[str, Any], options: dict[str, Any], message: str
+) -> None:
+    result = virtual_server(node, task, **options)
+
+    assert result["failed"]
+    assert message in result["msg"]
+    assert node.changes == []
+
+
+def test_only_its_owner_upgrades_it(lab: Lab, task: dict[str, Any]) -> None:
+    result = virtual_server(LabSession(lab.world, "n2"), task)
+
+    assert result["failed"]
+    assert "it is on N1" in result["msg"]
+    assert changes(lab.world) == []
+
+
+@pytest.mark.ci
+@pytest.mark.parametrize("step", [None, {"step": "upgrade_virtual_server"}], ids=["task", "step"])
+def test_only_a_step_of_a_plan_waits_long_for_the_directory(node: LabSession, task: dict[str, Any], step: Any) -> None:
+    node.world.faults.load([{"host": "dc1", "on": f"call {number}", "do": "drop"} for number in range(1, 5)])
+
+    result = virtual_server(node, task, step=step)
+
+    assert result["failed"] == (step is None)
