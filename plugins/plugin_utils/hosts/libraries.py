@@ -10,6 +10,8 @@ import sys
 from dataclasses import dataclass
 from importlib import metadata
 
+from ..wording.advice import is_in_awx
+
 
 @dataclass(frozen=True)
 class Library:
@@ -90,6 +92,8 @@ def problem(name: str, error: ImportError | None = None) -> str:
 def install_remedy(*names: str) -> str:
     """Return a sentence that says how to install libraries for the Python that runs Ansible."""
     requirements = " ".join(f"'{LIBRARIES[name].requirement}'" for name in names)
+    if is_in_awx():
+        return f"Add {requirements} to the execution environment, and rebuild its image (docs/awx.md)"
     pronoun = "it" if len(names) == 1 else "them"
     return (
         f"Run `{sys.executable} -m pip install {requirements}`,"

@@ -107,6 +107,11 @@ def for_awx(command: Command) -> str:
     return f"{launch}, and answer {listed}" if answers else launch
 
 
+def is_in_awx() -> bool:
+    """Return whether advice is for a job of AWX."""
+    return _in_awx.get()
+
+
 def advise(lead: str, command: Command, *, otherwise: str = "", end: str = ".") -> str:
     """Return a remedy's sentence for where the run has started. ``otherwise``: the sentence if AWX cannot do that."""
     words = for_awx(command) if _in_awx.get() else for_terminal(command)

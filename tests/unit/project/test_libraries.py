@@ -15,6 +15,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors impo
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.smb import connection
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm import transport
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.rpc import library
+from ansible_collections.mailops.exchange.plugins.plugin_utils.wording.advice import advising
 
 ROOT = Path(__file__).resolve().parents[3]
 LINES = "\n".join(
@@ -70,3 +71,9 @@ def test_a_session_needs_its_library(monkeypatch: pytest.MonkeyPatch, module: ob
     monkeypatch.setattr(libraries, "version_of", lambda each: None)
     assert libraries.problem(name, ImportError("No module named x")).endswith("cannot be imported: No module named x")
     assert libraries.problem(name) == ""
+
+
+def test_a_job_of_awx_needs_a_new_image_instead_of_pip():
+    with advising(in_awx=True):
+        remedy = libraries.install_remedy("impacket")
+    assert "'impacket>=" in remedy and "rebuild its image" in remedy and "pip" not in remedy
