@@ -97,10 +97,14 @@ def _unpack(context: Context, image: str, package: dict[str, Any], arguments: li
     code = 1
     try:
         target = next((a[3:].strip('"') for a in arguments if a.lower().startswith("/x:")), "")
-        if not target:
+        # No source has the switches of these archives, or their top folder [U], so the estate decides.
+        unpacks = context.world.packages.fault(package["key"]).get("unpacks")
+        if not target or unpacks == "dialog":
             return dialog(context, process)
         if context.world.clock.wait_until(lambda: process.ended, table("packages")["extract_seconds"]):
             return 1
+        if unpacks == "subfolder":
+            target += "\\" + package["file"].rpartition(".")[0]
         parts = [(package["setup"], "setup")]
         maps = package_maps(package["product"], package["service_pack"])
         parts += [("ADC\\I386\\setup.exe", "connector")] if maps else []

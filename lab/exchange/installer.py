@@ -283,6 +283,9 @@ class Installation:
             file = self._answer_file()
             if file is not None and not host.files.exists(file, self._context):
                 return f"The answer file {file} cannot be read."
+            # A generated one begins with this section [V, github.com/gagomes/xenrt]. That others fail is assumed [U].
+            if file and b"[version]" not in host.files.read(file, self._context).replace(b"\0", b"").lower():
+                return f"{file} is no answer file."
         return ""
 
     def _may_make_the_object(self) -> bool:

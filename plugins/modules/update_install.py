@@ -70,7 +70,8 @@ options:
       - V(command) runs a command line as O(account).
       - V(operator) prepares for an operator to run Setup at the server. It shows the instructions, writes
         C(WAITING-FOR-OPERATOR.txt) to the update's folder, and waits for the result.
-      - V(auto) uses V(command) if a command line is known, and V(operator) otherwise.
+      - V(auto) uses V(command) if a command line is known, and V(operator) otherwise. Outside clusters, the
+        catalogue's C(answer_file) counts as one.
       - By default C(mailops_exchange_setup_method).
     type: str
     choices:

@@ -17,6 +17,8 @@ description:
     renamed.
   - Nothing is copied if the correct file is already there. Nothing is installed, so you can run this while the server
     is in service.
+  - If a service pack has an C(answer_file) in the catalogue, and the host is no cluster node, the module also tests
+    that the package unpacks, and copies that file.
   - The module connects to the share as O(share_user), because the session's logon is not valid for a second hop, and
     disconnects afterward. Windows Server 2012 R2 and later connect through WMI, with the password in an encrypted
     message. On Windows Server 2003, or if WMI fails, the password is passed on the C(net use) command line, which

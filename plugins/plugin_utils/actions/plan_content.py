@@ -12,12 +12,14 @@ from hashlib import pbkdf2_hmac
 from pathlib import Path
 from typing import Any, Final, NamedTuple
 
+from ..exchange.installer import answer_file
 from ..exchange.installer.medium_hashes import digest_of_medium
 from ..exchange.installer.package import source_path
 from ..exchange.installer.package_sources import packages_on_control_node
 from ..files.paths import is_windows_path
 from ..formats.host import HostFacts
 from ..formats.update import Update
+from ..hosts.errors import Refused
 from ..reports.scrub import HIDDEN, scrub_strictly
 from ..rolling.content import content_rows, row_name
 from ..rolling.data_format import ContentRow, Plan
@@ -103,12 +105,14 @@ def read_content(
 
 
 def _package_sources(updates: Iterable[Update], covered: Iterable[Covered]) -> Iterator[tuple[str, str, str]]:
-    """Yield key, path and planned hash of each package on the control node."""
+    """Yield key, path and planned hash of each package and answer file on the control node."""
     hashes = {item.name: item.sha256 for item in covered}
     for update in updates:
         path = source_path(update, None) if _package_name(update) in hashes else None
         if path and path.startswith("/"):
             yield update["id"], path, hashes[_package_name(update)]
+        if answers := update.get("answer_file"):
+            yield update["id"], answers, hashes[_answer_file_name(update)]
 
 
 def _cover_updates(updates: Iterable[Update]) -> Iterator[Covered]:
@@ -116,11 +120,26 @@ def _cover_updates(updates: Iterable[Update]) -> Iterator[Covered]:
     for update in updates:
         if not kind_of(update).has_package:
             continue
+        if update.get("answer_file"):
+            yield _cover_answer_file(update)
         if digest := _hash_package(update):
             yield Covered(PACKAGES, _package_name(update), _hash_media(update, digest) or digest, digest)
         as_approved: Update = {**update, "command": update.get("digest_command", update["command"])}
         lines = [*(as_approved[key] for key in _COMMAND_KEYS), update["log"]["path"]]
         yield _cover_command(row_name(COMMANDS, update["id"]), lines)
+
+
+def _cover_answer_file(update: Update) -> Covered:
+    try:
+        digest = answer_file.fingerprint(update)
+    except Refused:
+        # The preflight checks report it. The plan is still made, because it may have to restore a server.
+        digest = sha256("unreadable")
+    return Covered(COMMANDS, _answer_file_name(update), digest, digest)
+
+
+def _answer_file_name(update: Update) -> str:
+    return f"The answer file of {update['id']}"
 
 
 def _cover_command(name: str, lines: Any) -> Covered:

@@ -57,6 +57,8 @@ class StepDetails(CommonStepDetails, total=False):
     """The groups whose member prepare_directory needs."""
     in_place: bool
     """True if stage_package only checks installation media, and copies nothing."""
+    unattended: bool
+    """True if stage_package also tries the unpacking, and copies the answer file."""
     seconds: int
     """Expected duration, if it differs from the usual one."""
     tasks: bool

@@ -10,7 +10,7 @@ from dataclasses import replace
 from typing import Any, Unpack
 
 from ..formats.states import OUT_OF_POOL
-from ..updates import levels, security
+from ..updates import levels, security, unattended
 from ..updates.kinds import kind_of
 from ..updates.procedures import PROCEDURES
 from .data_format import Step, StepDetails, Turn
@@ -194,7 +194,7 @@ def _restart_after_update(draft: Draft, host: Host, key: str, restart_needs: lis
         return _certain_restart(draft, host.name, reason, update=key)
     kind = kind_of(draft.updates.by_id[key])
     depends_on_session = kind.has_product_setup and PROCEDURES[host.product].restarts_after_session
-    if depends_on_session and not host.cluster and is_installed_manually(draft, key):
+    if depends_on_session and not host.cluster and is_installed_manually(draft, key, host):
         reason = "Only if Setup requests it, or did not run in the console session (KB 328839)."
     elif kind.installs_by_tasks:
         reason = "Unless its tasks need no restart, or have had theirs."
@@ -258,18 +258,26 @@ def install_update(draft: Draft, name: str, key: str, **extra: Any) -> Step:
         dict(level_after),
         key,
         turn=name,
-        by_hand=is_installed_manually(draft, key),
+        by_hand=is_installed_manually(draft, key, host),
         **extra,
     )
 
 
-def is_installed_manually(draft: Draft, key: str) -> bool:
-    """Return whether an operator runs the setup of an update."""
+def is_installed_manually(draft: Draft, key: str, host: Host | None = None) -> bool:
+    """Return whether an operator runs the setup of an update on a host, or else on every host."""
     method = draft.options.setup_method
     entry = draft.updates.by_id[key]
     if not kind_of(entry).has_package:
         return False
-    return method == "operator" or (method == "auto" and not entry["command"])
+    has_command = unattended.has_command(entry, clustered=bool(host and host.cluster))
+    return method == "operator" or (method == "auto" and not has_command)
+
+
+def prepares_setup(draft: Draft, key: str, host: Host) -> bool:
+    """Return whether the step that copies a package also prepares its unattended setup."""
+    if key not in host.missing_updates or is_installed_manually(draft, key, host):
+        return False
+    return unattended.needs_preparation(draft.updates.by_id[key], clustered=bool(host.cluster))
 
 
 def verify_host(draft: Draft, name: str, database_minutes: int | None = None) -> Step:

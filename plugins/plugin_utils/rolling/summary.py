@@ -30,7 +30,10 @@ def summarise_plan(
     installed = {step["object"] for step in steps if step["step"] == "install_update"}
     specified_keys = updates.keys
     listed_keys = [key for key in updates.by_id if key in installed or key in specified_keys]
-    manual_updates = [key for key in listed_keys if host_turns.is_installed_manually(draft, key)]
+    manual_somewhere = {step["object"] for step in steps if step["step"] == "install_update" and step.get("by_hand")}
+    manual_updates = [
+        key for key in listed_keys if key in manual_somewhere or host_turns.is_installed_manually(draft, key)
+    ]
     upgrades_virtual_server = any(step["step"] == "upgrade_virtual_server" for step in steps)
     targets = {name: draft.target(name) for name in final.clusters}
     changes = any(step["changed"] or step.get("unpredictable") for step in steps)

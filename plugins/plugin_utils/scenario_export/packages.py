@@ -15,13 +15,20 @@ from ..gates.model import preflight_facts
 from ..updates.kinds import kind_of
 from ..updates.security import is_modern
 from ..updates.task_updates import WINDOWS_UPDATES, articles_of, is_needed, task_update_facts
+from ..updates.unattended import has_command
 from .observed_servers import EstatePart, ObservedServers
 
 
 def packages(observed: ObservedServers) -> dict[str, EstatePart]:
     """Return the package of each update with its real file."""
     files = _source_files(observed)
-    return {str(update["id"]): _package(update, files) for update in observed.updates if kind_of(update).has_package}
+    # The lab runs a package in the same way on all of its servers.
+    has_nodes = any(facts["exchange"]["clustered"] for facts in observed.usable_hosts.values())
+    return {
+        str(update["id"]): _package(update, files, has_nodes=has_nodes)
+        for update in observed.updates
+        if kind_of(update).has_package
+    }
 
 
 def tools(observed: ObservedServers, names: Mapping[str, str]) -> dict[str, list[str]]:
@@ -75,7 +82,7 @@ def _source_files(observed: ObservedServers) -> dict[str, SourceFile]:
     return {path.casefold(): row for host_files in files for path, row in host_files.items()}
 
 
-def _package(update: Update, files: Mapping[str, SourceFile]) -> EstatePart:
+def _package(update: Update, files: Mapping[str, SourceFile], *, has_nodes: bool) -> EstatePart:
     package = update["package"]
     result = update["result"]
     path = str(package["path"] or package["file"] or "")
@@ -99,7 +106,7 @@ def _package(update: Update, files: Mapping[str, SourceFile]) -> EstatePart:
         model["release"] = update["release"]
     if update["applies"]:
         model["os"] = list(update["applies"]["os"])
-    if kind_of(update).has_product_setup and not update["command"]:
+    if kind_of(update).has_product_setup and not has_command(update, clustered=has_nodes):
         model["by_hand"] = True
     return model
 

@@ -27,7 +27,7 @@ from ...hosts.restart import RESTART_SECONDS
 from ...hosts.session import Session
 from ...updates.broken_updates import describe_broken_update
 from ...updates.kinds import kind_of
-from ..catalogue.load import fill_command_line, is_msu
+from ..catalogue.load import is_msu
 from ..catalogue.modern_exchange import EDGE, TOOLS
 from ..maintenance import incomplete_recovery
 from ..servers.exchange_info import read_exchange
@@ -35,6 +35,7 @@ from ..servers.service_startup import DATABASE_TIMEOUT, read_after_startup
 from ..state_files import superseded
 from ..state_files.json_files import put_legacy_folder_away
 from . import (
+    answer_file,
     broken_jobs,
     edge_setup,
     failed_setup,
@@ -43,6 +44,7 @@ from . import (
     medium,
     setup_session,
     stray_files,
+    unattended_setup,
     update_progress,
     windows_installer,
 )
@@ -70,9 +72,6 @@ _RETRY_TIMEOUT = 1800.0
 """Seconds for which an installer is retried while another installation prevents its start. The server is out of service
 meanwhile."""
 _SECONDS_BETWEEN_ATTEMPTS = 60.0
-
-_DELETE_EXTRACTED_FILES = r'if exist "{folder}\files" rd /s /q "{folder}\files"'
-"""Command that deletes the folder into which each ``extract`` of the catalogue unpacks."""
 
 
 class InstallOutcome(SetupOutcome):
@@ -241,7 +240,8 @@ def install(
 
     def start() -> JobState:
         nonlocal progress
-        lines = _command_lines(installer, prove_package())
+        unattended_setup.check(installer, package, clustered=before["clustered"])
+        lines = unattended_setup.job_lines(session, installer, prove_package())
         # Proving a package can take minutes, during which no installer is running.
         progress = InstallerProgress(session, installer.minutes, limit.remaining_seconds)
         if again:
@@ -273,7 +273,7 @@ def install(
         check_applies(session, installer, before)
         if method == "command":
             # This refuses a missing command line or package before anything is changed.
-            _command_lines(installer, package)
+            unattended_setup.check(installer, package, clustered=before["clustered"])
             check_account(account, password, "to run the installer", installer.kind.rights)
         if check_outage and installer.kind.stops_services:
             check_outage(before)
@@ -288,6 +288,8 @@ def install(
             manual = install_manually(
                 session, installer, before, path, limit, database_timeout, watch, operator_options
             )
+            # An earlier run may have prepared an unattended Setup. Without a job, no ``clear`` follows.
+            unattended_setup.forget(session, installer)
             save_files_in_use(session, installer, manual.lines, manual.outcome.success)
             return _result(
                 installer,
@@ -353,12 +355,6 @@ def _start_job(
     return setup.start(lines, account, password, rights=installer.kind.rights, log=installer.log)
 
 
-def check_package(session: Session, update: Update, method: str, package: str | None) -> None:
-    """Raise Refused if a required package is missing, as ``install`` would, but before anything is stopped for it."""
-    if method == "command":
-        _command_lines(Installer(update, session.run_folder), package)
-
-
 def clear(session: Session, update: Update) -> None:
     """Remove the job and its state files at the end of the server's update."""
     if not kind_of(update).has_package:
@@ -369,6 +365,7 @@ def clear(session: Session, update: Update) -> None:
     _refuse_to_remove_evidence(setup, installer)
     setup.forget()
     setup_session.forget(session, installer)
+    unattended_setup.forget(session, installer)
     installer_backup.forget(session, installer)
     if installer.kind.is_cumulative_update:
         medium.forget(session, installer.folder)
@@ -404,6 +401,8 @@ def _evaluate_ended_job(
             # Its job has ended, so the next run starts over once the program has ended.
             setup.report("not ended in time")
         raise
+    if installer.update.get("answer_file"):
+        answer_file.remove(session, installer)
     log_was_written, lines = setup.job.log_since(phrases(installer))
     may_have_in_use_file = session.is_legacy or bool(read_files_in_use(session, installer))
     # Neither the next installer nor a restart may interrupt a store that is upgrading its databases.
@@ -451,27 +450,6 @@ def _start_services_after_failure(session: Session, installer: Installer, outcom
         problem = {"what": f"its services did not restart: {error.message}", "remedy": error.remedy}
         return replace(outcome, problems=[*outcome.problems, problem])
     return outcome
-
-
-def _command_lines(installer: Installer, package: str | None) -> list[str]:
-    """Return the lines of the job's command file. Raises Refused without a command line, or without its package."""
-    update = installer.update
-    if not update["command"]:
-        raise Refused(
-            f"no command line is known for an unattended installation of {update['id']}",
-            remedy="Use the method operator, or set command in a catalogue file.",
-        )
-    lines = [update["command"]]
-    if update["extract"]:
-        # An earlier attempt may have unpacked its files there. Setup would load anything put next to them since.
-        lines = [_DELETE_EXTRACTED_FILES, update["extract"], update["command"]]
-    if package is None and any("{package}" in line for line in lines):
-        raise Refused(
-            f"the package for {update['id']} is not on the host",
-            remedy="Copy it there first, with mailops.exchange.update_package.",
-        )
-    # In a command file, a literal percent sign is written twice.
-    return [fill_command_line(line, update, package or "", installer.folder).replace("%", "%%") for line in lines]
 
 
 def _timeout_advice(session: Session, installer: Installer) -> str:

@@ -198,7 +198,7 @@ def _manual_step_times(plan: Plan, steps: list[Step], times: Mapping[int, Period
 def _is_manual(step: Step, plan: Plan) -> bool:
     """Return whether an operator does a step."""
     if step["step"] == "install_update":
-        return step["object"] in plan["by_hand"]["updates"]
+        return step.get("by_hand", step["object"] in plan["by_hand"]["updates"])
     if step["step"] in _STEPS_WITH_BY_HAND:
         return bool(step.get("by_hand"))
     return bool(plan["by_hand"].get(_BY_HAND_KEYS.get(step["step"], "")))

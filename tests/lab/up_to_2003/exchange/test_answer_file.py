@@ -1,0 +1,76 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Whole runs of service packs that need no operator, from the control node to servers as shipped."""
+
+from __future__ import annotations
+
+import hashlib
+from collections.abc import Iterator
+from contextlib import contextmanager
+from pathlib import Path
+from typing import Any
+
+import pytest
+import yaml
+
+from ansible_collections.mailops.exchange.lab.estate.loader import complete
+from ansible_collections.mailops.exchange.lab.rehearsal.inventory import CATALOGUE
+from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, bench
+
+SP2 = "exchange2003-sp2"
+SHIPPED = {"lacks": ["KB938397"], "hotfixes": ["KB831464"]}
+POOL = {name: {**SHIPPED, "role": "front_end", "load_balanced": "web"} for name in ("fe1", "fe2")}
+ANSWERS = b"[Version]\r\npassword=secret-of-setup\r\n"
+WITH_ANSWERS = {"answer_file": "sp2.ini"}
+
+
+@contextmanager
+def site(folder: Path, key: str, entry: dict[str, str], unpacks: str = "plain", **estate: Any) -> Iterator[Bench]:
+    """Yield a lab without an operator, whose catalogue file has only the package and ``entry``."""
+    package = {"on_control_node": True, "unpacks": unpacks}
+    with bench(complete({"update": key, "speed": 0, "operator": None, "package": package, **estate}), folder) as lab:
+        (folder / "sp2.ini").write_bytes(ANSWERS)
+        catalogue = yaml.safe_load((folder / CATALOGUE).read_text())
+        catalogue[key] = {"package": catalogue[key]["package"], **entry}
+        (folder / CATALOGUE).write_text(yaml.safe_dump(catalogue))
+        yield lab
+
+
+@pytest.mark.parametrize(
+    ("key", "entry", "hosts"),
+    [(SP2, WITH_ANSWERS, POOL), ("exchange55-sp4", {"command": "setup"}, {"mbx1": {"os": "nt4", "service_pack": 3}})],
+    ids=["pool", "5.5"],
+)
+def test_a_package_that_will_not_unpack_stops_the_run_before_any_outage(
+    tmp_path: Path, key: str, entry: dict[str, str], hosts: dict[str, Any]
+) -> None:
+    with site(tmp_path, key, entry, "dialog", hosts=hosts) as lab:
+        run = lab.run()
+        assert run.outcome == "stopped" and "did not unpack" in str(run.record)
+        assert {step[0] for step in run.steps} <= {"stage_package"}
+
+
+def test_a_rerun_tries_the_unpacking_again_and_ends_without_an_operator(tmp_path: Path) -> None:
+    with site(tmp_path, SP2, WITH_ANSWERS, "dialog", hosts={"mbx1": SHIPPED}) as lab:
+        assert lab.run().outcome == "stopped"
+        lab.world.estate["package"]["unpacks"] = "subfolder"
+        run = lab.run()
+        host = lab.world.hosts["mbx1"]
+        assert (run.outcome, host.service_pack, run.plan["steps"][0]["step"]) == ("done", 2, "stage_package")
+        for name in ("answers.txt", "unpacked.txt"):
+            assert not host.files.exists(rf"{host.system_root}\mailops\{SP2}\{name}")
+        shown = f"{run.record} {run.plan} {run.said} {run.calls}"
+        assert "secret-of-setup" not in shown and hashlib.sha256(ANSWERS).hexdigest() not in shown
+
+
+def test_the_plan_leaves_nodes_to_the_operator_and_covers_the_answers(tmp_path: Path) -> None:
+    hosts = {"mbx1": SHIPPED, "n1": {**SHIPPED, "cluster": "mail"}, "n2": {**SHIPPED, "cluster": "mail"}}
+    clusters = {"mail": {"virtual_servers": {"EVS1": {"owner": "n1"}}}}
+    with site(tmp_path, SP2, WITH_ANSWERS, hosts=hosts, clusters=clusters) as lab:
+        plan = lab.run("plan").plan
+        by_hand = {step["host"]: step["by_hand"] for step in plan["steps"] if step["step"] == "install_update"}
+        assert by_hand == {"mbx1": False, "n1": True, "n2": True}
+        assert any(notice.startswith("n1, n2: an operator") for notice in plan["notices"])
+        (tmp_path / "sp2.ini").write_bytes(ANSWERS + b"other=1\r\n")
+        assert lab.run("plan").plan["digest"] != plan["digest"]
