@@ -11,6 +11,7 @@ from collections.abc import Collection, Sequence
 from ..formats.update import PlannedUpdate
 from ..updates.levels import WINDOWS
 from ..updates.updates import Updates, title_of
+from ..wording.follow_up_tasks import planned_connector_task
 from . import host_turns
 from .approval import started_units
 from .dags import database_summary
@@ -101,11 +102,7 @@ def _title(updates: Updates, installed: Collection[str], initial: Model) -> str:
 
 def _follow_up_tasks(initial: Model, draft: Draft, units_with_work: Sequence[str]) -> list[str]:
     """Return what an operator has to do after the run."""
-    tasks = [
-        f"{host.name}: the upgrade of the Active Directory Connector (the option connector is leave)."
-        for host in draft.model.hosts.values()
-        if host.connector
-    ]
+    tasks = [planned_connector_task(host.name) for host in draft.model.hosts.values() if host.connector]
     for host in initial.hosts.values():
         tasks += planner_of(host.product).follow_up_tasks(draft, host, units_with_work)
     return tasks

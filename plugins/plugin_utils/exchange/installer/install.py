@@ -12,7 +12,7 @@ from typing import NotRequired
 
 from ...cmdlets.local_shell import end_local_shells, list_shells_command
 from ...formats import run_clock
-from ...formats.action_results import ErrorDetails
+from ...formats.action_results import ErrorDetails, StopTime
 from ...formats.cluster import ServerEvent
 from ...formats.cluster_node import NodeReport
 from ...formats.host import Exchange, Installation
@@ -88,6 +88,7 @@ class InstallOutcome(SetupOutcome):
     installation: Installation
     events: NotRequired[list[ServerEvent]]
     """The outage of a cluster with Exchange 5.5."""
+    stop_time: NotRequired[StopTime]
 
 
 def job_of(session: Session, update: Update) -> Job:

@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from typing import Any
 
 from ....exchange.installer.install import InstallOutcome, install
@@ -14,6 +15,7 @@ from ....formats.host import CLUSTER_SERVICE
 from ....formats.update import Update
 from ....hosts.errors import HostError
 from ....hosts.session import Session
+from ....updates.procedures import procedure_for
 from ....updates.serving import MAIL_SERVICES_IN_5_5, MAIL_SERVICES_IN_2000_AND_2003
 
 
@@ -22,7 +24,9 @@ class ServiceWatch:
 
     def __init__(self, session: Session, update: Update) -> None:
         self._session = session
-        self._names = MAIL_SERVICES_IN_5_5 if update["product"] == "5.5" else (*MAIL_SERVICES_IN_2000_AND_2003, "W3SVC")
+        self._names: Sequence[str] = MAIL_SERVICES_IN_5_5
+        if procedure_for(update).uses_active_directory:
+            self._names = (*MAIL_SERVICES_IN_2000_AND_2003, "W3SVC")
         self._needed: set[str] = set()
         self._last_seen_running: float | None = None
         self._has_ended = False
