@@ -40,3 +40,13 @@ def test_it_is_installed_and_verified(tmp_path: Path, product, file, store, oper
         assert {host.file_version for host in lab.world.hosts.values()} == {store}
         assert lab.world.referee.report()["violations"] == []
         assert {verdict["fails"] for verdict in lab.run("verify").record["verdicts"].values()} == {False}
+
+
+def test_a_mistyped_number_gets_advice_after_the_operator_has_installed_the_file(tmp_path: Path) -> None:
+    key = "exchange2003-kb899989"
+    package = {"file": "Exchange2003-KB899999-x86-ENU.exe", "size": 2**20, "product": "2003", "hotfix": "KB899999"}
+    estate = {**ESTATES["2003"], "update": key, "packages": {key: package}, "speed": 0}
+    with bench(complete(estate), tmp_path, imitated=True) as lab:
+        run = lab.run()
+    assert run.outcome == "stopped"
+    assert f"{key}.result.hotfix" in run.record["problems"][0]["remedy"]

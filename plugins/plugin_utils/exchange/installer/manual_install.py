@@ -19,7 +19,7 @@ from . import installer_processes, setup_session
 from .installer import Installer
 from .installer_logs import ManualInstallLogs
 from .operator_call import Call, OperatorOptions, wait_for_operator
-from .outcome import Outcome, evaluate_installation
+from .outcome import Outcome, evaluate_installation, missing_key_advice
 from .setup_job import Limit
 
 # V: Microsoft's support page owa-stops-working-after-update
@@ -148,7 +148,7 @@ def _describe_call(session: Session, installer: Installer, before: Exchange, pac
         paths={"package": str(location)} if location else {},
         troubleshooting=warnings,
         reaction_to_failure="starts the services that ran before Setup, and stops",
-        remedy=f"Run Setup for {installer.title} manually on the server.",
+        remedy=f"Run Setup for {installer.title} manually on the server. {missing_key_advice(installer.update)}".strip(),
     )
 
 
