@@ -139,6 +139,7 @@ def _describe_call(session: Session, installer: Installer, before: Exchange, pac
     from_location = f", from {location}" if location else ""
     steps.append(f"Run Setup for {installer.title}{from_location}.")
     steps.append(f"Answer No if it asks for a restart. {_who_restarts(installer, session.caller)}")
+    key_advice = missing_key_advice(installer.update)
     return Call(
         about=("setup", installer.key),
         computer=computer,
@@ -148,7 +149,7 @@ def _describe_call(session: Session, installer: Installer, before: Exchange, pac
         paths={"package": str(location)} if location else {},
         troubleshooting=warnings,
         reaction_to_failure="starts the services that ran before Setup, and stops",
-        remedy=f"Run Setup for {installer.title} manually on the server. {missing_key_advice(installer.update)}".strip(),
+        remedy=f"Run Setup for {installer.title} manually on the server. {key_advice}".strip(),
     )
 
 
