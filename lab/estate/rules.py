@@ -268,13 +268,15 @@ def _check_edge(rules: Rules, name: str) -> None:
 
 
 def _check_55(rules: Rules, name: str) -> None:
-    """Check what only Exchange 5.5 (add-ons, tuning, server monitors) or Small Business Server 2000 has."""
+    """Check what only one old version has, such as the add-ons, tuning and server monitors of Exchange 5.5."""
     hosts = rules.estate["hosts"]
     host = hosts[name]
     for key in ("addons", "custom_tuning", "directory_stop_minutes"):
         if host.get(key) and host["product"] != "5.5":
             text = f"found {shown(key)} with Exchange {host['product']}; expected it with 5.5 only"
             rules.wrong(("hosts", name, key), text)
+    if host.get("recovery_storage_group") and (host["product"] != "2003" or host.get("cluster")):
+        rules.wrong(("hosts", name, "recovery_storage_group"), "expected it on a single server with Exchange 2003 only")
     for index, other in enumerate(host["monitors"]):
         here: Place = ("hosts", name, "monitors", index)
         if rules.known(here, other, hosts, "a host") and hosts[other]["product"] != "5.5":

@@ -12,3 +12,5 @@ hosts:
     services: {MSExchangeIMC: running, MSExchangeKMS: running, SNMP: running}
     directory_stop_minutes: 12
   mbx2: {os: "2000", product: "5.5", service_pack: 3}
+settings:
+  mailops_exchange_optimizer: {users: 1, server_type: [public, private, connectors]}

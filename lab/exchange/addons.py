@@ -60,7 +60,11 @@ def set_program(host: Host, name: str, version: str) -> None:
 
 
 def unpack(context: Context, target: str, package: dict[str, Any]) -> None:
-    """Write the components' files of a 5.5 service pack below the folder that it was unpacked to."""
+    """Write the components' files of a 5.5 service pack below the folder that it was unpacked to.
+
+    Microsoft has them in another download [V, Q249834], and its archive waits at a dialog [V, Q241757]. The lab's own
+    switch `/x:` stands for a site's line that unpacks both.
+    """
     if package["product"] != "5.5":
         return
     version = level_version("5.5", package["service_pack"])

@@ -7,13 +7,17 @@ NTBackup writes 8000 and 8001 for each item that it saves (8001 as an error if s
 at the end [V, Q182506 and an encyclopedia's entry], as an error if anything was left out [V, Microsoft's article on
 that message]. One 8001 may be missing [R]: the estate can ask for that. Exchange's database engine writes 210 or 211 at
 the start of a full or an incremental backup, 220 and 221 for each file, 223 and 224 for the logs, 213 after a success,
-214 after a failure, 222 for a file that was not read completely [V, the engine's published message file]. Names of the
-sources (ESE BACKUP, ESE97), the numbers of the categories and the texts in other languages: [R].
+214 after a failure, 222 for a file that was not read completely [V, the engine's published message file]. Name of the
+source (ESE BACKUP), the numbers of the categories and the texts in other languages: [R].
+
+The engine of Exchange 5.5 (ESE97) names no file. It writes 104 at the end [V, Q219035], or 105 after a failure [V,
+Q251410]. That 102 and 103 begin a backup is [I]. The lab gives them the later engine's texts.
 """
 
 from __future__ import annotations
 
 from dataclasses import dataclass, field
+from math import inf
 from typing import TYPE_CHECKING, Any
 
 from ..tables import sentence
@@ -37,6 +41,8 @@ PROGRAM = "ntbackup.exe"
 _LENGTH, _RUNNING = 900.0, 600.0
 _CATEGORY = 3
 _DISK_ERROR = "-1022"
+#: Event of the later engine -> that of Exchange 5.5, which has no others.
+_ESE97 = {210: 102, 211: 103, 213: 104, 214: 105}
 
 
 @dataclass
@@ -99,7 +105,7 @@ class Backups:
         now, found = self._run, []
         young = f"younger than {hours:g} h"
         for owner, database in self.databases(host):
-            if not self._kept(owner, database.path).proves(now, hours):
+            if _can_be_backed_up(host) and not self._kept(owner, database.path).proves(now, hours):
                 found.append((DATABASES, f"no good backup of {database.path} of {owner} that is {young}"))
         if host.role == "mailbox" and not self._kept(host.name, DATABASES).proves(now, hours):
             found.append((DATABASES, f"no good backup of the databases of {host.name} that is {young}"))
@@ -114,6 +120,13 @@ class Backups:
     def saved_at(self, machine: str) -> float | None:
         """Return when the newest good backup of the system state ended, on NT 4.0 that of registry and drive."""
         return max(self._kept(machine, SYSTEM_STATE).good, default=None)
+
+    def databases_saved_at(self, host: Host) -> float | None:
+        """Return the oldest of the last backups of an old server's databases, or None if one is missing or failed."""
+        records = [self._kept(owner, database.path) for owner, database in self.databases(host)]
+        if not all(kept.proves(self._run, inf) for kept in records):
+            return None
+        return min((max(kept.good) for kept in records), default=None)
 
     def exchange_saved_at(self, machine: str) -> float | None:
         """Return when the newest good backup of the databases of a modern server ended, or None."""
@@ -297,6 +310,9 @@ class Backups:
 
         5.5 has no storage groups, and its events have no field for one [I, KB 311396].
         """
+        event_id = number if database.group else _ESE97.get(number)
+        if event_id is None:
+            return
         service = host.services.get("MSExchangeIS")
         directory = database.kind == "directory"
         process = "MSExchangeDS" if directory else "MSExchangeIS" if not database.group else "Information Store"
@@ -307,7 +323,7 @@ class Backups:
         source = "ESE BACKUP" if database.group else "ESE97"
         kind = "error" if number in (214, 222, 226) else "information"
         text = wording(host.language, f"ese.{number}", **places)
-        host.log_event("Application", source, number, kind, text, strings, _CATEGORY, at=moment + host.clock_skew)
+        host.log_event("Application", source, event_id, kind, text, strings, _CATEGORY, at=moment + host.clock_skew)
 
     def _ntbackup(
         self, host: Host, what: str, start: float, end: float | None, *, mode: str = "normal", good: bool = True
@@ -333,6 +349,12 @@ class Backups:
             what = "Microsoft Directory" if database.kind == "directory" else "Microsoft Information Store"
             return f"\\\\{database.server}\\{what}"
         return f"{database.server}\\Microsoft Information Store\\{database.group}"
+
+
+def _can_be_backed_up(host: Host) -> bool:
+    """Return whether a server's databases can have a backup. Those of a front-end with a disabled store cannot."""
+    store = host.services["MSExchangeIS"]
+    return not (host.role == "front_end" and store.start_type == "disabled" and store.state == "stopped")
 
 
 def _engines(databases: list[Database]) -> list[list[Database]]:

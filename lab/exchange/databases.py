@@ -9,7 +9,7 @@ directory. Names of the files and folders that setup creates: [R].
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Any
 
 from ..tables import sentence, table
@@ -76,6 +76,8 @@ def build_databases(world: World) -> None:
                 host.files.write_virtual(database.path, database.megabytes * 2**20)
             _enter(world, host.databases)
             _place(host, host.databases)
+            if ((world.estate.get("hosts") or {}).get(host.name) or {}).get("recovery_storage_group"):
+                _enter_recovery_store(world, host)
     for cluster in world.clusters.values():
         for group in cluster.groups.values():
             server = group.virtual_server
@@ -114,6 +116,15 @@ def _enter(world: World, databases: list[Database]) -> None:
         entry = _entry(dn, _CLASSES[database.kind])
         entry["attributes"] |= {"msExchEDBFile": [database.path], "msExchOwningServer": [server]}
         directory.entries.append(entry)
+
+
+def _enter_recovery_store(world: World, host: Host) -> None:
+    """Add a copy of the mailbox store, whose msExchOrigMDB names the original [V, TechNet bb124938]."""
+    original = host.databases[0]
+    group = "Recovery Storage Group"
+    _enter(world, [replace(original, group=group, path=f"{host.exchange_root}\\{group}\\priv1.edb")])
+    entry = world.directory_model.entries[-1]
+    entry["attributes"]["msExchOrigMDB"] = [entry["dn"].replace(group, original.group)]
 
 
 def _entry(dn: str, kind: str) -> dict[str, Any]:

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Exchange 5.5: its servers, the programs that lock its files, and its single group in a cluster.
 
-Each service of a clustered server is a Generic Service resource of one group [V, Q290651, Q221393].
+Each service of a clustered server is a Generic Service resource of one group [V, Q290651].
 """
 
 from __future__ import annotations

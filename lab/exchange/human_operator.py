@@ -17,6 +17,7 @@ from typing import TYPE_CHECKING, Any
 
 from ..errors import EstateError, Win32Error
 from ..windows.clock import Handle
+from .exchange55 import ATTENDANT
 from .installations import run as run_installer
 from .servers import upgrade_virtual_server
 
@@ -33,6 +34,9 @@ NOTE = "WAITING-FOR-OPERATOR.txt"
 _BESIDE, _INSIDE = "C:\\mailops", "mailops"
 #: The command in a note with which the operator reports a failure, typed at a command prompt of the server.
 _TELLING = re.compile(r"^\s*echo .*> *(C:\\\S+)\s*$", re.MULTILINE)
+#: The command in a note that stops Exchange 5.5 before its Setup [V, Q235978].
+_STOP_EXCHANGE = "net stop MSExchangeSA /yes"
+_STOP_SECONDS = 1800.0
 _GOOD = (0, 3010)
 
 Need = tuple[str, str, str]
@@ -225,6 +229,7 @@ class HumanOperator:
     def _run_setup(self, host: Host, folder: str, key: str) -> str:
         context = self._logged_on(host)
         package = self._world.packages.package(key)
+        stops_exchange = _STOP_EXCHANGE in " ".join(self._note(host, folder).split())
         program = self._program(host, folder, key, "setup") or self._program(host, folder, key, "hotfix")
         if program is None:
             program = self._archive(host, folder, key)
@@ -235,7 +240,15 @@ class HumanOperator:
         if package.get("form") == "security_update":
             # An operator confirms the update's window, as this switch does. The .exe takes no other.
             quiet = ["/passive"] if program.lower().endswith(".exe") else [*quiet, "/passive"]
+        if stops_exchange:
+            self._stop_exchange(host)
         return _ended(run_installer(context, program, quiet))
+
+    def _stop_exchange(self, host: Host) -> None:
+        """Stop the System Attendant with all that depends on it, and wait for that."""
+        if host.service_running(ATTENDANT):
+            host.stop_service(ATTENDANT, dependents=True, cause="operator")
+        self._world.clock.wait_until(lambda: host.services[ATTENDANT].state == "stopped", _STOP_SECONDS)
 
     def _run_connector(self, host: Host, folder: str, key: str) -> str:
         """Run the connector's own setup, from the folder that the note names or from an extracted package."""

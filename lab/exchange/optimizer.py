@@ -36,8 +36,8 @@ _PATIENCE = 1800.0
 class Answers:
     """The settings of an answer file [V, Q175283], with the program's own defaults."""
 
-    users: int = 1
-    server_type: int = 3
+    users: int = 0
+    server_type: int = 2
     restart: bool = True
     analyze: bool = True
     move: bool = True

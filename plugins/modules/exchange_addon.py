@@ -13,11 +13,11 @@ short_description: Upgrade Exchange 5.5 Mailbox Manager or InterOrg Replication 
 version_added: 1.0.0
 description:
   - An Exchange 5.5 service pack does not upgrade these two components. Their new versions are in the
-    C(ENG\Server\Support) folder of the package. Nothing changes if the component is not installed or is not older than
-    the service pack.
+    C(ENG\Server\Support) folder of its CD, or of its support files (C(SP4_55SS1.exe)). Nothing changes if the component
+    is not installed or is not older than the service pack.
   - Mailbox Manager Setup has no known unattended mode, so an operator runs it unless you specify a command line. The
     upgrade is verified by the program's file version.
-  - For InterOrg Replication, the module stops the service, copies its two files from the package, and starts it again.
+  - For InterOrg Replication, the module stops the service, copies its two files, and starts it again.
   - After an interruption, a rerun picks up the Setup that was already started.
 options:
   name:
@@ -53,7 +53,8 @@ options:
     description:
       - Root folder of the extracted service pack on the host, which contains C(ENG). By default
         C(mailops_exchange_addon_source), or else the folder of the extracted update. If that is missing, the staged
-        package is extracted.
+        package is extracted with C(extract) of your catalogue file.
+      - Without any of these, the task changes nothing, warns, and returns RV(due).
     type: str
   verify:
     description:
@@ -102,7 +103,7 @@ author:
 
 EXAMPLES = r"""
 ---
-- name: Copy the service pack, which contains the add-ons
+- name: Copy the package, from which extract of your catalogue file unpacks the add-ons
   mailops.exchange.update_package:
     update: exchange55-sp4
 
@@ -146,6 +147,14 @@ addon:
   sample:
     version: 5.5.2653.23
     due: false
+due:
+  description: Follow-up tasks for the change record.
+  returned: when the new files of the component were not supplied
+  type: list
+  elements: str
+  sample:
+    - "mbx1: upgrade Mailbox Manager to Exchange 5.5 Service Pack 4."
+  version_added: 1.8.0
 method:
   description: The method that was used.
   returned: when the host was read

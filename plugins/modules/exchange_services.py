@@ -12,7 +12,7 @@ module: exchange_services
 short_description: Stop the Exchange 5.5 services for a service pack, and restart those that were running
 version_added: 1.0.0
 description:
-  - All Exchange 5.5 services must be stopped before service pack Setup starts. The module stops the optional services
+  - All Exchange 5.5 services should be stopped before a service pack (Q235978). The module stops the optional services
     first, then the rest with C(net stop MSExchangeSA /yes). The directory service takes 10 to 15 minutes to stop. The
     module waits for it and then repeats the command, as Microsoft's KB articles describe.
   - Other services that depend on Exchange are stopped and started with it.
@@ -23,7 +23,7 @@ description:
 options:
   state:
     description:
-      - V(noted) saves the list of running services, for an installer that stops and starts them itself. If the
+      - V(noted) saves the list of running services, for an operator or an installer that stops them. If the
         installer is interrupted, or hangs and is terminated, V(restored) starts the remaining services.
       - V(stopped) saves the list and stops the services. If one cannot be stopped, all are started again and the task
         fails.
@@ -72,14 +72,14 @@ msg:
   sample: "Stopped: MSExchangeMTA, MSExchangeIS, MSExchangeDS, MSExchangeSA."
 before:
   description: The services before the task.
-  returned: with O(state=stopped) and O(state=restored), when something is changed
+  returned: when something is changed
   type: dict
   sample:
     services:
       MSExchangeSA: running
 after:
   description: The services after the task. In check mode, this is the predicted state.
-  returned: with O(state=stopped) and O(state=restored), when something is changed
+  returned: when something is changed
   type: dict
   sample:
     services:

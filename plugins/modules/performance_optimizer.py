@@ -47,7 +47,9 @@ options:
     type: path
   settings:
     description:
-      - Server details for the answer file. The program uses its own defaults for missing values.
+      - Server details for the answer file. Without O(settings.users) and O(settings.server_type), or
+        O(settings.answer_file), the program would tune the server as the smallest kind. So it is not started, and
+        becomes a follow-up task. To have it run later, begin with O(state=due) again.
       - By default C(mailops_exchange_optimizer).
     type: dict
     default: {}
@@ -221,7 +223,7 @@ problems:
   sample: []
 due:
   description: Follow-up tasks for the change record.
-  returned: with O(state=run), when values were changed
+  returned: with O(state=run), when values were changed, or an operator has to run it
   type: list
   elements: str
   sample:

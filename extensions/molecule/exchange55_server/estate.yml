@@ -17,3 +17,5 @@ hosts:
     services: {MSExchangeKMS: running, SNMP: running}
     directory_stop_minutes: 12
   sbs1: {os: nt4, service_pack: 3, edition: small_business}
+settings:
+  mailops_exchange_optimizer: {users: 1, server_type: [public, private, connectors]}

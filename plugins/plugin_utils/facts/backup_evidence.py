@@ -13,8 +13,7 @@ set [R, a guide for operators counts one 8001 less than sets]. Then the end of t
 state that is saved alone: 8019, an error if anything was left out [V, Microsoft's article on that message]. That the
 first string names what was saved is [R], and this name is translated.
 
-Exchange 5.5 has no storage groups. Its directory and its information store are two programs, each with its own engine.
-Their events begin with the program's name (``MSExchangeDS (294) ...`` [V, KB 311396]) and name no group.
+Exchange 5.5 logs other numbers, which prove no backup [V, Q219035].
 """
 
 from __future__ import annotations
@@ -28,7 +27,7 @@ from ..gates.model import read_data
 from ..hosts.models import Event
 
 ENGINE_SOURCES = ("ESE", "ESE BACKUP", "ESE97", "ESE98", "ESENT")
-"""Source names of the engine on 2000 and 2003 [R], and on 5.5 (ESE97) [V, KB 311396]."""
+"""Source names of the engine on 2000 and 2003 [R], and on 5.5 (ESE97). Captures have the query with all of them."""
 BACKUP_SOURCES = ("NTBackup",)
 
 FULL_BEGINS = 210
@@ -50,7 +49,7 @@ BACKUP_IDS = (BEGINNING_OF_SET, END_OF_SET, END_OF_JOB)
 RUNNING_HOURS = 24.0
 """A backup that began more hours ago than this, and has no end in the log, counts as aborted."""
 
-# A database file: .edb (2000, 2003, and also 5.5). The .stm file next to it belongs to the same backup.
+# A database file: .edb. The .stm file next to it belongs to the same backup.
 _DATABASE_FILE = re.compile(r"""([A-Za-z]:|\\\\[^\\"<>|]+)\\[^"<>|*?:\n]*?\.edb\b""", re.IGNORECASE)
 
 
@@ -116,7 +115,7 @@ def _names_system_state(event: Event) -> bool:
 
 
 class _GroupBackups:
-    """The backups of one storage group (on 5.5: the directory or the information store), built event by event."""
+    """The backups of one storage group, built event by event."""
 
     def __init__(self) -> None:
         self.completed_files: dict[str, tuple[str, float]] = {}
@@ -159,7 +158,7 @@ class _GroupBackups:
 def _group_name(event: Event) -> str:
     """Return the storage group: the third string on 2000 and 2003 (``First Storage Group: ``) [V, message file].
 
-    Exchange 5.5 has no such string. There the first one is used, which names the program that runs the engine.
+    Without such a string the first one is used, which names the program that runs the engine.
     """
     strings = [text.strip() for text in event.strings]
     if len(strings) > 2 and strings[2].endswith(":"):

@@ -285,7 +285,7 @@ def _read_remaining_facts(
         updates = list(request.updates.values())
         facts["connector"] = legacy.read_connector(session, run_updates, request.shipped_maps, request.maps)
         facts["exchange55"] = legacy.read_exchange55(session, exchange, updates, services=services, processes=processes)
-        if procedure.needs_optimizer and exchange["clustered"]:
+        if procedure.needs_optimizer:
             facts["optimizer_by_hand"] = legacy.read_manual_optimizer(session)
     if request.with_preflight:
         _add_preflight_facts(session, facts, request, services, processes)

@@ -14,6 +14,7 @@ from typing import NamedTuple
 
 from ..formats.host import DatabaseBackup, EngineBackups, PreflightFacts
 from ..formats.organization import MailboxDatabase
+from ..updates.backup_exemptions import files_to_back_up, is_front_end_without_store
 from ..updates.kinds import kind_of
 from ..updates.problems import why_not_read
 from ..wording.durations import describe_hours
@@ -50,10 +51,8 @@ _BACK_UP_DATABASES = (
 )
 _BACK_UP_DATABASES_AND_DIRECTORY = (
     "Make a full backup of the directory and of the information store (ntbackup backup DS \\\\SERVER IS \\\\SERVER "
-    "/t normal) and check the report. If the event log cannot show the backup, confirm it."
+    "/t normal), check the report, and confirm it."
 )
-# An Exchange 5.5 server has a directory of its own and at least one of the two stores [R].
-_EXCHANGE55_FILES = (("dir.edb",), ("priv.edb", "pub.edb"))
 
 
 def backup_databases(view: View) -> Iterator[Finding]:
@@ -75,6 +74,10 @@ def backup_databases(view: View) -> Iterator[Finding]:
         yield _legacy_databases(view, cluster.name, cluster.members, virtual_servers)
     for host in view.standalone_hosts():
         if host in modern_hosts:
+            continue
+        if is_front_end_without_store(view.readable_hosts[host]):
+            observed = "no backup is required of a front-end whose store is disabled"
+            yield Finding(host, INFORMATION, observed, cannot_be_confirmed=True)
             continue
         computer = str(view.readable_hosts[host]["exchange"]["computer_name"] or host).upper()
         yield _legacy_databases(view, host, (host,), [computer])
@@ -154,20 +157,21 @@ def _legacy_databases(view: View, name: str, hosts: tuple[str, ...], servers: li
     members = hosts if hosts != (name,) else ()
     failure = _result_without_proof(any(view.was_begun_earlier(host) for host in hosts))
     readable = [host for host in hosts if host in view.readable_hosts]
-    has_own_directory = any(not view.procedure(host).uses_active_directory for host in readable)
-    remedy = _BACK_UP_DATABASES_AND_DIRECTORY if has_own_directory else _BACK_UP_DATABASES
+    if not all(view.procedure(host).logs_backups for host in readable):
+        observed = "no event proves a backup of Exchange 5.5, so it needs a confirmation"
+        return Finding(name, failure, observed, _BACK_UP_DATABASES_AND_DIRECTORY, members)
     evidence = [view.facts(host)["backup"] for host in readable]
     read_errors = [str(of_host["problem"]) for of_host in evidence if of_host["problem"]]
     backups = merge_backups(of_host["engine"] for of_host in evidence if of_host["engine"])
-    listed_files = (
-        _databases_in_registry(view, readable) if has_own_directory else _databases_in_directory(view, servers)
-    )
+    listed_files = _databases_in_directory(view, servers)
     if listed_files == []:
         # Events of databases that no longer exist prove nothing.
         return Finding(name, PASSED, "the server has no database", members=members)
     if not backups and not listed_files:
         cause = f" ({read_errors[0]})" if read_errors else ""
-        return Finding(name, failure, f"the event log shows no full backup of any database{cause}", remedy, members)
+        return Finding(
+            name, failure, f"the event log shows no full backup of any database{cause}", _BACK_UP_DATABASES, members
+        )
     not_backed_up = []
     for file in listed_files or [backup["file"] for backup in backups.values()]:
         backup = backups.get(file.casefold())
@@ -177,13 +181,10 @@ def _legacy_databases(view: View, name: str, hosts: tuple[str, ...], servers: li
             not_backed_up.append(f"{file} (newest full backup {describe_hours(backup['age'])} old)")
         elif backup["spoiled"]:
             not_backed_up.append(f"{file} (a backup failed after the full one)")
-    if has_own_directory and listed_files is None:
-        file_names = {file.rpartition("\\")[2] for file in backups}
-        for alternatives in _EXCHANGE55_FILES:
-            if file_names.isdisjoint(alternatives):
-                not_backed_up.append(f"{' or '.join(alternatives)} (no full backup seen)")
     if not_backed_up:
-        return Finding(name, failure, "not backed up: " + join_names(not_backed_up, limit=4), remedy, members)
+        return Finding(
+            name, failure, "not backed up: " + join_names(not_backed_up, limit=4), _BACK_UP_DATABASES, members
+        )
     if listed_files:
         observed = _describe_backups([backups[file.casefold()]["age"] for file in listed_files])
     else:
@@ -329,15 +330,6 @@ def _why_no_backup(database: MailboxDatabase) -> str:
     return "dismounted" if database["mounted"] is False else ""
 
 
-def _databases_in_registry(view: View, hosts: list[str]) -> list[str] | None:
-    """Return the database files from the registry of Exchange 5.5, or None if it does not name any.
-
-    In a cluster all nodes name the same ones.
-    """
-    files = [file for host in hosts for file in view.facts(host).get("databases") or []]
-    return list({file.casefold(): file for file in files}.values()) or None
-
-
 def _databases_in_directory(view: View, servers: list[str]) -> list[str] | None:
     """Return the database files of the servers as the directory lists them, or None if it does not."""
     entries = view.directory_servers
@@ -346,7 +338,7 @@ def _databases_in_directory(view: View, servers: list[str]) -> list[str] | None:
         listed_files = entries[server].get("databases") if server in entries else None
         if listed_files is None:
             return None
-        files += [str(database["file"]) for database in listed_files if database.get("file")]
+        files += files_to_back_up(listed_files)
     return files
 
 

@@ -217,6 +217,9 @@ def backup_running(view: View) -> Iterator[Finding]:
             yield Finding(host, failure, f"{backup} is running", "Wait until the backup has completed.")
         elif processes is None:
             yield unread_fact_warning(view, host, "processes", "the processes could not be read")
+        elif not view.procedure(host).logs_backups:
+            observed = "NTBackup is not running; a backup of Exchange 5.5 by another program cannot be seen"
+            yield Finding(host, WARNING, observed, "If you use another one, check that it has finished.")
         elif (problem := view.facts(host)["backup"]["problem"]) and not view.is_modern(host):
             yield Finding(host, WARNING, f"the events of backups could not be read: {problem}", CHECK_MANUALLY)
         elif databases is None:

@@ -156,6 +156,8 @@ class Turn(TypedDict):
     """Since Exchange 2013: full names of up to two servers. The first one that can takes over the queued messages."""
     shells: NotRequired[list[str]]
     """Since Exchange 2013: full names of the servers whose remote shells go down in this wave. Empty for Edge."""
+    without_store: NotRequired[bool]
+    """True for a front-end whose store is disabled. No backup of its databases is due."""
     tools: NotRequired[bool]
     """True for a computer with only the management tools. No server waits for it, and it has no maintenance mode."""
 

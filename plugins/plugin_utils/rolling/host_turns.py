@@ -96,6 +96,8 @@ def make_turn(draft: Draft, name: str, install: bool, steps: list[Step], reason:
         "after": [],
         "left": [],
     }
+    if host.without_store:
+        turn["without_store"] = True
     if host.at_once:
         turn["at_once"] = list(host.at_once)
     return turn

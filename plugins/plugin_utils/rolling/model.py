@@ -97,6 +97,8 @@ class Host:
     [V]."""
     edge: bool = False
     """True for an Edge Transport server, which belongs to no domain."""
+    without_store: bool = False
+    """True for a front-end whose store is disabled."""
     tools_only: bool = False
     """True for a computer that has only the management tools, and therefore no users."""
     site: str | None = None

@@ -52,6 +52,8 @@ def add_step_text(step: Step, model: Model, titles: Mapping[str, str]) -> Step:
     template = definition["in_place"] if step.get("in_place") else definition["says"]
     if step.get("tasks"):
         template = definition.get("tasks", template)
+    if step.get("by_hand"):
+        template = definition.get("by_hand", template)
     text = template.format_map(values) + _upgrade_text(step)
     if step["step"] == "install_update" and step.get("articles"):
         text += f": {', '.join(article_names(step['articles']))}"

@@ -36,6 +36,7 @@ class StepDefinition(TypedDict):
     repeats: NotRequired[bool]
     tasks: NotRequired[str]
     in_place: NotRequired[str]
+    by_hand: NotRequired[str]
 
 
 @cache

@@ -10,6 +10,7 @@ from typing import Any, TypedDict
 
 from ..formats.host import DirectoryServer, Exchange, HostFacts, Installation, no_exchange
 from ..formats.states import BUSY_PHASES, ENDED_PHASES
+from ..updates.backup_exemptions import files_to_back_up, is_front_end_without_store
 from ..updates.procedures import procedure_of
 from ..updates.saved_progress import is_in_maintenance, saved_progress
 from ..updates.security import is_modern
@@ -51,6 +52,8 @@ class Summary(TypedDict):
     """Files of its own databases, if the directory has them. Those of a cluster belong to its virtual servers."""
     listed_role: Mapping[str, bool]
     """``front_end`` for its facts, if it has Exchange 2000 or 2003 without a cluster, and only the directory tells."""
+    without_store: bool
+    """It is a front-end whose store is disabled, so that no backup is due."""
     backup_open: bool
     """A full backup or the Performance Optimizer was due after an earlier service pack."""
 
@@ -78,8 +81,9 @@ def summarise(facts: HostFacts, listed: Mapping[str, DirectoryServer] | None = N
         "busy": any(job["phase"] in BUSY_PHASES for job in jobs.values()),
         "restart_pending": saved_progress(facts).restart_pending,
         "saved_health": saved_health or {},
-        "database_files": [database["file"] for database in databases or ()],
+        "database_files": files_to_back_up(databases or ()),
         "listed_role": _listed_role(facts, directory_entry),
+        "without_store": is_front_end_without_store(facts),
         "backup_open": bool((facts["backup_due"] or {}).get("noted") or facts["optimizer_by_hand"]),
     }
 

@@ -18,7 +18,7 @@ from ..formats.incoming import read_as
 from ..formats.organization import MailboxDatabase, OrganizationServer
 from ..gates.authentication import SERVER_AUTHENTICATION
 from ..gates.model import preflight_facts, read_data
-from ..updates.procedures import PROCEDURES
+from ..updates.procedures import PROCEDURES, procedure_of
 from ..updates.security import is_modern
 from . import machines
 from .observed_servers import EstateNames, EstatePart, ObservedServers, hours
@@ -69,6 +69,9 @@ def server(observed: ObservedServers, names: EstateNames, name: str) -> EstatePa
     backups = (
         _modern_backups(observed, exchange) if modern else machines.backups(facts, _cluster_node_facts(observed, host))
     )
+    if not procedure_of(exchange["product"]).logs_backups:
+        # Their age is unknown. The lab's operator confirms a backup of the usual age.
+        backups.pop("databases", None)
     if backups:
         model["backups"] = backups
     return model

@@ -29,6 +29,8 @@ class Reader(Enum):
     """Like ``START``, and the preflight checks get it: ``view.setting(name)`` is the value of the checked server."""
     ROLE = auto()
     """Only the role, so its play decides."""
+    ROLE_AND_WARNINGS = auto()
+    """Like ``ROLE``. The preflight checks get it, too, but only to warn, because the role's play may still give it."""
     ROLE_AND_OTHERS = auto()
     """The role, and other parts of the run. Any difference is a mistake."""
     OTHER = auto()
@@ -98,7 +100,7 @@ ROWS: dict[str, tuple[Scope, Reader]] = {
     "max_virtual_servers": (Scope.RUN, Reader.START),
     "members_at_once": (Scope.RUN, Reader.START),
     "metrics": (Scope.RUN, Reader.OTHER),
-    "optimizer": (Scope.SERVER, Reader.ROLE),
+    "optimizer": (Scope.SERVER, Reader.ROLE_AND_WARNINGS),
     "optimizer_timeout": (Scope.SERVER, Reader.ROLE),
     "overrides": (Scope.RUN, Reader.START),
     "passive_cluster_service": (Scope.RUN, Reader.START),

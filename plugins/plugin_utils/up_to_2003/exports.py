@@ -40,10 +40,11 @@ class LegacyCode:
     connector_queries = staticmethod(connector.connector_queries)
     read_connector = staticmethod(connector.read_connector)
 
-    # Performance Optimizer. On a cluster a person has to run it.
+    # Performance Optimizer. On a cluster, or without answers, a person has to run it.
     mark_optimizer_due = staticmethod(optimizer.mark_due)
     read_manual_optimizer = staticmethod(optimizer_by_hand.observe)
     mark_manual_optimizer_due = staticmethod(optimizer_by_hand.mark)
+    optimizer_task_without_answers = staticmethod(optimizer_by_hand.task_without_answers)
     forget_manual_optimizer = staticmethod(optimizer_by_hand.forget)
 
     # Preflight checks

@@ -43,10 +43,10 @@
     update: "{{ exchange_roll_todo.optimizer_due }}"
   when: exchange_roll_todo.optimizer_due is defined and not exchange_roll_check_mode
 
-# The directory service may take 15 minutes to stop (Q235978, Q246287).
-- name: Stop all Exchange services for the service pack
+# An operator stops them right before Setup (Q235978), so that mail runs until somebody is there.
+- name: Save which Exchange services run, and stop them for an unattended service pack
   mailops.exchange.exchange_services:
-    state: stopped
+    state: "{{ 'noted' if exchange_roll_todo.stop_exchange.by_hand is defined and 'install_update' not in exchange_roll_step_tasks else 'stopped' }}"
     step: "{{ exchange_roll_todo.stop_exchange }}"
   when: exchange_roll_todo.stop_exchange is defined
 
@@ -106,14 +106,14 @@
   register: exchange_roll_verified # noqa: var-naming[no-role-prefix]
   when: exchange_roll_todo.verify_host is defined
 
-# Q271824 requires it after every service pack.
+# Q271824 requires it after every service pack. Without the site's answers, it becomes a follow-up task.
 - name: Run the Performance Optimizer
   mailops.exchange.performance_optimizer:
     state: run
     step: "{{ exchange_roll_todo.optimize }}"
   when: exchange_roll_todo.optimize is defined
 
-# The service pack does not include them.
+# The service pack does not include them. Without their files, they become follow-up tasks.
 - name: Upgrade Mailbox Manager and InterOrg Replication
   ansible.builtin.include_tasks: addon.yml
   loop: "{{ exchange_roll_todo.update_addon | default([]) }}"

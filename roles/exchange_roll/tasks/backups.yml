@@ -15,7 +15,9 @@
   vars:
     exchange_roll_peers: "{{ exchange_roll_cluster_peers | map('extract', hostvars, 'exchange_roll_facts') }}"
   register: exchange_roll_backup_seen
-  when: exchange_roll_facts.backup_due is mapping or exchange_roll_facts.optimizer_by_hand is mapping
+  when:
+    - exchange_roll_facts.backup_due is mapping or exchange_roll_facts.optimizer_by_hand is mapping
+    - not exchange_roll_server.without_store
 
 - name: List the follow-up tasks
   ansible.builtin.debug:

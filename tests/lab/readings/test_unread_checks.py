@@ -22,7 +22,7 @@ NOT_SWEPT = {
         "computer_names edition new_update newest_update release_notes rollback version_path windows_level"
     ),
     "they read a state file, for which the lab has no failed reading": "earlier_health other_runs",
-    "they are for other topologies": "connector server_monitors terminal_services",
+    "they are for other topologies": "connector optimizer server_monitors terminal_services",
 }
 CASES = [(name, reading) for name, faulty in ESTATES.items() for reading in faulty.readings]
 

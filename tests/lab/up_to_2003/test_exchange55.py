@@ -29,6 +29,7 @@ FULL = {
     "service_pack": 3,
     "addons": ["mailbox_manager", "interorg_replication"],
     "custom_tuning": True,
+    "settings": {"mailops_exchange_optimizer": {"users": 1, "server_type": ["public", "private"]}},
     "services": {"MSExchangeKMS": "running", "SNMP": "running"},
 }
 

@@ -18,7 +18,11 @@ from hypothesis import strategies as st
 from ansible_collections.mailops.exchange.lab.exchange.optimizer import read_answers
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Refused, Unreadable, WaitTimeout
-from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.exchange55 import optimizer, tuning
+from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.exchange55 import (
+    optimizer,
+    optimizer_by_hand,
+    tuning,
+)
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.exchange55 import (
     services as services55,
 )
@@ -31,6 +35,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchan
     read_optimizer_state,
 )
 from ansible_collections.mailops.exchange.tests.unit.up_to_2003.exchange.support55 import (
+    ANSWERS,
     FULL,
     SP4,
     account,
@@ -185,20 +190,20 @@ def test_an_export_that_is_none(text: str) -> None:
 
 def test_the_optimizer_runs_once_if_it_is_required(lab: Lab) -> None:
     with opened(lab) as session:
-        assert optimizer.run(session, **account(lab))["changed"] is False
+        assert optimizer.run(session, settings=ANSWERS, **account(lab))["changed"] is False
         optimizer.mark_saved(session, tuning.read_values(session))
         assert optimizer.mark_due(session, SP4) is True
         assert optimizer.mark_due(session, SP4) is False
         said: list[str] = []
         session._tell = said.append
-        result = optimizer.run(session, settings={"users": 2}, **account(lab))
+        result = optimizer.run(session, settings=ANSWERS, **account(lab))
         assert (result["success"], result["exit_code"]) == (True, 0)
         changed = {change["name"]: (change["before"], change["after"]) for change in result["changes"]}
         assert changed["Background Threads"] == (96, 25)
         assert {"option": "# of background threads", "before": 96, "after": 25} in result["set"]
         assert [line for line in said if "MSExchangeKMS" in line]
         assert read_optimizer_state(session) is None
-        assert optimizer.run(session, **account(lab))["changed"] is False
+        assert optimizer.run(session, settings=ANSWERS, **account(lab))["changed"] is False
         assert session.list_dir(session.run_path(optimizer.FOLDER)) == []
     assert (optimized(lab), down(lab)) == (1, [])
 
@@ -208,7 +213,7 @@ def test_the_optimizer_is_not_started_while_exchange_is_stopped(lab: Lab) -> Non
         optimizer.mark_due(session, SP4)
         session.run("net stop MSExchangeMTA /yes", changes=True)
         with pytest.raises(Refused, match="MSExchangeMTA on mbx1 is not running"):
-            optimizer.run(session, **account(lab))
+            optimizer.run(session, settings=ANSWERS, **account(lab))
         assert (read_optimizer_state(session) or {})["optimizer"] == "due"
 
 
@@ -216,7 +221,7 @@ def test_the_optimizer_first_starts_services_left_stopped_by_an_earlier_run(lab:
     with opened(lab) as session:
         optimizer.mark_due(session, SP4)
         services55.stop(session, 600)
-        assert optimizer.run(session, **account(lab))["success"] is True
+        assert optimizer.run(session, settings=ANSWERS, **account(lab))["success"] is True
     assert down(lab) == []
 
 
@@ -224,7 +229,7 @@ def test_without_an_account_nothing_begins(lab: Lab) -> None:
     with opened(lab) as session:
         optimizer.mark_due(session, SP4)
         with pytest.raises(Refused, match="an account and its password"):
-            optimizer.run(session)
+            optimizer.run(session, settings=ANSWERS)
     assert down(lab) == []
 
 
@@ -238,7 +243,7 @@ def test_a_hanging_optimizer_is_reported_and_rerun_after_it_was_ended(
         with opened(lab) as session:
             optimizer.mark_due(session, SP4)
             with pytest.raises(WaitTimeout) as caught:
-                optimizer.run(session, timeout=2400, **account(lab))
+                optimizer.run(session, settings=ANSWERS, timeout=2400, **account(lab))
             assert "Its log says" in caught.value.remedy and "MSExchangeKMS: 800FF351" in caught.value.remedy
             assert down(lab) == ["MSExchangeKMS"]
             assert optimizer.restore(session, 600)["after"]["MSExchangeKMS"] == "running"
@@ -246,7 +251,7 @@ def test_a_hanging_optimizer_is_reported_and_rerun_after_it_was_ended(
     assert (optimized(lab), down(lab)) == (0, [])
     end(lab, "perfwiz.exe")
     with opened(lab) as session:
-        assert optimizer.run(session, **account(lab))["success"] is True
+        assert optimizer.run(session, settings=ANSWERS, **account(lab))["success"] is True
         assert read_optimizer_state(session) is None
     assert (optimized(lab), down(lab)) == (1, [])
 
@@ -261,12 +266,31 @@ def test_an_optimizer_interrupted_by_a_restart_is_reported_and_rerun(lab: Lab) -
     world.observers.append(strike)
     with opened(lab) as session:
         optimizer.mark_due(session, SP4)
-        result = optimizer.run(session, **account(lab))
+        result = optimizer.run(session, settings=ANSWERS, **account(lab))
         assert [problem["what"] for problem in result["problems"]] == [
             "the Performance Optimizer was interrupted by a restart of the host"
         ]
-        assert optimizer.run(session, **account(lab))["success"] is True
+        assert optimizer.run(session, settings=ANSWERS, **account(lab))["success"] is True
     assert (optimized(lab), down(lab)) == (1, [])
+
+
+@pytest.mark.parametrize("has_started", [True, False])
+def test_what_an_earlier_release_has_begun_without_answers_is_finished(lab: Lab, has_started: bool) -> None:
+    """A job that runs is awaited, none is started, and Key Management Server runs again in any case."""
+    with opened(lab) as session:
+        optimizer.mark_due(session, SP4)
+        if has_started:
+            with pytest.raises(WaitTimeout):
+                optimizer.run(session, settings={"answer_file": "[Perfwiz]"}, timeout=1, **account(lab))
+        else:
+            stopped = {"MSExchangeKMS": {"state": "running", "start_type": "auto"}}
+            begun = {"update": SP4, "optimizer": "begun", "tuning_saved": False, "stopped": stopped}
+            optimizer.write_json(session, OPTIMIZER_FILE, begun)
+            session.stop_service("MSExchangeKMS", 300)
+        assert optimizer.run(session)["success"] is True
+        assert read_optimizer_state(session) is None
+        assert optimizer_by_hand.is_due(session) is not has_started
+    assert (optimized(lab), down(lab)) == (int(has_started), [])
 
 
 def test_a_run_that_is_killed_at_any_moment(tmp_path: Path) -> None:
@@ -276,7 +300,7 @@ def test_a_run_that_is_killed_at_any_moment(tmp_path: Path) -> None:
             counter.install(patch)
             with opened(lab) as session:
                 optimizer.mark_due(session, SP4)
-                optimizer.run(session, **account(lab))
+                optimizer.run(session, settings=ANSWERS, **account(lab))
         for number, at in enumerate(range(60, counter.count, counter.count // 3), 2):
             with opened(lab) as session:
                 optimizer.mark_due(session, SP4)
@@ -284,9 +308,9 @@ def test_a_run_that_is_killed_at_any_moment(tmp_path: Path) -> None:
                 Breaks(at, kill=True).install(patch)
                 # A run with fewer checks ends before that call.
                 with suppress(Cut), opened(lab) as session:
-                    optimizer.run(session, **account(lab))
+                    optimizer.run(session, settings=ANSWERS, **account(lab))
             with opened(lab) as session:
-                assert optimizer.run(session, **account(lab))["success"] is True, at
+                assert optimizer.run(session, settings=ANSWERS, **account(lab))["success"] is True, at
                 assert read_optimizer_state(session) is None, at
             assert (optimized(lab), down(lab)) == (number, []), at
     assert OPTIMIZER_FILE.endswith("optimizer.json")

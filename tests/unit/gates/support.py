@@ -137,7 +137,7 @@ def old_estate() -> dict[str, Any]:
     found["exchange"] |= {"product": "5.5", "service_pack": 3, "build": 2650, "os": {"name": "2000", "service_pack": 4}}
     found["packages"] = {"exchange55-sp4": {"needed": True, "staged": False, "path": r"C:\mailops\x\SP4_550I.EXE"}}
     found["installations"] = {"exchange55-sp4": {"phase": "none"}}
-    found["facts"] = {**facts(*FILES_55), "system": "2000", "databases": list(FILES_55), "application_server": False}
+    found["facts"] = {**facts(), "system": "2000", "databases": list(FILES_55), "application_server": False}
     controller = {"facts": {"system": "2000", "processes": [], "backup": {"system_state": 6.0, "problem": None}}}
     return {
         "hosts": {"old1": found},
@@ -230,6 +230,13 @@ def both(given: dict[str, Any]) -> list[dict[str, Any]]:
 
 
 RELEASE_NOTES = {"gate": "release_notes", "who": "A. Rossi", "when": "2026-11-20", "what": "Read, nothing to do here."}
+BACKUP_OF_55 = {
+    "gate": "backup_databases",
+    "hosts": ["old1"],
+    "who": "A. Rossi",
+    "when": "2026-11-22T20:00:00+00:00",
+    "what": "DS and IS",
+}
 
 
 def view_of(*arguments: Any, **given: Any) -> View:
@@ -249,7 +256,8 @@ def view_of(*arguments: Any, **given: Any) -> View:
 def judged(given: dict[str, Any], statements: Any = None, overrides: Any = ()) -> dict[str, Any]:
     from ansible_collections.mailops.exchange.plugins.plugin_utils.gates import signed_statements
 
-    said = signed_statements.read_statements([RELEASE_NOTES] if statements is None else statements)
+    confirmed = [BACKUP_OF_55] if "old1" in given["hosts"] else []
+    said = signed_statements.read_statements([RELEASE_NOTES, *confirmed] if statements is None else statements)
     return judge(view_of(**given), said, signed_statements.read_overrides(overrides))
 
 

@@ -37,19 +37,19 @@ CLOSED = {
     "databases of 5.5 too old": (
         NT4 % ", backups: {databases: 30}",
         ("backup_databases", "mbx1"),
-        "C:\\EXCHSRVR\\mdbdata\\priv.edb (newest full backup 30.",
+        "is older than 24 hours",
         "ntbackup backup DS \\\\SERVER IS \\\\SERVER",
     ),
     "the directory of 5.5 not backed up": (
         NT4 % ", backups: {databases: {directory: null}}",
         ("backup_databases", "mbx1"),
-        "C:\\EXCHSRVR\\dsadata\\dir.edb (no full backup seen)",
+        "needs a confirmation",
         "",
     ),
     "a backup of the stores of 5.5 that failed": (
         NT4 % ", backups: {failed: 2}",
         ("backup_databases", "mbx1"),
-        "pub.edb (a backup failed after the full one)",
+        "needs a confirmation",
         "",
     ),
     "databases of 2000 too old": (

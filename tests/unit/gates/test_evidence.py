@@ -102,29 +102,6 @@ def test_a_backup_under_way_is_seen_and_a_dead_one_is_not() -> None:
     assert databases(full(7, PRIV)[:-1], NOW)["running"] == ["First Storage Group"]
 
 
-def test_exchange_55_has_no_storage_groups() -> None:
-    rows = full(7, "D:\\exchsrvr\\MDBDATA\\PRIV.EDB", "D:\\exchsrvr\\DSADATA\\dir.edb")
-    for row in rows:
-        row |= {"source": "ESE97", "strings": [row["strings"][0], *row["strings"][3:]]}
-    found = databases(rows, NOW)["databases"]
-    assert set(found) == {"d:\\exchsrvr\\mdbdata\\priv.edb", "d:\\exchsrvr\\dsadata\\dir.edb"}
-
-
-def test_the_engines_of_exchange_55_fail_each_for_itself() -> None:
-    """The directory and the stores have an engine each. The number after the program's name is no storage group."""
-
-    def of(program: str, rows: list[dict[str, Any]]) -> list[dict[str, Any]]:
-        return [{**row, "source": "ESE97", "strings": [program, "294", *row["strings"][3:]]} for row in rows]
-
-    stores, directory = "D:\\exchsrvr\\mdbdata\\priv.edb", "D:\\exchsrvr\\dsadata\\dir.edb"
-    rows = of("MSExchangeIS", full(9, stores)) + of("MSExchangeDS", full(7, directory))
-    failed = event(214, 2, "-1022")
-    found = databases([*rows, *of("MSExchangeDS", [failed])], NOW)
-    spoiled = {key: entry["spoiled"] for key, entry in found["databases"].items()}
-    assert spoiled == {stores.lower(): False, directory.lower(): True}
-    assert set(found["failed"]) == {"MSExchangeDS"}
-
-
 def test_a_channel_without_strings_still_shows_the_path() -> None:
     rows = full(7, PRIV)
     for row in rows:

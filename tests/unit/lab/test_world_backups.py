@@ -148,16 +148,12 @@ def test_texts_and_names_in_the_hosts_language(language: str, state: str, group:
     assert state in [event.strings[0] for event in found(host, 8001)]
 
 
-def test_exchange_55_has_its_directory_too() -> None:
-    host = single(hosts={"old": {"os": "nt4"}}).hosts["old"]
-    # Without storage groups, the file follows the program and its number, and each of the two programs has an engine.
-    assert sorted(event.strings[2] for event in found(host, 221)) == [
-        "C:\\EXCHSRVR\\dsadata\\dir.edb",
-        "C:\\EXCHSRVR\\mdbdata\\priv.edb",
-        "C:\\EXCHSRVR\\mdbdata\\pub.edb",
-    ]
-    assert {event.source for event in found(host, 221)} == {"ESE97"}
-    assert sorted(event.strings[0] for event in found(host, 213)) == ["MSExchangeDS", "MSExchangeIS"]
+def test_exchange_55_logs_its_own_numbers_for_both_engines() -> None:
+    world = single(hosts={"old": {"os": "nt4"}, "bad": {"os": "nt4", "backups": {"failed": 2}}})
+    good, bad = world.hosts["old"], world.hosts["bad"]
+    assert {event.id for event in bad.events if event.source.startswith("ESE")} == {102, 104, 105}
+    assert sorted(event.strings[0] for event in found(good, 104)) == ["MSExchangeDS", "MSExchangeIS"]
+    assert [world.backups.databases_saved_at(host) for host in (good, bad)] == [START - 6 * HOUR, None]
 
 
 def test_nt4_has_no_system_state() -> None:

@@ -60,3 +60,10 @@ def test_the_setup_of_an_add_on_that_fails(lab: Lab) -> None:
     result = run(ADDON, {**arguments, "command": "cmd /c exit 1603"}, opened(lab))
     assert result["failed"] and result["exit_code"] == 1603 and result["method"] == "command"
     assert result["problems"][0]["host"] == "n1" and down(lab) == []
+
+
+@pytest.mark.parametrize("check", [True, False])
+def test_without_its_files_it_becomes_a_follow_up_task(lab: Lab, check: bool) -> None:
+    result = run(ADDON, {"name": "mailbox_manager", "updates": [SP4]}, opened(lab), check=check)
+    assert (result["failed"], result["changed"], result["after"]) == (False, False, {"due": True})
+    assert result["warnings"] == result["due"] and "mailops_exchange_addon_source" in result["due"][0]

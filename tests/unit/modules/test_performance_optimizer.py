@@ -96,7 +96,12 @@ def test_it_is_due_it_runs_and_tells_what_it_has_changed(lab: Lab, tmp_path: Pat
     run(OPTIMIZER, {"state": "saved", "folder": str(tmp_path)}, opened(lab))
     assert run(OPTIMIZER, {"state": "due", "update": SP4}, opened(lab))["changed"] is True
     assert run(OPTIMIZER, {"state": "due", "update": SP4}, opened(lab))["changed"] is False
-    arguments = {"state": "run", "settings": {"users": 2}, "folder": str(tmp_path), **account(lab)}
+    arguments = {
+        "state": "run",
+        "settings": {"users": 2, "server_type": ["private"]},
+        "folder": str(tmp_path),
+        **account(lab),
+    }
     if changed:
         (tmp_path / "tuning-n1.reg").write_text("REGEDIT4 of somebody else")
     check = run(OPTIMIZER, arguments, opened(lab), check=True)
@@ -130,3 +135,14 @@ def test_what_it_has_left_stopped_is_put_back(lab: Lab) -> None:
     result = run(OPTIMIZER, {"state": "restored"}, opened(lab))
     assert result["changed"] and result["before"]["services"]["MSExchangeKMS"] == "stopped"
     assert down(lab) == []
+
+
+def test_without_answers_it_becomes_a_follow_up_task(lab: Lab, tmp_path: Path) -> None:
+    run(OPTIMIZER, {"state": "due", "update": SP4}, opened(lab))
+    arguments = {"state": "run", "settings": {"users": 2}, "folder": str(tmp_path)}
+    assert run(OPTIMIZER, arguments, opened(lab), check=True)["after"] == {"optimized": False}
+    for changed in (True, False):
+        result = run(OPTIMIZER, arguments, opened(lab))
+        assert (result["failed"], result["changed"], result["after"]) == (False, changed, {"optimized": False})
+        assert result["warnings"] == result["due"] and "users and server_type" in result["due"][0]
+    assert not lab.world.hosts["mbx1"].files.exists(r"C:\WINNT\System32\perfopt.log")

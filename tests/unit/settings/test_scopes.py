@@ -104,7 +104,7 @@ def test_values_are_compared_by_their_meaning_under_any_name() -> None:
 READ_ONCE = {
     # It reads these of each server, or gets them in host_options.
     "preflight": [
-        *read_by(Reader.CHECKS),
+        *read_by(Reader.CHECKS, Reader.ROLE_AND_WARNINGS),
         *re.findall(r"setting\('(\w+)'\)", (ROLES / "preflight/tasks/own_options.yml").read_text(encoding="utf-8")),
         *("verify_package", "setup_password", "connector_method", "connector_command"),
     ],

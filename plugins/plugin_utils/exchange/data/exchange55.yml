@@ -9,17 +9,18 @@
 # order, or by `net stop MSExchangeSA /yes`, which Microsoft's articles print twice on purpose [V, Q246287].
 services:
   core: [MSExchangeSA, MSExchangeDS, MSExchangeIS, MSExchangeMTA]
-  # V: MSExchangeIMC, MSExchangeES, MSExchangeKMS, MSExchangeMCA; R: the others.
+  # V: MSExchangeIMC, MSExchangeES, MSExchangeKMS; I: MSExchangeMCA; R: the others.
   optional: [MSExchangeES, MSExchangeIMC, MSExchangeMCA, MSExchangeKMS, MSExchangePCMTA, MSExchangeDX, MSExchangeFB]
   # Any other service of Exchange is known by its name.
   prefix: MSExchange
-  # The directory takes 10 to 15 minutes to stop [V, Q246287]: seconds until it counts as stuck.
+  # The directory may take 15 minutes to stop [R; Q246287: more than 10 for all services]: seconds until it counts as stuck.
   directory: MSExchangeDS
   directory_seconds: 1800
   # Programs that stop and start these services themselves, as patterns: nothing is started beside them. A hotfix is Q and
   # its number [V, KB 257946], later ones begin with the product and KB [V, KB 817903]; NT 4.0 cuts that name after KB.
   installers: [setup.exe, update.exe, "q[0-9]*.exe", "exchange*-kb*.exe"]
-  # Asks for its password as it starts, so that the Performance Optimizer cannot start it and never ends [V, Q263718].
+  # Asks for its password as it starts, so that the Performance Optimizer cannot start it and never ends [V, Q263718;
+  # its name: Q290226].
   key_management: MSExchangeKMS
 
 # The Performance Optimizer [V, Q175283; what it sets: Q282115, Q300048, Q169686, Q246125]. `keys`: below
@@ -35,7 +36,7 @@ optimizer:
     - MSExchangeIS\ParametersPublic
     - MSExchangeDS\Parameters
     - MSExchangeMTA\Parameters
-  # Words in its log [V for the service and its code, Q263718; that it says "Failed to start": U].
+  # Words in its log [U]. Q263718 shows only the dialog.
   failure: ["Failed to start"]
 
 # Programs that watch Exchange and hold its files, or start its System Attendant in the midst of an update: server
@@ -49,7 +50,7 @@ monitors: [admin.exe, perfmon.exe, perfmon4.exe]
 addons:
   mailbox_manager:
     title: Mailbox Manager
-    service: MSExchangeMCA                                  # V: Q249834
+    service: MSExchangeMCA                                  # I: Q244586, as the source of its events
     folder: ENG\Server\Support\Mbmngr\Setup\I386            # V: KB 328839
     setup: setup.exe                                        # R
   interorg_replication:

@@ -174,6 +174,8 @@ def describe_due_backup(host: str, backup: BackupDue, title: str, *, is_exchange
     when = datetime.fromisoformat(str(backup["installed_at"])).strftime("%d %B %Y, %H:%M UTC").lstrip("0")
     text = f"{host}: full backup due of all Exchange databases."
     text += f" {title} was installed on {when}; earlier backups {consequence}."
+    if is_exchange_55:
+        return f"{text} No event proves that backup, so confirm it afterwards (backup_databases)."
     if backup["missing"]:
         text += f" Not backed up since then: {', '.join(backup['missing'])}."
     if backup["problem"]:

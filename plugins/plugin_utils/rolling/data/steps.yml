@@ -4,7 +4,7 @@
 ---
 # The closed list of step words: every `step` of a plan and of a change record is one of these.
 # title: name of the step. says: its text in plan, terminal and record; `step_text.py` fills in the {names}.
-# does: what happens.
+# by_hand: its text if an operator does it. does: what happens.
 # seconds: typical duration. Only estimates of outages use it, never a decision [U: to be measured on site].
 # kind: its colour in the timeline, one of `LEGEND` in reports/timeline.py; `check` if it only reads.
 # state: the keys of its `before` and `after`, which the actions return, too.
@@ -262,6 +262,7 @@ save_tuning:
 stop_exchange:
   title: Stop Exchange
   says: "Stop Exchange on {host}: {services}"
+  by_hand: "Save which Exchange services run on {host}; the operator stops them"
   does: Saves which services of Exchange 5.5 run and stops them, the optional ones first, and waits for the directory.
   seconds: 600
   kind: service
@@ -275,14 +276,14 @@ start_exchange:
   state: services (name -> running, stopped)
 optimize:
   title: Run the Performance Optimizer
-  says: "Run the Performance Optimizer on {host}"
+  says: "Run the Performance Optimizer on {host}, if it has your answers"
   does: Runs the Performance Optimizer of Exchange 5.5 without moving files; it stops and starts the services.
   seconds: 600
   kind: install
   state: optimized
 update_addon:
   title: Upgrade an add-on
-  says: "Upgrade {addon} on {host}"
+  says: "Upgrade {addon} on {host}, if you have supplied its files"
   does: Brings a component that the service pack leaves out (Mailbox Manager, InterOrg Replication) to its level.
   seconds: 300
   kind: install

@@ -12,6 +12,7 @@ from ...formats.states import AUTOMATIC_BUT_STOPPED
 from ...gates import modern_exchange
 from ...gates.model import FAILED, WARNING, Finding, View
 from ...updates.serving import STORE, command_to_enable, is_back_end_without_store, unchecked_services
+from .exchange55 import disabled_services
 
 
 def services_enabled(view: View) -> Iterator[Finding]:
@@ -22,6 +23,7 @@ def services_enabled(view: View) -> Iterator[Finding]:
         is_stopped_by_run = progress.installing or progress.stopped_services
         if not (view.is_modern(host) or is_stopped_by_run):
             yield from _check_server(view, host)
+        yield from disabled_services(view, host)
 
 
 def _check_server(view: View, host: str) -> Iterator[Finding]:

@@ -4,9 +4,9 @@
 ---
 # Parameters: exchange_roll_steps.
 
-- name: Stop all Exchange services, and wait for the directory (Q235978, Q246287)
+- name: Save which Exchange services run, and stop them for an unattended service pack (Q235978)
   mailops.exchange.exchange_services:
-    state: stopped
+    state: "{{ 'noted' if item.by_hand is defined and 'install_update' not in exchange_roll_step_tasks else 'stopped' }}"
     step: "{{ item }}"
   loop: "{{ exchange_roll_steps }}"
   loop_control:

@@ -22,6 +22,7 @@ from ansible_collections.mailops.exchange.tests.unit.up_to_2003.hosts.installing
 
 SPEED = 0
 SP4, FIX = "exchange55-sp4", "exchange55-kb894689"
+ANSWERS = {"users": 2, "server_type": ["public", "private"]}
 CORE = ["MSExchangeSA", "MSExchangeDS", "MSExchangeIS", "MSExchangeMTA"]
 FULL = """
     custom_tuning: true

@@ -7,12 +7,14 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from contextlib import suppress
+from functools import partial
 from pathlib import Path
 from typing import Any
 
 import pytest
 
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.operator_call import WAITING_FILE
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import CommandFailed, Refused, WaitTimeout
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.exchange55 import addons
@@ -21,7 +23,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchan
 )
 from ansible_collections.mailops.exchange.tests.unit.up_to_2003.hosts.rpc_support import Breaks, Cut
 
-from .support55 import account, down, lab_of, on_host, opened, staged, update_of
+from .support55 import SP4, account, down, lab_of, on_host, opened, staged, update_of
 
 pytestmark = pytest.mark.ci
 
@@ -78,6 +80,22 @@ def test_an_add_on_missing_from_the_package_is_reported(lab: Lab, name: str) -> 
         with pytest.raises(Refused, match=r"there is no .* in the unpacked Exchange 5\.5 Service Pack 4") as caught:
             upgrade(lab, name, source=source)
         assert "mailops_exchange_addon_source" in caught.value.remedy
+    assert down(lab) == []
+
+
+def test_the_built_in_unpacking_hangs_and_is_neither_used_nor_awaited(
+    lab: Lab, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    options = {"package": staged(lab), "timeout": 120.0, **account(lab)}
+    with opened(lab) as session:
+        upgrade_it = partial(addons.upgrade, session, "interorg_replication", [load()[SP4]], **options)
+        with monkeypatch.context() as earlier_release, pytest.raises(WaitTimeout, match="the unpacking"):
+            earlier_release.setattr(addons, "has_own_extract", lambda update: True)
+            upgrade_it()
+        result = upgrade_it()
+        assert (result["changed"], result["success"], result["after"]["due"]) == (False, True, True)
+        on_host(lab, f"{options['package']} /x:C:\\sp4 /q")
+        assert upgrade_it(source="C:\\sp4")["after"]["due"] is False
     assert down(lab) == []
 
 

@@ -44,7 +44,7 @@ def updated(tmp_path: Path) -> Iterator[Lab]:
 def optimizer_is_refused(lab: Lab, message: str) -> None:
     before = down(lab)
     with opened(lab) as session, pytest.raises(Refused, match=message):
-        optimizer.run(session, **account(lab), timeout=60)
+        optimizer.run(session, settings={"answer_file": "[Perfwiz]"}, **account(lab), timeout=60)
     assert down(lab) == before and not lab.world.hosts["mbx1"].files.exists(r"C:\WINNT\System32\perfopt.log")
 
 

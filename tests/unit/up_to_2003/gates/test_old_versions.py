@@ -15,9 +15,12 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.interfering
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.packages_and_levels import _wrong_name
 from ansible_collections.mailops.exchange.tests.unit.gates.support import (
-    FILES_55,
+    BACKUP_OF_55,
+    HOTFIX,
+    RELEASE_NOTES,
     SP2,
     SP4,
+    both,
     estate,
     failing,
     judged,
@@ -44,27 +47,92 @@ def test_a_healthy_legacy_estate_passes_all_checks() -> None:
     result = judged(old_estate())
     assert failing(result) == set()
     assert "Exchange 5.5 has its own directory" in row(result, "directory")["observed"]
-    assert "all 3 databases" in row(result, "backup_databases", "old1")["observed"]
 
 
-@pytest.mark.parametrize("told", [True, False])
-@pytest.mark.parametrize(("file", "name"), [(FILES_55[2], "dir.edb"), (FILES_55[0], "priv.edb")])
-def test_the_databases_of_55(told: bool, file: str, name: str) -> None:
-    """The registry names the databases. If it does not, the names are those that every server has."""
-    given = old_estate()
-    found = given["hosts"]["old1"]["facts"]
-    del found["backup"]["engine"]["databases"][file.lower()]
-    if not told:
-        found["databases"] = None
-    result = judged(given)
+def results(given: dict[str, Any], gate: str) -> list[str]:
+    return [each["result"] for each in judged(given)["gates"] if each["id"] == gate]
+
+
+def test_the_backup_of_55_needs_a_confirmation() -> None:
+    result = judged(old_estate(), [RELEASE_NOTES])
+    assert (failing(result), result["to_state"]) == ({("backup_databases", "old1")}, ["backup_databases"])
     seen = row(result, "backup_databases", "old1")
-    if name == "priv.edb" and not told:
-        # A server with only public folders has none.
-        assert failing(result) == set()
-        assert "as far as the events name them" in seen["observed"]
-    else:
-        assert failing(result) == {("backup_databases", "old1")}
-        assert f"{name} (no full backup seen)" in seen["observed"] and "ntbackup backup DS" in seen["remedy"]
+    assert "needs a confirmation" in seen["observed"] and "ntbackup backup DS" in seen["remedy"]
+
+
+@pytest.mark.parametrize(("processes", "result"), [([], "warning"), (["NTBACKUP.EXE"], "failed")])
+def test_only_ntbackup_is_seen_running_on_55(processes: list[str], result: str) -> None:
+    given = old_estate()
+    given["hosts"]["old1"]["facts"]["processes"] = processes
+    assert results(given, "backup_running") == [result]
+
+
+@pytest.mark.parametrize(
+    ("answers", "result"),
+    [
+        ({}, "warning"),
+        ({"users": 2, "server_type": []}, "warning"),
+        ({"server_type": ["private"], "org_users": 1}, "warning"),
+        ({"users": 0, "server_type": ["private"]}, "passed"),
+        ({"answer_file": "perfopt.inf"}, "passed"),
+    ],
+)
+def test_an_optimizer_without_answers_is_a_warning(answers: dict[str, Any], result: str) -> None:
+    assert results(old_estate() | {"settings": {"optimizer": answers}}, "optimizer") == [result]
+
+
+def test_a_disabled_service_and_the_optimizer_matter_only_for_a_service_pack_of_55() -> None:
+    given = old_estate()
+    assert results(given, "services_enabled") == results(estate(), "optimizer") == []
+    given["hosts"]["old1"]["exchange55"] = {"disabled": ["MSExchangeES"]}
+    seen = row(judged(given), "services_enabled", "old1")
+    assert seen["result"] == "warning" and "MSExchangeES" in seen["observed"] and "Manual" in seen["remedy"]
+    given["hosts"]["old1"]["exchange"] |= {"service_pack": 4, "build": 2653}
+    given["updates"] = [HOTFIX_55]
+    assert results(given, "backup_databases") == ["passed"]
+    assert results(given, "services_enabled") == results(given, "optimizer") == []
+
+
+RAN_BEFORE = {"services": [], "databases": [], "before": {"ran": {"MSExchangeIS": "auto"}}}
+
+
+@pytest.mark.parametrize(
+    ("facts", "start_type", "state", "result"),
+    [
+        ({"front_end": True}, "disabled", "stopped", "information"),
+        ({"front_end": True}, "auto", "running", "failed"),
+        ({"front_end": True}, "disabled", "running", "failed"),
+        ({"front_end": True}, "manual", "stopped", "failed"),
+        ({"front_end": True, "unwell": RAN_BEFORE}, "disabled", "stopped", "failed"),
+        ({"front_end": False}, "disabled", "stopped", "failed"),
+        ({}, "disabled", "stopped", "failed"),
+    ],
+)
+def test_only_a_front_end_without_a_store_needs_no_backup(
+    facts: dict[str, Any], start_type: str, state: str, result: str
+) -> None:
+    given = estate()
+    host = given["hosts"]["mbx1"]
+    host |= facts
+    host["exchange"]["services"] = {"MSExchangeIS": {"state": state, "start_type": start_type}}
+    host["facts"]["backup"]["engine"]["databases"] = {}
+    assert row(judged(given), "backup_databases", "mbx1")["result"] == result
+
+
+@pytest.mark.parametrize(("recovery", "result"), [(True, "passed"), (False, "failed")])
+def test_a_recovery_storage_group_needs_no_backup(recovery: bool, result: str) -> None:
+    given = estate()
+    for server in given["directory"]["servers"].values():
+        server["databases"].append({"name": "copy", "file": r"R:\priv1.edb", "recovery": recovery})
+    assert results(given, "backup_databases") == [result, result]
+
+
+@pytest.mark.parametrize(("state", "result"), [("online", "passed"), ("offline", "warning")])
+def test_an_offline_coordinator_is_a_warning_before_a_hotfix(state: str, result: str) -> None:
+    given = estate() | {"updates": [{**HOTFIX, "from": [{"service_pack": 1}]}]}
+    for cluster in both(given):
+        cluster["resources"]["MSDTC"]["state"] = state
+    assert results(given, "msdtc") == [result]
 
 
 @pytest.mark.parametrize("machine", ["old1", "dc1"])
@@ -78,7 +146,7 @@ def test_nt4_has_no_system_state(machine: str) -> None:
     assert "rdisk /s" in row(result, gate, machine)["remedy"]
     signed = {"gate": gate, "hosts": [machine], "who": "A. Rossi", "when": "2026-11-22T20:00:00+00:00", "what": "ERD"}
     notes = {"gate": "release_notes", "who": "a", "when": "2026-11-20", "what": "read"}
-    assert failing(judged(given, statements=[signed, notes])) == set()
+    assert failing(judged(given, statements=[signed, notes, BACKUP_OF_55])) == set()
 
 
 @pytest.mark.parametrize("machine", ["dc1", "old2", "old1"])
@@ -124,9 +192,9 @@ def test_an_application_server_is_a_warning() -> None:
 def test_an_interrupted_update_of_exchange_55_is_finished(left: dict[str, Any]) -> None:
     given = old_estate()
     given["hosts"]["old1"]["facts"]["backup"] = {"engine": None, "system_state": None, "problem": None}
-    assert failing(judged(given)) == {("backup_databases", "old1"), ("backup_system_state", "old1")}
+    assert failing(judged(given, [RELEASE_NOTES])) == {("backup_databases", "old1"), ("backup_system_state", "old1")}
     given["hosts"]["old1"]["exchange55"] = left
-    assert failing(judged(given)) == set()
+    assert failing(judged(given, [RELEASE_NOTES])) == set()
 
 
 def test_every_monitor_has_its_source() -> None:

@@ -65,7 +65,8 @@ def test_the_servers_of_the_lab() -> None:
     )
     services = [*SERVICES, "MSExchangeIMC", "MSExchangeKMS"]
     assert stop["before"] == {"services": dict.fromkeys(services, "running")} == start["after"]
-    assert stop["after"] == {"services": dict.fromkeys(services, "stopped")} == start["before"]
+    assert (stop["after"], stop["by_hand"], stop["changed"]) == (stop["before"], True, True)
+    assert start["before"] == {"services": dict.fromkeys(services, "stopped")}
     optimizer = next(step for step in turn["steps"] if step["step"] == "optimize")
     assert (optimizer["object"], optimizer["update"], optimizer["turn"]) == ("mbx1", SP4["id"], "mbx1")
     assert (optimizer["before"], optimizer["after"]) == ({"optimized": False}, {"optimized": True})
@@ -358,7 +359,7 @@ def test_the_runbook_describes_the_outages_and_the_steps() -> None:
     plan = plan_of(from_lab("exchange55_single"))
     text = runbook(plan)
     assert text.count(", for 10 min: no mail, the Exchange services are stopped") == 2, "once more for the optimizer"
-    assert "Stop Exchange on mbx2: MSExchangeDS, MSExchangeIS, MSExchangeMTA, MSExchangeSA" in text
+    assert "Save which Exchange services run on mbx2; the operator stops them" in text
     assert "cannot run unattended (Q180404)" in " ".join(plan["notices"])
     schedule = make_schedule(plan, {SP4["id"]: 30})
     made = render_plan_files(plan, schedule, describe_rollback(plan["entries"]))

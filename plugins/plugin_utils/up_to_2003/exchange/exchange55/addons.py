@@ -8,6 +8,9 @@ set. InterOrg Replication consists of two files: its service is stopped, the fil
 started again ([I]: Q238573 says that copying installs them). The file version of the service's program shows whether an
 upgrade has worked.
 
+Microsoft has Mailbox Manager in another download than the service pack [V, Q249834], and the archive of that waits at a
+dialog [V, Q241757]. So the built-in ``extract`` is never used here. Without the site's files, an add-on stays as it is.
+
 Services that are stopped for this, or that ran before a setup, are saved in the same state file as those of Exchange
 (``services55``). So the next run starts them if this one is interrupted.
 """
@@ -17,7 +20,7 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from typing import Any
 
-from ....exchange.catalogue.load import fill_command_line, fill_folder
+from ....exchange.catalogue.load import fill_command_line, fill_folder, load
 from ....exchange.installer.install_checks import CONFLICTING_PROGRAMS, expected_package
 from ....exchange.installer.operator_call import Call, OperatorOptions, stop_if_call_only, wait_for_operator
 from ....exchange.installer.setup_job import DEFAULT_REMEDY, Limit, SetupJob, check_account
@@ -52,6 +55,21 @@ def newest_service_pack(updates: Sequence[Update]) -> Update | None:
     return service_packs[-1] if service_packs else None
 
 
+def has_own_extract(update: Update) -> bool:
+    """Return whether the site has given the line that unpacks a service pack."""
+    built_in = load().get(update["id"])
+    return bool(update["extract"]) and (built_in is None or update["extract"] != built_in["extract"])
+
+
+def task_without_files(host: str, name: str, update: Update) -> str:
+    """Return the follow-up task for an add-on whose new files the site has not supplied."""
+    addon = exchange55_data()["addons"][name]
+    return (
+        f"{host}: upgrade {addon['title']} to {update['title']}, from {addon['folder']} of its CD or its support files."
+        " Or set mailops_exchange_addon_source to the folder that contains ENG, and rerun."
+    )
+
+
 def job_folder(session: Session, name: str) -> str:
     """Return the folder of an add-on's job on a host."""
     return session.run_path(f"addon-{name.replace('_', '-')}")
@@ -78,7 +96,7 @@ def upgrade(
     with ``operator`` the run asks an operator to do it (``operator_options``), and waits. ``source``: root of the
     unpacked service pack on the host, if it is not in the update's own folder. ``package``: the file to unpack, or a
     function that returns it. The function is called only if something has to be unpacked, because verifying the package
-    takes minutes.
+    takes minutes. Without any files of the add-on, nothing changes, and it is still due afterwards.
     """
     if name not in exchange55_data()["addons"]:
         raise Refused(f"{name} is not a known add-on", remedy=f"Use one of {', '.join(exchange55_data()['addons'])}.")
@@ -95,6 +113,9 @@ def upgrade(
     addon_upgrade = _AddonUpgrade(
         session, name, update, source, package, account, password, service_timeout, Limit(session, timeout)
     )
+    if not addon_upgrade.has_source():
+        stop_if_call_only(operator_options)
+        return _result(changed=False, problems=[], exit_code=None, before=before, after=before)
     title = exchange55_data()["addons"][name]["title"]
     if not session.read_only:
         session.progress(f"upgrading {title} ({before['version'] or 'version not known'}) to {update['title']}")
@@ -163,8 +184,16 @@ class _AddonUpgrade:
         root = (source or rf"{session.run_path(update['id'])}\files").rstrip("\\")
         self.folder = rf"{root}\{self.addon_data['folder']}"
         self.source_given = source is not None
+        self.unpacks = source is None and has_own_extract(update)
         self.setup_job = _setup_job(session, name)
         self.job_is_running = False
+
+    def has_source(self) -> bool:
+        """Return whether the site has named a folder or a line that unpacks, or the files are there anyway."""
+        if self.source_given or self.unpacks:
+            return True
+        program = self.addon_data.get("setup") or self.addon_data["files"][-1]
+        return self.session.file_size(f"{self.folder}\\{program}") is not None
 
     # ---- its own setup --------------------------------------------------------------------------------
 
@@ -252,7 +281,8 @@ class _AddonUpgrade:
         for file in sorted(files, key=lambda file: file.casefold() == program_file):
             origin = f"{self.folder}\\{file}"
             target = f"{install_folder}\\{file}"
-            line = command("copy", Raw("/y"), Raw("/b"), quote(origin), quote(target))
+            # NT 4.0 may lack /y [U]. The line runs in a command file, where copy asks nothing.
+            line = command("copy", Raw("/b"), quote(origin), quote(target))
             session.change(line, f"copying {file} of {self.addon_data['title']}")
             if session.file_size(target) != session.file_size(origin):
                 raise CommandFailed(
@@ -282,6 +312,10 @@ class _AddonUpgrade:
 
     def _unpack(self, file: str) -> None:
         """Unpack the service pack if necessary. A person who installed it may have unpacked it elsewhere."""
+        if not self.unpacks:
+            # Do not wait for a job of release 1.7.0, which may hang at the archive's dialog.
+            self._require_file(file)
+            return
         unpack_job = SetupJob(
             self.session, self.setup_job.path("unpack"), f"mailops-unpack-{self.name}", "the unpacking"
         )
@@ -290,14 +324,14 @@ class _AddonUpgrade:
             if self.session.file_size(file) is not None:
                 return
             package = self.package() if callable(self.package) else self.package
-            if not self.source_given and self.update["extract"] and package is not None:
+            if self.update["extract"] and package is not None:
                 folder = self.session.run_path(self.update["id"])
                 state = self._start(unpack_job, fill_command_line(self.update["extract"], self.update, package, folder))
         if state.phase != "none":
             self._wait_for_end(unpack_job, state)
             unpack_job.forget()
         # Only the package is missing if nothing was unpacked.
-        only_package_is_missing = state.phase == "none" and not self.source_given and self.update["extract"]
+        only_package_is_missing = state.phase == "none"
         self._require_file(file, expected_package(self.session, self.update) if only_package_is_missing else None)
 
     def _require_file(self, file: str, expected: Expected | None = None) -> None:
@@ -306,7 +340,7 @@ class _AddonUpgrade:
                 f"{self.addon_data['title']} on {self.session.host} was not upgraded: there is no {file} in the "
                 "unpacked"
                 f" {self.update['title']}",
-                remedy="Unpack the whole service pack on the host and set its folder (mailops_exchange_addon_source),"
+                remedy="Unpack its support files on the host and set their folder (mailops_exchange_addon_source),"
                 " or set mailops_exchange_addons to leave, and upgrade it manually.",
             )
             # Always ends the task. A user's task in check mode does not fail, but reports the expected state.

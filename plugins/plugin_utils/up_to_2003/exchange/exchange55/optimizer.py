@@ -8,6 +8,9 @@ registry values and starts the services again. It cannot start Key Management Se
 Therefore that service is stopped before and started afterwards. On a cluster the registry checkpoints restore the old
 values [V, Q278464]. There it is a task for an operator, and this module refuses to run it.
 
+Its own defaults tune a server for fewer than 500 users and a private store alone [V, Q175283], which can shut down the
+Internet Mail Service [V for 4.0 and 5.0, Q169686]. So without the site's answers it is left to an operator, too.
+
 The state file ``optimizer.json`` on the host has the progress, in case a run is interrupted: ``due`` from before the
 service pack; ``begun``, with all services of Exchange that were running; and it is deleted when the optimizer has ended
 and all of these run again.
@@ -31,8 +34,8 @@ from ....hosts.errors import HostError, Refused, WaitTimeout
 from ....hosts.jobs import JobState
 from ....hosts.lost_contact import CONNECTION_ERRORS
 from ....hosts.session import Session
+from . import optimizer_by_hand, tuning
 from . import services as services55
-from . import tuning
 from .optimizer_log import Log, read_log
 from .server import OPTIMIZER_FILE, exchange55_data, read_optimizer_state
 
@@ -57,6 +60,16 @@ class OptimizerOutcome(SetupOutcome):
     """The values that differ from the saved ones."""
 
 
+def has_answers(settings: Mapping[str, Any] | None) -> bool:
+    """Return whether the site has given the server's size and functions, or an answer file."""
+    specified = _specified(settings)
+    return "answer_file" in specified or ("users" in specified and "server_type" in specified)
+
+
+def _specified(settings: Mapping[str, Any] | None) -> dict[str, Any]:
+    return {name: value for name, value in (settings or {}).items() if value not in (None, "", [])}
+
+
 def answer_file_lines(settings: Mapping[str, Any] | None) -> list[str]:
     """Return the lines of the answer file. ``settings``: the known settings of the server; all are optional.
 
@@ -65,7 +78,7 @@ def answer_file_lines(settings: Mapping[str, Any] | None) -> list[str]:
     setting is not written, so that the program uses its own default. Disks are never analysed and files never moved [I,
     for a run after a service pack], and the services are started again. Raises Refused for invalid settings.
     """
-    specified = {name: value for name, value in (settings or {}).items() if value not in (None, "", [])}
+    specified = _specified(settings)
     answer_file = specified.pop("answer_file", None)
     unknown = sorted(set(specified) - set(SETTINGS))
     if unknown:
@@ -135,7 +148,7 @@ def run(
     """Run the optimizer, or resume an interrupted run, and evaluate its result. It does nothing if none is due.
 
     ``account``: a local administrator, for the job. ``timeout``: seconds until WaitTimeout; the optimizer continues
-    then.
+    then. Without answers in ``settings``, none is started: it is saved as a task for an operator.
     """
     limit = Limit(session, timeout)
     answer_lines = answer_file_lines(settings)
@@ -153,6 +166,11 @@ def run(
     if state.phase in UNSTARTED_PHASES:
         # An interrupted run may have left services stopped. All of them have to run when the optimizer starts [I].
         services55.restore(session, service_timeout)
+        if not has_answers(settings):
+            restore(session, service_timeout)
+            optimizer_by_hand.mark(session, state_file["update"] or "")
+            _forget(setup_job)
+            return _result(changed=True, problems=[], exit_code=None, log=Log(), changes=[])
         state = _start_job(setup_job, state_file, answer_lines, account, password, service_timeout)
     try:
         state = setup_job.wait(state, limit)
@@ -255,11 +273,16 @@ def _evaluate_job(setup_job: SetupJob, state: JobState, service_timeout: float) 
     if problems:
         setup_job.report(f"exit code {state.exit_code}")
     else:
-        setup_job.forget()
-        session.delete(_job_file(session, ANSWERS_FILE))
-        # This state file is deleted last, because an interrupted run is resumed only while it exists.
-        remove_json(session, OPTIMIZER_FILE)
+        _forget(setup_job)
     return _result(changed=True, problems=problems, exit_code=state.exit_code, log=log, changes=changes)
+
+
+def _forget(setup_job: SetupJob) -> None:
+    session = setup_job.session
+    setup_job.forget()
+    session.delete(_job_file(session, ANSWERS_FILE))
+    # This state file is deleted last, because an interrupted run is resumed only while it exists.
+    remove_json(session, OPTIMIZER_FILE)
 
 
 def _program_and_log_paths(session: Session) -> tuple[str, str | None]:

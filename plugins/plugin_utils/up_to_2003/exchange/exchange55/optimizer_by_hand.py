@@ -1,10 +1,10 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-r"""The Performance Optimizer of Exchange 5.5 on a cluster node, where an operator runs it after a service pack (C2).
+r"""The Performance Optimizer as a task for an operator: on a cluster node (Q278464), or without the site's answers.
 
-No job may run it there (Q278464). It appends to a log on the node on which it runs [V]. Therefore the size of that log
-is saved after the service pack, and the optimizer is due until the size has changed on one of the nodes.
+It appends to a log on the computer on which it runs [V]. Therefore the size of that log is saved after the service
+pack, and the optimizer is due until the size has changed, in a cluster on one of the nodes.
 """
 
 from __future__ import annotations
@@ -37,6 +37,21 @@ def observe(session: Session) -> dict[str, Any] | None:
         return None
     log_size = _log_size(session)
     return {"update": state_file["update"], "ran": log_size not in (0, state_file["log"])}
+
+
+def is_due(session: Session) -> bool:
+    """Return whether the optimizer still waits for an operator on this computer."""
+    observed = observe(session)
+    return observed is not None and not observed["ran"]
+
+
+def task_without_answers(host: str) -> str:
+    """Return the operator's task on a server outside a cluster."""
+    return (
+        f"{host}: run the Performance Optimizer (perfwiz.exe), which is due after the service pack. It stops Exchange,"
+        " and overwrites manual tuning. It runs unattended only with users and server_type in"
+        " mailops_exchange_optimizer."
+    )
 
 
 def forget(session: Session) -> None:

@@ -9,8 +9,8 @@ import re
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 
-# "Set # of background threads from 25 to 15" [V, Q246125], perhaps after date and time [U]. No known name contains
-# "from". If one did, the last "from" would count.
+# "Set # of directory buffers from 3110 to 7915" [V, Q172812], perhaps after date and time [U]. No known name
+# contains "from". If one did, the last "from" would count.
 _SET_LINE = re.compile(r"(?:^|\s)Set\s+(?P<option>\S.*?)\s+from\s+(?P<before>-?\d+)\s+to\s+(?P<after>-?\d+)\.?\s*$")
 
 

@@ -66,6 +66,7 @@ def read_exchange55(
 
     * ``running``: services of Exchange that are not stopped, service -> ``display_name``, ``start_type``, in the order
       in which they start;
+    * ``disabled``: the names of its disabled services;
     * ``note``: services that a run has stopped and not yet started again, service -> ``state``, ``start_type``; or
       null;
     * ``optimizer``: ``due`` (after a service pack the Performance Optimizer was not started yet), ``begun``, or null;
@@ -80,11 +81,10 @@ def read_exchange55(
         return None
     all_services = session.all_services() if services is None else services
     images = session.processes() if processes is None else processes
-    running = in_start_order(
-        name for name, service in all_services.items() if is_exchange_service(name) and service.state != "stopped"
-    )
-    lacks_start_types = any(all_services[name].start_type is None for name in running)
-    with_start_types = session.services(running) if lacks_start_types else dict(all_services)
+    installed = in_start_order(filter(is_exchange_service, all_services))
+    running = [name for name in installed if all_services[name].state != "stopped"]
+    lacks_start_types = any(all_services[name].start_type is None for name in installed)
+    with_start_types = session.services(installed) if lacks_start_types else dict(all_services)
     state_file = read_optimizer_state(session)
     return {
         "running": {
@@ -95,6 +95,9 @@ def read_exchange55(
             for name in running
             if name in with_start_types
         },
+        "disabled": [
+            name for name, service in with_start_types.items() if name in installed and service.start_type == "disabled"
+        ],
         "note": read_saved_services(session),
         "optimizer": optimizer_due(state_file, exchange),
         "tuning_saved": bool(state_file and state_file["tuning_saved"]),

@@ -3,12 +3,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 r"""Stops the services of Exchange 5.5 before a service pack, and starts them afterwards.
 
-The setup of a service pack requires all of them to be stopped [V, Q235978]. The running services are first saved in a
+Microsoft advises stopping all of them before a service pack [V, Q235978]. The running services are first saved in a
 state file on the host (``exchange.json``), which is deleted when all of them run again. So the next run starts them if
 this one is interrupted.
 
-The directory needs 10 to 15 minutes to stop. ``net stop MSExchangeSA /yes`` stops waiting before that, and Microsoft's
-articles therefore list the command twice [V, Q246287]. Here it is repeated after the directory has stopped.
+The directory may need 15 minutes to stop [R]. ``net stop MSExchangeSA /yes`` stops waiting before that. Microsoft lists
+the command twice [V, Q246287]. Here it is repeated after the directory has stopped.
 """
 
 from __future__ import annotations
@@ -87,7 +87,7 @@ def save(session: Session, services: Mapping[str, SavedService]) -> None:
 
 
 def save_running(session: Session) -> bool:
-    """Save the running services before an installer that stops and starts them itself.
+    """Save the running services before an operator or an installer stops them.
 
     The installer may be interrupted, or hang and be ended. Then the state file shows which services to start. Returns
     False if a state file exists already.

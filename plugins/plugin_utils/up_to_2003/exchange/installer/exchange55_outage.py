@@ -4,7 +4,7 @@
 
 """Installs a service pack on the node that owns the group of Exchange 5.5, which is an outage.
 
-Setup takes the services of that group offline, and brings them online again [V, KB 328839: C4, Q221393]. The times of
+Setup takes the services of that group offline, and brings them online again [V, KB 328839: C4, Q248138]. The times of
 the outage are recorded, and the group is checked afterwards.
 """
 

@@ -110,7 +110,7 @@ def apply_installation(model: Model, step: Step, updates: Updates) -> None:
     if host.cluster:
         for group in model.clusters[host.cluster].virtual_servers:
             if group.owner == host.node:
-                # The setup of a service pack has taken the group offline, and brings it online again [V, Q221393].
+                # The setup of a service pack has taken the group offline, and brings it online again [V, Q248138].
                 state = ONLINE if kind_of(updates.by_id[update_id]).cluster55 == "in_place" else group.state
                 changes = {**_version_of(host), "state": state}
                 model.change_group(host.cluster, group.name, **changes)

@@ -4,7 +4,7 @@
 
 """Additional steps for a server with Exchange 5.5 (KB 328839: C1 to C3).
 
-A service pack requires all Exchange services to be stopped [V, Q235978], and the Performance Optimizer to run
+All Exchange services should be stopped for a service pack [V, Q235978], and the Performance Optimizer has to run
 afterwards [V, Q271824]. That overwrites manual settings, so they are saved first. Add-ons have their own setup. A
 hotfix stops and starts the necessary services itself [V, MS06-003]. None of this is done on a cluster node, because its
 services are resources, and the cluster's registry checkpoints overwrite the changes of the optimizer [V, Q278464].
@@ -14,8 +14,9 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from ....rolling.data_format import Step
+from ....rolling.data_format import Step, StepDetails
 from ....rolling.draft import Draft
+from ....rolling.host_turns import is_installed_manually
 from ....rolling.model import Host
 from ....updates.kinds import kind_of
 from ....updates.procedures import ADDONS
@@ -75,7 +76,7 @@ def resume_optimizer(draft: Draft, host_name: str) -> list[Step]:
 
 
 def stop_exchange(draft: Draft, host_name: str) -> list[Step]:
-    """Stop Exchange before a service pack, unless the installer is already running."""
+    """Stop Exchange before a service pack, unless the installer is already running. An operator does it themselves."""
     host = draft.model.hosts[host_name]
     state = _state_outside_cluster(host)
     missing_service_packs = [
@@ -88,7 +89,12 @@ def stop_exchange(draft: Draft, host_name: str) -> list[Step]:
     reason = "The setup replaces files that the services hold; the directory service may take 15 minutes to stop."
     before = {"services": dict.fromkeys(state.running, "running")}
     after = {"services": dict.fromkeys(state.running, "stopped")}
-    return [draft.add_host_step("stop_exchange", host_name, "update", reason, before, after, turn=host_name)]
+    details: StepDetails = {"turn": host_name}
+    if all(is_installed_manually(draft, update_id) for update_id in missing_service_packs):
+        reason = "Mail runs until the operator is there. The directory service may take 15 minutes to stop."
+        after = before
+        details |= {"by_hand": True, "changed": not state.saved_services}
+    return [draft.add_host_step("stop_exchange", host_name, "update", reason, before, after, **details)]
 
 
 def start_exchange(draft: Draft, host_name: str, *, between: bool = False) -> list[Step]:
@@ -111,7 +117,7 @@ def optimize_and_upgrade_addons(draft: Draft, host_name: str) -> list[Step]:
     steps: list[Step] = []
     state = _state_outside_cluster(draft.model.hosts[host_name])
     if state is not None and state.optimizer:
-        reason = "It is always run after a service pack; files stay where they are."
+        reason = "It is due after a service pack. Without mailops_exchange_optimizer, it becomes a follow-up task."
         steps.append(_optimizer_step(draft, host_name, reason))
     return steps + _update_addons(draft, host_name)
 
@@ -185,7 +191,8 @@ def _update_addons(draft: Draft, host_name: str) -> list[Step]:
         title = ADDONS.get(addon, addon)
         reason = f"The service pack does not upgrade {title}, which has a setup of its own."
         if addon not in ADDONS_WITH_SETUP:
-            reason = f"The service pack does not upgrade {title}, whose files are copied from the package."
+            reason = f"The service pack does not upgrade {title}, whose files are copied."
+        reason += " Without mailops_exchange_addon_source or your own extract, it becomes a follow-up task."
         steps.append(
             draft.add_host_step(
                 "update_addon",

@@ -1,0 +1,79 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A service pack of Exchange 5.5 with only its package in the catalogue file."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from ansible_collections.mailops.exchange.lab.estate.loader import complete
+from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
+from ansible_collections.mailops.exchange.tests.unit.up_to_2003.exchange.support55 import ANSWERS, SP4, on_host
+
+SERVER = {"os": "nt4", "service_pack": 3}
+
+
+@pytest.fixture(autouse=True)
+def record_folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setenv("MAILOPS_EXCHANGE_RECORD_DIR", str(tmp_path / "record"))
+
+
+def lab_of(folder: Path, hosts: dict[str, Any], **more: Any) -> Any:
+    estate = {"update": SP4, "speed": 0, "weather": "calm", "packages": {SP4: {"by_hand": True}}, "hosts": hosts}
+    return bench(complete(estate | more), folder, imitated=True)
+
+
+def stops_of_the_store(lab: Any) -> list[str]:
+    """Return a list that gets the cause of each stop of a store."""
+    causes = []
+
+    def observe(kind: str, facts: dict[str, Any]) -> None:
+        if kind == "service" and (facts["service"].name, facts["state"]) == ("MSExchangeIS", "stop_pending"):
+            causes.append(facts["cause"])
+
+    lab.world.observers.append(observe)
+    return causes
+
+
+def hosts_with_task(run: Any, words: str) -> list[str]:
+    return [task.partition(":")[0] for task in run.record["due"] if words in task]
+
+
+def test_mail_runs_if_nobody_comes(tmp_path: Path) -> None:
+    with lab_of(
+        tmp_path, {"mbx1": dict(SERVER)}, operator=None, settings={"mailops_exchange_install_timeout": 300}
+    ) as lab:
+        stops = stops_of_the_store(lab)
+        run = lab.run()
+        assert (run.outcome, stops) == ("stopped", [])
+        assert [step["step"] for step in run.record["steps"] if step["status"] == "failed"] == ["install_update"]
+
+
+def test_what_has_no_answers_or_files_becomes_a_follow_up_task(tmp_path: Path) -> None:
+    hosts = {
+        "mbx1": {**SERVER, "addons": ["mailbox_manager"], "services": {"MSExchangeIMC": "running"}},
+        "mbx2": {**SERVER, "settings": {"mailops_exchange_optimizer": ANSWERS}},
+    }
+    with lab_of(tmp_path, hosts) as lab:
+        stops = stops_of_the_store(lab)
+        run = lab.run()
+        assert run.outcome == "done", run.record["problems"]
+        assert [row["result"] for row in run.record["gates"] if row["id"] == "optimizer"] == ["warning", "passed"]
+        report = lab.world.referee.report()
+        assert report["violations"] == []
+        final = [(report["final"][name]["optimized"], report["final"][name]["services_down"]) for name in hosts]
+        assert final == [(False, []), (True, [])]
+        assert list(tmp_path.rglob("tuning-mbx1.reg"))
+        assert hosts_with_task(run, "perfwiz.exe") == hosts_with_task(run, "Mailbox Manager") == ["mbx1"]
+
+        verified = lab.run("verify")
+        assert (verified.record["problems"], hosts_with_task(verified, "perfwiz.exe")) == ([], ["mbx1"])
+        lab.world.hosts["mbx1"].files.write(r"C:\answers.inf", b"[Perfwiz]\r\nAnalyze Disks=0\r\n")
+        on_host(lab.lab, r"C:\EXCHSRVR\bin\perfwiz.exe -f C:\answers.inf")
+        assert hosts_with_task(lab.run("verify"), "perfwiz.exe") == []
+        # The other two are those of the Performance Optimizer.
+        assert sorted(stops) == ["installer", "installer", "operator", "operator"]
