@@ -184,6 +184,8 @@ def _run(request: Request, lab: Lab, playbook: Playbook, out: Path, say: Say) ->
     name = request.own_playbook or PLAYBOOK
     if request.own_playbook:
         say(f"Only the servers are simulated. Your own tasks in {name} really run, such as calls to your monitoring.")
+    if lab.estate["operator"] and any(package.get("by_hand") for package in lab.estate["packages"].values()):
+        say("When the run asks for an operator, the lab plays one. You have nothing to do.")
     lab.world.referee.run_started()
     if playbook.run(out / INVENTORY, arguments, name):
         say("An injected fault killed the playbook. Rerunning it.")

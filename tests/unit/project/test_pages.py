@@ -22,6 +22,7 @@ PAGES = [
     *ROOT.glob("*.md"),
     *ROOT.glob("docs/**/*.md"),
     *ROOT.glob("roles/**/README.md"),
+    ROOT / "examples/README.md",
     ROOT / "playbooks/README.md",
     ROOT / "plugins/README.md",
 ]

@@ -1,0 +1,14 @@
+---
+exchange_servers:
+  hosts:
+    ex1: {ansible_host: ex1.contoso.example}
+    ex2: {ansible_host: ex2.contoso.example}
+  vars:
+    ansible_connection: psrp
+    ansible_psrp_protocol: http # port 5985, still encrypted
+    ansible_psrp_auth: kerberos
+    ansible_psrp_ignore_proxy: true # http_proxy is not for the servers
+    ansible_user: exadmin@CONTOSO.EXAMPLE # a local administrator, in Organization Management
+    mailops_exchange_update: exchange-newest-su
+    mailops_exchange_catalogue: [packages] # the folder with the downloaded update
+exchange_servers_to_update: # start_run fills it
