@@ -8,8 +8,9 @@ from __future__ import annotations
 from ..formats.update import Update
 from .kinds import kind_of
 
-_UNPACKING_BEFORE_55 = '"{package}" -d'
-"""Documented for 4.0 and 5.0 [V, Q170398]. The service packs of 5.5 show a dialog [V, Q191013, Q198347, Q241757]."""
+_UNPACKING_BEFORE_55 = r'cd /d "{folder}\files" && "{package}" -d'
+"""The end of the built-in ``extract`` of Exchange 5.5. It is documented for 4.0 and 5.0 [V, Q170398], but the service
+packs of 5.5 show a dialog [V, Q191013, Q198347, Q241757]."""
 
 
 def uses_answer_file(update: Update, *, clustered: bool) -> bool:
@@ -26,5 +27,5 @@ def needs_preparation(update: Update, *, clustered: bool) -> bool:
     """Return whether an unattended Setup needs an answer file, or an unpacking that may not work."""
     if uses_answer_file(update, clustered=clustered):
         return True
-    is_service_pack_55 = update["product"] == "5.5" and kind_of(update).is_service_pack
-    return is_service_pack_55 and bool(update["command"]) and (update["extract"] or "").endswith(_UNPACKING_BEFORE_55)
+    may_show_dialog = kind_of(update).is_service_pack and (update["extract"] or "").endswith(_UNPACKING_BEFORE_55)
+    return may_show_dialog and bool(update["command"])

@@ -187,7 +187,10 @@ def test_an_answer_file_must_be_there(world: World, host: Host) -> None:
     host.files.write("C:\\answers.ini", b"[x]")
     more = run_apart(world, host, path, ["/unattendfile:C:\\answers.ini"])
     wait(world, lambda: bool(more))
-    assert (codes, more) == ([1603], [0])
+    host.files.write("C:\\answers.ini", b"[Version]")
+    last = run_apart(world, host, path, ["/unattendfile:C:\\answers.ini"])
+    wait(world, lambda: bool(last))
+    assert (codes, more, last) == ([1603], [1603], [0])
 
 
 @pytest.mark.parametrize("image", ["xcopy.exe", "Setup.exe", "update.exe"])

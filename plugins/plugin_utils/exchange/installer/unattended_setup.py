@@ -72,6 +72,6 @@ def _prepare_line_with_answers(session: Session, installer: Installer, package: 
 
 def forget(session: Session, installer: Installer) -> None:
     """Delete what ``prepare`` has left, also if the catalogue has lost its ``answer_file`` since."""
-    if installer.kind.is_service_pack and installer.update["product"] in ("2000", "2003"):
+    if installer.kind.is_service_pack:
         answer_file.remove(session, installer)
         unpacking.forget(session, installer)

@@ -48,7 +48,7 @@ def test_a_package_that_will_not_unpack_stops_the_run_before_any_outage(
     with site(tmp_path, key, entry, "dialog", hosts=hosts) as lab:
         run = lab.run()
         assert run.outcome == "stopped" and "did not unpack" in str(run.record)
-        assert {step[0] for step in run.steps} <= {"stage_package"}
+        assert {step["step"] for step in run.record["steps"]} == {"stage_package"}
 
 
 def test_a_rerun_tries_the_unpacking_again_and_ends_without_an_operator(tmp_path: Path) -> None:
