@@ -15,9 +15,9 @@ facts:
   exchange_roll_state: {type: HostState, set_by: ["*"]}
   exchange_roll_settings: {type: result of settings, set_by: [settings]}
   exchange_roll_host_info: {type: result of host_info, set_by: [facts]}
-  exchange_roll_facts: {type: HostFacts, set_by: [facts, organization, update_tasks/check_one, update_tasks/exchange_search]}
+  exchange_roll_facts: {type: HostFacts, set_by: [facts, organization, run/verify_addons, update_tasks/check_one, update_tasks/exchange_search]}
   # The released name of exchange_roll_facts
-  exchange_roll_found: {type: HostFacts, set_by: [facts, organization, update_tasks/check_one, update_tasks/exchange_search]}
+  exchange_roll_found: {type: HostFacts, set_by: [facts, organization, run/verify_addons, update_tasks/check_one, update_tasks/exchange_search]}
   # Null outside of a pool
   exchange_roll_rotation: {type: Rotation, set_by: [facts]}
   exchange_roll_directory_info: {type: result of directory_info, set_by: [organization]}

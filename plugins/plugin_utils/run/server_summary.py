@@ -52,6 +52,8 @@ class Summary(TypedDict):
     """Files of its own databases, if the directory has them. Those of a cluster belong to its virtual servers."""
     listed_role: Mapping[str, bool]
     """``front_end`` for its facts, if it has Exchange 2000 or 2003 without a cluster, and only the directory tells."""
+    old_addons: list[str]
+    """Add-ons of Exchange 5.5 outside a cluster that are older than the service pack."""
     without_store: bool
     """It is a front-end whose store is disabled, so that no backup is due."""
     backup_open: bool
@@ -66,6 +68,7 @@ def summarise(facts: HostFacts, listed: Mapping[str, DirectoryServer] | None = N
     directory_entry = (listed or {}).get(str(exchange["computer_name"]).upper())
     saved_health = facts["unwell"].get("before") if facts["unwell"] else None
     databases = directory_entry.get("databases") if directory_entry else None
+    addons = (facts["exchange55"] or {}).get("addons") or {}
     return {
         "modern": is_modern(exchange),
         "state": state.value,
@@ -83,6 +86,7 @@ def summarise(facts: HostFacts, listed: Mapping[str, DirectoryServer] | None = N
         "saved_health": saved_health or {},
         "database_files": files_to_back_up(databases or ()),
         "listed_role": _listed_role(facts, directory_entry),
+        "old_addons": [name for name, addon in addons.items() if addon["due"] and not exchange.get("clustered")],
         "without_store": is_front_end_without_store(facts),
         "backup_open": bool((facts["backup_due"] or {}).get("noted") or facts["optimizer_by_hand"]),
     }

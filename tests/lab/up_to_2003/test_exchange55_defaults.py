@@ -11,6 +11,7 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
+from ansible_collections.mailops.exchange.lab.exchange.addons import set_program
 from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
 from ansible_collections.mailops.exchange.tests.unit.up_to_2003.exchange.support55 import ANSWERS, SP4, on_host
 
@@ -24,7 +25,7 @@ def record_folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
 
 def lab_of(folder: Path, hosts: dict[str, Any], **more: Any) -> Any:
     estate = {"update": SP4, "speed": 0, "weather": "calm", "packages": {SP4: {"by_hand": True}}, "hosts": hosts}
-    return bench(complete(estate | more), folder, imitated=True)
+    return bench(complete(estate | more), folder)
 
 
 def stops_of_the_store(lab: Any) -> list[str]:
@@ -32,7 +33,7 @@ def stops_of_the_store(lab: Any) -> list[str]:
     causes = []
 
     def observe(kind: str, facts: dict[str, Any]) -> None:
-        if kind == "service" and (facts["service"].name, facts["state"]) == ("MSExchangeIS", "stop_pending"):
+        if kind == "service" and (facts["service"].name, facts["state"]) == ("MSExchangeIS", "stopped"):
             causes.append(facts["cause"])
 
     lab.world.observers.append(observe)
@@ -55,7 +56,11 @@ def test_mail_runs_if_nobody_comes(tmp_path: Path) -> None:
 
 def test_what_has_no_answers_or_files_becomes_a_follow_up_task(tmp_path: Path) -> None:
     hosts = {
-        "mbx1": {**SERVER, "addons": ["mailbox_manager"], "services": {"MSExchangeIMC": "running"}},
+        "mbx1": {
+            **SERVER,
+            "addons": ["mailbox_manager", "interorg_replication"],
+            "services": {"MSExchangeIMC": "running"},
+        },
         "mbx2": {**SERVER, "settings": {"mailops_exchange_optimizer": ANSWERS}},
     }
     with lab_of(tmp_path, hosts) as lab:
@@ -72,8 +77,18 @@ def test_what_has_no_answers_or_files_becomes_a_follow_up_task(tmp_path: Path) -
 
         verified = lab.run("verify")
         assert (verified.record["problems"], hosts_with_task(verified, "perfwiz.exe")) == ([], ["mbx1"])
+        assert hosts_with_task(verified, "Mailbox Manager") == hosts_with_task(verified, "InterOrg") == ["mbx1"]
         lab.world.hosts["mbx1"].files.write(r"C:\answers.inf", b"[Perfwiz]\r\nAnalyze Disks=0\r\n")
         on_host(lab.lab, r"C:\EXCHSRVR\bin\perfwiz.exe -f C:\answers.inf")
         assert hosts_with_task(lab.run("verify"), "perfwiz.exe") == []
         # The other two are those of the Performance Optimizer.
         assert sorted(stops) == ["installer", "installer", "operator", "operator"]
+
+
+def test_an_old_add_on_whose_files_are_supplied_still_fails_verify(tmp_path: Path) -> None:
+    hosts = {"mbx1": {**SERVER, "service_pack": 4, "addons": ["interorg_replication"]}}
+    with lab_of(tmp_path, hosts, packages={}) as lab:
+        set_program(lab.world.hosts["mbx1"], "interorg_replication", "5.5.2650.24")
+        verified = lab.run("verify")
+        assert verified.status != 0 and "InterOrg" in str(verified.record["problems"])
+        assert not verified.record["changed"] and not any(call["changes"] for call in verified.calls)

@@ -26,7 +26,7 @@ def test_stores_that_cannot_have_a_backup_need_none_before_or_after(tmp_path: Pa
             lab.world.clock.sleep(3600)
             lab.world.backups.take(lab.world.hosts["mbx1"])
         assert lab.run("verify").record["due"] == []
-        assert [task.partition(":")[0] for task in run.record["due"]] == ["mbx1"]
+        assert [task.partition(":")[0] for task in run.record["due"] if "backup" in task] == ["mbx1"]
 
 
 def test_a_virtual_server_on_a_vendors_disk_is_upgraded(tmp_path: Path) -> None:
