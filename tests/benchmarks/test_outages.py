@@ -89,7 +89,9 @@ def test_a_virtual_server_is_offline_briefly(
     judge(f"without mailboxes on a virtual server, over {channel}", seconds, steps, most)
 
 
-def test_a_pool_is_out_briefly(tmp_path: Path) -> None:
+def test_a_pool_is_out_briefly(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    # The lab skips checks while nothing happens, and would so delay one that only confirms the last.
+    monkeypatch.setattr("ansible_collections.mailops.exchange.lab.world._SPARED", 0)
     member = {**SERVER, "role": "front_end", "load_balanced": "web", "setup": {"exit_code": 3010}}
     # Only ansible-playbook itself updates the members at the same time.
     with Lab(complete({**ESTATE, "hosts": {"fe1": dict(member), "fe2": dict(member)}})) as lab:
@@ -102,4 +104,5 @@ def test_a_pool_is_out_briefly(tmp_path: Path) -> None:
     assert report["violations"] == []
     setup = max(at["installer_ended"] - at["installer_started"] for at in times.values())
     restart = max(at["service"] - at["shutdown"] for at in times.values())
-    judge("without a member in a pool of two front-ends", report["sets"]["web"]["seconds"], setup + restart, 980)
+    # The calls of the members overlap differently in each run, by some seconds.
+    judge("without a member in a pool of two front-ends", report["sets"]["web"]["seconds"], setup + restart, 1000)

@@ -413,6 +413,12 @@ def test_server_2003_keeps_its_own_way(tmp_path: Path) -> None:
         assert session.free_space("C:")
         assert not any(call.startswith("WMI") for call in calls(lab))
         assert any("wmic" in call for call in calls(lab))
+    # A later task of the run, perhaps in an outage, does not read the version again.
+    before = len(calls(lab))
+    with opened(lab, WindowsSession) as later:
+        later.run_facts = session.run_facts
+        assert not later.is_after_server_2003()
+    assert not any("CurrentVersion" in call for call in calls(lab)[before:])
     lab.stop()
 
 

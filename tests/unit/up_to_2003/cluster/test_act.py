@@ -165,6 +165,11 @@ def test_dependent_resources_go_offline_before_those_that_they_need(session: Lab
         assert not set(state.resources[name].depends_on) & set(order[:index])
 
 
+def test_the_store_stays_online_as_long_as_it_can(session: LabSession) -> None:
+    order = take_offline(session, "EVS1", timeout=900)["taken"]
+    assert order[-2:] == ["Exchange Information Store (EVS1)", "Exchange System Attendant (EVS1)"]
+
+
 def test_a_group_is_not_taken_offline_if_its_state_cannot_be_verified() -> None:
     """On a French cluster the word for "online" is learnt, but the next session would not know that for "offline"."""
 
