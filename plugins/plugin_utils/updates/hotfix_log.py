@@ -9,6 +9,7 @@ from __future__ import annotations
 from ..formats.update import Update
 from .kinds import kind_of
 from .levels import hotfix_number
+from .procedures import procedure_for
 
 SYSTEM_ROOT = "%SystemRoot%"
 _PATH_FOR_SWITCH = r"{folder}\update.log"
@@ -21,7 +22,7 @@ def effective_log_path(update: Update) -> str | None:
     That is not decided in the catalogue, because a task can give another command, and digests cover ``log.path``.
     """
     log = update["log"]
-    has_update_exe = kind_of(update).shown_by == "hotfix" and update["product"] != "5.5"
+    has_update_exe = kind_of(update).shown_by == "hotfix" and not procedure_for(update).has_sms_installer
     has_phrases = bool(log["in_use"] or log["failure"])
     if not has_update_exe or not has_phrases or log["path"] not in (None, _PATH_FOR_SWITCH):
         return log["path"]

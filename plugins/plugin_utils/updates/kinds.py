@@ -63,7 +63,7 @@ class Kind:
     """True if its setup is like that of the product itself.
 
     Such a setup always writes a log. It may need an operator, or a restart after a session of Terminal Services: see
-    ``attended_setup_source`` and ``restarts_after_session`` of a procedure.
+    ``has_attended_setup`` and ``restarts_after_session`` of a procedure.
     """
     needs_services_stopped: bool = False
     """True if the services of Exchange 5.5 have to be stopped first. A hotfix stops them itself."""

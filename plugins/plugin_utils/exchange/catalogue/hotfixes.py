@@ -22,10 +22,6 @@ from .builds import load_data
 from .check import KEYS_OF_NEW_ENTRY
 
 _NAME = re.compile(r"exchange(?P<version>55|2000|2003)(?:-sp(?P<service_pack>[0-4]))?-kb(?P<number>[0-9]{6,7}[a-z]?)")
-_ROLLUP = "exchange2000-kb870540"
-_IIS_FIX = "windows2003-kb831464"
-_DIGEST_COMMANDS = dict.fromkeys((_ROLLUP, _IIS_FIX), '"{package}" /quiet /norestart /log:"{log}"')
-"""The built-in lines up to version 1.7.0, with a switch that these packages do not have."""
 _SAFEGUARDS = {
     "databases": (
         "If the hotfix replaces store.exe, set it to true: the run then waits for the database upgrade, and keeps "
@@ -39,9 +35,9 @@ _SAFEGUARDS = {
 
 def builtin_defaults(key: str, entry: Mapping[str, Any]) -> dict[str, Any]:
     """Return the defaults of a built-in entry, or nothing if it is no such hotfix."""
-    defaults = dict(_of_version("2003")) if key == _IIS_FIX else _of_short_entry(key, entry)
-    if key in _DIGEST_COMMANDS:
-        defaults["digest_command"] = _DIGEST_COMMANDS[key]
+    defaults = dict(_table("windows").get(key) or _of_short_entry(key, entry))
+    if digest_command := _table("digest_commands").get(key):
+        defaults["digest_command"] = digest_command
     return defaults
 
 
@@ -61,8 +57,13 @@ def with_implied_databases(entry: Mapping[str, Any]) -> dict[str, Any]:
     return {**implied, **entry}
 
 
+def _table(name: str) -> Mapping[str, Any]:
+    table: Mapping[str, Any] = load_data("hotfixes.yml")[name]
+    return table
+
+
 def _of_version(product: object) -> Mapping[str, Any]:
-    defaults: Mapping[str, Any] = load_data("hotfixes.yml").get(str(product), {})
+    defaults: Mapping[str, Any] = _table("versions").get(str(product), {})
     return defaults
 
 
@@ -82,7 +83,7 @@ def _of_short_entry(key: str, entry: Mapping[str, Any]) -> dict[str, Any]:
     name = _NAME.fullmatch(key)
     if not name or "tasks" in entry or has_four_part_build(entry):
         return {}
-    product = name["version"].replace("55", "5.5")
+    product = next(version for version in _table("versions") if version.replace(".", "") == name["version"])
     identity = {"kind": "hotfix", "product": product}
     if any(entry.get(field, value) != value for field, value in identity.items()):
         return {}
@@ -133,10 +134,11 @@ def describe_own_hotfix(update: Update) -> Iterator[str]:
                 yield f"{key}.{name} is not set. {advice}"
     if not effective_log_path(update):
         yield f"{key}.log.path is not set, so a file in use is not noticed. Set it to the installer's log."
-    if update["product"] == "2000" and "requires" not in own_keys and {"service_pack": 3} in update["from"]:
+    rollup = _table("rollups").get(update["product"])
+    if rollup and "requires" not in own_keys and rollup["from"] in update["from"]:
         yield (
-            f"{key}.requires is not set. If its KB article asks for the rollup KB870540 of August 2004, set it to "
-            f"[{{update: {_ROLLUP}, on: any}}], and otherwise to []."
+            f"{key}.requires is not set. If its KB article asks for the rollup {rollup['title']}, set it to "
+            f"[{{update: {rollup['update']}, on: any}}], and otherwise to []."
         )
 
 

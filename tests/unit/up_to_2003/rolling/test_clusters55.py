@@ -76,7 +76,7 @@ def test_the_active_node_comes_first_and_nothing_moves() -> None:
         "The users of Exchange (mail) have no mail while exchange55-sp4 is installed on N1, which owns the group: "
         "about 30 minutes."
     )
-    assert "cannot run unattended" in plan["notices"][1]
+    assert "has no known unattended form" in plan["notices"][1]
     outage = make_schedule(plan, {SP4["id"]: 30})["outages"]["mail/Exchange"]
     assert [(each["to"] - each["from"], each["part"]) for each in outage] == [(1800, "update")]
 

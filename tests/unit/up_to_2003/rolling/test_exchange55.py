@@ -360,7 +360,7 @@ def test_the_runbook_describes_the_outages_and_the_steps() -> None:
     text = runbook(plan)
     assert text.count(", for 10 min: no mail, the Exchange services are stopped") == 2, "once more for the optimizer"
     assert "Save which Exchange services run on mbx2; the operator stops them" in text
-    assert "cannot run unattended (Q180404)" in " ".join(plan["notices"])
+    assert "has no known unattended form" in " ".join(plan["notices"])
     schedule = make_schedule(plan, {SP4["id"]: 30})
     made = render_plan_files(plan, schedule, describe_rollback(plan["entries"]))
     assert "Run the Performance Optimizer" in made["plan.md"]
