@@ -62,7 +62,7 @@ def _unreachable_pages(address: str, port: int) -> list[str]:
     """Return the web pages that clients do not reach, or none if nothing listens on the port: that proves nothing."""
     pages = health_pages.check_pages(address, port)
     failing = [PAGES[page] for page, why in pages.items() if why]
-    return [] if all(why.startswith(health_pages.NO_ANSWER) for why in pages.values()) else failing
+    return [] if health_pages.are_silent(pages) else failing
 
 
 def _describe_status(status: HostStatus) -> str:

@@ -20,8 +20,8 @@ from ..plugin_utils.exchange.servers.service_health import NOT_RUNNING, SERVICES
 from ..plugin_utils.formats.action_results import PoolResult
 from ..plugin_utils.hosts.addresses import without_brackets
 from ..plugin_utils.hosts.errors import WaitTimeout
-from ..plugin_utils.run.progress import STATE
-from ..plugin_utils.run.run_state import HostState
+from ..plugin_utils.run.progress import RUN
+from ..plugin_utils.run.run_state import RunState
 
 _TIMEOUT = 900.0
 """Seconds to wait for the pages, as long as ``server_check`` does."""
@@ -51,7 +51,8 @@ class ActionModule(HostAction):
         if not wanted or not health_baseline.pool_has_other_member(saved, options["members"]):
             return may_join
         boot_time = str(session.boot_time())
-        was_reported = any(KEPT_OUT in problem for problem in HostState.of(self._task_variables.get(STATE)).problems)
+        refusal = f"the run of {RunState.of(self._task_variables.get(RUN)).began} has kept {session.host} out"
+        was_reported = session.run_facts.knows(refusal)
         timeout = _TIMEOUT_AGAIN if saved.get("kept_out") == boot_time else _TIMEOUT
         pages = self._wait_for_pages(session, options["web_port"], wanted, timeout)
         failing = {WEB: {page: pages[page] for page in wanted if pages[page]}}
@@ -70,6 +71,7 @@ class ActionModule(HostAction):
         )
         result: PoolResult = {"kept_out": True, "look": {"found": {WEB: pages}}, "msg": message}
         if options["refuse"]:
+            session.run_facts.remember(refusal)
             return {**result, "failed": True, "remedy": remedy}
         return result if was_reported else {**result, "warnings": [message], "due": [f"{message} {remedy}"]}
 

@@ -237,6 +237,13 @@ due:
       ex1: Setup replaced C:\Exchange\V15\Bin\EdgeTransport.exe.config, and these settings changed:
       appSettings/QueueDatabasePath. Reapply the ones you still need. The previous file:
       C:\Windows\mailops\configuration\15.2.1544.25\Bin\EdgeTransport.exe.config.
+stranded:
+  description: Databases that have no mail, because they cannot be moved off a DAG member that is down.
+  returned: with O(state=left), if there are any
+  type: list
+  elements: str
+  sample: [DB01]
+  version_added: 1.8.0
 lifted:
   description: Components that Setup had left offline and that were reactivated.
   returned: with O(state=left)

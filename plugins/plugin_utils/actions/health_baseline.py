@@ -13,7 +13,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping, Sequence
 
 from ..exchange.maintenance.incomplete_recovery import is_current
-from ..exchange.servers.health_pages import NO_ANSWER, PAGES
+from ..exchange.servers.health_pages import PAGES, are_silent
 from ..exchange.servers.server_health import (
     COMPONENTS,
     COPIES,
@@ -179,7 +179,7 @@ def aspects_to_recheck(saved: SavedHealth, stops: Collection[str]) -> list[str]:
 def was_silent(saved: SavedHealth) -> bool:
     """Return whether the check has failed because no page responded. Then further silence is the same failure."""
     pages = saved.get("last", {}).get(WEB) or {}
-    return bool(pages) and all(why.startswith(NO_ANSWER) for why in pages.values())
+    return bool(pages) and are_silent(pages)
 
 
 def lasting_problems(saved: SavedHealth, health: HealthReading) -> dict[str, Aspect]:

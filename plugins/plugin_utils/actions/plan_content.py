@@ -31,6 +31,7 @@ from ..settings.spec import PREFIX
 from ..updates.kinds import kind_of
 from .custom_tasks import inspection as custom_tasks
 from .custom_tasks.inspection import CustomTasks, Use, uses_of
+from .custom_tasks.row_names import item_row_name, list_name
 from .custom_tasks.task_files import Kind, Reading
 from .folders import folders
 
@@ -222,12 +223,7 @@ def _cover_tasks(uses: Iterable[Use], tasks: CustomTasks) -> Iterator[Covered]:
 def of_task_file(reading: Reading, place: Place) -> Iterator[Covered]:
     """Yield a task file, and the files and roles that it includes."""
     for name, digest in reading.hashes:
-        yield Covered(TASKS, f"The {name} in {place}", digest, reading.hashes_in_v1_2.get(digest, digest))
-
-
-def list_name(place: Place) -> str:
-    """Return the name of the row with the order of the files in a place."""
-    return f"The list of the files in {place}"
+        yield Covered(TASKS, item_row_name(name, place), digest, reading.hashes_in_v1_2.get(digest, digest))
 
 
 def missing_packages(plan: Plan, updates: Updates) -> list[str]:

@@ -15,7 +15,7 @@ from ..hosts.errors import LOGON_REFUSED, NO_SUCH_NAME, WRONG_SETTINGS, Connecti
 from ..hosts.kerberos_packages import kerberos_install_remedy, missing_library
 from ..hosts.winrm import kerberos_errors, wsman_faults
 from ..hosts.winrm.transport import Endpoint
-from ..hosts.winrm.winrm_errors import COMMAND_GONE, NOT_EXECUTED, PORTS, SHELL_GONE, Redirected, fault_code, translate
+from ..hosts.winrm.winrm_errors import COMMAND_GONE, NOT_EXECUTED, SHELL_GONE, Redirected, fault_code, translate
 
 with contextlib.suppress(ImportError):  # reported by require(), when a shell is opened
     import requests
@@ -244,7 +244,7 @@ def _with_remedy(error: HostError, endpoint: Endpoint, server: str) -> HostError
         error.remedy = "check that the server is up and IIS is running; the request may have been carried out"
     elif why != WRONG_SETTINGS:
         error.remedy = "check that the server is up and IIS is running, or also specify another Exchange server"
-    elif PORTS in error.remedy:
+    elif error.details.get("wrong_port"):
         error.remedy = (
             "correct the port and scheme for remote PowerShell: Exchange listens on 80 with scheme: http, and on "
             "443 with scheme: https"

@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Sequence
 from typing import NamedTuple
 
@@ -45,11 +44,6 @@ class StrandedDatabase(NamedTuple):
     def command(self) -> str:
         """The command that mounts the other copy, whatever that loses."""
         return f"Move-ActiveMailboxDatabase {quote(self.name)} -ActivateOnServer {quote(self.member)} {_WITH_LOSS}"
-
-
-def stranded_in(message: str) -> list[str]:
-    """Return the databases whose ``problem`` is part of a message."""
-    return re.findall(r"NO MAIL: (.{1,64}?) is on \S{1,64}, which is down, and cannot be moved", message)
 
 
 def stranded_remedy(databases: Sequence[StrandedDatabase]) -> str:

@@ -67,6 +67,8 @@ class CommonResult(LevelResult, StepsResult, PlayCheckResult, total=False):
     """The step of the plan that the task performs."""
     ended: str
     details: ErrorDetails
+    stranded: list[str]
+    """The databases that cannot be moved off a member that is down."""
 
 
 class ExchangeInfoResult(LevelResult, total=False):

@@ -29,6 +29,8 @@ class CheckResult(TypedDict, total=False):
     """The reason of the override."""
     rule: rules.Name | None
     """The rule of the plan that it protects."""
+    to_confirm: list[str]
+    """Only for unconfirmed release notes: the names of the updates for the playbook ``confirm``."""
     leaves_out: list[str]
     """Only if there are any: servers that the run leaves out because of it."""
     holds_in_pool: list[str]

@@ -59,6 +59,7 @@ def release_notes(view: View) -> Iterator[Finding]:
         f"nobody has confirmed that the release notes of {join_names(releases)} were read",
         f"Read them{links}, do what applies to your environment, and confirm it. {how_to_store}",
         updates=tuple(str(update["id"]) for update in updates),
+        to_confirm=tuple(names_to_confirm),
     )
 
 

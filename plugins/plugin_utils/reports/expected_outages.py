@@ -35,6 +35,7 @@ class OutageEvent(Period):  # pylint: disable=inherit-non-class
     """One outage, or several at the same time, in words."""
 
     words: str
+    is_switchover: bool
 
 
 class ManualStep(OperatorTime):
@@ -133,6 +134,7 @@ def outage_events(rows: Sequence[Affected]) -> list[OutageEvent]:
             "from": begin,
             "to": end,
             "words": f"{summarise_names(names)}, for {format_estimate(end - begin)}: {impact.replace(':', ',')}",
+            "is_switchover": False,
         }
         for (begin, end, impact), names in names_by_outage.items()
     ]
@@ -169,7 +171,7 @@ def _switchover_events(rows: Sequence[Affected]) -> Iterator[OutageEvent]:
             downtime += " each"
         databases = summarise_names([switchover.database for switchover in series])
         words = f"{databases}, for {downtime}: {SWITCHOVER_IMPACT}"
-        yield {"from": series[0].begin, "to": series[-1].end, "words": words}
+        yield {"from": series[0].begin, "to": series[-1].end, "words": words, "is_switchover": True}
 
 
 def manual_steps(plan: Plan, schedule: Schedule) -> Iterator[ManualStep]:

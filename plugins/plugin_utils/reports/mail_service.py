@@ -8,7 +8,6 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator, Mapping
 from typing import Any
 
-from ..dag.dead_partner import stranded_in
 from ..formats.cluster import ClusterFacts
 from ..formats.dag import DagFacts
 from ..formats.host import DirectoryServer, HostFacts
@@ -173,9 +172,9 @@ class MailService:
                 self._node_states[short(database["active"])] = "up"
                 self._stranded.discard(name)
 
-    def problem_reported(self, message: str) -> None:
+    def databases_stranded(self, names: list[str]) -> None:
         """Record what a member has found at its return. A refused run reads no database after that."""
-        self._stranded.update(stranded_in(message))
+        self._stranded.update(names)
 
     def has_mounted_all(self, host: str) -> bool:
         """Return whether a server was read to have active databases, and all of them mounted."""

@@ -9,8 +9,7 @@ No line is wrapped or indented, because a phone wraps them to its own width, and
 
 from __future__ import annotations
 
-import re
-
+from ..formats.checks import CheckResult
 from ..reports.data_format import ChangeRecord
 from ..reports.gate_summary import merge_hosts, summarise_gates
 from ..reports.last_lines.failure import problem_lines
@@ -24,8 +23,6 @@ from ..wording.lists import summarise_names
 from .commands import Service
 from .ended_run import End, EndedRun
 from .schedule import format_moment
-
-_TO_CONFIRM = re.compile(r"mailops\.exchange\.confirm -e update=([\w,.-]*\w)")
 
 
 def write_body(run: EndedRun, service: Service) -> str:
@@ -128,7 +125,7 @@ def _release_notes_confirmation(record: ChangeRecord, service: Service) -> list[
     if "readiness" in record:
         updates = [confirmation["name"] for confirmation in record["readiness"]["confirm"]]
     else:
-        updates = [match[1] for row in _failed_checks(record, "release_notes") if (match := _TO_CONFIRM.search(row))]
+        updates = [name for row in _failed_checks(record, "release_notes") for name in row.get("to_confirm", ())]
     if not updates:
         return []
     heading = "When you have read the release notes, confirm it"
@@ -146,10 +143,10 @@ def _backup_confirmation(record: ChangeRecord, service: Service) -> list[str]:
     return service.describe_step(step_to_confirm(backup_checks=checks)) if checks else []
 
 
-def _failed_checks(record: ChangeRecord, check: str) -> list[str]:
-    """Return the remedies of a preflight check that has failed."""
+def _failed_checks(record: ChangeRecord, check: str) -> list[CheckResult]:
+    """Return the results of a preflight check that has failed."""
     rows = [row for row in record["gates"] if row["id"] == check]
-    return [row["remedy"] for row in summarise_gates(rows, None)["closed"]]
+    return [row for row in rows if summarise_gates([row], None)["closed"]]
 
 
 def _next_update(run: EndedRun, service: Service) -> list[str]:

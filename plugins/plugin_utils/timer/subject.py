@@ -20,12 +20,13 @@ from ..reports.verdicts import count_verdicts
 from ..updates.server_state import ServerState
 from ..wording.counts import format_count
 from ..wording.lists import summarise_names
+from ..wording.repeated_parts import only_cause
 from .ended_run import End, EndedRun
 from .schedule import format_day
 
 LONGEST = 160
 """Characters. The body has the rest."""
-_DETAILS = re.compile(r"^The host is not reachable: | \(https?://[^\s)]*\)")
+_DETAILS = re.compile(r" \(https?://[^\s)]*\)")
 """Parts of a problem that would push its cause out of a phone's view."""
 
 
@@ -132,6 +133,6 @@ def _describe_failure(run: EndedRun) -> str:
     problem = record["problems"][0]
     sentence = re.split(r"(?<=\.)\s+(?=[A-Z])|\n", problem["what"], maxsplit=1)[0].removesuffix(".")
     host = problem["host"]
-    cause = _DETAILS.sub("", sentence.removeprefix(f"{host}: "))
+    cause = _DETAILS.sub("", only_cause(sentence.removeprefix(f"{host}: ")))
     place = f" on {host}" if host and not cause.startswith(f"{host} ") else ""
     return f"{playbook} failed{place}: {cause}"

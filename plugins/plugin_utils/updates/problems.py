@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from ..formats.host import HostFacts
 from ..formats.rules import Name
+from ..wording.repeated_parts import with_first_problem
 
 
 def why_not_read(facts: HostFacts | None) -> tuple[str, str]:
@@ -70,7 +71,9 @@ class Problems:
         if len(problems) == 1:
             raise NoPlan(f"No plan can be made. {host_prefix}{first['what']}", first["remedy"], problems)
         raise NoPlan(
-            f"No plan can be made: {len(problems)} problems were found. The first: {host_prefix}{first['what']}",
+            with_first_problem(
+                f"No plan can be made: {len(problems)} problems were found.", host_prefix + first["what"]
+            ),
             "See `problems` for what to do about each.",
             problems,
         )

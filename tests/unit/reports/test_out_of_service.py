@@ -12,13 +12,16 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.dag.dead_partner import StrandedDatabase
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import read_host_facts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.data_format import read_record
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.folder import RecordFolder
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.last_lines.summary import summary
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.out_of_service import out_of_service_lines
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.record import Record
+from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.result_readers import (
+    FinishedTask,
+    read_result,
+)
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.data_format import read_step, read_turn
 
 AT, LATER = "2026-10-14T22:54:00.000Z", "2026-10-14T23:10:00.000Z"
@@ -274,8 +277,10 @@ def test_a_database_has_no_mail_while_its_server_is_down(readings: list[Any], no
 
 def test_a_stranded_database_has_no_mail_until_it_is_read_as_mounted() -> None:
     record = Record(AT)
-    problems = [StrandedDatabase(name, "EX1", "EX2", 3, "refused").problem for name in ("A", "Sales 2")]
-    record.follow_up_tasks_reported("; ".join(problems))
+    task = FinishedTask(
+        "server_maintenance", "ex2", delegate=None, status="ok", arguments={}, check_mode=False, received=AT
+    )
+    read_result(record, task, {"stranded": ["A", "Sales 2"]})
     assert list(record.to_dict()["no_mail"]) == ["A", "Sales 2"]
     record.databases_seen({"A": {"active": "EX1", "mounted": True}})
     assert list(record.to_dict()["no_mail"]) == ["Sales 2"]

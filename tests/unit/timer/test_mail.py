@@ -179,7 +179,7 @@ def test_a_verdict_that_fails_nothing_has_its_reason(mail_of):
         ("ready", readiness(confirm=[KB]), NextStep("", "confirm"), "confirm -e update=KB5999901"),
         (
             "apply",
-            {"gates": [{**NOTES, "remedy": "mailops.exchange.confirm -e update=KB1,KB2"}]},
+            {"gates": [{**NOTES, "remedy": "Read them.", "to_confirm": ["KB1", "KB2"]}]},
             None,
             "confirm -e update=KB1,KB2",
         ),

@@ -17,8 +17,9 @@ from ...files import limits
 from ...rolling.data_format import ContentRow
 from ...run.places import Place
 from ..ansible_config import temporary_folder
-from ..plan_content import list_name, of_task_file
+from ..plan_content import of_task_file
 from .inspection import CustomTasks, Use
+from .row_names import file_item, is_item_of, item_row_name
 
 
 def changed_tasks(rows: Sequence[ContentRow], place: Place, files: Sequence[str], tasks: CustomTasks) -> list[str]:
@@ -32,13 +33,13 @@ def changed_tasks(rows: Sequence[ContentRow], place: Place, files: Sequence[str]
         for covered in of_task_file(tasks.read(file), place)
         for digest in (covered.sha256, covered.sha256_in_v1_2)
     }
-    planned_rows = (row for row in rows if row["name"].endswith(f" in {place}") and row["name"] != list_name(place))
+    planned_rows = (row for row in rows if is_item_of(row["name"], place))
     return [row["name"] for row in planned_rows if (row["name"], row["sha256"]) not in present]
 
 
 def is_planned(rows: Sequence[ContentRow], place: Place, files: Sequence[str]) -> bool:
     """Return whether the plan has one of these files in a place. It has none that only a later play specifies."""
-    return not {row["name"] for row in rows}.isdisjoint(f"The file {Path(file).name} in {place}" for file in files)
+    return not {row["name"] for row in rows}.isdisjoint(item_row_name(file_item(file), place) for file in files)
 
 
 def keep_copies(uses: Iterable[Use], tasks: CustomTasks) -> None:

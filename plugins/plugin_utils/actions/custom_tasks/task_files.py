@@ -29,6 +29,7 @@ from ansible.plugins.loader import action_loader, add_all_plugin_dirs
 from ...ansible_internals import FREE_FORM
 from ...files import limits
 from ..setting_variables import place_of
+from .row_names import file_item, role_item
 
 COLLECTION = "mailops.exchange"
 ROOT = Path(__file__).resolve().parents[4]
@@ -189,7 +190,7 @@ class _Walk:
             return
         try:
             if not (scope.role and _is_part_of(scope.role, path)):
-                self._add_hash(f"file {path.name}", _hash_file(path))
+                self._add_hash(file_item(path), _hash_file(path))
                 self.found.files.append(path)
             tasks = load(self._loader, path)
         except OSError as error:
@@ -340,7 +341,7 @@ class _Walk:
         # It never equals the earlier hash, or a file that is added later would pass as not covered by the approval.
         digest = hashlib.sha256(f"{loaded} {whole}".encode()).hexdigest()
         self.found.hashes_in_v1_2[digest] = loaded
-        self._add_hash(f"role {role.name}", digest)
+        self._add_hash(role_item(role.name), digest)
 
     def _add_hash(self, name: str, digest: str) -> None:
         if (name, digest) not in self.found.hashes:

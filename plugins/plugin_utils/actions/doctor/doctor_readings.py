@@ -140,7 +140,7 @@ def check_exchange(shell: ExchangeShell, exchange: Exchange) -> Finding:
     def read_server() -> str | None:
         facts, problems = organization.read_organization(shell, [name], aspects, lambda _text: None)
         readings.problems += [
-            problem["what"].rstrip(".") for problem in problems if " cannot be read: " in problem["what"]
+            problem["what"].rstrip(".") for problem in problems if isinstance(problem, organization.FailedReading)
         ]
         return facts["servers"][name]["dag"]
 

@@ -16,6 +16,7 @@ from dataclasses import replace
 from ...hosts.diagnosis import Finding
 from ...wording.counts import format_count
 from ...wording.lists import summarise_names
+from ...wording.repeated_parts import with_first_problem
 from ...wording.wrapping import wrap_keeping_names
 
 WIDTH = 110
@@ -112,4 +113,4 @@ def verdict(failed: Sequence[Finding]) -> str:
     """Return in a sentence or two what failed."""
     first = failed[0].seen.rstrip(".")
     ids = ", ".join(finding.id for finding in failed)
-    return f"{format_count(len(failed), 'check')} failed: {ids}. The first: {first}."
+    return with_first_problem(f"{format_count(len(failed), 'check')} failed: {ids}.", f"{first}.")

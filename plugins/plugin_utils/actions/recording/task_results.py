@@ -15,6 +15,7 @@ from ...reports.last_lines.failure import affected_host
 from ...reports.record.result_readers import (
     FORMER_NAMES,
 )
+from ...wording.repeated_parts import not_reachable
 
 COLLECTION = "mailops.exchange."
 ON_THE_CONTROL_NODE = (
@@ -120,5 +121,4 @@ def describe_failure(data: Mapping[str, Any], status: str) -> tuple[str, str]:
     remedy = str(data.get("remedy") or "")
     if status != "unreachable":
         return message, remedy
-    message = f"The host is not reachable: {message}" if message else "The host is not reachable."
-    return message, remedy or UNREACHABLE
+    return not_reachable(message), remedy or UNREACHABLE

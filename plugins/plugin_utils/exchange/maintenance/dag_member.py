@@ -491,7 +491,11 @@ class Membership:
         stranded = [database for database in self._failovers.values() if database and database.problem in permanent]
         if stranded:
             # Users without mail come before the health of the other copies.
-            raise CommandFailed("; ".join([*permanent, *temporary]), remedy=stranded_remedy(stranded))
+            raise CommandFailed(
+                "; ".join([*permanent, *temporary]),
+                remedy=stranded_remedy(stranded),
+                stranded=[database.name for database in stranded],
+            )
         repairs = "".join(f"{repair}; " for repair in [*temporary.values(), *permanent.values()] if repair)
         raise CommandFailed(
             "; ".join([*temporary, *permanent]),
@@ -506,7 +510,11 @@ class Membership:
         with suppress(CmdletFailed, Unreadable):
             rows = dags.copies(self.shell, server=self.name)
         if refused := self._activate_stranded(rows, lagged):
-            raise CommandFailed("; ".join(database.problem for database in refused), remedy=stranded_remedy(refused))
+            raise CommandFailed(
+                "; ".join(database.problem for database in refused),
+                remedy=stranded_remedy(refused),
+                stranded=[database.name for database in refused],
+            )
 
     def _activate_stranded(self, rows: list[Answer], lagged: Collection[str]) -> list[StrandedDatabase]:
         """Try once to activate each database whose member is down. Return those that Exchange has refused."""

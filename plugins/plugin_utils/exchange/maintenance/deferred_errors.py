@@ -21,6 +21,8 @@ class DeferredErrors:
     tell_only: Collection[str] = ()
     """Kinds of errors that are only warnings, by the operator's choice."""
     warnings: list[str] = field(default_factory=list)
+    stranded: list[str] = field(default_factory=list)
+    """The databases that cannot be moved off a member that is down."""
 
     def attempt(self, action: Callable[[], object], kind: str = "") -> bool:
         """Run ``action``, and defer its error. Return whether it succeeded.
@@ -33,6 +35,7 @@ class DeferredErrors:
         except ConnectionLost:
             raise
         except HostError as error:
+            self.stranded = sorted({*self.stranded, *error.details.get("stranded", ())})
             if kind in self.tell_only:
                 self.warnings.append(f"{error.message}; {error.remedy}" if error.remedy else error.message)
             else:

@@ -15,6 +15,8 @@ class MaintenanceResult(Result, total=False):
     """Whether the server was in service before. The module returns it in ``before``."""
     messages_left: int | None
     """After the beginning: how many messages are still queued, or None if that is unknown."""
+    stranded: list[str]
+    """The databases that cannot be moved off a member that is down."""
     by_hand: list[str]
     """After the beginning: the commands that end the maintenance."""
     lifted: list[str]

@@ -11,7 +11,7 @@ from __future__ import annotations
 
 import http.client
 import ssl
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from concurrent.futures import ThreadPoolExecutor
 
 from ...dag.client_cover import WEB_SERVICES
@@ -21,8 +21,8 @@ PAGES = {name: service.title for name, service in WEB_SERVICES.items()}
 """Folder of the page -> name of the clients that need it."""
 SECONDS = 15
 """Timeout for a page, in real seconds."""
-NO_ANSWER = "no answer"
-"""Beginning of the reason if there is no response."""
+_NO_ANSWER = "no answer"
+"""Beginning of the reason if there is no response. State files keep the reasons, so their form has to stay."""
 _REFUSALS = (http.client.UNAUTHORIZED, http.client.FORBIDDEN)
 
 
@@ -31,6 +31,11 @@ def check_pages(address: str, port: int, pages: Iterable[str] | None = None) -> 
     names = list(PAGES if pages is None else pages)
     with ThreadPoolExecutor(max(len(names), 1)) as threads:
         return dict(zip(names, threads.map(lambda name: _check_page(address, port, name), names), strict=True))
+
+
+def are_silent(pages: Mapping[str, str]) -> bool:
+    """Return whether no page has responded. ``pages``: the result of ``check_pages``."""
+    return all(reason.startswith(_NO_ANSWER) for reason in pages.values())
 
 
 def is_error(reason: str) -> bool:
@@ -70,7 +75,7 @@ def _check_page(address: str, port: int, name: str) -> str:
             # The status says everything, so the page itself is not read.
             answer = connection.getresponse()
     except (OSError, http.client.HTTPException) as error:
-        return f"{NO_ANSWER} ({' '.join(str(error).split()) or type(error).__name__})"
+        return f"{_NO_ANSWER} ({' '.join(str(error).split()) or type(error).__name__})"
     return "" if answer.status == http.client.OK else f"{answer.status} {answer.reason}".strip()
 
 

@@ -57,6 +57,10 @@ T = TypeVar("T")
 Problem = dict[str, str]
 
 
+class FailedReading(dict[str, str]):
+    """The problem that something cannot be read, as opposed to one in what was read."""
+
+
 def read_organization(
     shell: ExchangeShell, names: Sequence[str], aspects: Sequence[str], progress: Callable[[str], None]
 ) -> tuple[OrganizationFacts, list[Problem]]:
@@ -143,7 +147,7 @@ def _read_or_report(read: Callable[[], T], what: str, problems: list[Problem]) -
         return read()
     except (CmdletFailed, NotKnown) as error:
         remedy = error.remedy or "check that the server is up, and which of its services are running"
-        problems.append({"what": f"{what} cannot be read: {error.message}", "remedy": remedy})
+        problems.append(FailedReading(what=f"{what} cannot be read: {error.message}", remedy=remedy))
         return None
 
 

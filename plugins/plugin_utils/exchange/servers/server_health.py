@@ -131,7 +131,7 @@ class HealthCheck:
 
     def _web(self) -> Aspect:
         pages = health_pages.check_pages(self.address, self.port)
-        if not self.reached and all(why.startswith(health_pages.NO_ANSWER) for why in pages.values()):
+        if not self.reached and health_pages.are_silent(pages):
             raise Unreadable(f"{self.address} does not respond on port {self.port}")
         self.certificate = certificates.decode(health_pages.certificate(self.address, self.port) or b"")
         return pages

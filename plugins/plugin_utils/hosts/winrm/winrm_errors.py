@@ -73,7 +73,7 @@ WITHOUT_NTLM = (
     "with the server's FQDN)"
 )
 """Further cause of a refused NTLM logon, with its remedy."""
-PORTS = "correct ansible_port: WinRM listens on 5985 without TLS (WinRM 1.1: 80), with it on 5986 (443)"
+_PORTS = "correct ansible_port: WinRM listens on 5985 without TLS (WinRM 1.1: 80), with it on 5986 (443)"
 """Remedy for a port on which WinRM does not respond."""
 
 
@@ -140,8 +140,9 @@ def translate(error: Exception, endpoint: Endpoint, host: str, *, may_have_run: 
     if isinstance(error, NoLogonAsked):
         return Unreachable(
             f"{where} responds like a website and does not ask for a logon: WinRM is not listening there",
-            remedy=f"check what is listening there, or {PORTS}",
+            remedy=f"check what is listening there, or {_PORTS}",
             why=WRONG_SETTINGS,
+            wrong_port=True,
         )
     if isinstance(error, LogonForgotten):
         return Unreachable(
@@ -158,7 +159,7 @@ def translate(error: Exception, endpoint: Endpoint, host: str, *, may_have_run: 
         message = f"{where} responded with HTTP status {error.code} instead of WS-Management"
         if may_have_run and error.code in _UNDECIDED_STATUSES:
             return ConnectionLost(message, remedy=_MAY_BE_DONE)
-        return Unreachable(message, remedy=f"check what is listening there, or {PORTS}")
+        return Unreachable(message, remedy=f"check what is listening there, or {_PORTS}")
     if isinstance(error, requests.exceptions.SSLError):
         return _tls_error(error, endpoint, where)
     if isinstance(error, requests.exceptions.ConnectTimeout):
@@ -180,7 +181,7 @@ def translate(error: Exception, endpoint: Endpoint, host: str, *, may_have_run: 
         error_class = ConnectionLost if may_have_run else Unreachable
         return error_class(
             f"{where} sent a response that is not a WS-Management message: {_short_text(error)}",
-            remedy=f"check what is listening there, or {PORTS}",
+            remedy=f"check what is listening there, or {_PORTS}",
         )
     raise error
 
@@ -322,7 +323,7 @@ def _network_error(error: Exception, endpoint: Endpoint, host: str, may_have_run
     if "NewConnectionError" in text:
         if "refused" in text:
             what = "refuses the connection"
-            remedy = f"check whether WinRM runs on the host, or {PORTS}"
+            remedy = f"check whether WinRM runs on the host, or {_PORTS}"
         else:
             what = "cannot be reached over the network"
             remedy = "check the network, the firewall and ansible_host"
@@ -335,15 +336,19 @@ def _network_error(error: Exception, endpoint: Endpoint, host: str, may_have_run
         return ConnectionLost(f"{where} {what}", remedy=_MAY_BE_DONE)
     if endpoint.scheme == "http" and tls_probe.speaks_tls(endpoint.address, endpoint.port):
         message = f"{where} uses TLS on this port, but plain http was sent"
-        return Unreachable(message, remedy=f"set mailops_exchange_scheme: https, or {PORTS}", why=WRONG_SETTINGS)
+        return Unreachable(
+            message, remedy=f"set mailops_exchange_scheme: https, or {_PORTS}", why=WRONG_SETTINGS, wrong_port=True
+        )
     if endpoint.scheme == "https" and tls_probe.speaks_http(endpoint.address, endpoint.port):
         return _plain_http_error(where)
     return Unreachable(f"{where} {what}", remedy="check whether the host is up")
 
 
 def _plain_http_error(where: str) -> Unreachable:
-    remedy = f"set mailops_exchange_scheme: http, whose messages are encrypted by the logon's keys, or {PORTS}"
-    return Unreachable(f"{where} uses http without TLS on this port", remedy=remedy, why=WRONG_SETTINGS)
+    remedy = f"set mailops_exchange_scheme: http, whose messages are encrypted by the logon's keys, or {_PORTS}"
+    return Unreachable(
+        f"{where} uses http without TLS on this port", remedy=remedy, why=WRONG_SETTINGS, wrong_port=True
+    )
 
 
 def _short_text(error: Exception) -> str:

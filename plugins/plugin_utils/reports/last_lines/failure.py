@@ -16,6 +16,7 @@ from typing import Any
 
 from ...ansible_internals import delegated_host, is_internal_key
 from ...files import atomic_files
+from ...wording.repeated_parts import without_first_problem
 from ..scrub import scrub_strictly
 
 _PREFIXES = re.compile(r"^(?:Task failed: |Action failed: )+")
@@ -106,7 +107,7 @@ def failure_lines(host: str, task: str, result: Mapping[str, Any]) -> list[str]:
     only_repeats_problems = all(_normalise(problem["what"]) in _normalise(text) for problem in problems)
     if not only_repeats_problems:
         # All problems follow, including the first one.
-        lines += [line.partition(" The first: ")[0] for line in _indent(text)]
+        lines += [without_first_problem(line) for line in _indent(text)]
     return [*lines, *problem_lines(problems, host)]
 
 

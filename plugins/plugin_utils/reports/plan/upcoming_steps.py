@@ -14,7 +14,7 @@ from ...rolling.data_format import Plan, Step
 from ...rolling.late_copies import copies_at, waits_for_copies
 from ...rolling.steps import DATABASE_MOVES, MOVES
 from ..data_format import Period, Schedule
-from ..expected_outages import SWITCHOVER_IMPACT, expected_outages, outage_events
+from ..expected_outages import expected_outages, outage_events
 from ..times import local_time
 from .group_completion import groups_finished_after, period_of_steps
 from .runbook import LATE_COPIES, PREPARATION, describe_finishing
@@ -162,7 +162,7 @@ def describe_next_steps(
         lines.append("  User impact:")
         lines += [f"    about {clock_time(outage['from'])}  {outage['words']}" for outage in outages_of_part]
         has_moved = any(step["step"] in DATABASE_MOVES and step["index"] in done for step in plan["steps"])
-        if has_moved and any(outage["words"].endswith(SWITCHOVER_IMPACT) for outage in outages_of_part):
+        if has_moved and any(outage["is_switchover"] for outage in outages_of_part):
             lines.append("    A database that the DAG has failed back by itself may need no switchover.")
     elif remaining_outages and not part.batch:
         outage = remaining_outages[0]

@@ -398,7 +398,6 @@ class Record:
 
         refusal: the run has refused to begin (no plan, or a failed check). rule: the rule that holds the host back.
         """
-        self.servers.mail.problem_reported(msg)
         failure = {"host": host, "what": msg or "A task failed without a message.", "remedy": remedy, "rule": rule}
         return self._problems.add_failure(failure, problems, is_refusal=refusal)
 
@@ -412,7 +411,6 @@ class Record:
             task = scrub(str(text))
             if task and task not in self._reported_tasks:
                 self._reported_tasks.append(task)
-                self.servers.mail.problem_reported(task)
 
     def mail_tested(self, rows: Any, at: str) -> None:
         """Record the results of test messages. A later result of a server replaces an earlier one."""

@@ -18,7 +18,7 @@ from ...wording.follow_up_tasks import servers_to_back_up
 from ..data_format import Availability, ChangeRecord, FinalServer, FinalState, MailTest, RecordedHost, RecordedStep
 from ..follow_up import without_repeated_backups
 from ..mail import missing_mail_tests
-from ..rollback import NOT_UPGRADED, describe_rollback, updated_hosts_by_update
+from ..rollback import describe_rollback, lines_on_not_upgraded, updated_hosts_by_update
 from ..service_gaps import OUTAGE_KINDS
 from . import change_outages
 from .change_outages import OutageHistory, observed_server
@@ -273,5 +273,5 @@ def _join_rollback(runs: Sequence[ChangeRecord]) -> list[str]:
     for run in runs:
         checked_hosts = {gate["host"] for gate in gates}
         gates += [gate for gate in run["gates"] if gate["host"] not in checked_hosts]
-    not_upgraded = [line for line in runs[-1]["rollback"] if line.startswith(NOT_UPGRADED)]
+    not_upgraded = lines_on_not_upgraded(runs[-1]["rollback"])
     return [*not_upgraded, *describe_rollback(list(updates.values()), hosts_by_update, gates, tools=_tools_hosts(runs))]
