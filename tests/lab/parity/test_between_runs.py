@@ -53,17 +53,34 @@ def test_a_manual_connector_runs_again_after_a_failed_setup_and_a_restart(tmp_pa
         assert [host.service_running(name) for name in services] == [True, False]
 
 
+@pytest.mark.parametrize("method", ["command", "operator"])
+def test_a_rescue_before_the_restart_forgets_no_manual_connector(tmp_path: Path, method: str) -> None:
+    failing = tmp_path / "restart.yml"
+    failing.write_text("- ansible.builtin.fail: {msg: Not now.}", encoding="utf-8")
+    services = {"LME-NOTES": {**AUTOMATIC, "start_type": "manual"}}
+    settings = {"mailops_exchange_setup_method": method}
+    with Stage(SINGLE, tmp_path) as stage:
+        stage.build({"services": services, "setup": {"exit_code": 3010}}, names=("ex1",), imitated=False)
+        host = stage.hosts["ex1"]
+        stage.run(extra={**settings, "mailops_exchange_step_tasks": {"restart_host": str(failing)}})
+        assert host.pending_restart and host.service_running("LME-NOTES")
+        with stage.world.clock.lock:
+            host.shutdown(cause="boot")
+        stage.lab.settle()
+        assert (stage.run(extra=settings).outcome, stage.lacking("LME-NOTES")) == ("done", [])
+
+
 @pytest.mark.parametrize(
-    ("topology", "fault", "outcome"),
+    ("topology", "fault", "result"),
     [
-        (Topology("5.5", "single"), "mail", "stopped"),
-        (Topology("2000", "pool"), "mail", "stopped"),
-        (Topology("2000", "pool"), "mount Mailbox Store", "refused"),
-        (CLUSTER, "mount Public Folder Store", "refused"),
+        (Topology("5.5", "single"), "mail", "warning"),
+        (Topology("2000", "pool"), "mail", "warning"),
+        (Topology("2000", "pool"), "mount Mailbox Store", "failed"),
+        (CLUSTER, "mount Public Folder Store", "failed"),
     ],
     ids=str,
 )
-def test_a_held_server_returns_without_its_update(tmp_path: Path, topology: Topology, fault: str, outcome: str) -> None:
+def test_a_held_server_returns_without_its_update(tmp_path: Path, topology: Topology, fault: str, result: str) -> None:
     with Stage(topology, tmp_path) as stage:
         stage.build(imitated=not topology.is_cluster, mail_test="mailtest@contoso.example")
         first, second = reversed(HOSTS) if topology.is_cluster else HOSTS
@@ -82,7 +99,9 @@ def test_a_held_server_returns_without_its_update(tmp_path: Path, topology: Topo
         assert stage.run(between=kill_when_out, extra={"mailops_exchange_mail_failure": "continue"}).killed
         files.write(state_file, failure)
 
-        assert (stage.run().outcome, stage.installations) == (outcome, [first])
+        run = stage.run()
+        assert [row["result"] for row in run.record["gates"] if row["id"] == "earlier_health"] == [result]
+        assert (run.outcome, stage.installations, run.record["out_of_service"]) == ("stopped", [first], {})
         assert stage.witness.state(second) == "in_service"
         assert not topology.is_cluster or stage.group.owner == first.upper()
         stage.repair()
@@ -116,8 +135,22 @@ def test_a_store_that_does_not_mount_at_startup_counts_until_it_is_mounted(
             run = stage.run()
             assert (run.outcome, list(run.record["no_mail"])) == (outcome, [without_mail])
             assert "Do not mount this store at start-up" in last_lines(run)
+            warnings = [row["observed"] for row in run.record["gates"] if row["id"] == "services_enabled"]
+            assert (store.name in str(warnings)) is (outcome == "stopped")
             # Clearing the box does not mount it.
             entry["attributes"]["msExchEDBOffline"] = ["FALSE"]
             stage.world.stores.mounted_by_hand.clear()
         stage.repair()
         assert (stage.run().outcome, stage.run("verify").outcome) == ("done", "done")
+
+
+def test_without_events_such_a_store_is_a_follow_up_task(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+    with Stage(SINGLE, tmp_path) as stage:
+        stage.build(names=("ex1",), imitated=False)
+        stage.world.stores.logs_mounts = False
+        for entry in stage.world.directory_model.entries:
+            if entry["dn"].startswith("CN=Mailbox Store"):
+                entry["attributes"]["msExchEDBOffline"] = ["TRUE"]
+        run = stage.run()
+        assert (run.outcome, sum("Mailbox Store (EX1)" in task for task in run.record["due"])) == ("done", 1)
+        assert "will not mount again by itself" in " ".join(" ".join([*run.said, *capsys.readouterr()]).split())

@@ -5,10 +5,18 @@
 
 from __future__ import annotations
 
+from typing import Any
+
+import pytest
+
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance.incomplete_recovery import (
+    IncompleteRecovery,
+    is_current,
     observe,
     save_health_baseline,
 )
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files.json_files import write_json
+from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Unreadable
 from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import CLUSTER, LabSession, world_of
 
 
@@ -19,3 +27,26 @@ def test_who_only_reads_leaves_it_as_it_is() -> None:
     session = LabSession(world, "n1", read_only=True)
     save_health_baseline(session, None)
     assert (observe(session) or {})["before"] == ill
+
+
+DAMAGED = {
+    "before.ran must be a mapping": {"before": {"at": 1.8e9, "ran": None, "found": None, "last": None}},
+    "before.found must be a mapping": {"before": {"found": "all"}},
+    "before.at must be a time": {"before": {"at": 9e11, "found": {}}},
+    "mail.at must be a time": {"mail": {"at": 9e11, "updates": ["sp2"], "servers": ["n1"]}},
+}
+
+
+@pytest.mark.parametrize("fault", DAMAGED)
+def test_a_damaged_file_is_named_with_its_fault(fault: str) -> None:
+    session = LabSession(world_of(CLUSTER), "n1")
+    write_json(session, "unwell.json", DAMAGED[fault])
+    with pytest.raises(Unreadable, match=f"unwell.json on n1 is not a valid state file: {fault}") as raised:
+        observe(session)
+    assert "delete the file" in raised.value.remedy
+
+
+def test_the_same_damage_in_server_json_counts_as_nothing_saved() -> None:
+    entry: Any = {"before": {"at": 9e11, "ran": None, "found": None, "last": None}}
+    assert IncompleteRecovery.read(entry).before == {"at": 9e11}
+    assert not is_current({"at": 9e11}, 1.8e9)

@@ -5,16 +5,20 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from typing import Any
 
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue import load as catalogue
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.health import unknown_health
-from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.earlier_health import earlier_health
+from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.earlier_health import (
+    changes_for_work_on_server,
+    earlier_health,
+)
 from ansible_collections.mailops.exchange.plugins.plugin_utils.readiness.answer import Findings, assess
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.kinds import kind_of
-from ansible_collections.mailops.exchange.tests.unit.gates.support import estate, exchange, judged, row, view_of
+from ansible_collections.mailops.exchange.tests.unit.gates.support import estate, exchange, judged, row, single, view_of
 
 KNOWN = catalogue.load([])
 PACKAGE = {"path": r"\\dc1\updates\SU.msp", "file": "SU.msp", "sha256": "0" * 64, "size": 1000, "verify": "sha256"}
@@ -126,3 +130,58 @@ def test_older_versions_wait_too_unless_their_users_wait_for_the_update() -> Non
     for name in nodes:
         servers["hosts"][name]["cluster"]["groups"]["EVS1"]["state"] = "offline"
     assert nodes and {"mbx1", *nodes}.isdisjoint(waiting_with_2003(servers))
+
+
+IN_POOL = {"rotation": {"set": "web", "method": "nlb", "state": "in", "held": False}}
+DRAINED = {"rotation": {**IN_POOL["rotation"], "state": "out", "held": True}}
+BY_HOOK = {"rotation": {"set": "web", "method": "hook", "state": "out"}}
+KILLED_SETUP = {"installations": {"exchange2003-sp2": {"phase": "interrupted"}}}
+FAILED_SETUP = {"installations": {"exchange2003-sp2": {"phase": "finished", "exit_code": 1603, "reported": True}}}
+HAS_SP2 = {"exchange": exchange("fe2", service_pack=2, build=7638)}
+DEAD_RUN = {"at_work": {"over": True, "out": "", "words": "A run has ended"}}
+#: The facts of two front-ends, and what happens to the first one.
+POOLS = {
+    "untouched": (IN_POOL, IN_POOL, "waits"),
+    "drained": (DRAINED, IN_POOL, "joins"),
+    "taken-out-by-an-administrator": ({"rotation": {**DRAINED["rotation"], "held": False}}, IN_POOL, "waits"),
+    "drained-by-the-hook-of-a-run": (BY_HOOK | DEAD_RUN, IN_POOL, "joins"),
+    "out-by-hook-without-a-run": (BY_HOOK, IN_POOL, "waits"),
+    "pool-serves-another-level": (DRAINED, IN_POOL | HAS_SP2, "stays out"),
+    "pool-is-drained-and-half-updated": (DRAINED, DRAINED | HAS_SP2, "finished"),
+    "killed-setup": (DRAINED | KILLED_SETUP, IN_POOL | HAS_SP2, "finished"),
+    "failed-setup": (DRAINED | FAILED_SETUP, IN_POOL | HAS_SP2, "finished"),
+    "failed-setup-and-in-service": (IN_POOL | FAILED_SETUP, IN_POOL, "waits"),
+    "setup-of-an-operator-runs": ({**DRAINED, "facts": {"processes": ["UPDATE.EXE"]}}, IN_POOL, "waits"),
+}
+
+
+def hold_with_2003(servers: dict[str, Any]) -> tuple[Sequence[str], Any]:
+    """Return who waits for an excluded server, and the changes to the failed row."""
+    view = view_of(**servers, failed_health={"ex1": {**BROKEN, "build": "", "updates": ["exchange2003-sp2"]}})
+    (finding,) = earlier_health(view)
+    return finding.members, changes_for_work_on_server(view, finding)
+
+
+@pytest.mark.parametrize(("first", "second", "fate"), POOLS.values(), ids=POOLS)
+def test_a_hold_keeps_no_front_end_out_that_can_serve(first: Any, second: Any, fate: str) -> None:
+    servers = estate()
+    servers["hosts"] |= {"fe1": single("fe1") | first, "fe2": single("fe2") | second}
+    waiting, changes = hold_with_2003(servers)
+    assert ("fe1" in waiting, "fe1" in changes.get("holds_in_pool", ())) == (fate != "finished",) * 2
+    assert (changes.get("result") == "warning") is (fate == "finished")
+    assert ("fe1" in changes.get("returns", ())) is (fate in ("joins", "stays out"))
+    assert ("fe1" in changes.get("joins_pool", ())) is (fate == "joins")
+
+
+@pytest.mark.parametrize(
+    ("job", "expected"),
+    [({}, {"returns": ["n2"], "joins_pool": []}), (KILLED_SETUP, {"result": "warning", "holds": ["mbx1", "n1"]})],
+    ids=["before-its-setup", "during-its-setup"],
+)
+def test_a_stopped_node_rejoins_or_is_finished_alone(job: Any, expected: Any) -> None:
+    servers = estate()
+    for name in ("n1", "n2"):
+        servers["hosts"][name]["note"] = {"cluster": "mail", "owners": {"EVS1": "N1"}, "possible_owners": {}}
+    servers["hosts"]["n2"] |= job
+    servers["hosts"]["n2"]["exchange"]["services"] = {"ClusSvc": {"state": "stopped", "start_type": "auto"}}
+    assert hold_with_2003(servers)[1] == expected
