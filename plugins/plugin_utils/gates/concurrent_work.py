@@ -14,6 +14,7 @@ from ..formats.host import HostFacts, OtherRun, RunningInstaller, ServiceFacts
 from ..formats.states import RUNNING_OR_FINISHED
 from ..hosts.process_names import MODERN_INSTALLERS, running
 from ..updates.kinds import kind_of
+from ..updates.programs import programs as programs_of
 from ..updates.saved_progress import saved_progress
 from ..updates.server_state import lock_remedy
 from ..updates.task_updates import PENDING_RESTART
@@ -167,6 +168,8 @@ def _running_setups(view: View, host: str) -> list[str]:
     facts = view.facts(host)
     processes = facts["processes"] or []
     of_updates = {name.casefold() for update in view.chain(host) for name in update["processes"]}
+    # After a trial of its unpacking, a package may still wait at a dialog. Setup would be refused during the outage.
+    of_updates.update(*(programs_of(update) for update in view.chain(host) if kind_of(update).is_service_pack))
     if "installer" not in facts:
         return running(processes, {*(MODERN_INSTALLERS if view.is_modern(host) else INSTALLERS), *of_updates})
     installer = facts["installer"]

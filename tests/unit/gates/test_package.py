@@ -87,3 +87,10 @@ def test_an_operator_needs_the_package_but_no_job_logon(host: str, by_job: bool)
     refusal = Finding("setup_account", "Setup account", "failed", "it may not log on")
     finding = unless_operator_installs(refusal, view.updates, view.hosts[host]["exchange"])
     assert finding.result == ("failed" if by_job else "warning")
+
+
+def test_a_package_that_still_waits_at_its_dialog_is_a_running_setup() -> None:
+    given = estate_with()
+    assert failing(judged(given)) == set()
+    given["hosts"]["mbx1"]["facts"]["processes"] = ["E3SP2ENG.EXE"]
+    assert failing(judged(given)) == {("setup_running", "mbx1")}

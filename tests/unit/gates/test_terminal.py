@@ -12,7 +12,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.terminal import brief, table
-from ansible_collections.mailops.exchange.tests.unit.gates.support import estate, judged
+from ansible_collections.mailops.exchange.tests.unit.gates.support import SP2, estate, judged
 
 
 def test_the_full_table_has_failures_first_and_one_line_for_each_passed_check() -> None:
@@ -36,7 +36,7 @@ def shown(given: dict[str, Any], *, listed: bool = True) -> list[str]:
 
 
 def test_passed_checks_are_counted_and_not_listed() -> None:
-    given = estate()
+    given = estate() | {"own_packages": {SP2["package"]["path"].casefold(): {"size": 1000, "sha256": None}}}
     passed = sum(line.startswith("passed ") for line in table(judged(given)["gates"], "passed"))
     (verdict,) = shown(given)
     assert verdict.startswith("The preflight checks passed") and f" {passed} passed" in verdict and "-v" in verdict

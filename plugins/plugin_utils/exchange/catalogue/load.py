@@ -197,13 +197,6 @@ def _shallow_copy(update: Update) -> Update:
     return as_update(fields)
 
 
-def programs(update: Update) -> set[str]:
-    """Return the image names, in lower case, of the package and the processes of its installation."""
-    package = update["package"]
-    files = [str(package[key]).replace("/", "\\") for key in ("file", "path") if package.get(key)]
-    return {name.lower() for name in (*update["processes"], *(file.rpartition("\\")[2] for file in files))}
-
-
 def merge(below: Any, above: Any) -> Any:
     """Merge ``above`` over ``below``: mappings key by key, everything else as a whole."""
     if isinstance(below, Mapping) and isinstance(above, Mapping):

@@ -13,7 +13,8 @@ from ...formats.host import Exchange
 from ...formats.update import Update
 from ...updates.kinds import Kind, kind_of
 from ...updates.procedures import Procedure, procedure_for
-from ..catalogue.load import is_msu, log_path, programs
+from ...updates.programs import programs
+from ..catalogue.load import is_msu, log_path
 from .outcome import has_update, shows_installation
 
 

@@ -16,7 +16,9 @@ import yaml
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.lab.rehearsal.inventory import CATALOGUE
+from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Unreachable
 from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, bench
+from ansible_collections.mailops.exchange.tests.lab.driven.rpc_sessions import DirectRpcSession
 
 SP2 = "exchange2003-sp2"
 SHIPPED = {"lacks": ["KB938397"], "hotfixes": ["KB831464"]}
@@ -74,3 +76,17 @@ def test_the_plan_leaves_nodes_to_the_operator_and_covers_the_answers(tmp_path: 
         assert any(notice.startswith("n1, n2: an operator") for notice in plan["notices"])
         (tmp_path / "sp2.ini").write_bytes(ANSWERS + b"other=1\r\n")
         assert lab.run("plan").plan["digest"] != plan["digest"]
+
+
+def test_ready_refuses_a_package_on_a_share_only_without_any_way_to_its_hash(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def refuse_connection(session: DirectRpcSession) -> None:
+        raise Unreachable("port 445 does not respond")
+
+    with bench(complete({"update": SP2, "speed": 0, "hosts": {"mbx1": SHIPPED}}), tmp_path) as lab:
+        by_operator = {"mailops_exchange_setup_method": "operator"}
+        assert lab.run("ready", extra=by_operator).record["readiness"]["ready"]
+        monkeypatch.setattr(DirectRpcSession, "new_link", refuse_connection)
+        (failure,) = [row for row in lab.run("ready", extra=by_operator).record["gates"] if row["result"] == "failed"]
+        assert failure["id"] == "package" and "SHA-256" in failure["observed"]
