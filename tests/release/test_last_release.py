@@ -128,3 +128,33 @@ def test_the_update_is_finished_under_its_old_approval(tmp_path: Path, released_
         assert judgement["installations"] == INSTALLATIONS[topology]
         if scanner:
             assert {step["host"] for step in record["steps"] if step["step"] == "start_services"} == set(hosts)
+
+
+def test_exchange_55_is_finished_after_a_kill_while_its_operator_is_awaited(
+    tmp_path: Path, released_tree: Path
+) -> None:
+    """The catalogue file has only the package, and the Optimizer has no answers."""
+    update = "exchange55-sp4"
+    hosts = {"s1": {"os": "nt4", "service_pack": 3, "addons": ["mailbox_manager"]}}
+    estate = {"speed": 0, "update": update, "packages": {update: {"by_hand": True}}, "hosts": hosts}
+    with Lab(complete({**estate, "operator": {"reacts_after": 3600}})) as lab:
+        node = ControlNode(lab, tmp_path)
+        found = lab.world.referee.report()["final"]
+        kill = {"controller": "run", "do": "kill"}
+        faults = []
+
+        def on_event(kind: str, unused_facts: Any) -> None:
+            note = rf"C:\WINNT\mailops\{update}\WAITING-FOR-OPERATOR.txt"
+            if kind == "call" and not faults and lab.world.hosts["s1"].files.exists(note):
+                faults.append({**kill, "on": f"call {len(lab.world.journal.entries) + 2}"})
+                lab.world.faults.load(faults)
+
+        lab.world.observers.append(on_event)
+        assert node.apply(released_tree), node.output[-4000:]
+        assert not node.apply(THIS_TREE, "-e", json.dumps({"approved_plan": node.read("plan.json")["digest"]}))
+        record = node.read("record.json")
+        assert (record["outcome"], record["out_of_service"]) == ("done", {}), record["problems"]
+        assert "perfwiz.exe" in str(record["due"]) and "Mailbox Manager" in str(record["due"])
+        settle(lab.world)
+        judgement = write_judgement(lab, tmp_path, found)
+        assert judgement["violations"] == judgement["not_back"] == lab.trouble == []

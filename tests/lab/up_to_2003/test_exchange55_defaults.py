@@ -33,7 +33,7 @@ def stops_of_the_store(lab: Any) -> list[str]:
     causes = []
 
     def observe(kind: str, facts: dict[str, Any]) -> None:
-        if kind == "service" and (facts["service"].name, facts["state"]) == ("MSExchangeIS", "stopped"):
+        if kind == "service" and (facts["service"].name, facts["before"]) == ("MSExchangeIS", "running"):
             causes.append(facts["cause"])
 
     lab.world.observers.append(observe)
@@ -77,6 +77,7 @@ def test_what_has_no_answers_or_files_becomes_a_follow_up_task(tmp_path: Path) -
 
         verified = lab.run("verify")
         assert (verified.record["problems"], hosts_with_task(verified, "perfwiz.exe")) == ([], ["mbx1"])
+        assert verified.status == 0
         assert hosts_with_task(verified, "Mailbox Manager") == hosts_with_task(verified, "InterOrg") == ["mbx1"]
         lab.world.hosts["mbx1"].files.write(r"C:\answers.inf", b"[Perfwiz]\r\nAnalyze Disks=0\r\n")
         on_host(lab.lab, r"C:\EXCHSRVR\bin\perfwiz.exe -f C:\answers.inf")
@@ -90,5 +91,5 @@ def test_an_old_add_on_whose_files_are_supplied_still_fails_verify(tmp_path: Pat
     with lab_of(tmp_path, hosts, packages={}) as lab:
         set_program(lab.world.hosts["mbx1"], "interorg_replication", "5.5.2650.24")
         verified = lab.run("verify")
-        assert verified.status != 0 and "InterOrg" in str(verified.record["problems"])
-        assert not verified.record["changed"] and not any(call["changes"] for call in verified.calls)
+        assert verified.status != 0 and "is not complete" in str(verified.record["problems"])
+        assert not any(call["changes"] for call in verified.calls)

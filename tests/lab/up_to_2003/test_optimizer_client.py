@@ -281,7 +281,9 @@ def test_what_an_earlier_release_has_begun_without_answers_is_finished(lab: Lab,
         optimizer.mark_due(session, SP4)
         if has_started:
             with pytest.raises(WaitTimeout):
-                optimizer.run(session, settings={"answer_file": "[Perfwiz]"}, timeout=1, **account(lab))
+                optimizer.run(
+                    session, settings={"answer_file": "[Perfwiz]\nAnalyze Disks=0"}, timeout=1, **account(lab)
+                )
         else:
             stopped = {"MSExchangeKMS": {"state": "running", "start_type": "auto"}}
             begun = {"update": SP4, "optimizer": "begun", "tuning_saved": False, "stopped": stopped}

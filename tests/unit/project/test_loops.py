@@ -51,7 +51,7 @@ def all_tasks(nodes: Any) -> Iterator[dict[str, Any]]:
 def changes_after_a_failure(task: dict[str, Any]) -> bool:
     module = next((key.removeprefix(PREFIX) for key in task if key.startswith(PREFIX)), "")
     loops = any(key == "loop" or key.startswith("with_") for key in task)
-    if not (module and loops and changes_hosts(module)) or module in BOOKKEEPING:
+    if not (module and loops and changes_hosts(module)) or module in BOOKKEEPING or task.get("check_mode") is True:
         return False
     if (task[PREFIX + module] or {}).get("state") in HARMLESS_STATES.get(module, ()):
         return False
