@@ -125,7 +125,7 @@ def _describe_call(session: Session, installer: Installer, before: Exchange, pac
         user_impact = f"The Exchange services are stopped: mail is unavailable on {computer} until this is done."
 
     # The role Exchange Full Administrator came with Exchange 2000 [R].
-    is_exchange_55 = installer.procedure.product == "5.5"
+    is_exchange_55 = not installer.procedure.uses_active_directory
     rights = "an administrator of Windows and of Exchange" if is_exchange_55 else installer.kind.rights
     steps = [f"Log on to {computer} as {rights}. {advice}".strip()]
     warnings = [_NEVER_IGNORE] if is_exchange_55 else []

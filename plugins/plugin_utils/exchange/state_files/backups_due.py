@@ -24,6 +24,7 @@ from ...formats.state_files import SavedBackupDue
 from ...hosts.errors import HostError, Unreachable, Unreadable
 from ...hosts.models import Event
 from ...hosts.session import Session
+from ...wording.follow_up_tasks import backup_task
 from .json_files import path_of, read_json, remove_json, write_json
 
 STATE_FILE = "backup-due.json"
@@ -172,8 +173,7 @@ def describe_due_backup(host: str, backup: BackupDue, title: str, *, is_exchange
     # The article is less sure of 5.5 (G5).
     consequence = "may no longer be usable" if is_exchange_55 else "can no longer be restored to this server"
     when = datetime.fromisoformat(str(backup["installed_at"])).strftime("%d %B %Y, %H:%M UTC").lstrip("0")
-    text = f"{host}: full backup due of all Exchange databases."
-    text += f" {title} was installed on {when}; earlier backups {consequence}."
+    text = backup_task(host, f"{title} was installed on {when}; earlier backups {consequence}.")
     if is_exchange_55:
         return f"{text} No event proves that backup, so confirm it afterwards (backup_databases)."
     if backup["missing"]:
