@@ -7,6 +7,8 @@ from __future__ import annotations
 
 from typing import Any
 
+import pytest
+
 from ansible_collections.mailops.exchange.plugins.action.adc_info import ActionModule
 from ansible_collections.mailops.exchange.tests.unit.action.small_estates import (
     unchanged,
@@ -21,6 +23,8 @@ from ansible_collections.mailops.exchange.tests.unit.up_to_2003.exchange.connect
     OWN,
     make,
 )
+
+pytestmark = pytest.mark.ci
 
 
 def server_with(**connector: Any) -> LabSession:

@@ -23,6 +23,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchan
 from ansible_collections.mailops.exchange.tests.unit.action.runner import run
 from ansible_collections.mailops.exchange.tests.unit.modules.servers import directory_options
 
+pytestmark = pytest.mark.ci
+
 ONE, TWO = "msExchServer1SchemaMap", "msExchServer2SchemaMap"
 STEP = {"step": "export_schema_maps", "host": "mbx1", "object": "mbx1", "before": {}, "after": {}}
 

@@ -9,6 +9,7 @@ from typing import Any
 
 import pytest
 
+from ansible_collections.mailops.exchange.plugins.action import cluster_state_file
 from ansible_collections.mailops.exchange.plugins.action.cluster_resource import ActionModule
 from ansible_collections.mailops.exchange.tests.unit.action.small_estates import (
     unchanged,
@@ -82,6 +83,16 @@ def test_a_resource_that_was_offline_can_stay_so(node: LabSession) -> None:
     assert {name: state for name, state in states(node).items() if state != "online"} == {mta: "offline"}
     assert result["after"]["resources"] == states(node)
     assert predicted["after"] == result["after"]
+
+
+def test_what_the_state_file_lists_as_offline_stays_so(node: LabSession) -> None:
+    smtp = "Exchange SMTP Virtual Server Instance (EVS1)"
+    node.run(f'cluster res "{smtp}" /off /wait:60', changes=True)
+    run_task(node, cluster_state_file.ActionModule, {"owners": {"EVS1": "N1"}, "offline": {"EVS1": [smtp]}})
+
+    result = cluster_resource(node, state="online")
+
+    assert (result["failed"], result["changed"], states(node)[smtp]) == (False, False, "offline")
 
 
 @pytest.mark.parametrize("state", ["offline", "online"])

@@ -13,6 +13,8 @@ import pytest
 from ansible_collections.mailops.exchange.plugins.action.cluster_service import ActionModule
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.install import job_of
+from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.run_folder import RunFacts
+from ansible_collections.mailops.exchange.tests.unit.action.runner import make
 from ansible_collections.mailops.exchange.tests.unit.action.small_estates import (
     unchanged,
 )
@@ -146,3 +148,15 @@ def test_the_timeout_ends_the_wait(node: LabSession) -> None:
 
     assert result["failed"]
     assert 30 <= node.clock.now() - began < 600, "600 s is the default"
+
+
+def test_check_mode_finds_a_play_without_serial(node: LabSession, tmp_path: Path) -> None:
+    def stop(host: str) -> dict[str, Any]:
+        session = LabSession(node.world, host)
+        session.run_facts = RunFacts(tmp_path)
+        action = make(ActionModule, {"state": "stopped"}, session, check=True)
+        action._task._uuid = "the same task"
+        return action.run(task_vars={"inventory_hostname": host, "ansible_play_batch": ["n1", "n2"]})
+
+    assert not stop("n2")["failed"]
+    assert stop("n1")["rule"] == "one-away"

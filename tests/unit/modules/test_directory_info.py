@@ -16,24 +16,20 @@ from ansible_collections.mailops.exchange.plugins.action import directory_info
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.directory import DirectoryFacts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.incoming import read_as
 from ansible_collections.mailops.exchange.tests.unit.action.runner import run
+from ansible_collections.mailops.exchange.tests.unit.action.small_estates import unchanged
+from ansible_collections.mailops.exchange.tests.unit.modules.servers import directory_options
+
+pytestmark = pytest.mark.ci
 
 
 @pytest.fixture
 def read(tmp_path: Path, request: pytest.FixtureRequest) -> Any:
     """Return a function that reads the directory of a lab, by default with one server on service pack 1."""
-    authority = tmp_path / "ca.pem"
     with Lab(complete({"speed": 0, "hosts": getattr(request, "param", {"mbx1": None})})) as lab:
-        authority.write_text(lab.authority.pem, encoding="ascii")
 
-        def ask(**options: Any) -> dict[str, Any]:
-            arguments = {
-                "uri": f"ldaps://{lab.controller_address}:{lab.ldaps_port}",
-                "user": "exadmin@contoso.example",
-                "password": lab.password("exadmin"),
-                "ca_file": str(authority),
-                **options,
-            }
-            result: dict[str, Any] = run(directory_info.ActionModule, arguments)
+        def ask(*, check: bool = False, **options: Any) -> dict[str, Any]:
+            with unchanged(lab.world):
+                result = run(directory_info.ActionModule, directory_options(lab, tmp_path) | options, check=check)
             if "directory" in result:
                 assert read_as(DirectoryFacts, result["directory"], "directory") == result["directory"]
             return result
@@ -41,10 +37,11 @@ def read(tmp_path: Path, request: pytest.FixtureRequest) -> Any:
         yield ask
 
 
-def test_an_expected_version_passes(read: Any) -> None:
+def test_an_expected_version_passes_also_in_check_mode(read: Any) -> None:
     result = read(expect={"mbx1": 1})
     assert not result["failed"]
     assert result["directory"]["servers"]["MBX1"]["service_pack"] == 1
+    assert read(expect={"mbx1": 1}, check=True)["directory"] == result["directory"]
 
 
 @pytest.mark.parametrize("expect", [{"mbx1": 2}, {"mbx9": 1}])

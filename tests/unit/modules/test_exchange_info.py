@@ -121,6 +121,13 @@ def test_a_service_that_stays_stopped_is_named_after_the_timeout(server: LabSess
     assert server.clock.now() - began < 600, "600 s is the default"
 
 
+def test_a_service_that_was_stopped_before_the_update_is_not_expected(server: LabSession) -> None:
+    set_service(server, "MSExchangeMTA", "stopped")
+    before = exchange_info(server)["exchange"]["services"]
+
+    assert not exchange_info(server, expect=SP1, services=before, timeout=10)["failed"]
+
+
 def server_with_store(version: str | None, hotfixes: list[str]) -> LabSession:
     """Return a server whose registry shows SP2 with these hotfixes, and whose store.exe has this version."""
     server = server_session(service_pack=2, hotfixes=hotfixes)

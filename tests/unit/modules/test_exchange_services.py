@@ -41,6 +41,8 @@ def test_services_are_stopped_and_put_back(lab: Lab) -> None:
     result = run(SERVICES, {"state": "stopped"}, opened(lab), diff=True)
     assert result["changed"] and result["diff"]["before"]["services"]["MSExchangeSA"] == "running"
     assert result["after"]["services"]["MSExchangeSA"] == "stopped" and "MSExchangeSA" in down(lab)
+    assert "svcctl StopService MSExchangeIMC" in changes(lab.world)
+    assert any("net stop" in call and "MSExchangeSA" in call for call in changes(lab.world))
     assert run(SERVICES, {"state": "stopped"}, opened(lab))["changed"] is False
     check = run(SERVICES, {"state": "restored"}, opened(lab), check=True)
     assert check["changed"] and check["before"]["services"]["MSExchangeSA"] == "stopped"
@@ -73,4 +75,10 @@ def test_a_planned_step_is_predicted(lab: Lab) -> None:
     planned = {"step": "stop_exchange", "before": before, "after": after}
     result = run(SERVICES, {"state": "stopped", "step": planned}, opened(lab), check=True)
     assert (result["changed"], result["before"], result["after"]) == (True, before, after)
+    assert lab.world.journal.entries == []
+
+
+def test_an_unknown_state_is_refused(lab: Lab) -> None:
+    result = run(SERVICES, {"state": "started"}, opened(lab))
+    assert result["failed"] and "restored" in result["remedy"]
     assert lab.world.journal.entries == []

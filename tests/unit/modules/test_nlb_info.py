@@ -18,6 +18,13 @@ def test_a_front_end_is_read_as_the_plan_takes_it() -> None:
     assert result["balancing"]["state"] == "converged" and result["changed"] is False
 
 
+def test_check_mode_sends_only_the_query() -> None:
+    session = pool_session()
+    assert on(session, nlb_info.ActionModule, {"set": "web"}, check=True)["rotation"]["state"] == "in"
+    assert "wlbs query" in " ".join(session.lines)
+    assert session.changes == []
+
+
 def test_without_a_set_nothing_is_said_about_one() -> None:
     result = on(pool_session("mbx1"), nlb_info.ActionModule, {})
     assert (result["rotation"], result["balancing"], result["failed"]) == (None, None, False)

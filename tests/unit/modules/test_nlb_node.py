@@ -32,6 +32,12 @@ def test_out_and_in_again() -> None:
     assert not on(session, nlb_node.ActionModule, {"state": "out"})["changed"]
     joined = on(session, nlb_node.ActionModule, {"state": "in", "timeout": 300})
     assert joined["changed"] and joined["msg"] == "The server is in the rotation."
+    assert [line for line in session.changes if line.startswith("wlbs")] == [
+        "wlbs drainstop",
+        "wlbs suspend",
+        "wlbs resume",
+        "wlbs start",
+    ]
 
 
 def test_the_message_says_when_connections_were_ended() -> None:

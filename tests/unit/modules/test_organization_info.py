@@ -46,10 +46,12 @@ def site() -> Iterator[Site]:
         yield running
 
 
-def read(site: Site, **options: Any) -> dict[str, Any]:
+def read(site: Site, *, check: bool = False, **options: Any) -> dict[str, Any]:
     """Run the action against the second server."""
     arguments = {"servers": [site.addresses["ex2"]], "port": site.http, "user": ADMIN, "password": PASSWORD}
-    result: dict[str, Any] = run(organization_info.ActionModule, {**arguments, "transport": "negotiate", **options})
+    result: dict[str, Any] = run(
+        organization_info.ActionModule, {**arguments, "transport": "negotiate", **options}, check=check
+    )
     if "organization" in result:
         assert read_as(OrganizationFacts, result["organization"], "organization") == result["organization"]
     return result
@@ -192,6 +194,12 @@ def test_the_rights_of_an_account_are_tried_without_a_change(site: Site) -> None
     wanted = ["Set-MailboxServer", "Move-ActiveMailboxDatabase"]
     assert found["organization"]["lacking"] == wanted
     assert site.organization.servers["ex1"].components.get("HubTransport", {}) == {}
+
+
+def test_check_mode_reads_the_same(site: Site) -> None:
+    result = read(site, aspects=["databases"], check=True)
+    assert result["organization"]["databases"] and not result["changed"]
+    assert result["organization"] == read(site, aspects=["databases"])["organization"]
 
 
 def test_one_server_and_one_aspect(site: Site) -> None:

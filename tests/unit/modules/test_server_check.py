@@ -21,6 +21,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.sessi
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.session import WindowsSession
 from ansible_collections.mailops.exchange.tests.unit.action.mail_runner import Link
 from ansible_collections.mailops.exchange.tests.unit.action.runner import make
+from ansible_collections.mailops.exchange.tests.unit.action.small_estates import unchanged
 from ansible_collections.mailops.exchange.tests.unit.gates.on_the_lab import running, written
 from ansible_collections.mailops.exchange.tests.unit.lab.world_builder import install
 
@@ -52,7 +53,7 @@ def session_to(lab: Lab, name: str = "ex1") -> WindowsSession:
     return WindowsSession(way, host=name, clock=SteppedClock())
 
 
-def on(lab: Lab, name: str = "ex1", **arguments: Any) -> dict[str, Any]:
+def on(lab: Lab, name: str = "ex1", *, check: bool = False, **arguments: Any) -> dict[str, Any]:
     """Return the action's result for a server, with the cmdlets of ex1."""
     options = {
         "servers": [lab.world.hosts["ex1"].address],
@@ -65,7 +66,7 @@ def on(lab: Lab, name: str = "ex1", **arguments: Any) -> dict[str, Any]:
         **arguments,
     }
     with session_to(lab, name) as session:
-        action = make(server_check.ActionModule, options)
+        action = make(server_check.ActionModule, options, check=check)
         action._connection = Link(session)
         return action.run(task_vars={"inventory_hostname": name})
 
@@ -243,6 +244,13 @@ hosts:
     assert worse["look"]["since"] == {"components": {"FrontendTransport": "HealthAPI", "ImapProxy": "HealthAPI"}}
     assert worse["look"]["before"]["components"] == {"RpsProxy": "Sidelined"}
     assert "Set-ServerComponentState EX1 -Component ImapProxy -Requester HealthAPI -State Active" in worse["remedy"]
+
+
+def test_check_mode_reads_the_health(lab: Lab) -> None:
+    with unchanged(lab.world):
+        result = on(lab, "old", check=True)
+    assert (result["failed"], result["changed"]) == (False, False)
+    assert result["look"]["found"]["services"]["MSExchangeIS"] == ""
 
 
 def test_a_baseline_in_a_wrong_form_is_refused(lab: Lab) -> None:

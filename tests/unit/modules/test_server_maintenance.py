@@ -34,6 +34,7 @@ def test_out_of_service_and_back() -> None:
         assert sum(queue.messages for queue in server(lab, "ex2").queues if queue.name == "Submission") >= 3
         left = {queue.name: queue.messages for queue in server(lab).queues}
         assert left == {"3": 0, "Submission": 0, r"Shadow\7": 5, r"Shadow\20": 40}
+        assert any("ServerWideOffline -Requester Maintenance -State Inactive" in call for call in shell_calls(lab))
         assert not perform(lab, "entered")["changed"]
 
         # A setup that failed halfway leaves this state.

@@ -13,6 +13,7 @@ import pytest
 
 from ansible_collections.mailops.exchange.plugins.action import exchange_info
 from ansible_collections.mailops.exchange.plugins.action.update_install import ActionModule
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files import backups_due
 from ansible_collections.mailops.exchange.tests.unit.action.runner import on
 from ansible_collections.mailops.exchange.tests.unit.action.small_estates import (
     lab_of,
@@ -81,6 +82,7 @@ def test_a_service_pack_is_installed_by_an_operator() -> None:
     assert "schtasks" not in commands(server)
     assert server.world.hosts["mbx1"].service_pack == result["exchange"]["service_pack"] == 2
     assert (result["method"], result["changed"], result["before"], result["after"]) == ("operator", True, SP1, SP2)
+    assert backups_due.read_state_file(server)["installed_at"], "verify asks for a new backup"
 
 
 def test_the_command_of_the_task_wins(server: LabSession) -> None:
@@ -100,6 +102,7 @@ def test_a_restart_is_reported_and_left_to_the_next_task(server: LabSession) -> 
     assert result["boot_time"] == server.boot_time() == boot_time
 
 
+@pytest.mark.ci
 def test_a_second_run_changes_nothing_and_the_job_is_cleared_once(server: LabSession) -> None:
     install_hotfix(server)
 
@@ -112,6 +115,7 @@ def test_a_second_run_changes_nothing_and_the_job_is_cleared_once(server: LabSes
     assert not install_hotfix(server, state="cleared")["changed"]
 
 
+@pytest.mark.ci
 def test_a_rerun_after_the_timeout_waits_for_the_same_installer(server: LabSession) -> None:
     assert install_hotfix(server, timeout=10)["failed"]
 
@@ -120,6 +124,7 @@ def test_a_rerun_after_the_timeout_waits_for_the_same_installer(server: LabSessi
     assert commands(server).count("schtasks /run") == 1
 
 
+@pytest.mark.ci
 def test_a_hotfix_that_has_met_a_file_in_use_does_not_count(server: LabSession) -> None:
     server.world.faults.load([{"host": "mbx1", "on": "install", "do": "file_in_use", "file": "store.exe"}])
 

@@ -19,6 +19,8 @@ from ansible_collections.mailops.exchange.tests.unit.action.runner import make
 from ansible_collections.mailops.exchange.tests.unit.gates.on_the_lab import running, session_to, written
 from ansible_collections.mailops.exchange.tests.unit.lab.world_builder import install
 
+pytestmark = pytest.mark.ci
+
 ESTATE = """
 update: exchange-2026-10-su
 hosts: {ex1: {product: "2019", protocols: {owa: 500}}}
@@ -32,11 +34,11 @@ def lab(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Lab]:
         yield started
 
 
-def on(lab: Lab, **arguments: Any) -> dict[str, Any]:
+def on(lab: Lab, *, check: bool = False, **arguments: Any) -> dict[str, Any]:
     """Return the action's result for the server."""
     with session_to(lab, "ex1") as session:
         session.clock = SteppedClock()
-        action = make(web_test.ActionModule, {"port": lab.web_port, **arguments})
+        action = make(web_test.ActionModule, {"port": lab.web_port, **arguments}, check=check)
         action._connection = Link(session)
         return action.run(task_vars={"inventory_hostname": "ex1"})
 
@@ -51,6 +53,10 @@ def test_a_protocol_that_was_healthy_before_must_be_healthy_again(lab: Lab) -> N
     assert "https://ex1/owa/healthcheck.htm" in missed["remedy"]
     told = on(lab, before=WELL, failure="continue")
     assert (told["failed"], len(told["warnings"])) == (False, 1)
+    # In check mode, no earlier task has returned the server to service.
+    predicted = on(lab, before=WELL, check=True)
+    assert (predicted["failed"], predicted["pages"]) == (False, missed["pages"])
+    assert "server_maintenance" in predicted["expects"][0]
     # It was so before the update, which is therefore not to blame.
     good = on(lab, before={**WELL, "owa": "500 Internal Server Error"})
     assert (good["failed"], "owa" in good["pages"]) == (False, False)

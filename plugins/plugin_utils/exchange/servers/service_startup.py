@@ -11,7 +11,7 @@ normal, so there is a separate timeout for it.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 
 from ...formats.host import Exchange, ServiceFacts
 from ...hosts.errors import HostError, WaitTimeout
@@ -45,25 +45,20 @@ def starting_services(services: Mapping[str, ServiceFacts]) -> list[str]:
     return sorted(name for name in starting if name in of_exchange and not is_among(name, [_KEY_MANAGEMENT]))
 
 
-def read_after_startup(
-    session: Session,
-    timeout: float,
-    exchange: Exchange | None = None,
-    read: Callable[[Session], Exchange] = read_exchange,
-) -> Exchange:
-    """Return the result of ``read`` once no service of Exchange is starting any more, or at once if none is.
+def read_after_startup(session: Session, timeout: float, exchange: Exchange | None = None) -> Exchange:
+    """Return the facts of Exchange once none of its services is starting any more, or at once if none is.
 
     ``exchange``: a result from just now. The caller has to check the services, because one that fails becomes stopped
     again. Raises WaitTimeout after ``timeout`` seconds, with the remedy.
     """
-    exchange = exchange or read(session)
+    exchange = exchange or read_exchange(session)
     all_starting = set(starting_services(exchange["services"]))
     if not all_starting:
         return exchange
     began_at = session.clock.now()
 
     def read_if_settled() -> Exchange | None:
-        current = read(session)
+        current = read_exchange(session)
         starting = starting_services(current["services"])
         all_starting.update(starting)
         return None if starting else current
