@@ -122,7 +122,8 @@ def planned_follow_up_tasks(plan: Plan, steps: Iterable[RecordedStep], reported:
     Servers that stay on an older Exchange were already named with the plan.
     """
     updated_hosts = {step["host"] for step in steps if step["step"] == "install_update" and step["status"] == "ok"}
-    tasks = [task for task in plan["due"] if task not in reported and split_task(task)[0] in updated_hosts]
+    beginnings = tuple(task_for([host], "") for host in updated_hosts)
+    tasks = [task for task in plan["due"] if task not in reported and task.startswith(beginnings)]
     with_reported_connector = set(filter(None, map(server_with_old_connector, reported)))
     return [task for task in tasks if server_with_old_connector(task) not in with_reported_connector]
 

@@ -26,6 +26,7 @@ def test_only_of_hosts_that_were_updated() -> None:
     assert planned_follow_up_tasks(PLAN, [install("n2", "failed")], []) == []
     assert planned_follow_up_tasks(PLAN, [install("n1")], []) == ["n1: the Performance Optimizer."]
     assert planned_follow_up_tasks(PLAN, [install("n1"), install("n2")], []) == PLAN["due"]
+    assert planned_follow_up_tasks({"due": ["old one: tune it."]}, [install("old one")], []) == ["old one: tune it."]
     assert planned_follow_up_tasks(no_plan(), [install("n1")], []) == []
 
 
