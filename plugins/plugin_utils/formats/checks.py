@@ -8,6 +8,7 @@ from __future__ import annotations
 from typing import TypedDict
 
 from . import rules
+from .states import CheckVerdict
 
 
 class CheckResult(TypedDict, total=False):
@@ -17,8 +18,8 @@ class CheckResult(TypedDict, total=False):
     title: str
     host: str
     """Empty if the check is about all servers."""
-    result: str
-    """passed, failed, warning or information. An overridden check keeps its result."""
+    result: CheckVerdict
+    """An overridden check keeps its result."""
     observed: str
     why: str
     requirement: str | None

@@ -67,6 +67,14 @@ POOL_STATES: tuple[PoolState, ...] = get_args(PoolState)
 OUT_OF_POOL: tuple[PoolState, ...] = ("out", "draining")
 """The server gets no new connections."""
 
+CheckVerdict = Literal["passed", "failed", "warning", "information"]
+"""The result of a preflight check."""
+DoctorVerdict = Literal["ok", "warning", "failed", "skipped"]
+"""The result of a step of the doctor."""
+RunOutcome = Literal["done", "planned", "stopped", "refused"]
+TaskStatus = Literal["ok", "skipped", "failed", "unreachable", "ignored"]
+"""How a task has ended, and with it its step in the change record."""
+
 StepPhase = Literal["prepare", "leave", "free", "update", "bring_over", "after", "join", "finish"]
 StepName = Literal[
     "prepare_directory",

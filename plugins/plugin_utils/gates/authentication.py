@@ -12,6 +12,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from ..formats.states import CheckVerdict
 from ..wording.durations import describe_hours
 from ..wording.lists import join_names
 from .model import FAILED, PASSED, WARNING, Finding, View, describe_expiry
@@ -43,7 +44,7 @@ def auth_certificate(view: View) -> Iterator[Finding]:
         return
     # Updates of Windows and restarts leave Outlook on the web as it is.
     blocks_update = any(map(view.changes_exchange, dependent_hosts))
-    failure = FAILED if blocks_update else WARNING
+    failure: CheckVerdict = FAILED if blocks_update else WARNING
     remedy = _RENEW if blocks_update else f"{_RENEW} {BLOCKS_NEXT_UPDATE}"
     if not thumbprint:
         yield Finding("", failure, f"no certificate is set for {SERVER_AUTHENTICATION} (Get-AuthConfig)", remedy)

@@ -14,6 +14,7 @@ from typing import NamedTuple
 
 from ..formats.host import DatabaseBackup, EngineBackups, PreflightFacts
 from ..formats.organization import MailboxDatabase
+from ..formats.states import CheckVerdict
 from ..updates.backup_exemptions import files_to_back_up, is_front_end_without_store
 from ..updates.kinds import kind_of
 from ..updates.problems import why_not_read
@@ -387,6 +388,6 @@ def _awaits_repair(view: View, host: str) -> bool:
     return bool(facts["exchange"].get("unfinished_setup") or facts["unwell"])
 
 
-def _result_without_proof(only_warn: bool) -> str:
+def _result_without_proof(only_warn: bool) -> CheckVerdict:
     """Return the result for a missing proof: failed, or only a warning if an earlier run has to be finished."""
     return WARNING if only_warn else FAILED

@@ -11,7 +11,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping
 
 from ..formats.host import HostFacts, OtherRun, RunningInstaller, ServiceFacts
-from ..formats.states import RUNNING_OR_FINISHED
+from ..formats.states import RUNNING_OR_FINISHED, CheckVerdict
 from ..hosts.process_names import MODERN_INSTALLERS, running
 from ..updates.kinds import kind_of
 from ..updates.programs import programs as programs_of
@@ -200,7 +200,7 @@ def _windows_installer_finding(view: View, host: str, installer: RunningInstalle
 
 def backup_running(view: View) -> Iterator[Finding]:
     """Check that no backup runs. One that runs before the maintenance window says nothing about that."""
-    failure = WARNING if view.hours_until_window else FAILED
+    failure: CheckVerdict = WARNING if view.hours_until_window else FAILED
     for host in view.hosts_to_update:
         processes = view.facts(host)["processes"]
         engine = view.facts(host)["backup"]["engine"]
@@ -208,7 +208,7 @@ def backup_running(view: View) -> Iterator[Finding]:
         storage_groups = engine["running"] if engine else []
         databases = _databases_in_backup(view, host)
         if databases:
-            result = WARNING if view.was_begun_earlier(host) else failure
+            result: CheckVerdict = WARNING if view.was_begun_earlier(host) else failure
             remedy = "Wait until the backup has completed. Get-MailboxDatabase -Status shows it"
             yield Finding(
                 host, result, f"a backup of {join_names(databases)} is running", f"{remedy} (BackupInProgress)."

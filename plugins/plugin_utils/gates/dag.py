@@ -26,6 +26,7 @@ from ..dag.state import HEALTHY, Dag
 from ..dag.switchover import TRANSIENT_STATES
 from ..dag.unhealthy_copies import find_unhealthy_copies
 from ..formats.rules import Name
+from ..formats.states import CheckVerdict
 from ..wording.lists import join_names
 from ..wording.servers import short
 from .model import FAILED, INFORMATION, PASSED, WARNING, Finding, View
@@ -223,7 +224,7 @@ def _unhealthy_since_update(view: View, group: _DagInRun) -> Iterator[Finding]:
         return
     problem, remedy = find_unhealthy_copies(group.dag, unhealthy_members)
     if problem:
-        result = WARNING if unfinished_hosts.intersection(waiting_hosts) else FAILED
+        result: CheckVerdict = WARNING if unfinished_hosts.intersection(waiting_hosts) else FAILED
         observed = f"{problem}. No other member is updated until they are healthy"
         yield Finding(group.dag.name, result, observed, remedy, group.members)
 

@@ -19,7 +19,7 @@ from ..formats.components import (
     restrictions_of,
 )
 from ..formats.organization import CertificateFacts, Certificates, OrganizationServer
-from ..formats.states import AUTOMATIC_BUT_STOPPED
+from ..formats.states import AUTOMATIC_BUT_STOPPED, CheckVerdict
 from ..updates import security
 from ..updates.broken_updates import half_installed_updates
 from ..updates.kinds import kind_of
@@ -157,7 +157,7 @@ def _component_findings(view: View, host: str, server: OrganizationServer) -> It
     requests = {component: restrictions_of(facts) for component, facts in (components or {}).items()}
     if components is None or any(requests.get(component) == {} for component in MAINTENANCE_COMPONENTS):
         # Settings of others could then be neither left alone nor restored.
-        result = INFORMATION if view.was_begun_earlier(host) else FAILED
+        result: CheckVerdict = INFORMATION if view.was_begun_earlier(host) else FAILED
         yield Finding(host, result, "could not read which requester made its components inactive", _how_to_check(name))
         return
     in_maintenance = maintenance_components(requests)

@@ -15,6 +15,7 @@ from shlex import quote
 from typing import NamedTuple
 
 from ..formats.host import StagedPackage
+from ..formats.states import CheckVerdict
 from ..formats.update import Package, Update
 from ..updates import levels
 from ..updates.downloads import download_advice
@@ -48,7 +49,9 @@ class _Objection(NamedTuple):
 def package(view: View) -> Iterator[Finding]:
     """Check that the packages of all missing updates are there or can be copied, and are the right ones."""
     # The plan refuses these files, too. It first returns to service what an earlier run has begun with.
-    result = WARNING if view.updates and any(view.progress(host).begun for host in view.readable_hosts) else FAILED
+    result: CheckVerdict = (
+        WARNING if view.updates and any(view.progress(host).begun for host in view.readable_hosts) else FAILED
+    )
     yield from (Finding("", result, what.rstrip("."), remedy) for what, remedy in view.catalogue_problems.items())
     for host in view.hosts_to_update:
         objections = []

@@ -16,6 +16,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any
 
+from ..formats.states import DoctorVerdict
 from . import rehearsal, sockets
 from .addresses import format_address, is_ipv6
 from .errors import HostError
@@ -40,8 +41,7 @@ class Finding:
     """Keyword for programs."""
     title: str
     """Name of the step."""
-    result: str
-    """ok, warning, failed or skipped."""
+    result: DoctorVerdict
     seen: str
     """What the step has observed: a sentence without a full stop. The name is a key of the doctor's result."""
     remedy: str = ""

@@ -11,10 +11,10 @@ from typing import Any, Literal, NotRequired, Required, TypedDict
 from ..formats.articles import Article, Offer
 from ..formats.checks import CheckResult
 from ..formats.incoming import read_as
-from ..formats.states import ClusterServiceState, PoolState, ServerRole, StepName, StepPhase
+from ..formats.states import ClusterServiceState, PoolState, RunOutcome, ServerRole, StepName, StepPhase, TaskStatus
 from ..formats.update import PlannedUpdate
 from ..formats.verdict import Verdict
-from ..rolling.data_format import GroupLeft, Plan
+from ..rolling.data_format import GroupLeft
 
 Period = TypedDict("Period", {"from": float, "to": float})
 """Seconds from the first step on."""
@@ -115,13 +115,6 @@ class PlanOrigin(Origin, total=False):
     made: str
 
 
-class PlanFile(Plan, PlanOrigin, total=False):
-    """The content of plan.json."""
-
-    schedule: Schedule
-    gates: CheckSummary
-
-
 class RecordedStep(TypedDict, total=False):
     """A step that was taken. It has the keys of the planned step only as far as that had a value for them."""
 
@@ -141,7 +134,7 @@ class RecordedStep(TypedDict, total=False):
     changed: Required[bool]
     started: Required[str]
     ended: Required[str]
-    status: Required[str]
+    status: Required[TaskStatus]
     before: dict[str, Any]
     after: dict[str, Any]
     switched: str
@@ -459,7 +452,8 @@ class ChangeRecord(Origin, Launch, Activity, ServerStatesPart, ReadinessPart):
     format: int
     clients: dict[str, Availability]
     """The client protocols for which no server was left, in words. ``hosts`` are their last servers."""
-    outcome: str
+    outcome: RunOutcome | Literal[""]
+    """Empty for an earlier run of which only the start was saved."""
     update: str | list[str] | None
     title: str | None
     changed: bool

@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
+from ..formats.states import TaskStatus
 from ..rolling.data_format import Plan
 from .data_format import RecordedStep, RecordedTurn
 from .scrub import scrub
@@ -18,7 +19,7 @@ _FLAGS = ("unpredictable", "upgrades")
 """Keys of a step that the record has only if they are true."""
 
 
-def step_from_result(host: str, result: Mapping[str, Any], at: str, status: str) -> RecordedStep:
+def step_from_result(host: str, result: Mapping[str, Any], at: str, status: TaskStatus) -> RecordedStep:
     """Return the step that a result has in its key ``step``, with what has happened.
 
     ``host`` and the time ``at`` count only if the result has none of its own.

@@ -11,7 +11,7 @@ from typing import Any, NotRequired, TypedDict
 from ..formats.articles import Article
 from ..formats.clients import PlannedClients
 from ..formats.incoming import read_as
-from ..formats.states import StepName, StepPhase
+from ..formats.states import GroupState, StepName, StepPhase
 from ..formats.update import FinalLevel, LevelState, PlannedUpdate
 
 
@@ -281,7 +281,7 @@ class FinalGroup(TypedDict):
     """A cluster group after the plan."""
 
     owner: str
-    state: str
+    state: GroupState
     version: NotRequired[dict[str, int | None]]
     """Only of a virtual server, and only in ``predicted``."""
 

@@ -12,22 +12,21 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from typing import Any, Protocol
+from typing import Any, Final, Literal, Protocol
 
 from ..dag.state import Dag
 from ..formats.articles import Article
-from ..formats.states import WAITING_PHASES, JobPhase, PoolState, ServiceState
+from ..formats.states import WAITING_PHASES, GroupState, JobPhase, PoolState, ServiceState
 from ..updates.levels import Level
 
-ONLINE = "online"
-PARKED = "parked"
+PlannedState = GroupState | Literal["parked", "mixed"]
+"""The state of a group in the planner, which knows two kinds of partially online virtual servers."""
+ONLINE: Final = "online"
+PARKED: Final = "parked"
 """Only IP Address, Network Name and Physical Disk are online. In this state a virtual server is upgraded."""
-MIXED = "mixed"
+MIXED: Final = "mixed"
 """These three resources are online, and some of those of Exchange, but not all."""
-OFFLINE = "offline"
-
-REPORTED_STATES = {ONLINE: "online", PARKED: "partially_online", MIXED: "partially_online", OFFLINE: "offline"}
-"""State of a virtual server here -> state that the cluster reports for its group."""
+OFFLINE: Final = "offline"
 
 
 class PlannerError(Exception):
@@ -151,7 +150,7 @@ class Group:
 
     name: str
     owner: str
-    state: str
+    state: PlannedState
     virtual_server: bool = False
     quorum: bool = False
     network_name: str | None = None
@@ -183,9 +182,13 @@ class Group:
         return {"service_pack": self.service_pack, "build": self.build}
 
     @property
-    def reported_state(self) -> str:
+    def reported_state(self) -> GroupState:
         """State of the group, as the cluster reports it."""
-        return REPORTED_STATES.get(self.state, self.state)
+        match self.state:
+            case "parked" | "mixed":
+                return "partially_online"
+            case state:
+                return state
 
     @property
     def allowed_nodes(self) -> tuple[str, ...]:

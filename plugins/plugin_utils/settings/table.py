@@ -157,7 +157,6 @@ ROWS: dict[str, tuple[Scope, Reader]] = {
 connections have none: they count for each server, and each play uses its own."""
 
 RUN_SETTINGS = frozenset(path for path, (scope, _reader) in ROWS.items() if scope is Scope.RUN)
-SERVER_SETTINGS = frozenset(ROWS) - RUN_SETTINGS
 
 
 def read_by(*readers: Reader) -> frozenset[str]:

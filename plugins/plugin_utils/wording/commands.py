@@ -37,11 +37,6 @@ def extra_variable(name: str, value: str) -> str:
     return f"{{{name}: {_unsafe(value)}}}"
 
 
-def extra_option(name: str, value: str) -> str:
-    """Return ``-e`` with ``extra_variable``, ready for the shell."""
-    return f"-e {quote_word(extra_variable(name, value))}"
-
-
 def list_setting(name: str, item: str) -> str:
     """Return the line of an inventory that sets a list with one name in it."""
     return f"{name}: [{item if _PLAIN_IN_YAML.fullmatch(item) else _unsafe(item)}]"

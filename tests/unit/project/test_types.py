@@ -17,8 +17,19 @@ from typing import Any, Literal, Union, get_args, get_origin, get_type_hints, is
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.states import (
+    CheckVerdict,
+    RunOutcome,
+    TaskStatus,
+)
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.update import Update
-from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.data_format import ChangeRecord, PlanFile
+from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.data_format import (
+    ChangeRecord,
+    CheckSummary,
+    PlanOrigin,
+    Schedule,
+)
+from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.data_format import Plan
 
 ROOT = Path(__file__).resolve().parents[3]
 JSON_TYPES = {
@@ -34,6 +45,13 @@ JSON_TYPES = {
 
 ONLY_IN_MEMORY = (".schedule.window", ".hosts[].predicted")
 """Keys that a reader sets to None in its own copy. No file has null there."""
+
+
+class PlanFile(Plan, PlanOrigin, total=False):
+    """The content of plan.json."""
+
+    schedule: Schedule
+    gates: CheckSummary
 
 
 def schema_of(name: str) -> dict[str, Any]:
@@ -78,6 +96,13 @@ def test_every_key_of_the_record_is_published() -> None:
     schema = schema_of("record")
     assert get_type_hints(ChangeRecord).keys() == schema["properties"].keys()
     assert schema["properties"]["plan"]["properties"].keys() <= get_type_hints(PlanFile).keys()
+
+
+def test_the_types_of_results_have_the_published_words() -> None:
+    schema = schema_of("record")
+    assert set(get_args(RunOutcome)) == set(schema["properties"]["outcome"]["enum"])
+    assert set(get_args(TaskStatus)) == set(schema["$defs"]["step"]["properties"]["status"]["enum"])
+    assert set(get_args(CheckVerdict)) == set(schema["$defs"]["gate"]["properties"]["result"]["enum"])
 
 
 def test_a_difference_is_seen() -> None:

@@ -19,13 +19,14 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.settings import s
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.check import GivenVariable, check
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.spec import PREFIX, Setting, settings
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.table import (
+    ROWS,
     RUN_SETTINGS,
-    SERVER_SETTINGS,
     Reader,
     read_by,
 )
 
 ROLES = Path(__file__).resolve().parents[3] / "roles"
+SERVER_SETTINGS = frozenset(ROWS) - RUN_SETTINGS
 #: Valid values of the settings whose type does not say enough.
 FORMS = {
     **dict.fromkeys(("start_after", "stop_after"), "2026-11-22 04:00"),

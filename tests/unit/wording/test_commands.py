@@ -14,7 +14,11 @@ from hypothesis import strategies as st
 from ansible.parsing.dataloader import DataLoader
 from ansible.parsing.splitter import parse_kv
 from ansible.template import Templar, trust_as_template
-from ansible_collections.mailops.exchange.plugins.plugin_utils.wording.commands import extra_option, list_setting
+from ansible_collections.mailops.exchange.plugins.plugin_utils.wording.commands import (
+    extra_variable,
+    list_setting,
+    quote_word,
+)
 
 PIECES = (
     "{{ 6 * 7 }}",
@@ -49,8 +53,8 @@ def test_quotes_alone_would_not_do() -> None:
 @given(TEXTS)
 @example("{{ 6 * 7 }}")
 def test_a_value_of_an_option_stays_text(text: str) -> None:
-    option, argument = shlex.split(extra_option("name", text))
-    assert (option, evaluate(argument)) == ("-e", {"name": text})
+    (argument,) = shlex.split(quote_word(extra_variable("name", text)))
+    assert evaluate(argument) == {"name": text}
 
 
 @settings(max_examples=50)
@@ -61,7 +65,7 @@ def test_a_name_in_a_setting_stays_text(text: str) -> None:
 
 
 @pytest.mark.parametrize(
-    ("value", "expected"), [("KB1,KB2", "-e name=KB1,KB2"), ("", "-e name="), ("Ada Rossi", "-e \"name='Ada Rossi'\"")]
+    ("value", "expected"), [("KB1,KB2", "name=KB1,KB2"), ("", "name="), ("Ada Rossi", "\"name='Ada Rossi'\"")]
 )
 def test_an_ordinary_value_is_written_as_a_person_would(value: str, expected: str) -> None:
-    assert extra_option("name", value) == expected
+    assert quote_word(extra_variable("name", value)) == expected

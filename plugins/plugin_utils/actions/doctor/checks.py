@@ -24,6 +24,7 @@ from ...exchange.installer.package import MISSING_PACKAGE_REMEDY, missing_packag
 from ...exchange.installer.shares import why_share_is_unreadable
 from ...exchange.servers.cmdlet_rights import missing_cmdlets
 from ...formats.host import AccountTrial, Drive, Exchange, OtherRun
+from ...formats.states import DoctorVerdict
 from ...formats.update import Update
 from ...gates.disks import USUAL_LOG_FOLDERS
 from ...gates.machine import describe_failed_trial
@@ -103,7 +104,7 @@ def _examine_libraries(channel: str, *, directory: bool) -> Iterator[tuple[str, 
         # ansible-core runs this, so it is there. Any other library may be broken, which only an import shows.
         problem = "" if name == "ansible-core" else _import_problem(library.module)
         version = version_of(name)
-        result_if_unusable = "failed" if name in needed else "warning"
+        result_if_unusable: DoctorVerdict = "failed" if name in needed else "warning"
         misfit = library.version_problem(version) if version else ""
         if misfit:
             yield name, Finding(id_, title, result_if_unusable, misfit)

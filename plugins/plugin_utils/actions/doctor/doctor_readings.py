@@ -24,6 +24,7 @@ from ...exchange.servers import event_errors, health_pages, organization
 from ...exchange.servers.cmdlet_rights import missing_cmdlets
 from ...facts.host import HostRequest, read_host
 from ...formats.host import Exchange
+from ...formats.states import DoctorVerdict
 from ...formats.update import Update
 from ...hosts.diagnosis import Finding
 from ...hosts.errors import HostError, Unreachable, Unreadable
@@ -73,7 +74,7 @@ class _Readings:
         if not self.problems:
             return Finding(self.id, TITLES[self.id], "ok", f"{subjects} can be read")
         remedy = f"{self.remedy.rstrip('.')}. {_REPORT_REMEDY}" if self.remedy else _REPORT_REMEDY
-        result = "failed" if self.stops_run else "warning"
+        result: DoctorVerdict = "failed" if self.stops_run else "warning"
         return Finding(self.id, TITLES[self.id], result, "; ".join(self.problems), remedy)
 
 

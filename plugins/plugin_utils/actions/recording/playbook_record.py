@@ -14,6 +14,7 @@ from datetime import UTC, datetime
 from typing import Any
 
 from ...ansible_internals import result_attribute
+from ...formats.states import TaskStatus
 from ...reports.data_format import Schedule
 from ...reports.next_step import Cause, DigestSource
 from ...reports.plan.upcoming_steps import describe_next_steps
@@ -124,7 +125,7 @@ class PlaybookRecord:
         """Save a failed item until the end of its task."""
         self._failed_items.setdefault(task_of_host(result), []).append(result)
 
-    def task_ended(self, result: Any, status: str) -> list[tuple[Any, str]]:
+    def task_ended(self, result: Any, status: TaskStatus) -> list[tuple[Any, TaskStatus]]:
         """Return what is left to add of a task, with the status: its failed items, or its result if it has no loop."""
         host = result_attribute(result, "host").get_name()
         self.running.ended(host)
@@ -186,7 +187,7 @@ class PlaybookRecord:
         if out_of_service.out_of_service_lines(self.record.to_dict()):
             self.deserves_record = True
 
-    def add_result(self, result: Any, status: str) -> Changes:
+    def add_result(self, result: Any, status: TaskStatus) -> Changes:
         """Record the result of a task, or of one item of its loop."""
         changes = Changes()
         data = result_attribute(result, "result")
@@ -221,7 +222,7 @@ class PlaybookRecord:
         changes.concerns_record = is_recorded or changes.has_failed
         return changes
 
-    def _record_action_result(self, result: Any, data: Mapping[str, Any], status: str) -> PlanResult | None:
+    def _record_action_result(self, result: Any, data: Mapping[str, Any], status: TaskStatus) -> PlanResult | None:
         """Record the result of one of the collection's actions. Return it if it has a plan that gets its pages."""
         check_mode = keyword(result, "check_mode")
         task = FinishedTask(
@@ -248,7 +249,7 @@ class PlaybookRecord:
                 return planned
         return None
 
-    def _record_task_variables(self, result: Any, data: Mapping[str, Any], status: str) -> None:
+    def _record_task_variables(self, result: Any, data: Mapping[str, Any], status: TaskStatus) -> None:
         """Record what a task of the collection's roles says about itself in its ``vars``."""
         if status == "ok" and task_variable(result, "replaces_failure"):
             self._forget_last_failure(result_attribute(result, "host").get_name())
@@ -257,7 +258,7 @@ class PlaybookRecord:
         if status == "ok" and is_follow_up_task(result):
             self.record.follow_up_tasks_reported(data.get("msg") or [])
 
-    def _record_failure(self, result: Any, data: Mapping[str, Any], status: str) -> None:
+    def _record_failure(self, result: Any, data: Mapping[str, Any], status: TaskStatus) -> None:
         """Record the problems of any task that has failed, or whose host is unreachable."""
         host = result_attribute(result, "host").get_name()
         task = result_attribute(result, "task")

@@ -11,6 +11,7 @@ from typing import Any
 from ansible.release import __version__ as ansible_version
 
 from ...ansible_internals import delegated_host, result_attribute, task_id
+from ...formats.states import TaskStatus
 from ...reports.last_lines.failure import affected_host
 from ...reports.record.result_readers import (
     FORMER_NAMES,
@@ -114,7 +115,7 @@ def failed_host(result: Any, data: Mapping[str, Any]) -> str:
     return represented_server(result) or affected_host(host, data, once=concerns_all)
 
 
-def describe_failure(data: Mapping[str, Any], status: str) -> tuple[str, str]:
+def describe_failure(data: Mapping[str, Any], status: TaskStatus) -> tuple[str, str]:
     """Return the message and the remedy of a task that has failed, or whose host is unreachable."""
     # ansible-core 2.18 has only a reason for an include that it cannot load.
     message = str(data.get("msg") or data.get("reason") or "")

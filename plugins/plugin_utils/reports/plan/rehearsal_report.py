@@ -11,6 +11,7 @@ from typing import Any, TypedDict
 
 from ...formats.checks import CheckResult
 from ...formats.incoming import read_as
+from ...formats.states import RunOutcome
 from ...rolling.approval import plan_differences
 from ...rolling.data_format import Plan
 from ...rolling.digest import same_steps
@@ -25,7 +26,7 @@ _MOST_DIFFERENCES = 12
 class LabRun(TypedDict, total=False):
     """One run of the lab."""
 
-    outcome: str | None
+    outcome: RunOutcome | None
     mishap: str | None
     """The injected fault."""
     without_mail: list[str]
@@ -53,7 +54,7 @@ class Report(TypedDict, total=False):
 
     digest: str | None
     ended: str
-    outcome: str | None
+    outcome: RunOutcome | None
     same_plan: bool
     differences: list[str]
     closed_gates: list[CheckResult]

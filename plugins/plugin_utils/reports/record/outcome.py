@@ -8,10 +8,11 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from ...formats.states import RunOutcome, TaskStatus
 from ...rolling.data_format import Plan, Step
 from ..data_format import RecordedStep
 
-CARRIED_OUT = ("ok", "skipped")
+CARRIED_OUT: tuple[TaskStatus, ...] = ("ok", "skipped")
 
 
 def decide_outcome(
@@ -24,7 +25,7 @@ def decide_outcome(
     steps: Sequence[RecordedStep],
     missing: Sequence[str],
     touched: bool = False,
-) -> str:
+) -> RunOutcome:
     """Return the outcome.
 
     * refused_only: each failure was a refusal, such as a failed preflight check or a plan that cannot be made.

@@ -19,6 +19,7 @@ from ...formats.clients import ClientOutage
 from ...formats.host import DirectoryServer, Exchange, HostFacts, no_exchange
 from ...formats.incoming import read_as
 from ...formats.state_files import SavedMaintenance
+from ...formats.states import RunOutcome, TaskStatus
 from ...formats.verdict import Verdict
 from ...rolling.data_format import Plan, no_plan, read_plan
 from ...updates.saved_progress import saved_progress
@@ -325,7 +326,7 @@ class Record:
         self.servers.directory_read(servers)
 
     def step_done(
-        self, host: str, result: Mapping[str, Any], at: str, *, status: str = "ok", delegated: str | None = None
+        self, host: str, result: Mapping[str, Any], at: str, *, status: TaskStatus = "ok", delegated: str | None = None
     ) -> None:
         """Record the result of a task for a planned step. status: ok, failed, unreachable, ignored or skipped."""
         target = delegated or host
@@ -334,7 +335,7 @@ class Record:
         if details.get("serving") and not self.check_mode:
             self.servers.returned_in_part(target, details, at)
 
-    def _add_result(self, host: str, target: str, result: Mapping[str, Any], at: str, status: str) -> None:
+    def _add_result(self, host: str, target: str, result: Mapping[str, Any], at: str, status: TaskStatus) -> None:
         if result.get("changed"):
             self._statuses.forget(target)
             self._verdicts = {}
@@ -622,7 +623,7 @@ class Record:
             return None
         return {**status, "one_copy": final_state.databases_without_spare_copy(self._databases)}
 
-    def _rollback(self, outcome: str, upgraded: Mapping[str, bool | None]) -> list[str]:
+    def _rollback(self, outcome: RunOutcome, upgraded: Mapping[str, bool | None]) -> list[str]:
         """Return what a rollback would take. For a stopped run, only the servers count with which it has begun."""
         if outcome == "stopped":
             hosts = updated_hosts_by_update(self._steps, self._plan["virtual_servers"])

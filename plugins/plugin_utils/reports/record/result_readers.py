@@ -40,6 +40,7 @@ from ...formats.health import RecheckResult
 from ...formats.host import DirectoryServer, Exchange, read_host_facts
 from ...formats.incoming import WrongForm, read_as
 from ...formats.results import Result
+from ...formats.states import TaskStatus
 from ..scrub import scrub
 from .record import Record
 from .report_results import PlanResult, ReadinessResult
@@ -56,8 +57,7 @@ class FinishedTask:
     host: str
     delegate: str | None
     """The host to which it was delegated."""
-    status: str
-    """ok, failed, unreachable or ignored."""
+    status: TaskStatus
     arguments: Mapping[str, Any]
     check_mode: bool | None
     """Its keyword, or None if that is unknown."""

@@ -18,7 +18,7 @@ from ....formats.cluster import STAY_ONLINE_TYPES, ClusterFacts, GroupFacts, Res
 from ....formats.host import DirectoryServer
 from ....formats.incoming import read_as
 from ....formats.state_files import SavedOwners
-from ....rolling.model import MIXED, OFFLINE, ONLINE, PARKED, Cluster, Group, Host
+from ....rolling.model import MIXED, OFFLINE, ONLINE, PARKED, Cluster, Group, Host, PlannedState
 from ....rolling.planners import planner_of
 from ....updates.problems import Problems
 from ....updates.procedures import PROCEDURES
@@ -276,10 +276,10 @@ def _left_offline(resources: Mapping[str, ResourceFacts]) -> tuple[str, ...]:
     return tuple(sorted(resource_name for resource_name, resource in others.items() if resource["state"] == "offline"))
 
 
-def _group_state(row: GroupFacts, resources: Mapping[str, ResourceFacts]) -> str:
+def _group_state(row: GroupFacts, resources: Mapping[str, ResourceFacts]) -> PlannedState:
     """Return the state of a group. For a partly online virtual server its resources decide which state that is."""
-    state = str(row["state"])
-    states = {str(resource["state"]) for resource in resources.values()}
+    state = row["state"]
+    states = {resource["state"] for resource in resources.values()}
     if state in ("failed", "pending", "unknown") or state not in GROUP_STATES:
         return state
     if row.get("virtual_server") and "failed" in states:
