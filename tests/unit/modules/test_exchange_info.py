@@ -121,11 +121,15 @@ def test_a_service_that_stays_stopped_is_named_after_the_timeout(server: LabSess
     assert server.clock.now() - began < 600, "600 s is the default"
 
 
-def test_a_service_that_was_stopped_before_the_update_is_not_expected(server: LabSession) -> None:
-    set_service(server, "MSExchangeMTA", "stopped")
+def test_another_service_is_expected_only_if_it_ran_before(server: LabSession) -> None:
     before = exchange_info(server)["exchange"]["services"]
+    set_service(server, "MSExchangeMTA", "stopped")
 
-    assert not exchange_info(server, expect=SP1, services=before, timeout=10)["failed"]
+    result = exchange_info(server, expect=SP1, services=before, timeout=10)
+
+    assert result["failed"]
+    assert "MSExchangeMTA" in result["msg"]
+    assert not exchange_info(server, expect=SP1)["failed"]
 
 
 def server_with_store(version: str | None, hotfixes: list[str]) -> LabSession:

@@ -102,7 +102,6 @@ def test_a_restart_is_reported_and_left_to_the_next_task(server: LabSession) -> 
     assert result["boot_time"] == server.boot_time() == boot_time
 
 
-@pytest.mark.ci
 def test_a_second_run_changes_nothing_and_the_job_is_cleared_once(server: LabSession) -> None:
     install_hotfix(server)
 
