@@ -18,6 +18,7 @@ GOOD: Mapping[str, tuple[list[str], Any]] = {
     "text": (["CN=A", "CN=B"], "CN=A"),
     "texts": (["a", "b"], ["a", "b"]),
     "number": (["17003"], 17003),
+    "flag": (["FALSE"], False),
 }
 
 

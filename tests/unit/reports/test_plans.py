@@ -126,7 +126,8 @@ def test_the_approver_reads_when_a_person_is_needed_and_whether_somebody_is_call
 def test_only_an_update_that_an_operator_installs_is_a_manual_step() -> None:
     plan = make_plan(two_nodes().estate(), [SP2], {"upgrade_method": "command", "setup_method": "operator"})
     assert len(make_schedule(plan, {})["persons"]) == 2
-    plan["by_hand"]["updates"] = ["another-update"]
+    for step in plan["steps"]:
+        step["by_hand"] = False
     assert make_schedule(plan, {})["persons"] == []
 
 

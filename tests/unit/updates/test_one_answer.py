@@ -142,7 +142,10 @@ def test_every_package_that_is_installed_is_looked_at() -> None:
     view = view_of(
         hosts={"mbx1": found}, controllers={}, directory=None, updates=with_required(KNOWN, [SP2, ON_SP2]), now=0
     )
-    known = {SP2: {**KNOWN[SP2]["package"], "path": "C:\\E3SP2ENG.EXE"}, ON_SP2: {"path": "C:\\fix.exe"}}
+    known = {
+        SP2: {**KNOWN[SP2]["package"], "path": "C:\\E3SP2ENG.EXE"},
+        ON_SP2: {**KNOWN[ON_SP2]["package"], "path": "C:\\fix.exe"},
+    }
     view = replace(view, updates=[{**each, "package": known.get(each["id"], {})} for each in view.updates])
     (row,) = packages_and_levels.package(view)
     assert (row.result, "the package is damaged" in row.observed) == ("failed", True)

@@ -217,6 +217,7 @@ words:
     about addon-interorg_replication addon-mailbox_manager balancing busy by-hand connector err exchange-services
     in-use line
     cmdlets hooks optimizer optimizer-by-hand out output prepared proof reported ServerComponentStates started unwell
+    answers unpacked
     restart_marks superseded whole
   # Accounts and groups that Windows creates.
   - >-
