@@ -144,13 +144,12 @@ def test_a_store_that_does_not_mount_at_startup_counts_until_it_is_mounted(
         assert (stage.run().outcome, stage.run("verify").outcome) == ("done", "done")
 
 
-def test_without_events_such_a_store_is_a_follow_up_task(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_without_events_such_a_store_is_a_follow_up_task(tmp_path: Path) -> None:
     with Stage(SINGLE, tmp_path) as stage:
-        stage.build(names=("ex1",), imitated=False)
+        stage.build(names=("ex1",))
         stage.world.stores.logs_mounts = False
         for entry in stage.world.directory_model.entries:
             if entry["dn"].startswith("CN=Mailbox Store"):
                 entry["attributes"]["msExchEDBOffline"] = ["TRUE"]
         run = stage.run()
         assert (run.outcome, sum("Mailbox Store (EX1)" in task for task in run.record["due"])) == ("done", 1)
-        assert "will not mount again by itself" in " ".join(" ".join([*run.said, *capsys.readouterr()]).split())

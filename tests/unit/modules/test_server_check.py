@@ -257,3 +257,15 @@ def test_a_baseline_in_a_wrong_form_is_refused(lab: Lab) -> None:
     result = on(lab, "old", before={"found": {"web": ["owa"]}})
     assert result["failed"] and not result["changed"]
     assert "before.found.web is a list" in result["msg"]
+
+
+@pytest.mark.parametrize("mount_at_startup", [False, True])
+def test_a_mounted_store_that_will_not_mount_again_gets_a_warning(lab: Lab, mount_at_startup: bool) -> None:
+    store = lab.world.hosts["old"].databases[0]
+    listed = {"name": store.name, "storage_group": store.group, "mount_at_startup": mount_at_startup}
+    directory = {"directory": {"servers": {"OLD": {"databases": [listed]}}}}
+    with session_to(lab, "old") as session:
+        action = make(server_check.ActionModule, {"only_databases": True})
+        action._connection = Link(session)
+        result = action.run(task_vars={"inventory_hostname": "old", "exchange_roll_directory_info": directory})
+    assert ("will not mount again by itself" in str(result.get("warnings"))) is not mount_at_startup
