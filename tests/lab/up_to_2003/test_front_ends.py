@@ -55,12 +55,12 @@ def assert_set_updated(run: Run, members: tuple[str, ...] = ("fe1", "fe2")) -> N
 
 
 def test_a_set_behind_network_load_balancing_and_a_front_end_alone(tmp_path: Path) -> None:
-    run = rehearse(tmp_path, ESTATES / "front_ends.yml")
+    run = rehearse(tmp_path, ESTATES / "front_ends.yml", arguments=["-e", "mailops_exchange_drain_timeout=600"])
     assert_set_updated(run)
     alone = steps(run, "install_update")["relay"]
     assert alone["ended"] <= steps(run, "install_update")["mbx1"]["started"]
-    # Users of fe2 would stay for five minutes, in which nobody else could connect.
-    assert switches(run, "fe2")[:3] == ["drainstop", "stop", "suspend"]
+    # Users of fe2 take longer than the others, but no connection is cut.
+    assert "stop" not in switches(run, "fe1") + switches(run, "fe2")
 
 
 def test_a_set_behind_a_balancer_of_its_own(tmp_path: Path) -> None:
