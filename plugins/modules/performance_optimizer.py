@@ -67,7 +67,7 @@ options:
       server_type:
         description:
           - The server's functions in lowercase, from V(public), V(private), V(connectors), V(several_servers) and
-            V(pop3).
+            V(pop3). With an empty list, the Performance Optimizer becomes a follow-up task.
         type: list
         elements: str
       limit_memory:
@@ -183,7 +183,7 @@ before:
   sample:
     optimized: false
 after:
-  description: The state after the task. In check mode, this is the predicted state.
+  description: The state after the task, or in check mode its prediction. Without answers, it has C(left_to_operator).
   returned: with O(state=saved), O(state=run) and O(state=restored)
   type: dict
   sample:

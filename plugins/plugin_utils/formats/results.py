@@ -49,6 +49,8 @@ class ObjectState(Version, total=False):
     due: bool
     """Whether a connector or an add-on needs its upgrade."""
     saved: bool
+    left_to_operator: bool
+    """Only of a Performance Optimizer without answers."""
     optimized: bool
     """With ``saved``: the progress of the Performance Optimizer."""
 

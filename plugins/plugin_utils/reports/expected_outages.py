@@ -182,6 +182,8 @@ def manual_steps(plan: Plan, schedule: Schedule) -> Iterator[ManualStep]:
 
 
 def _describe_manual_step(step: Step, titles: Mapping[str, str]) -> str:
+    if step["step"] == "stop_exchange":
+        return f"Stop the Exchange services on {step['host']}, when the run asks for Setup"
     if step["step"] == "upgrade_virtual_server":
         group = step["object"]
         return f'In Cluster Administrator on {step["node"]}: "Upgrade Exchange Virtual Server" on the group {group}'

@@ -156,8 +156,10 @@ def _earlier_run_reasons(facts: HostFacts) -> _Reasons:
         yield "unfinished", "Its maintenance mode has not ended."
     if any(part.get("optimizer") for part in facts_with_stopped_services(facts)):
         yield "unfinished", "The Performance Optimizer has not finished since its service pack."
-    if any(part.get("note") for part in facts_with_stopped_services(facts)):
-        yield "unfinished", "A run has left services stopped."
+    for part in facts_with_stopped_services(facts):
+        if saved := part.get("note"):
+            all_run = set(saved) <= set(part.get("running") or ())
+            yield "unfinished", "A run has not finished on it." if all_run else "A run has left services stopped."
 
 
 def _disabled_reasons(facts: HostFacts) -> _Reasons:

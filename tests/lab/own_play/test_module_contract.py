@@ -42,6 +42,7 @@ EXPLAINED = {
     ("database_move", "moves: empty list"): "An empty list changes nothing.",
     ("exchange_info", "expect: empty mapping"): "The automatic services that mail needs must also be running.",
     ("patch_report", "hosts: empty mapping"): "A host without facts is reported only if",
+    ("performance_optimizer", "settings.server_type: empty list"): "becomes a follow-up task",
     ("performance_optimizer", "settings.server_type.0: other case"): "functions in lowercase",
     ("server_check", "before: empty mapping"): "An empty mapping is a baseline, too.",
     ("web_test", "before: empty mapping"): "With an empty mapping, no page is requested.",

@@ -39,5 +39,10 @@ def test_untouched_every_gate_is_open(tmp_path: Path, name: str, language: str) 
         # The first Exchange 2003 SP2 of an organisation requires an additional right. This is reported, but closes no
         # gate.
         open_rows = [row for row in result["gates"] if row["id"] != "organisation_right"]
+        # Exchange 5.5 shows only the backups of NTBackup, and most of these estates have no answers for its Optimizer.
+        of_55 = [host.name for host in lab.world.hosts.values() if host.product == "5.5"]
+        open_rows = [
+            row for row in open_rows if row["host"] not in of_55 or row["id"] not in ("backup_running", "optimizer")
+        ]
         assert {row["result"] for row in open_rows} <= {"passed", "information"}
         assert not [entry for entry in lab.world.journal.entries if entry["changes"]]

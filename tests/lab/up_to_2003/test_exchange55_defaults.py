@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from datetime import datetime, timedelta
 from pathlib import Path
 from typing import Any
 
@@ -13,6 +14,7 @@ import pytest
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.lab.exchange.addons import set_program
 from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
+from ansible_collections.mailops.exchange.tests.lab.driven.moments import at_command, fault_at
 from ansible_collections.mailops.exchange.tests.unit.up_to_2003.exchange.support55 import ANSWERS, SP4, on_host
 
 SERVER = {"os": "nt4", "service_pack": 3}
@@ -52,6 +54,27 @@ def test_mail_runs_if_nobody_comes(tmp_path: Path) -> None:
         run = lab.run()
         assert (run.outcome, stops) == ("stopped", [])
         assert [step["step"] for step in run.record["steps"] if step["status"] == "failed"] == ["install_update"]
+
+
+def test_what_the_operator_has_stopped_runs_again_after_a_failed_setup(tmp_path: Path) -> None:
+    with lab_of(tmp_path, {"mbx1": {**SERVER, "services": {"MSExchangeIMC": "running"}}}) as lab:
+        stops = stops_of_the_store(lab)
+        lab.world.faults.load([{"host": "mbx1", "on": "install", "do": "exit", "code": 1603}])
+        assert (lab.run().outcome, stops) == ("stopped", ["operator"])
+        assert lab.world.referee.report()["final"]["mbx1"]["services_down"] == []
+
+
+def test_a_kill_before_the_operator_comes_is_no_outage(tmp_path: Path) -> None:
+    with lab_of(tmp_path, {"mbx1": dict(SERVER)}, operator={"reacts_after": 3600}) as lab:
+        with fault_at(lab, at_command("mbx1", "WAITING-FOR-OPERATOR")(lab), "kill"):
+            assert lab.run().killed
+        verified = lab.run("verify")
+        assert verified.record["out_of_service"] == {}
+        assert "left services stopped" not in str(verified.record["problems"])
+        rerun = lab.run()
+        assert rerun.outcome == "done", rerun.record["problems"]
+        (outage,) = rerun.record["servers"]["mbx1"]["outages"]
+        assert datetime.fromisoformat(outage["to"]) - datetime.fromisoformat(outage["from"]) < timedelta(minutes=30)
 
 
 def test_what_has_no_answers_or_files_becomes_a_follow_up_task(tmp_path: Path) -> None:

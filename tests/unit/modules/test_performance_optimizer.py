@@ -140,9 +140,10 @@ def test_what_it_has_left_stopped_is_put_back(lab: Lab) -> None:
 def test_without_answers_it_becomes_a_follow_up_task(lab: Lab, tmp_path: Path) -> None:
     run(OPTIMIZER, {"state": "due", "update": SP4}, opened(lab))
     arguments = {"state": "run", "settings": {"users": 2}, "folder": str(tmp_path)}
-    assert run(OPTIMIZER, arguments, opened(lab), check=True)["after"] == {"optimized": False}
+    left = {"optimized": False, "left_to_operator": True}
+    assert run(OPTIMIZER, arguments, opened(lab), check=True)["after"] == left
     for changed in (True, False):
         result = run(OPTIMIZER, arguments, opened(lab))
-        assert (result["failed"], result["changed"], result["after"]) == (False, changed, {"optimized": False})
+        assert (result["failed"], result["changed"], result["after"]) == (False, changed, left)
         assert result["warnings"] == result["due"] and "users and server_type" in result["due"][0]
     assert not lab.world.hosts["mbx1"].files.exists(r"C:\WINNT\System32\perfopt.log")

@@ -28,7 +28,7 @@ from .group_completion import groups_finished_after
 _BY_HAND_KEYS = {"upgrade_connector": "setup", "upgrade_virtual_server": "upgrade"}
 """Name of a step -> key in the plan's ``by_hand`` that says whether an operator does it."""
 
-_STEPS_WITH_BY_HAND: tuple[StepName, ...] = ("update_addon", "prepare_directory")
+_STEPS_WITH_BY_HAND: tuple[StepName, ...] = ("update_addon", "prepare_directory", "stop_exchange")
 """Steps that say themselves whether an operator does them."""
 
 

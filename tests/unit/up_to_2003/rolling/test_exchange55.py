@@ -362,6 +362,7 @@ def test_the_runbook_describes_the_outages_and_the_steps() -> None:
     assert "Save which Exchange services run on mbx2; the operator stops them" in text
     assert "has no known unattended form" in " ".join(plan["notices"])
     schedule = make_schedule(plan, {SP4["id"]: 30})
+    assert plan["steps"][schedule["persons"][0]["index"]]["step"] == "stop_exchange", "the operator is needed from then"
     made = render_plan_files(plan, schedule, describe_rollback(plan["entries"]))
     assert "Run the Performance Optimizer" in made["plan.md"]
     # Stop, installation and start are one outage, the optimizer is another.
