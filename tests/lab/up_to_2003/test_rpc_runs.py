@@ -215,7 +215,7 @@ def start(lab: Lab, job: Job, password: str | None = None) -> None:
 
 @pytest.mark.parametrize("kind", ["nt4", "2000", "server2003"])
 def test_a_job_from_start_to_end(tmp_path: Path, kind: str) -> None:
-    with lab_of(tmp_path, kind) as lab, opened(lab) as session:
+    with lab_of(tmp_path, kind, speed=0) as lab, opened(lab) as session:
         job = Job(session, FOLDER, "mailops-exchange2003-sp2")
         assert job.observe().phase == "none"
         session.write_text("C:\\setup.log", ["FileInUse:: of an earlier try", "x"])
