@@ -9,13 +9,17 @@ This includes those for Exchange 5.5, 2000 and 2003, which have their own page.
 from __future__ import annotations
 
 import re
+from hashlib import sha256
 from pathlib import Path
 
 import pytest
 import yaml
 
+from ansible_collections.mailops.exchange.lab.cli import EXAMPLE
 from ansible_collections.mailops.exchange.lab.estate.loader import load_estate
 from ansible_collections.mailops.exchange.lab.protocols.weather import chosen
+from ansible_collections.mailops.exchange.lab.rehearsal.inventory import catalogue
+from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.tests.unit.action.settings_runner import run
 from ansible_collections.mailops.exchange.tests.unit.hosts.authority import Authority
 from ansible_collections.mailops.exchange.tests.unit.project.guide_files import PAGES, ROOT, files_of
@@ -35,6 +39,9 @@ def folder(files: dict[str, str], tmp_path: Path, monkeypatch: pytest.MonkeyPatc
         path.write_text(text, encoding="utf-8")
     for authority in re.findall(r"ca_file: (\S+)", files["inventory.yml"]):
         (tmp_path / authority).write_bytes(Authority().pem)
+    for package, hash_file in re.findall(r"path: (\S+), sha256: (\S+)}", files.get("site-updates.yml", "")):
+        (tmp_path / package).write_bytes(b"MZ")
+        (tmp_path / hash_file).write_text(f"{sha256(b'MZ').hexdigest()}  {package}\n", encoding="ascii")
     (tmp_path / "packages").mkdir()
     monkeypatch.chdir(tmp_path)
     return tmp_path
@@ -59,22 +66,36 @@ def test_without_the_vault_the_first_command_names_what_is_missing(files: dict[s
     assert "ansible_password names vault_exadmin_password, which is not defined" in result["msg"]
 
 
-def test_the_first_command_of_the_readme_has_no_random_weather() -> None:
-    estate = re.findall(r"^make rehearse ESTATE=(\S+)", (ROOT / "README.md").read_text(encoding="utf-8"), re.MULTILINE)[
-        0
-    ]
-    assert chosen(load_estate(ROOT / estate)) is None
+def first_block(page: str, language: str) -> str:
+    return re.findall(rf"```{language}\n(.*?)```", (ROOT / page).read_text(encoding="utf-8"), re.DOTALL)[0]
 
 
-def test_a_molecule_scenario_converges_with_the_playbook_of_the_readme() -> None:
-    playbook = re.findall(r"```yaml\n(.*?)```", (ROOT / "README.md").read_text(encoding="utf-8"), re.DOTALL)[0]
-    converge = ROOT / "extensions/molecule/exchange2003_cluster/converge.yml"
-    assert converge.read_text(encoding="utf-8").endswith(playbook)
+def test_the_rehearsals_of_the_readme_have_no_random_weather() -> None:
+    commands = first_block("README.md", "console")
+    assert commands.partition("#")[0].strip() == "make rehearse"
+    for estate in (EXAMPLE, *re.findall(r"ESTATE=(\S+)", commands)):
+        assert chosen(load_estate(ROOT / estate)) is None
 
 
-def test_the_readme_has_no_setting_in_the_group_all() -> None:
+def test_the_default_rehearsal_gets_no_more_than_the_example_has() -> None:
+    with Lab(load_estate(EXAMPLE)) as lab:
+        entry = catalogue(lab)["exchange2003-sp2"]
+        assert all("KB938397" in host.lacks for host in lab.world.hosts.values())
+    assert {key: list(value) for key, value in entry.items()} == {"package": ["path", "sha256"]}
+
+
+@pytest.mark.parametrize(
+    "file", ["extensions/molecule/exchange2003_cluster/converge.yml", "examples/exchange2003-cluster/site.yml"]
+)
+def test_the_playbook_of_the_readme_is_the_one_that_tests_run(file: str) -> None:
+    assert (ROOT / file).read_text(encoding="utf-8").endswith(first_block("README.md", "yaml"))
+
+
+@pytest.mark.parametrize("example", ["exchange2003-cluster", "dag"])
+def test_an_example_has_the_configuration_of_the_manual_and_no_setting_in_the_group_all(example: str) -> None:
     """AWX 24.6.1 keeps a variable of that group after it was removed from Git."""
-    readme = (ROOT / "README.md").read_text(encoding="utf-8")
-    inventory = yaml.safe_load(re.findall(r"# inventory.yml\n(.*?)```", readme, re.DOTALL)[0])
-    assert [name for name in inventory["all"]["vars"] if name.startswith("mailops_")] == []
+    folder = ROOT / "examples" / example
+    assert (folder / "ansible.cfg").read_text(encoding="utf-8") == first_block("docs/control-node.md", "ini")
+    inventory = yaml.safe_load((folder / "inventory.yml").read_text(encoding="utf-8"))
+    assert "mailops_" not in str(inventory.get("all"))
     assert "mailops_exchange_update" in inventory["exchange_servers"]["vars"]
