@@ -8,7 +8,7 @@ from __future__ import annotations
 from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench
 from ansible_collections.mailops.exchange.tests.lab.guards.situations import PAIR, interrupt
 from ansible_collections.mailops.exchange.tests.lab.states.terminal import next_step
-from ansible_collections.mailops.exchange.tests.release.comparison import Command, Intended, Row
+from ansible_collections.mailops.exchange.tests.release.comparison import Command, Row
 
 
 def follow_the_advice(lab: Bench) -> None:
@@ -29,16 +29,5 @@ ROWS = {
         PAIR,
         follow_the_advice,
         {"verify": Command("verify")},
-        intended=[
-            Intended(
-                "1.6.0",
-                "The advised limit stayed, so ex1 never got its update.",
-                {
-                    "verify: exit": 0,
-                    "verify: verdicts": {"ex1": "patched", "ex2": "patched"},
-                    "verify: digest": "eb39605f16cd009c4cc42f56bcc5942b57bc2fe9d9fcd784c7ca00fdc90705a1",
-                },
-            )
-        ],
     ),
 }

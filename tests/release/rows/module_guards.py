@@ -11,7 +11,7 @@ from dataclasses import replace
 from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench
 from ansible_collections.mailops.exchange.tests.lab.driven.topologies import ESTATES
 from ansible_collections.mailops.exchange.tests.lab.own_tasks import CLUSTER, task
-from ansible_collections.mailops.exchange.tests.release.comparison import Command, Intended, Row
+from ansible_collections.mailops.exchange.tests.release.comparison import Command, Row
 from ansible_collections.mailops.exchange.tests.release.rows.modules import SERVER, row
 
 STOP = task("cluster_service", state="stopped")
@@ -43,7 +43,6 @@ ROWS = {
     "a_condition_selects_one_node": row(THREE_NODES, "n2,n3", [{**STOP, "when": "inventory_hostname == 'n3'"}]),
     "two_nodes_are_to_stop": replace(
         row(THREE_NODES, "n2,n3", [{**STOP, "check_mode": True}]),
-        intended=[Intended("1.6.0", "Both nodes would have left their cluster.", {"own: exit": 2})],
     ),
     "windows_installer_is_idle": row(
         {**SERVER, "hosts": {"mbx1": {"services": {"MSIServer": "running"}}}},

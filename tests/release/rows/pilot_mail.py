@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench
-from ansible_collections.mailops.exchange.tests.release.comparison import Command, Intended, Row
+from ansible_collections.mailops.exchange.tests.release.comparison import Command, Row
 
 ESTATE = {"update": "exchange2003-sp2", "mail_test": "mailtest@contoso.example", "hosts": {"mbx1": {}, "mbx2": {}}}
 NO_MAIL = [{"host": "mbx1", "on": "mail", "do": "stay", "times": 99}]
@@ -35,12 +35,5 @@ ROWS = {
         update_the_pilot,
         THE_OTHER,
         faults=NO_MAIL,
-        intended=[
-            Intended(
-                "1.6.0",
-                "The same update would stop the mail of the next server.",
-                {"apply: exit": 2, "apply: installations": 0},
-            )
-        ],
     ),
 }

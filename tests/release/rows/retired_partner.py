@@ -9,7 +9,7 @@ from typing import Any
 
 from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench
 from ansible_collections.mailops.exchange.tests.lab.guards.situations import SERVER, SU
-from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, Intended, Row
+from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, Row
 
 SERVICES = ("MSExchangeTransport", "MSExchangeFrontEndTransport", "W3SVC")
 PARTNER = {**SERVER, "build": "15.2.2562.56", "start_types": dict.fromkeys(SERVICES, "manual")}
@@ -32,7 +32,6 @@ ROWS = {
         stop_services,
         APPLY,
         override(hosts=["ex1"]),
-        intended=[Intended("1.6.0", "The site has switched it off.", {"apply: exit": 0, "apply: installations": 1})],
     ),
     "the_override_is_for_all_hosts": Row(ESTATE, stop_services, APPLY, override()),
 }

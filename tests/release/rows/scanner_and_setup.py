@@ -9,7 +9,7 @@ from typing import Any
 
 from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench
 from ansible_collections.mailops.exchange.tests.lab.driven.topologies import ESTATES, extra
-from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, USUAL, Intended, Row
+from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, USUAL, Row
 
 FOLDER = r"C:\WINDOWS\mailops\exchange2003-sp2"
 APPLY_AND_VERIFY = {**APPLY, "verify": USUAL["verify"]}
@@ -38,7 +38,6 @@ ROWS = {
         changed("2003 cluster", "n2", services={"SMSMSE": {"needs_store": True}}),
         commands=APPLY,
         settings=extra("2003 cluster"),
-        intended=[Intended("1.6.0", "The start is tried before the move.", {"apply: rule 22 broken on n2": None})],
     ),
     "the_connector_follows": Row(
         changed("2003 server", "s1", services={"TrendServer": "running"}) | {"directory_connector": {"host": "s1"}},

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, USUAL, Intended, Row
+from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, USUAL, Row
 
 OFF = {"state": "stopped", "start_type": "disabled"}
 RESTARTS = {"setup": {"exit_code": 3010}}
@@ -34,7 +34,6 @@ ROWS = {
         estate(mbx1={"services": {"MSExchangeMTA": {"state": "stopped", "start_type": "auto"}}}),
         commands=APPLY,
         faults=never_starts("MSExchangeMTA"),
-        intended=[Intended("1.6.0", "A service that was stopped before is only a warning.", {"apply: exit": 0})],
     ),
     "a_service_that_mail_does_not_need_stays_stopped": Row(
         estate(mbx1=RESTARTS, mbx2={}),
