@@ -24,7 +24,9 @@ def effective_log_path(update: Update) -> str | None:
     log = update["log"]
     has_update_exe = kind_of(update).shown_by == "hotfix" and not procedure_for(update).has_sms_installer
     has_phrases = bool(log["in_use"] or log["failure"])
-    if not has_update_exe or not has_phrases or log["path"] not in (None, _PATH_FOR_SWITCH):
+    # Up to version 1.7.0 a built-in command that has lost /log since wrote to the site's path.
+    is_only_for_switch = log["path"] in (None, _PATH_FOR_SWITCH) or "digest_command" in update
+    if not (has_update_exe and has_phrases and is_only_for_switch):
         return log["path"]
     command = (update["command"] or "").lower()
     if any(word in command for word in _WORDS_THAT_NAME_A_LOG):

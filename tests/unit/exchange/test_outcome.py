@@ -327,3 +327,9 @@ def test_a_hotfix_that_succeeds_without_its_registry_key_gets_advice(code: int, 
     outcome = evaluate_installation(HOTFIX, code, [], host(), host())
     assert not outcome.success
     assert ("exchange2003-kb912442.result.hotfix" in outcome.problems[-1]["remedy"]) is advised
+
+
+@pytest.mark.parametrize("key", ["exchange55-sp4", "exchange2003-sp2"])
+def test_a_site_with_its_own_final_phrases_still_notices_a_failed_step(key):
+    update = load()[key]
+    assert log_problems({**update, "log": {**update["log"], "final": ["Ours"]}}, [FAILED_STEP])

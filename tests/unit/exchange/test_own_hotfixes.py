@@ -174,3 +174,16 @@ def test_the_reference_has_every_key():
     keys = [*check.KEYS_OF_NEW_ENTRY, *check.DEFAULTS, *check.TASK_FILES, "answer_file", *check.RESULT_KEYS]
     keys += [f"package.{name}" for name in check.PACKAGE_DEFAULTS] + [f"log.{name}" for name in check.LOG_DEFAULTS]
     assert [key for key in keys if f"`{key}`" not in page] == []
+
+
+@pytest.mark.parametrize(
+    ("key", "keys", "log"),
+    [
+        ("exchange2000-kb870540", {"log": {"path": r"D:\fix.log"}}, r"%SystemRoot%\KB870540.log"),
+        ("exchange2000-kb870540", {"log": {"path": r"D:\fix.log"}, "command": "ours"}, r"D:\fix.log"),
+        ("exchange2000-kb931832", {"log": {"path": r"D:\fix.log"}}, r"D:\fix.log"),
+        ("exchange2000-kb931832", {"command": QUIET}, r"%SystemRoot%\KB931832.log"),
+    ],
+)
+def test_a_changed_built_in_entry_is_judged_by_the_log_that_is_written(entry, key, keys, log):
+    assert effective_log_path(entry(key, **keys)) == log

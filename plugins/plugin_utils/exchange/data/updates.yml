@@ -50,7 +50,7 @@ exchange55-sp1:
     1618: {meaning: another installation is running, success: false, again: true}
   log: &log55
     path: '{drive}\Exchange Server Setup.log'
-    failure: ["did not complete", "Error code 0X"]
+    failure: ["did not complete", "Error code 0X", "failed, returning error code"]    # the last, for a site with its own `final`
     final: ["failed, returning error code", "Setup failed while"]
     in_use: "FileInUse::"
     ignore: "IGNORING PREVIOUS ERRORS"
@@ -131,7 +131,7 @@ exchange2000-sp1:
   exit_codes: *setup_codes
   log: &log2000
     path: 'C:\Exchange Server Setup Progress.log'
-    failure: ["did not complete", "Error code 0X"]
+    failure: ["did not complete", "Error code 0X", "failed, returning error code"]    # the last, for a site with its own `final`
     final: ["failed, returning error code", "Setup failed while"]
     in_use: "FileInUse::"
     ignore: "IGNORING PREVIOUS ERRORS"
