@@ -187,14 +187,14 @@ def _objection(view: View, host: str, update: Update) -> _Objection | None:
             "Specify it in a catalogue file (package.path and package.sha256), so that it can be checked.",
             only_warns=True,
         )
-    is_missing_on_own_drive = staged.get("problem") and not staged.get("needed") and staged.get("size") is None
-    if is_missing_on_own_drive and not view.is_installed_by_job(host, update) and not view.is_modern(host):
+    problem = staged.get("problem")
+    may_be_on_cd = not (staged.get("needed") or view.is_installed_by_job(host, update) or view.is_modern(host))
+    if problem and may_be_on_cd:
         return _Objection(
-            f"{path} was not checked, because it is not on {host}: the operator who runs Setup has to supply it",
-            "If it is on a CD, insert that. Otherwise correct package.path in the catalogue file.",
+            f"{path} was not checked: {problem['what']}",
+            f"{problem['remedy']} An operator can run Setup from a CD without that.",
             only_warns=True,
         )
-    problem = staged.get("problem")
     if specified["verify"] == "sha256" and not staged.get("staged"):
         problem = problem or view.trial_result(host).get("hash_problem")
     if problem:
@@ -212,6 +212,9 @@ def _objection(view: View, host: str, update: Update) -> _Objection | None:
 
 def _unchecked(view: View, host: str, update: Update) -> _Objection | None:
     """Return a warning about a package that neither the host nor any other computer has seen, or None."""
+    # ``ready`` connects to no share, so with monthly updates on a file server nothing would ever end the warning.
+    if view.is_modern(host):
+        return None
     if view.readable_hosts[host]["packages"].get(update["id"], {}).get("staged") or view.source_file(host, update):
         return None
     why = view.trial_result(host).get("left_out") or "it is fetched before any server is put into maintenance mode"
@@ -362,6 +365,9 @@ def _describe_package(view: View, host: str, update: Update) -> tuple[bool, str]
     path = package_path(update)
     source = view.source_file(host, update)
     trial = view.trial_result(host)
+    if not source:
+        why = trial.get("left_out") or "it was not checked"
+        return False, f"{update['id']} is fetched from {path}, before any server is put into maintenance mode; {why}"
     text = f"{update['id']} is at {path}"
     if source.get("sha256") and update["package"]["sha256"]:
         text += " with the SHA-256 of the catalogue"

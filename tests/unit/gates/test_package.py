@@ -62,12 +62,13 @@ def test_a_package_that_nobody_has_seen_is_a_warning_with_its_path() -> None:
     assert check["result"] == "warning" and f"{PATH} was not checked" in check["observed"]
 
 
+@pytest.mark.parametrize("size", [None, 1000], ids=["missing", "without a hash"])
 @pytest.mark.parametrize(("command", "result"), [(None, "warning"), ("setup", "failed")])
-def test_only_an_operator_can_bring_a_cd(command: str | None, result: str) -> None:
+def test_only_an_operator_can_bring_a_cd(command: str | None, result: str, size: int | None) -> None:
     path = r"E:\setup\i386\update.exe"
     given = estate_with(command=command, package={**SP2["package"], "path": path})
     problem = {"what": f"the package {path} is not on mbx1", "remedy": "Put it there."}
-    given["hosts"]["mbx1"]["packages"][KEY] = {"needed": False, "path": path, "size": None, "problem": problem}
+    given["hosts"]["mbx1"]["packages"][KEY] = {"needed": False, "path": path, "size": size, "problem": problem}
     check = row(judged(given), "package", "mbx1")
     assert check["result"] == result and path in check["observed"]
 

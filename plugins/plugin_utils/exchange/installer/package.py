@@ -88,7 +88,14 @@ def observe(
             "what": f"the SHA-256 of the package for {update['id']} is unknown",
             "remedy": "Set package.sha256 in a catalogue file, or set package.verify to size.",
         }
-    size = session.file_size(path)
+    try:
+        size = session.file_size(path)
+    except CommandFailed as error:
+        if status["needed"]:
+            raise
+        # A CD drive has no administrative share [R].
+        what = f"the package {path} cannot be read: {error.message}"
+        return {**status, "problem": {"what": what, "remedy": "Put it on a hard disk of the server, or on a share."}}
     status["size"] = size
     if size is None:
         if not status["needed"]:
@@ -137,6 +144,14 @@ def prove_again(session: Session, update: Update, folder: str, proof: PackagePro
         _verify(session, update, path, None)
     elif not proof or proof["path"] != path or proof["stamp"] != session.file_stamp(path):
         _check_hash(session, update, path)
+
+
+def prove_for_operator(session: Session, update: Update, folder: str, proof: PackageProof | None, path: str) -> None:
+    """Run ``prove_again``, but only warn if there is no way to a proof, as for a CD in a server without SHA-256."""
+    try:
+        prove_again(session, update, folder, proof, path)
+    except Refused as error:
+        session.caller.warnings.append(f"{path} was not checked: {error.message}.")
 
 
 def stage(
