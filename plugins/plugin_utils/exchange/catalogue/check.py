@@ -251,7 +251,12 @@ def _check_answer_file(key: str, update: dict[str, Any]) -> None:
     if not kind_of(update).is_service_pack or update["product"] not in ("2000", "2003") or update["edition"]:
         raise Mistake(f"{key}.answer_file", "only a service pack of Exchange 2000 or 2003 takes one: null is expected")
     package_path = update["package"]["path"]
-    if update["command"] or update["extract"] or not package_path:
+    if update["command"] or not package_path:
+        return
+    if update["extract"]:
+        # The trial of the unpacking would start Setup on a server that is in service.
+        if "{package}" in update["extract"] and re.search(r"[\\/]i386[\\/]update\.exe$", package_path, re.IGNORECASE):
+            raise Mistake(f"{key}.package.path", "this Setup is already unpacked, so extract: null is expected with it")
         return
     # From anywhere else, update.exe would be copied without the files that it installs.
     if not re.fullmatch(r"[a-z]:\\(.*\\)?update\.exe", package_path, re.IGNORECASE):

@@ -31,13 +31,13 @@ def check(installer: Installer, package: str | None, *, clustered: bool) -> None
         )
 
 
-def prepare(session: Session, installer: Installer, package: str, *, again: bool) -> bool:
+def prepare(session: Session, installer: Installer, package: str, *, in_run: bool) -> bool:
     """Try the unpacking and copy the answer file, for ``needs_preparation``. Return whether anything was done.
 
-    ``again``: repeat a trial that has passed.
+    ``in_run``: repeat a trial that has passed, and keep no copy, because the run may never reach this server.
     """
     update = installer.update
-    unpacks = bool(update["extract"]) and (again or unpacking.saved_setup(session, installer) is None)
+    unpacks = bool(update["extract"]) and (in_run or unpacking.saved_setup(session, installer) is None)
     if unpacks:
         path = stray_files.isolate_package(session, installer, package)
         prove_again(session, update, installer.folder, None, path)
@@ -46,11 +46,13 @@ def prepare(session: Session, installer: Installer, package: str, *, again: bool
         else:
             unpacking.find_setup(session, installer, path)
     was_copied = not update["command"] and answer_file.copy(session, installer)
+    if in_run:
+        answer_file.remove(session, installer)
     return unpacks or was_copied
 
 
 def job_lines(session: Session, installer: Installer, package: str | None) -> list[str]:
-    """Return the lines of the job's command file, and make up for a missing ``prepare``. The package is proved."""
+    """Return the lines of the job's command file, and supply what ``prepare`` has not. The package is proved."""
     update = installer.update
     lines = [update["command"] or _prepare_line_with_answers(session, installer, str(package))]
     if update["extract"]:

@@ -18,6 +18,7 @@ from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.lab.rehearsal.inventory import CATALOGUE
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Unreachable
 from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, bench
+from ansible_collections.mailops.exchange.tests.lab.driven.moments import at_command, fault_at
 from ansible_collections.mailops.exchange.tests.lab.driven.rpc_sessions import DirectRpcSession
 
 SP2 = "exchange2003-sp2"
@@ -90,3 +91,26 @@ def test_ready_refuses_a_package_on_a_share_only_without_any_way_to_its_hash(
         monkeypatch.setattr(DirectRpcSession, "new_link", refuse_connection)
         (failure,) = [row for row in lab.run("ready", extra=by_operator).record["gates"] if row["result"] == "failed"]
         assert failure["id"] == "package" and "SHA-256" in failure["observed"]
+
+
+def test_a_failed_setup_leaves_the_answers_on_no_server_and_is_repeated_with_them(tmp_path: Path) -> None:
+    hosts = {"fe1": {**SHIPPED, "role": "front_end"}, "mbx1": SHIPPED}
+    with site(tmp_path, SP2, WITH_ANSWERS, hosts=hosts) as lab:
+        (tmp_path / "sp2.ini").write_bytes(b"[Something else]\r\n")
+        assert lab.run().outcome == "stopped"
+        for name in hosts:
+            files = lab.world.hosts[name].files
+            assert files.exists(rf"C:\WINDOWS\mailops\{SP2}\unpacked.txt")
+            assert not files.exists(rf"C:\WINDOWS\mailops\{SP2}\answers.txt")
+        (tmp_path / "sp2.ini").write_bytes(ANSWERS)
+        assert lab.run().outcome == "done"
+
+
+def test_the_answers_of_a_killed_run_are_removed_by_the_next(tmp_path: Path) -> None:
+    copy = rf"C:\WINDOWS\mailops\{SP2}\answers.txt"
+    with site(tmp_path, SP2, WITH_ANSWERS, hosts={"mbx1": SHIPPED}) as lab:
+        host = lab.world.hosts["mbx1"]
+        with fault_at(lab, at_command("mbx1", "/UnattendFile")(lab), "kill"):
+            assert lab.run().killed
+        assert host.files.exists(copy)
+        assert (lab.run().outcome, host.service_pack, host.files.exists(copy)) == ("done", 2, False)

@@ -139,6 +139,21 @@ def test_a_replaced_package_is_found_by_reading_it_back(site: Site) -> None:
     assert "but the catalogue says" in site.install()["msg"]
 
 
+@pytest.mark.parametrize(
+    ("method", "can_hash", "said"),
+    [("operator", False, "an operator"), ("operator", True, "the catalogue says"), ("command", False, "SHA-256")],
+)
+def test_only_an_operator_runs_a_setup_that_cannot_be_hashed(
+    site: Site, method: str, can_hash: bool, said: str
+) -> None:
+    path = put_setup(site.lab.world, "mbx1", folder=r"C:\cd")
+    site.describe(extract=None, package={"path": path, "sha256": "a" * 64})
+    session = site.session() if can_hash else LabSession(site.lab.world, "mbx1")
+    options = {"update": SP2, "catalogue": [str(site.catalogue)], "method": method, "timeout": 60, **account(site.lab)}
+    result = on(session, update_install.ActionModule, options)
+    assert result["failed"] and said in result["msg"]
+
+
 def test_the_doctor_warns_only_if_there_is_no_way_to_a_hash(site: Site) -> None:
     without_smb = LabSession(site.lab.world, "mbx1")
     assert (tools(site.session()).result, tools(without_smb).result) == ("ok", "warning")
@@ -185,6 +200,7 @@ def test_who_installs(key: str, keys: Any, clustered: bool, by_job: bool, is_pre
     [
         (r"exchange2003-sp2: {answer_file: 'C:\a.ini'}", "on the control node is expected"),
         ("exchange2003-sp2: {answer_file: true}", "on the control node is expected"),
+        (r"exchange2003-sp2: {answer_file: a.ini, package: {path: 'D:\setup\i386\update.exe'}}", "extract: null"),
         ("exchange55-sp4: {answer_file: a.ini}", "only a service pack of Exchange 2000 or 2003"),
         ("exchange2003-sp2-kb912442: {answer_file: a.ini}", "only a service pack"),
         ("exchange2000-sp3: {answer_file: a.ini, package: {path: /srv/sp3.exe}}", "the unpacked update.exe"),
