@@ -89,7 +89,7 @@ def _changes_for_return(view: View, finding: Finding) -> CheckResult:
 
 def _has_to_return(view: View, host: str) -> bool:
     """Return whether a run has stopped anything on a server up to Exchange 2003, and no operator's Setup is running."""
-    processes = view.facts(host).get("processes") or ()
+    processes = view.facts(host)["processes"] or ()
     if view.is_modern(host) or any(is_among(name, INSTALLERS) for name in processes):
         return False
     progress = view.progress(host)
