@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 
 from ..formats.estate import AbsentHost, Estate
 from ..formats.host import DirectoryServer, Exchange, HostFacts
@@ -22,6 +22,8 @@ from .data_format import Plan
 from .model import Host, Model
 
 _ORDER_RULE = "every front-end is updated before any back-end"
+SHORT_DRAIN_SECONDS = 60
+"""The default timeout that the role load_balancing has for a pool under NLB whose members leave together."""
 
 
 def _excluded_server(name: str, host: AbsentHost) -> Server:
@@ -340,6 +342,17 @@ def pool_members_to_read(plan: Plan, dead: Iterable[str]) -> dict[str, list[str]
         if partners and not is_out_already:
             to_read[host] = [host, *partners]
     return to_read
+
+
+def estimate_short_drains(plan: Plan, hosts: Mapping[str, HostFacts], has_own_timeout: Callable[[str], bool]) -> None:
+    """Give the steps that drain for ``SHORT_DRAIN_SECONDS`` that duration. No digest covers it."""
+    for step in plan["steps"]:
+        if step["step"] != "leave_rotation":
+            continue
+        facts = hosts[step["host"]]
+        leaves_together = PROCEDURES[str(facts["exchange"]["product"])].updates_pool_at_once
+        if leaves_together and (facts["rotation"] or {}).get("method") == "nlb" and not has_own_timeout(step["host"]):
+            step["seconds"] = SHORT_DRAIN_SECONDS
 
 
 def pool_members_in_run(hosts: Iterable[Host]) -> dict[str, list[str]]:

@@ -8,10 +8,11 @@ from __future__ import annotations
 from types import SimpleNamespace
 from typing import Any
 
+from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.front_ends import SHORT_DRAIN_SECONDS
 from ansible_collections.mailops.exchange.tests.lab.driven.stand_ins import run_plays
 
 CASES: dict[str, tuple[str, str, dict[str, Any], int]] = {
-    "together": ("exchange2003_frontend", "nlb", {}, 60),
+    "together": ("exchange2003_frontend", "nlb", {}, SHORT_DRAIN_SECONDS),
     "blank": ("exchange2003_frontend", "nlb", {"mailops_exchange_drain_timeout": ""}, 60),
     "set_to_the_default": ("exchange2003_frontend", "nlb", {"mailops_exchange_drain_timeout": 600}, 600),
     "set_lower": ("exchange2003_frontend", "nlb", {"mailops_exchange_drain_timeout": "5"}, 5),
