@@ -120,6 +120,7 @@ def test_the_timeout_ends_the_wait_for_the_operator(node: LabSession, task: dict
     result = virtual_server(node, task, timeout=60)
 
     assert result["failed"]
+    assert "after 1 min waiting for an operator" in result["msg"], "the readings before the prompt count, too"
     assert "Upgrade Exchange Virtual Server" in result["remedy"]
     assert service_pack_in_directory(node) == 1
     assert node.clock.now() - began < 3600, "3600 s is the default"

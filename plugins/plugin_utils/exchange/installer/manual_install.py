@@ -139,6 +139,9 @@ def _describe_call(session: Session, installer: Installer, before: Exchange, pac
     from_location = f", from {location}" if location else ""
     steps.append(f"Run Setup for {installer.title}{from_location}.")
     steps.append(f"Answer No if it asks for a restart. {_who_restarts(installer, session.caller)}")
+    # Only the role exchange55_server starts Exchange again after a failed Setup.
+    restores_exchange = is_exchange_55 and installer.kind.is_service_pack and not before["clustered"]
+    restored = "ran before Setup" if restores_exchange else "it stopped for Setup"
     key_advice = missing_key_advice(installer.update)
     return Call(
         about=("setup", installer.key),
@@ -148,7 +151,7 @@ def _describe_call(session: Session, installer: Installer, before: Exchange, pac
         steps=tuple(steps),
         paths={"package": str(location)} if location else {},
         troubleshooting=warnings,
-        reaction_to_failure="starts the services that ran before Setup, and stops",
+        reaction_to_failure=f"starts the services that {restored}, and stops",
         remedy=f"Run Setup for {installer.title} manually on the server. {key_advice}".strip(),
     )
 

@@ -217,11 +217,13 @@ def wait_for_operator(
             terminal.show(call_lines(call, format_deadline(limit, shown_at), report_files, again=True), again=True)
         return proof
 
+    what = f"an operator to {call.task}"
     try:
         proof = session.wait(
             read_status,
-            what=f"an operator to {call.task}",
-            timeout=limit.remaining_seconds,
+            what=what,
+            timeout=limit.seconds,
+            reporter=limit.reporter(what),
             tolerate=(*CONNECTION_ERRORS, *tolerate),
             interval=interval,
         )

@@ -38,7 +38,15 @@ class Limit:
     def __init__(self, session: Session, seconds: float) -> None:
         """Start the time limit now."""
         self._clock = session.clock
+        self._progress = session.progress
+        self.seconds = seconds
         self.at = session.clock.now() + seconds
+
+    def reporter(self, what: str) -> ProgressReporter:
+        """Return the reporter for a wait of ``seconds`` that began with this limit, so that messages name all of it."""
+        reporter = ProgressReporter(what, self.seconds, self._clock, self._progress)
+        reporter.start = self.at - self.seconds
+        return reporter
 
     @property
     def remaining_seconds(self) -> float:
@@ -135,6 +143,8 @@ class SetupJob:
             # The run that started the job may have been killed before it could do this.
             self.job.forget_account(state)
             return state
+        if progress is None:
+            return self.job.wait(limit.seconds, self.what, watch, limit.reporter(self.what))
         return self.job.wait(limit.remaining_seconds, self.what, watch, progress)
 
     def problems(

@@ -52,6 +52,12 @@ def test_a_prompt_promises_what_its_caller_does(session: LabSession, caller: str
     assert online in _operator_call("EVS1", "EVS1", "N2", load()[SP2], CALLERS[caller]).steps[-1]
 
 
+@pytest.mark.parametrize(("update", "promise"), [(SP2, "that it stopped"), ("exchange55-sp4", "that ran before")])
+def test_only_exchange_55_is_started_after_a_failed_setup(session: LabSession, update: str, promise: str) -> None:
+    call = _describe_call(session, Installer(load()[update], "C:"), read_exchange(session), None, "")
+    assert promise in call.reaction_to_failure
+
+
 @pytest.mark.parametrize("clustered", [False, True])
 def test_exchange_55_has_its_own_prompt(session: LabSession, clustered: bool) -> None:
     text = setup_prompt(session, "exchange55-sp4", "role", clustered=clustered)
