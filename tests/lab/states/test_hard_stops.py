@@ -158,6 +158,7 @@ def test_a_database_that_exchange_does_not_activate_is_left_to_a_person(tmp_path
         screen = type_command(lab, "apply")
         assert (is_out(lab), refused.mounted, activated.mounted) == (False, False, True)
         assert f"NO MAIL: {refused.name} is on EX1" in screen.last_lines and "-MountDialOverride" in screen.last_lines
+        assert list(screen.run.record["no_mail"]) == [refused.name]
 
 
 @pytest.mark.explore(release=["last"])

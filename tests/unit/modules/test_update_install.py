@@ -14,7 +14,7 @@ import pytest
 from ansible_collections.mailops.exchange.plugins.action import exchange_info
 from ansible_collections.mailops.exchange.plugins.action.update_install import ActionModule
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files import backups_due
-from ansible_collections.mailops.exchange.tests.unit.action.runner import on
+from ansible_collections.mailops.exchange.tests.unit.action.runner import make, on
 from ansible_collections.mailops.exchange.tests.unit.action.small_estates import (
     lab_of,
 )
@@ -83,6 +83,15 @@ def test_a_service_pack_is_installed_by_an_operator() -> None:
     assert server.world.hosts["mbx1"].service_pack == result["exchange"]["service_pack"] == 2
     assert (result["method"], result["changed"], result["before"], result["after"]) == ("operator", True, SP1, SP2)
     assert backups_due.read_state_file(server)["installed_at"], "verify asks for a new backup"
+
+
+def test_an_ad_hoc_command_leaves_a_backup_due_too() -> None:
+    server = server_session(setup={"minutes": 1})
+    action = make(ActionModule, {"update": SERVICE_PACK}, server)
+    action._task.get_path = lambda: ""
+
+    assert action.run(task_vars={"inventory_hostname": "mbx1"})["after"] == SP2
+    assert backups_due.read_state_file(server)["installed_at"]
 
 
 def test_the_command_of_the_task_wins(server: LabSession) -> None:
