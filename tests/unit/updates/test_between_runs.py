@@ -135,7 +135,7 @@ def test_only_a_choice_that_counts_is_advised(case: str) -> None:
 
 @pytest.mark.parametrize("act", ACTS)
 @pytest.mark.parametrize("case", UP_TO_2003)
-def test_after_a_failed_setup_the_rerun_starts_only_what_setup_has_left_off(case: str, act: str) -> None:
+def test_after_a_failed_setup_the_rerun_starts_only_mail_and_what_setup_has_left_off(case: str, act: str) -> None:
     service = SERVICES[case]
     saved = service.saved_before_update()
     now = service.after(act)
@@ -145,7 +145,9 @@ def test_after_a_failed_setup_the_rerun_starts_only_what_setup_has_left_off(case
 
     is_stopped = act not in ("repairs", "removes")
     is_choice = act == "disables" or (act == "sets-manual" and service.optional)
-    assert not is_started(after_rescue(saved, service.after("repairs")))
+    all_came_back = after_rescue(saved, service.after("repairs"))
+    assert is_started(all_came_back) is (service.for_mail and is_stopped and not is_choice)
+    assert not now.not_back(list_to_save(all_came_back, now, ["another update"]))
     assert is_started(after_rescue(saved, service.after("does-nothing"))) is (is_stopped and not is_choice)
     assert is_started(after_rescue(saved, service.after("disables"))) is is_stopped
     # A killed run has no rescue.

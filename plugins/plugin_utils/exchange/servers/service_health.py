@@ -57,16 +57,22 @@ def still_wanted(saved: SavedHealth, server: ServerServices) -> dict[str, StartT
 
 def list_to_save(saved: SavedHealth, server: ServerServices, updates: Collection[str]) -> dict[str, StartType]:
     """Return the services that run before ``updates``. A rerun keeps those that ran before the first attempt."""
-    is_rerun = not was_checked(saved) or any(key in updates for key in saved.get("updates", ()))
-    return {**server.running(), **(still_wanted(saved, server) if is_rerun else {})}
+    if any(key in updates for key in saved.get("updates", ())):
+        return {**server.running(), **_wanted_with_mail(saved, server)}
+    return {**server.running(), **({} if was_checked(saved) else still_wanted(saved, server))}
+
+
+def _wanted_with_mail(saved: SavedHealth, server: ServerServices) -> dict[str, StartType]:
+    """Return ``still_wanted`` with the services of mail that have left the list. One may be stopped for a repair."""
+    for_mail: dict[str, StartType] = dict.fromkeys(saved.get("found", {}).get(SERVICES) or (), "auto")
+    turned_off = server.turned_off(for_mail)
+    return {name: for_mail[name] for name in for_mail if name not in turned_off} | still_wanted(saved, server)
 
 
 def mail_problems(saved: SavedHealth, server: ServerServices) -> dict[str, str]:
     """Return the aspect ``SERVICES`` for the services that it had before the update."""
     for_mail = saved.get("found", {}).get(SERVICES) or {}
-    # One that has left the list counts by its present start type.
-    automatic: dict[str, StartType] = {name: "auto" for name in for_mail if server.start_type(name) == "auto"}
-    not_back = server.not_back({**automatic, **still_wanted(saved, server)})
+    not_back = server.not_back(_wanted_with_mail(saved, server))
     return {name: NOT_RUNNING if name in not_back else "" for name in for_mail}
 
 
