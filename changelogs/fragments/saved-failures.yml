@@ -5,6 +5,7 @@ bugfixes:
   - apply - the connectors for Lotus Notes, GroupWise and cc:Mail run again if they ran before the update.
   - apply - a mounted store that is set not to mount at start-up gets a warning, and fails the check ``databases`` if it stays dismounted.
   - apply - a rerun no longer leaves a virtual server on a node from which you have moved it because its stores fail there.
+  - apply - a store that does not mount after a repeated Setup holds the other servers, as after the first attempt.
   - verify - a store that Active Directory no longer lists is no failure. A back-end whose mailbox stores have all failed is reported with NO MAIL.
 minor_changes:
   - directory_info - each database also has ``storage_group``, ``public``, ``recovery`` and ``mount_at_startup``.

@@ -10,7 +10,7 @@ from typing import Any
 from ..plugin_utils.actions import health_baseline
 from ..plugin_utils.actions.action import Session
 from ..plugin_utils.actions.health_action import HealthAction
-from ..plugin_utils.actions.health_messages import TITLES, describe_problems, remedies
+from ..plugin_utils.actions.health_messages import TITLES, describe_problems, remedies, web_cure
 from ..plugin_utils.exchange.catalogue.modern_exchange import read_installed
 from ..plugin_utils.exchange.maintenance import incomplete_recovery, obsolete_state
 from ..plugin_utils.exchange.maintenance.incomplete_recovery import IncompleteRecovery
@@ -83,6 +83,7 @@ class ActionModule(HealthAction):
             "updates": saved.get("updates", []),
             "problem": "; ".join(describe_problems(problems)),
             "remedy": remedy if problems else "",
+            "web_cure": web_cure(problems, reinstallable=reinstallable),
             "databases": list(problems.get(DATABASES, ())),
             "unknown": "; ".join(f"{TITLES[aspect]} ({why})" for aspect, why in check.unknown.items()),
             "may_recover": bool(recovery.services or recovery.databases)

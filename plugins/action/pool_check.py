@@ -10,7 +10,7 @@ from typing import Any
 
 from ..plugin_utils.actions import health_baseline
 from ..plugin_utils.actions.action import HostAction, Session
-from ..plugin_utils.actions.health_messages import describe_problems, remedies
+from ..plugin_utils.actions.health_messages import describe_problems, remedies, web_cure
 from ..plugin_utils.exchange.maintenance import incomplete_recovery
 from ..plugin_utils.exchange.maintenance.maintenance_base import identify_server
 from ..plugin_utils.exchange.servers import service_health
@@ -69,7 +69,8 @@ class ActionModule(HostAction):
             f"{remedies(failing, name, [WEB], reinstallable=saved.get('reinstallable', False))} The next run puts the"
             " server back into its pool once it is healthy, and maintenance=left does so as it is."
         )
-        result: PoolResult = {"kept_out": True, "look": {"found": {WEB: pages}}, "msg": message}
+        cure = web_cure(failing, reinstallable=saved.get("reinstallable", False))
+        result: PoolResult = {"kept_out": True, "look": {"found": {WEB: pages}, "web_cure": cure}, "msg": message}
         if options["refuse"]:
             session.run_facts.remember(refusal)
             return {**result, "failed": True, "remedy": remedy}

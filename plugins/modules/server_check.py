@@ -159,7 +159,7 @@ look:
       null if it is unknown, with the reason in C(unknown). C(certificate) is the thumbprint of the certificate
       presented to clients.
     - C(found) also has C(services). Without O(before), C(ran) has the running services with their start types.
-    - In a run on Exchange 2000 or 2003, C(not_at_startup), C(may_move_back) and C(move_back) serve the roles.
+    - C(not_at_startup), C(may_move_back), C(move_back) and C(web_cure) serve the roles and the change record.
     - With O(before), the result also lists new problems (C(since)), and problems that existed or may have existed
       earlier (C(before)).
   returned: success

@@ -52,7 +52,9 @@ def describe_change(
     has_new_package = any(step["before"] != step["after"] for step in packages)
     keys = [step["object"] for step in installations]
     change: SavedHealth
-    if has_new_package or not is_current(saved, now):
+    if repeats_failed_update(saved, steps):
+        change = {"updates": saved["updates"], "excused": saved.get("excused", {})}
+    elif has_new_package or not is_current(saved, now):
         change = {"updates": keys, "excused": {aspect: list(things) for aspect, things in inherited.items()}}
     else:
         change = {"updates": sorted({*saved.get("updates", ()), *keys}), "excused": saved.get("excused", {})}
@@ -63,6 +65,12 @@ def describe_change(
     if "kept_out" in saved and not was_in_pool:
         change["kept_out"] = saved["kept_out"]
     return change
+
+
+def repeats_failed_update(saved: SavedHealth, steps: Sequence[Step]) -> bool:
+    """Return whether these steps only install what a run has tried before its rescue."""
+    keys = {step["object"] for step in steps if step["step"] == "install_update"}
+    return bool(saved.get("rescued") and keys) and keys <= set(saved.get("updates", ()))
 
 
 def upgrades_virtual_server(steps: Sequence[Step]) -> bool:

@@ -23,6 +23,7 @@ from ..exchange.servers.server_health import (
     WEB,
 )
 from ..exchange.servers.service_health import SERVICES
+from ..formats.health import WebCure
 from ..updates.reinstall import OWA_REPAIR_ADVICE, REINSTALL_ADVICE
 from ..updates.store_rules import CLEAR_THE_BOX
 from ..wording.counts import format_count
@@ -105,6 +106,13 @@ def advice_to_turn_off(stopped: Iterable[str], optional: Collection[str]) -> lis
     return [f"If you do not need {' or '.join(names)}, set it to Manual or Disabled."] if names else []
 
 
+def web_cure(problems: Collection[str], *, reinstallable: bool) -> WebCure | None:
+    """Return what ``remedies`` advises first for client access, or None if that is not among these aspects."""
+    if WEB not in problems:
+        return None
+    return "reinstall" if reinstallable else "repair"
+
+
 def remedies(
     problems: Mapping[str, Mapping[str, str]],
     name: str,
@@ -145,9 +153,10 @@ def remedies(
     sentences = [f"On {name}: {'; '.join(actions)}.", *advice_to_turn_off(problems.get(SERVICES, ()), optional)]
     if store_problems and may_move_back is not None:
         sentences.append(_MOVE_BACK if may_move_back and FAILED_IN_LOG in store_problems else _DO_NOT_MOVE_BACK)
-    if WEB in problems and reinstallable:
+    cure = web_cure(problems, reinstallable=reinstallable)
+    if cure == "reinstall":
         sentences.append(REINSTALL_ADVICE)
-    if WEB in problems:
+    if cure:
         sentences.append(OWA_REPAIR_ADVICE)
     # The services have no setting.
     stopping = [aspect for aspect in problems if aspect in stops and aspect != SERVICES]

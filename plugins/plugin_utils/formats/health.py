@@ -5,9 +5,12 @@
 
 from __future__ import annotations
 
-from typing import NotRequired, TypedDict
+from typing import Literal, NotRequired, TypedDict
 
 from .results import Result
+
+WebCure = Literal["reinstall", "repair"]
+"""What is advised first for client access that an update has broken: the same update again, or a manual repair."""
 
 
 class FailedHealth(TypedDict):
@@ -26,6 +29,8 @@ class FailedHealth(TypedDict):
     """True if a run has something to start or mount there, or no run has waited for the server to recover."""
     databases: NotRequired[list[str]]
     """The databases of ``problem``."""
+    web_cure: NotRequired[WebCure | None]
+    """None unless ``problem`` concerns client access."""
     failed_mail: NotRequired[list[str]]
     """The host or its virtual servers, if their mail test has failed. Only ``apply`` can repeat it."""
 

@@ -20,6 +20,7 @@ from ..reports.times import format_date, local_time
 from ..settings.statement_text import EXPIRING_CHECKS
 from ..wording.advice import CONFIRM, Command
 from ..wording.lists import summarise_names
+from ..wording.repeated_parts import REMEDY_LABEL
 from .commands import Service
 from .ended_run import End, EndedRun
 from .schedule import format_moment
@@ -93,7 +94,7 @@ def _with_gaps(lines: list[str]) -> list[str]:
     spaced: list[str] = []
     in_list = False
     for line, following in zip(lines, [*lines[1:], ""], strict=False):
-        is_item = line.startswith(("- ", "What to do:"))
+        is_item = line.startswith(("- ", REMEDY_LABEL))
         begins_list = not is_item and following.startswith("- ")
         if spaced and not is_item and (in_list or begins_list):
             spaced.append("")

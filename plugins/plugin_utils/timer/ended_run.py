@@ -12,6 +12,7 @@ from enum import Enum, auto
 
 from ..reports.data_format import ChangeRecord
 from ..reports.times import timestamp_or_default
+from ..wording.repeated_parts import RECORD_HEADING
 from .run_folder import SavedRun, Stage
 
 LAST_LINES = 15
@@ -103,7 +104,7 @@ class EndedRun:
         parts = _ERROR.split(self.output)
         if len(parts) == 1:
             return self.last_output[-1:]
-        return _filled_lines(parts[-1].partition("\nCHANGE RECORD")[0])[:LAST_LINES]
+        return _filled_lines(parts[-1].partition(f"\n{RECORD_HEADING}")[0])[:LAST_LINES]
 
 
 def _filled_lines(text: str) -> list[str]:

@@ -20,7 +20,7 @@ from ..reports.verdicts import count_verdicts
 from ..updates.server_state import ServerState
 from ..wording.counts import format_count
 from ..wording.lists import summarise_names
-from ..wording.repeated_parts import only_cause
+from ..wording.repeated_parts import RECORD_HEADING, only_cause
 from .ended_run import End, EndedRun
 from .schedule import format_day
 
@@ -98,7 +98,7 @@ def _describe_success(run: EndedRun) -> str:
     if record["outcome"] == "done" and record["changed"]:
         return _describe_update(record)
     heading = next(filter(None, summary(record, "")))
-    return f"{run.playbook}: {heading.removeprefix('CHANGE RECORD')}"
+    return f"{run.playbook}: {heading.removeprefix(RECORD_HEADING)}"
 
 
 def _describe_update(record: ChangeRecord) -> str:

@@ -5,6 +5,9 @@
 
 from __future__ import annotations
 
+RECORD_HEADING = "CHANGE RECORD"
+"""The beginning of a run's last lines."""
+REMEDY_LABEL = "What to do:"
 _NOT_REACHABLE = "The host is not reachable"
 _FIRST = " The first: "
 

@@ -16,7 +16,7 @@ from typing import Any
 
 from ...ansible_internals import delegated_host, is_internal_key
 from ...files import atomic_files
-from ...wording.repeated_parts import without_first_problem
+from ...wording.repeated_parts import REMEDY_LABEL, without_first_problem
 from ..scrub import scrub_strictly
 
 _PREFIXES = re.compile(r"^(?:Task failed: |Action failed: )+")
@@ -163,7 +163,7 @@ def write_result(folder: Path, host: str, result: Mapping[str, Any], now: dateti
 
 
 def _remedy_lines(remedy: Any) -> list[str]:
-    return [f"  What to do: {_as_text(remedy)}"] if remedy else []
+    return [f"  {REMEDY_LABEL} {_as_text(remedy)}"] if remedy else []
 
 
 def _as_text(value: Any) -> str:

@@ -12,6 +12,7 @@ from ...updates.task_updates import article_names
 from ...wording.counts import format_count, inflect
 from ...wording.durations import format_duration
 from ...wording.lists import summarise_names
+from ...wording.repeated_parts import RECORD_HEADING
 from ..data_format import Availability, ChangeRecord, EstateStatus, RecordedOutage
 from ..databases import merge_databases
 from ..follow_up import merge_equal_tasks
@@ -45,9 +46,9 @@ def summary(record: ChangeRecord, path: str, outlook: Sequence[str] = ()) -> lis
     title = record["title"] or update_names
     lines = [
         "",
-        f"CHANGE RECORD  {title}: {_describe_outcome(record)}"
+        f"{RECORD_HEADING}  {title}: {_describe_outcome(record)}"
         if title
-        else f"CHANGE RECORD  {_describe_outcome(record)}",
+        else f"{RECORD_HEADING}  {_describe_outcome(record)}",
     ]
     lines += [f"  {text}" for text in out_of_service_lines(record)]
     if record["earlier_runs"]:

@@ -245,12 +245,15 @@ def _read_directory(record: Record, task: FinishedTask, result: DirectoryInfoRes
 def _read_health(record: Record, task: FinishedTask, result: HealthResult) -> None:
     if "look" in result:
         record.server_checked(task.server, result["look"])
+        if task.status == "failed" and (cure := result["look"].get("web_cure")):
+            record.invocation.web_cures[task.server] = cure
         if "since" in result["look"]:
             record.servers.mail.stores_read(task.server, result["look"]["since"].get("databases", ()))
 
 
 def _read_earlier_health(record: Record, task: FinishedTask, result: RecheckResult) -> None:
     if "health" in result:
+        record.invocation.earlier_web_cures[result["health"]["host"]] = result["health"].get("web_cure")
         record.servers.mail.stores_read(result["health"]["host"], result["health"].get("databases", ()))
 
 

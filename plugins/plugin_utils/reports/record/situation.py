@@ -8,10 +8,11 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
+from ...formats.health import WebCure
 from ...rolling.data_format import Plan
-from ...updates.reinstall import OWA_REPAIR_ADVICE, REINSTALL_ADVICE
 from ...wording.advice import APPLY, READY, REINSTALL
 from ..data_format import ChangeRecord
+from ..gate_summary import summarise_gates
 from ..next_step import LIMITED_PLAYBOOKS, Cause, DigestSource, Situation, next_step
 from ..next_step_text import describe, describe_for_awx
 from ..server_states import ServerStates, recorded_states
@@ -37,6 +38,10 @@ class Invocation:
     """Each server of the inventory that the limit excludes -> its pool, or an empty text."""
     update_first: Mapping[str, Sequence[str]] = field(default_factory=dict)
     """As in the result of the preflight checks."""
+    web_cures: dict[str, WebCure] = field(default_factory=dict)
+    """For each server whose client access has failed a task."""
+    earlier_web_cures: dict[str, WebCure | None] = field(default_factory=dict)
+    """For each server that the preflight checks have read again after an earlier update."""
     digest_sources: Mapping[str, DigestSource] = field(default_factory=dict)
     lacks_approval: bool = False
     names_servers: bool = True
@@ -73,6 +78,7 @@ def situation_of(
     names_excluded = invocation.left_out and invocation.playbook in LIMITED_PLAYBOOKS
     has_digest = any(source is not DigestSource.BLANKED for source in invocation.digest_sources.values())
     is_first_update = invocation.playbook == READY and not earlier.has_updates
+    web_cures = _web_cures(record, invocation)
     return Situation(
         playbook=invocation.playbook,
         cause=_cause(record, servers, invocation),
@@ -109,8 +115,8 @@ def situation_of(
         stated=invocation.stated,
         unconfirmed_updates=_unconfirmed_updates(record),
         unconfirmed_backups=_unconfirmed_backups(record),
-        failing_web=_servers_with_remedy(record, OWA_REPAIR_ADVICE),
-        to_reinstall=_servers_with_remedy(record, REINSTALL_ADVICE),
+        failing_web=list(web_cures),
+        to_reinstall=[host for host, cure in web_cures.items() if cure == "reinstall"],
     )
 
 
@@ -129,10 +135,12 @@ def _upgrades(plan: Plan) -> set[str]:
     return {step["object"] for step in plan["steps"] if step["step"] == "upgrade_virtual_server"}
 
 
-def _servers_with_remedy(record: ChangeRecord, remedy: str) -> list[str]:
-    return sorted(
-        {problem["host"] for problem in record["problems"] if problem["host"] and remedy in problem["remedy"]}
-    )
+def _web_cures(record: ChangeRecord, invocation: Invocation) -> dict[str, WebCure]:
+    """Return the servers whose client access is a problem of this run, each with what is advised first."""
+    refusing = summarise_gates([check for check in record["gates"] if check["id"] == "earlier_health"], None)["closed"]
+    cures = {row["host"]: invocation.earlier_web_cures.get(row["host"]) for row in refusing} | invocation.web_cures
+    with_problem = sorted({problem["host"] for problem in record["problems"]})
+    return {host: cure for host in with_problem if (cure := cures.get(host))}
 
 
 def _unconfirmed_updates(record: ChangeRecord) -> list[str]:
