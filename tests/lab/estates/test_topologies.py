@@ -11,6 +11,7 @@ import pytest
 
 from ansible_collections.mailops.exchange.tests.lab.driven.topologies import ESTATES, QUICK
 from ansible_collections.mailops.exchange.tests.lab.support import rehearse
+from ansible_collections.mailops.exchange.tests.lab.unaided import unaided
 
 
 # In `make ci`, test_new_security_update.py updates a DAG, test_silent_server.py a standalone server, and
@@ -20,11 +21,15 @@ from ansible_collections.mailops.exchange.tests.lab.support import rehearse
 def test_the_topology_is_updated_as_planned(tmp_path: Path, name: str, request: pytest.FixtureRequest) -> None:
     if name in ("2003 cluster", "availability group"):
         request.getfixturevalue("all_forks")
-    estate = {"speed": 0, "settings": QUICK, **ESTATES[name]}
+    estate = {"speed": 0, **ESTATES[name]}
+    estate = unaided(estate) if name.startswith(("5.5", "2000", "2003")) else {"settings": QUICK, **estate}
     if "clusters" in estate:
         # The lab's operator upgrades the virtual server.
         del estate["operator"]
+    if name == "2003 server":
+        estate["directory_connector"] = {"host": "s1", "by_hand": True}
     run = rehearse(tmp_path, estate)
     assert (run.status, run.record["outcome"]) == (0, "done"), run.output[-3000:]
     assert run.referee["violations"] == run.referee["not_back"] == []
     assert set(run.referee["installations"]) == {host for wave in run.record["plan"]["waves"] for host in wave} != set()
+    assert any(step["step"] == "upgrade_connector" for step in run.record["steps"]) == ("directory_connector" in estate)
