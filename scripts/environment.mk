@@ -4,7 +4,7 @@
 #
 # The Makefile's environments, and the foreign programs of the tests.
 
-# The environment is rebuilt if the checkout was moved, its link or its Python is gone, or PYTHON= specifies another one.
+# The environment is rebuilt if the checkout was moved, its link was replaced, its Python is gone, or PYTHON= specifies another one.
 ifneq ($(shell PYTHON="$(PYTHON)" scripts/install.sh check .venv),yes)
 .venv/run.ready .venv/dev.ready: FORCE
 endif

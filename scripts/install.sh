@@ -205,8 +205,12 @@ wheel.extractall(sys.argv[1], [name for name in wheel.namelist() if name.startsw
   fi
 }
 
+# In a clone, ansible-galaxy installs where make puts its link to the clone.
+link=.cache/tree/ansible_collections/mailops/exchange
+is_installed_over_link() { [ -e "$link" ] && [ ! -L "$link" ]; }
+
 if [ "$set_name" = check ]; then
-  fits && [ -L .cache/tree/ansible_collections/mailops/exchange ] && echo yes
+  fits && ! is_installed_over_link && echo yes
   exit 0
 fi
 if [ "$set_name" = python ]; then
@@ -254,8 +258,7 @@ if command -v flock >/dev/null 2>&1; then # two makes at the same time in one ch
   exec 9>.cache/install.lock
   flock 9
 fi
-link=.cache/tree/ansible_collections/mailops/exchange
-if [ -e "$link" ] && [ ! -L "$link" ]; then
+if is_installed_over_link; then
   say "Removing the copy that ansible-galaxy has installed in $link. To install the collection, use make install."
   rm -rf "$link" .cache/tree/ansible_collections/mailops.exchange-*.info
 fi

@@ -432,6 +432,7 @@ stopped_at:
   description: When Exchange was last seen running before Setup, in epoch seconds. Null if it has kept running.
   returned: when an operator was called to a running server with Exchange 2003 or earlier, outside a cluster
   type: float
+  sample: 1795377600.0
   version_added: 1.8.0
 events:
   description:

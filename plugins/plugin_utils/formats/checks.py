@@ -30,7 +30,7 @@ class CheckResult(TypedDict, total=False):
     """The reason of the override."""
     rule: rules.Name | None
     """The rule of the plan that it protects."""
-    to_confirm: list[str]
+    to_confirm: list[str] | None
     """Only for unconfirmed release notes: the names of the updates for the playbook ``confirm``."""
     leaves_out: list[str]
     """Only if there are any: servers that the run leaves out because of it."""

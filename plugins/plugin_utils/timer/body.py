@@ -126,7 +126,7 @@ def _release_notes_confirmation(record: ChangeRecord, service: Service) -> list[
     if "readiness" in record:
         updates = [confirmation["name"] for confirmation in record["readiness"]["confirm"]]
     else:
-        updates = [name for row in _failed_checks(record, "release_notes") for name in row.get("to_confirm", ())]
+        updates = [name for row in _failed_checks(record, "release_notes") for name in row.get("to_confirm") or ()]
     if not updates:
         return []
     heading = "When you have read the release notes, confirm it"

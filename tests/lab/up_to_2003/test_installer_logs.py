@@ -20,7 +20,7 @@ from ansible_collections.mailops.exchange.tests.lab.driven.topologies import QUI
 def lab_of(folder: Path, update: str, fault: str = "", **host: Any) -> AbstractContextManager[Bench]:
     estate = complete({"update": update, "speed": 0, "weather": "calm", "hosts": {"s1": host}})
     faults = [{"host": "s1", "on": "install", "do": fault, "times": 1}] if fault else None
-    return bench(estate, folder, faults=faults, extra=QUICK, imitated=True)
+    return bench(estate, folder, faults=faults, extra=QUICK)
 
 
 def test_a_file_that_the_rollup_finds_in_use_is_read_from_its_own_log(tmp_path: Path) -> None:

@@ -23,7 +23,7 @@ def test_stores_that_cannot_have_a_backup_need_none_before_or_after(tmp_path: Pa
         "fe1": {"role": "front_end", "services": disabled, "backups": {"databases": None}},
         "mbx1": {"recovery_storage_group": True},
     }
-    with bench(complete({**SP2, "hosts": hosts}), tmp_path, imitated=True) as lab:
+    with bench(complete({**SP2, "hosts": hosts}), tmp_path) as lab:
         run = lab.run()
         assert (run.outcome, lab.world.referee.report()["violations"]) == ("done", []), run.record["problems"]
         with lab.world.clock.lock:
@@ -36,7 +36,7 @@ def test_stores_that_cannot_have_a_backup_need_none_before_or_after(tmp_path: Pa
 def test_a_virtual_server_on_a_vendors_disk_is_upgraded(tmp_path: Path) -> None:
     hosts = {"n1": {"cluster": "mail"}, "n2": {"cluster": "mail"}}
     clusters = {"mail": {"virtual_servers": {"EVS1": {"disk_type": "Vendor Disk"}}}}
-    with bench(complete({**SP2, "hosts": hosts, "clusters": clusters}), tmp_path, imitated=True) as lab:
+    with bench(complete({**SP2, "hosts": hosts, "clusters": clusters}), tmp_path) as lab:
         run = lab.run()
         assert (run.outcome, lab.world.referee.report()["violations"]) == ("done", []), run.record["problems"]
 
@@ -50,7 +50,7 @@ def with_package(folder: Path, key: str, path: str) -> dict[str, list[str]]:
 
 @pytest.mark.parametrize(("key", "host"), [("exchange2003-sp2", {}), ("exchange55-sp4", NT4)], ids=["WinRM", "RPC"])
 def test_an_operator_installs_from_a_cd(tmp_path: Path, key: str, host: dict[str, object]) -> None:
-    with bench(complete({**SP2, "update": key, "hosts": {"s1": dict(host)}}), tmp_path, imitated=True) as lab:
+    with bench(complete({**SP2, "update": key, "hosts": {"s1": dict(host)}}), tmp_path) as lab:
         run = lab.run(extra=with_package(tmp_path, key, r"X:\setup\i386\update.exe"))
         assert run.outcome == "done", run.record["problems"]
         assert [row["result"] for row in run.record["gates"] if row["id"] == "package"] == ["warning"]
@@ -65,7 +65,7 @@ def test_an_operator_installs_from_a_cd(tmp_path: Path, key: str, host: dict[str
 )
 def test_ready_warns_of_an_unread_file_server_only_up_to_2003(tmp_path: Path, name: str, key: str, result: str) -> None:
     estate = complete({"speed": 0, "weather": "calm", **ESTATES[name]})
-    with bench(estate, tmp_path, imitated=True) as lab:
+    with bench(estate, tmp_path) as lab:
         path = rf"\\files\updates\{lab.world.packages.package(key)['file']}"
         record = lab.run("ready", extra=with_package(tmp_path, key, path)).record
         seen = {(row["result"], path in row["observed"]) for row in record["gates"] if row["id"] == "package"}

@@ -33,7 +33,7 @@ def test_it_is_installed_and_verified(tmp_path: Path, product, file, store, oper
     key = f"exchange{product.replace('.', '')}-kb899999"
     package = {"file": file, "size": 2**20, "product": product, "hotfix": "KB899999", "store_version": store}
     estate = {**ESTATES[product], "update": key, "packages": {key: package}, "operator": operator, "speed": 0}
-    with bench(complete(estate), tmp_path, imitated=True) as lab:
+    with bench(complete(estate), tmp_path) as lab:
         run = lab.run()
         assert run.outcome == "done", run.record["problems"]
         assert any(notice.startswith(f"Assumed for {key}") for notice in run.plan["notices"])
@@ -46,7 +46,7 @@ def test_a_mistyped_number_gets_advice_after_the_operator_has_installed_the_file
     key = "exchange2003-kb899989"
     package = {"file": "Exchange2003-KB899999-x86-ENU.exe", "size": 2**20, "product": "2003", "hotfix": "KB899999"}
     estate = {**ESTATES["2003"], "update": key, "packages": {key: package}, "speed": 0}
-    with bench(complete(estate), tmp_path, imitated=True) as lab:
+    with bench(complete(estate), tmp_path) as lab:
         run = lab.run()
     assert run.outcome == "stopped"
     assert f"{key}.result.hotfix" in run.record["problems"][0]["remedy"]

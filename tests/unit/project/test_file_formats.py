@@ -99,6 +99,6 @@ def test_the_list_of_steps_in_the_schema_is_generated() -> None:
 @pytest.mark.parametrize("word", sorted(step_definitions()))
 def test_a_step_has_the_fields_of_the_list(word: str) -> None:
     fields, required = step_definitions()[word], {"title", "says", "does", "seconds", "kind", "state"}
-    assert required <= set(fields) <= {*required, "tasks", "in_place", "task", "repeats"}
+    assert required <= set(fields) <= {*required, "tasks", "in_place", "by_hand", "task", "repeats"}
     assert fields["kind"] in dict(LEGEND).keys() - {"outage"}
     assert fields.get("task", word) in step_definitions()

@@ -194,6 +194,7 @@ def test_only_sweeps_use_it() -> None:
         "test_dress_rehearsal",
         "test_procedures",
         "test_growth",
+        "test_earlier_approvals",
         # The imitation itself
         "lab_runs",
         "test_imitation",

@@ -174,7 +174,7 @@ def _log_contradiction(update: Update, lines: Sequence[str]) -> dict[str, str]:
     if in_use_lines:
         remedy = (
             f'The log says "{in_use_lines[0]}". If you have checked that the file is the new one, delete '
-            f"{key}\\{IN_USE_FILE} in the server's working folder (mailops), and rerun."
+            f"{key}\\{IN_USE_FILE} in the server's working folder (mailops)."
         )
     else:
         remedy = (
@@ -182,7 +182,7 @@ def _log_contradiction(update: Update, lines: Sequence[str]) -> dict[str, str]:
             "phrases that they do not contain, so that the other servers pass."
         )
         if not kind_of(update).is_service_pack:
-            remedy += " Otherwise install it again manually before you rerun, because a rerun goes by the registry."
+            remedy += " Otherwise first install it again manually, because the next run goes by the registry."
     return _problem(f"only the log contradicts the registry, which shows {_expected_level(update)}", remedy)
 
 

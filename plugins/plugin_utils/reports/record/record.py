@@ -94,6 +94,7 @@ GATE_KEYS = (
     "remedy",
     "statement",
     "overridden",
+    "to_confirm",
     "rule",
 )
 FORMAT = 1

@@ -66,7 +66,7 @@ def task_without_files(host: str, name: str, update: Update) -> str:
     addon = exchange55_data()["addons"][name]
     return (
         f"{host}: upgrade {addon['title']} to {update['title']}, from {addon['folder']} of its CD or its support files."
-        " Or set mailops_exchange_addon_source to the folder that contains ENG, and rerun."
+        " Or set mailops_exchange_addon_source to the folder that contains ENG."
     )
 
 
