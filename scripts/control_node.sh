@@ -11,7 +11,6 @@
 # Environment and collection are built beside the old ones, and replace them only when they work.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
-root=$PWD
 given_folder=${1:-}
 wants_legacy=${2:-}
 list=$HOME/.ansible/mailops.exchange/folders
