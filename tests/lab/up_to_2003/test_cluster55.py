@@ -55,7 +55,7 @@ def view(owner: str = "N1", state: str = "online", **resources: str) -> dict[str
             "Exchange": {"owner": owner, "state": state, "virtual_server": True, "hold": {"resource": "SA"}},
         },
         "resources": {
-            name: {"group": "Exchange", "type": kind, "state": resources.get(name, "online")}
+            name: {"group": "Exchange", "type": kind, "state": resources.get(name, "online"), "depends_on": []}
             for name, kind in KINDS.items()
         },
     }
