@@ -31,6 +31,8 @@ FAILED_FILE = "FAILED.txt"
 """File in which an operator at the server reports a failure. It is the same for all calls."""
 _FAILED_FILES = (FAILED_FILE, f"{FAILED_FILE}.txt", FAILED_FILE.removesuffix(".txt"))
 """Explorer hides the extension of a file, and Notepad appends its own."""
+_STEADY_SECONDS = 300.0
+"""How long a caller's own interval stays as short as it is. An operator who is at hand has finished by then."""
 REMINDER_SECONDS = 900.0
 """Seconds after which the call is repeated, for operators who come to the terminal later."""
 _DO_NOT_CANCEL = "Do not cancel the job: Cancel restores nothing. To give up this step, report a failure (see below)."
@@ -218,6 +220,7 @@ def wait_for_operator(
         return proof
 
     what = f"an operator to {call.task}"
+    steady_until = session.clock.now() + _STEADY_SECONDS
     try:
         proof = session.wait(
             read_status,
@@ -226,6 +229,7 @@ def wait_for_operator(
             reporter=limit.reporter(what),
             tolerate=(*CONNECTION_ERRORS, *tolerate),
             interval=interval,
+            next_pause=lambda: interval if session.clock.now() < steady_until else None,
         )
         if programs:
             _wait_for_programs(session, programs, limit)
