@@ -209,7 +209,7 @@ def _report(lab: Lab, outcome: str | None, judgement: dict[str, Any], out: Path,
     say("")
     say(f"Outcome: {outcome or 'the playbook wrote no record'}")
     if judgement["availability"]:
-        say("Downtime as the lab measured it. The run sees it from outside, so its figures may differ by seconds:")
+        say("Downtime as the lab measured it, of the stores alone. The run sees it from outside, and may count more:")
     for server, numbers in judgement["availability"].items():
         times = "once" if numbers["times"] == 1 else f"{numbers['times']} times"
         say(f"  {server}: offline {times}, {round(numbers['seconds'])} s in total")
