@@ -60,3 +60,10 @@ def test_the_page_shows_what_needs_a_person_first() -> None:
     assert "<h2>Preflight checks</h2>" in page and "Fax &amp; printer." in page
     assert "&lt;b&gt;somebody&lt;/b&gt;" in page and "<b>somebody</b>" not in page
     assert "<h2>Preflight checks</h2>" not in render(Record(BEGIN).to_dict())
+
+
+def test_the_record_names_the_updates_whose_release_notes_are_to_confirm() -> None:
+    record = Record(BEGIN, check_mode=False)
+    record.preflight_checked(judged(estate(), statements=[])["gates"])
+    to_confirm = {row["id"]: row["to_confirm"] for row in record.to_dict()["gates"] if row["to_confirm"]}
+    assert to_confirm == {"release_notes": ["exchange2003-sp2"]}
