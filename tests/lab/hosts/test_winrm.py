@@ -256,10 +256,12 @@ def test_the_end_of_a_running_change_is_asked_for_again(fresh: Callable[..., Lab
         assert len(made) == 1
 
 
-def test_restart(fresh: Callable[..., Lab]) -> None:
-    lab = fresh(speed=600)
+def test_restart(fresh: Callable[..., Lab], monkeypatch: pytest.MonkeyPatch) -> None:
+    lab = fresh()
     said: list[str] = []
     with opened(lab, progress=said.append) as session:
+        # Otherwise no wait is reported.
+        monkeypatch.setattr(type(session.clock), "waits_take_no_time", False)
         result = restart_and_wait(session, "update, planned", 3600)
         assert result["before"] != result["after"]
         assert session.run("echo back", changes=False).stdout == "back\n"

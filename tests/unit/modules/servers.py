@@ -38,7 +38,7 @@ def pool_session(name: str = "fe1") -> LabSession:
 def run_task(
     session: LabSession, action: type[Any], options: dict[str, Any], check_mode: bool = False
 ) -> dict[str, Any]:
-    """Run an action for the host of a session, which collects the lines. Like a real task, it logs on anew."""
+    """Run an action for the host of a session, which collects the lines. Like a real task, it logs on again."""
     task_session = LabSession(session.world, session.host)
     task_session.lines = session.lines
     return on(task_session, action, options, check=check_mode)

@@ -39,7 +39,11 @@ def test_the_cause_of_a_failed_setup_is_reported(lab: Lab, encoding: str) -> Non
     with lab.world.clock.lock:
         lab.world.hosts["ex1"].files.make_dirs(LOG_PATH.rpartition("\\")[0])
         lab.world.hosts["ex1"].files.write(LOG_PATH, "".join(log(HEAD, INSTALLING, DISABLED)).encode(encoding))
+    earlier_calls = len(lab.world.journal.entries)
     found = ask(lab, "ex1")
+    calls = lab.world.journal.entries[earlier_calls:]
+    assert any(LOG_PATH in entry["call"] for entry in calls)
+    assert not any(entry["changes"] for entry in calls)
     assert (found["setup"]["result"], found["setup"]["version"]) == ("broken_off", "15.2.1748.10")
     assert [each["id"] for each in found["troubles"]] == ["services_disabled"]
     assert found["msg"].startswith("Setup for Exchange Server 2019 15.2.1748.10 (upgrade, started 12/13/2026 22:00:0")
