@@ -21,6 +21,7 @@ from ..ansible_internals import is_still_encrypted, origin_of
 from ..settings.check import APPROVAL_VARIABLE, LITERAL_TEXT_REMEDY, GivenVariable, is_collection_variable, setting_of
 from ..settings.original_text import restore_original_text
 from ..settings.spec import PREFIX, Setting
+from ..wording.repeated_parts import with_line
 from .credential_hints import CREDENTIALS
 
 _NO_TEMPLATE = "contains {{, {% or {#, but is not a valid template"
@@ -168,4 +169,4 @@ def place_of(value: Any) -> str:
     if origin := origin_of(value):
         path = origin.path or origin.description or ""
         line = origin.line_num
-    return f"{path}, line {line}" if path and line else str(path)
+    return with_line(path, line) if path and line else str(path)

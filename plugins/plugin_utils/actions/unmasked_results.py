@@ -26,6 +26,7 @@ from ansible.parsing.vault import is_encrypted_file
 from ..ansible_internals import with_delegated_host
 from ..reports.scrub import names_secret
 from ..settings.spec import PREFIX
+from ..wording.repeated_parts import file_of
 from .ansible_config import temporary_folder
 from .results import hide
 
@@ -100,7 +101,7 @@ def masking_notice(variables: Iterable[Any]) -> str:
         if 0 < len(str(variable.value)) <= _IN_DIGESTS and not names_secret(variable.name)
     )
     encrypted_names = dict.fromkeys(
-        variable.name for variable in short_variables if _is_encrypted(variable.place.rpartition(", line ")[0])
+        variable.name for variable in short_variables if _is_encrypted(file_of(variable.place))
     )
     return (
         "Ansible hides every value of an encrypted file wherever it occurs, so the plan's digest cannot be read here:"

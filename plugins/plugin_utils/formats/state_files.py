@@ -119,7 +119,7 @@ class SavedHealth(TypedDict, total=False):
     ran: dict[str, StartType]
     """The services of Exchange that ran -> their start types. Releases up to 1.6.0 have not saved them."""
     rescued: bool
-    """True if the update has failed, and ``ran`` has only what has not come back. The next attempt reads anew."""
+    """True if the update has failed, and ``ran`` has only what has not come back. The next attempt reads again."""
     not_at_startup: list[str]
     """The stores of Exchange 2000 or 2003 that were mounted, although they are set not to mount at start-up."""
     may_move_back: bool

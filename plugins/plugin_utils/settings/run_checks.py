@@ -12,6 +12,7 @@ from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Se
 from typing import Any, Final
 
 from ..formats.update import Update
+from ..wording.repeated_parts import with_remedy
 from .check import GivenVariable, is_given
 from .original_text import text_with_colons
 from .scopes import Gap, by_setting, value_of
@@ -108,16 +109,10 @@ def check_catalogues_agree(
 
 def describe_problems(problems: Sequence[Mapping[str, str]]) -> str:
     """Return the message with all problems, one on each line if there are several."""
-    lines = [_describe_problem(problem["what"], problem["remedy"]) for problem in problems]
+    lines = [with_remedy(problem["what"], problem["remedy"]) for problem in problems]
     if len(lines) == 1:
         return lines[0]
     return "\n- ".join([f"{len(lines)} settings are invalid:", *lines])
-
-
-def _describe_problem(what: str, remedy: str) -> str:
-    if remedy.startswith("It must be"):
-        return f"{what}; it{remedy.removeprefix('It')}"
-    return f"{what}. {remedy}"
 
 
 def missing_prefix_notices(extra_vars: Iterable[str], variables: Iterable[GivenVariable]) -> Iterator[str]:

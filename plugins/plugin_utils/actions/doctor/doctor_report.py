@@ -8,7 +8,6 @@ A finding has the id of its step, a title, a result, the text of what was observ
 
 from __future__ import annotations
 
-import re
 from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
@@ -16,7 +15,7 @@ from dataclasses import replace
 from ...hosts.diagnosis import Finding
 from ...wording.counts import format_count
 from ...wording.lists import summarise_names
-from ...wording.repeated_parts import with_first_problem
+from ...wording.repeated_parts import LIBRARY, with_first_problem, without_endpoint
 from ...wording.wrapping import wrap_keeping_names
 
 WIDTH = 110
@@ -24,14 +23,12 @@ _RESULT_WIDTH = 8
 _TITLE_WIDTH = 22
 _ATTENTION = ("warning", "failed")
 """Results that are listed without -v, in this order: the worst come last, where a terminal shows them."""
-_ENDPOINT = re.compile(r"^WinRM on \S+ \(https?://\S+\)")
-"""The only part in which the servers' refusals of one account differ."""
 
 
 def table(host: str, findings: Sequence[Finding], width: int = WIDTH) -> list[str]:
     """Return all findings as lines. The libraries without a problem share one row."""
     libraries = [finding for finding in findings if finding.id.startswith("library_") and finding.result == "ok"]
-    versions = ", ".join(f"{library.title.removeprefix('Library ')} {library.seen}" for library in libraries)
+    versions = ", ".join(f"{library.title.removeprefix(LIBRARY)} {library.seen}" for library in libraries)
     rows = [Finding("libraries", "Libraries", "ok", versions)] if libraries else []
     rows += [finding for finding in findings if finding not in libraries]
     lines = [f"{host}:"]
@@ -77,7 +74,7 @@ def problems(servers: Mapping[str, Sequence[Finding]], width: int = WIDTH) -> li
         for finding in findings:
             if finding.result in _ATTENTION:
                 representative = representatives.setdefault(
-                    replace(finding, seen=_ENDPOINT.sub("", finding.seen)), finding
+                    replace(finding, seen=without_endpoint(finding.seen)), finding
                 )
                 hosts_of.setdefault(representative, []).append(host)
     lines = []

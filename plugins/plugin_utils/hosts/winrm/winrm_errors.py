@@ -10,6 +10,7 @@ import re
 from typing import TYPE_CHECKING, Any
 from urllib.parse import urljoin, urlsplit
 
+from ...wording.repeated_parts import with_endpoint
 from .. import certificates, tls_probe
 from ..accounts import is_local
 from ..addresses import format_address
@@ -215,7 +216,7 @@ def _fault_error(error: Any, where: str, endpoint: Endpoint, host: str, may_have
             fault=code,
         )
     reason = _fault_reason(error)
-    text = f"WinRM on {where} refused the request: error {code or error.code}, {reason}"
+    text = with_endpoint(host, endpoint.url, f"refused the request: error {code or error.code}, {reason}")
     if code == COMMAND_GONE or (code is None and may_have_run):
         # A fault without a number may be any error within the service, at any moment.
         return ConnectionLost(text, remedy=_MAY_BE_DONE, fault=code)

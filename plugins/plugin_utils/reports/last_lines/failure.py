@@ -16,7 +16,7 @@ from typing import Any
 
 from ...ansible_internals import delegated_host, is_internal_key
 from ...files import atomic_files
-from ...wording.repeated_parts import REMEDY_LABEL, without_first_problem
+from ...wording.repeated_parts import REMEDY_LABEL, without_check, without_first_problem
 from ..scrub import scrub_strictly
 
 _PREFIXES = re.compile(r"^(?:Task failed: |Action failed: )+")
@@ -126,7 +126,7 @@ def problem_lines(problems: Sequence[Mapping[str, str]], named_host: str = "") -
 def _describe_problem(problem: Mapping[str, str], named_host: str) -> str:
     if problem.get("rule") == "seen":
         # A server was not read. The sentence says why, and the ids of the rule and of its check would only obscure it.
-        problem = {**problem, "rule": "", "what": problem["what"].removeprefix("channel: ")}
+        problem = {**problem, "rule": "", "what": without_check("channel", problem["what"])}
     return f"{problem_prefix(problem, named_host)}{problem['what']}"
 
 

@@ -11,6 +11,7 @@ from typing import NamedTuple
 
 from ...rolling.data_format import Plan
 from ...wording.lists import summarise_names
+from ...wording.repeated_parts import AVAILABILITY_GROUP
 from ..data_format import Schedule
 from ..expected_outages import expected_outages, manual_steps
 from .schedule import make_schedule
@@ -87,4 +88,4 @@ def completion_times(schedule: Schedule) -> list[tuple[float, str]]:
     """Return when each DAG, cluster and site is done, in words and in the order of time."""
     completions = [(completion["at"], f"{completion['what']} {completion['name']}") for completion in schedule["done"]]
     # The name of a DAG says what it is.
-    return sorted((at, re.sub("(the )?availability group ", "", name)) for at, name in completions)
+    return sorted((at, re.sub(f"(the )?{AVAILABILITY_GROUP} ", "", name)) for at, name in completions)

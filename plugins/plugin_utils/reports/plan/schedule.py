@@ -19,6 +19,7 @@ from ...formats.states import StepName
 from ...rolling.data_format import Plan, Step, Turn
 from ...rolling.late_copies import copies_at, waits_for_copies
 from ...rolling.steps import MOVES
+from ...wording.repeated_parts import AVAILABILITY_GROUP
 from ..data_format import Completion, OperatorTime, Period, Schedule, ScheduledOutage
 from ..databases import dags_of, database_outages
 from ..service_gaps import Gap, Span, server_and_pool_gaps
@@ -183,7 +184,7 @@ def _kind_of_group(plan: Plan, name: str, dags: Collection[str]) -> str:
     if name not in dags:
         return "cluster"
     has_excluded_members = name in plan["finish"] and plan["finish"][name].get("outside")
-    return "part of the availability group" if has_excluded_members else "availability group"
+    return f"part of the {AVAILABILITY_GROUP}" if has_excluded_members else AVAILABILITY_GROUP
 
 
 def _manual_step_times(plan: Plan, steps: list[Step], times: Mapping[int, Period]) -> list[OperatorTime]:
