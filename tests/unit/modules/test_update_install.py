@@ -14,6 +14,11 @@ import pytest
 from ansible_collections.mailops.exchange.plugins.action import exchange_info
 from ansible_collections.mailops.exchange.plugins.action.update_install import ActionModule
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files import backups_due
+from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.exchange55 import optimizer_by_hand
+from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.exchange55.server import (
+    read_optimizer_state,
+)
+from ansible_collections.mailops.exchange.tests.lab.driven.topologies import NT4
 from ansible_collections.mailops.exchange.tests.unit.action.runner import make, on
 from ansible_collections.mailops.exchange.tests.unit.action.small_estates import (
     lab_of,
@@ -92,6 +97,20 @@ def test_an_ad_hoc_command_leaves_a_backup_due_too() -> None:
 
     assert action.run(task_vars={"inventory_hostname": "mbx1"})["after"] == SP2
     assert backups_due.read_state_file(server)["installed_at"]
+
+
+@pytest.mark.ci
+@pytest.mark.parametrize("is_ad_hoc", [True, False])
+def test_an_ad_hoc_command_leaves_the_optimizer_to_an_operator(is_ad_hoc: bool) -> None:
+    with lab_of(update="exchange55-sp4", hosts={"mbx1": {**NT4, "setup": {"minutes": 1}}}) as lab:
+        action = make(ActionModule, {"update": "exchange55-sp4"}, opened(lab))
+        if is_ad_hoc:
+            action._task.get_path = lambda: ""
+
+        assert action.run(task_vars={"inventory_hostname": "mbx1"})["after"]["service_pack"] == 4
+        with opened(lab) as server:
+            assert optimizer_by_hand.is_due(server) is is_ad_hoc
+            assert (read_optimizer_state(server) is None) is is_ad_hoc
 
 
 def test_the_command_of_the_task_wins(server: LabSession) -> None:
