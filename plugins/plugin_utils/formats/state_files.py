@@ -95,6 +95,13 @@ class OtherServiceEntry(ServiceEntry, total=False):
     since: float
 
 
+class ManualServices(TypedDict):
+    """Running services that do not start by themselves after a restart of Windows."""
+
+    names: Annotated[list[str], Check.ESSENTIAL]
+    boot_time: Annotated[str, Check.ESSENTIAL]
+
+
 class SavedHealth(TypedDict, total=False):
     """The health of a server before an update, as ``server_check`` compares it."""
 
@@ -120,6 +127,8 @@ class SavedHealth(TypedDict, total=False):
     """The services of Exchange that ran -> their start types. Releases up to 1.6.0 have not saved them."""
     rescued: bool
     """True if the update has failed, and ``ran`` has only what has not come back. The next attempt reads again."""
+    manual: ManualServices
+    """With ``rescued``: those that have left ``ran``. They return to it when the server has another boot time."""
     not_at_startup: list[str]
     """The stores of Exchange 2000 or 2003 that were mounted, although they are set not to mount at start-up."""
     may_move_back: bool

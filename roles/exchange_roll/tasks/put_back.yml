@@ -35,7 +35,7 @@
       when: not exchange_roll_current.virtual_servers[exchange_roll_turn.cluster | default('', true)] | default('', true)
 
   always:
-    # A restart would stop the manual ones again.
+    # A restart would stop the manual ones again. After a timeout, an operator may still run Setup.
     - name: Save which Exchange services have not come back, and forget the others
       mailops.exchange.service_start:
         after_rescue: true
@@ -44,3 +44,4 @@
       when:
         - not (exchange_roll_server.modern or exchange_roll_check_mode)
         - not (exchange_roll_state.restart_due or (exchange_roll_reread | mailops.exchange.summary).restart_pending)
+        - exchange_roll_installed.details.waited is undefined

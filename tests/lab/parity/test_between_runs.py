@@ -10,11 +10,13 @@ from pathlib import Path
 
 import pytest
 
-from ansible_collections.mailops.exchange.tests.lab.driven.administrator import wait
+from ansible_collections.mailops.exchange.tests.lab.driven.administrator import disable, wait
 from ansible_collections.mailops.exchange.tests.lab.parity.stage import HOSTS, Stage, last_lines
 from ansible_collections.mailops.exchange.tests.lab.parity.table import Topology
+from ansible_collections.mailops.exchange.tests.unit.lab.world_builder import install
 
 AUTOMATIC = {"state": "running", "start_type": "auto"}
+MANUAL = {**AUTOMATIC, "start_type": "manual"}
 SINGLE, CLUSTER = Topology("2003", "single"), Topology("2003", "cluster")
 TEN_WEEKS = 70 * 86400
 
@@ -42,7 +44,7 @@ def test_the_advice_to_turn_a_service_off_leads_to_the_end(
 
 
 def test_a_manual_connector_runs_again_after_a_failed_setup_and_a_restart(tmp_path: Path) -> None:
-    services = {"LME-NOTES": {**AUTOMATIC, "start_type": "manual"}, "POP3Svc": AUTOMATIC}
+    services = {"LME-NOTES": MANUAL, "POP3Svc": AUTOMATIC}
     with Stage(SINGLE, tmp_path) as stage:
         stage.build({"services": services, "setup": {"exit_code": 3010}}, names=("ex1",), imitated=False)
         host = stage.hosts["ex1"]
@@ -53,20 +55,57 @@ def test_a_manual_connector_runs_again_after_a_failed_setup_and_a_restart(tmp_pa
         assert [host.service_running(name) for name in services] == [True, False]
 
 
+def restart(stage: Stage) -> None:
+    with stage.world.clock.lock:
+        stage.hosts["ex1"].shutdown(cause="boot")
+    stage.lab.settle()
+    wait(stage.lab, 900)
+
+
+@pytest.mark.parametrize("stopped_by", ["restart", "administrator"])
+def test_after_a_failed_setup_a_manual_service_stays_stopped_only_by_choice(tmp_path: Path, stopped_by: str) -> None:
+    with Stage(SINGLE, tmp_path) as stage:
+        stage.build({"services": {"LME-NOTES": MANUAL, "POP3Svc": MANUAL}}, names=("ex1",))
+        host = stage.hosts["ex1"]
+        stage.fault(host, "install", "exit", times=1, code=1603)
+        assert stage.run().outcome == "stopped"
+        disable(stage.lab, "ex1", "POP3Svc")
+        if stopped_by == "restart":
+            restart(stage)
+        else:
+            with stage.world.clock.lock:
+                host.service_manager.set_at_once("LME-NOTES", "stopped", "boot")
+        assert stage.run().outcome == "done"
+        assert host.service_running("LME-NOTES") is (stopped_by == "restart")
+        assert host.services["POP3Svc"].start_type == "disabled"
+
+
+def test_what_ran_counts_for_a_setup_after_the_timeout(tmp_path: Path) -> None:
+    settings = {"mailops_exchange_setup_method": "operator", "mailops_exchange_install_timeout": 120}
+    with Stage(SINGLE, tmp_path) as stage:
+        stage.build({"services": {"LME-NOTES": MANUAL}}, names=("ex1",), imitated=False, operator={"reacts_after": 1e7})
+        host = stage.hosts["ex1"]
+        assert stage.run(extra=settings).outcome == "stopped"
+        with stage.world.clock.lock:
+            install(stage.world, "ex1", "exchange2003-sp2")
+            host.service_manager.set_at_once("LME-NOTES", "stopped", "boot")
+        disable(stage.lab, "ex1", "SMTPSVC")
+        assert stage.run(extra=settings).outcome == "done"
+        assert host.service_running("LME-NOTES") and host.service_running("SMTPSVC")
+
+
 @pytest.mark.parametrize("method", ["command", "operator"])
 def test_a_rescue_before_the_restart_forgets_no_manual_connector(tmp_path: Path, method: str) -> None:
     failing = tmp_path / "restart.yml"
     failing.write_text("- ansible.builtin.fail: {msg: Not now.}", encoding="utf-8")
-    services = {"LME-NOTES": {**AUTOMATIC, "start_type": "manual"}}
+    services = {"LME-NOTES": MANUAL}
     settings = {"mailops_exchange_setup_method": method}
     with Stage(SINGLE, tmp_path) as stage:
         stage.build({"services": services, "setup": {"exit_code": 3010}}, names=("ex1",), imitated=False)
         host = stage.hosts["ex1"]
         stage.run(extra={**settings, "mailops_exchange_step_tasks": {"restart_host": str(failing)}})
         assert host.pending_restart and host.service_running("LME-NOTES")
-        with stage.world.clock.lock:
-            host.shutdown(cause="boot")
-        stage.lab.settle()
+        restart(stage)
         assert (stage.run(extra=settings).outcome, stage.lacking("LME-NOTES")) == ("done", [])
 
 

@@ -24,6 +24,7 @@ from ...formats.state_files import (
 )
 from ...formats.states import OUT_OF_POOL
 from ...formats.stored import is_time
+from ...hosts.jobs import has_boot_time_changed
 from ...hosts.session import Session
 from ...updates.catalogue_age import is_same_patch_month
 from ...wording.names import is_among
@@ -200,7 +201,19 @@ def _read_without_maintenance(session: Session) -> IncompleteRecovery:
     health = recovery.before_installer
     if health and not health.get("last") and session.local_time() - (health.get("at") or 0) > EXPIRY_SECONDS:
         health = None
-    return replace(recovery, before=health)
+    return replace(recovery, before=_with_manual_services(session, health) if health else None)
+
+
+def _with_manual_services(session: Session, health: SavedHealth) -> SavedHealth:
+    """Return the health with the services that a restart has stopped since the rescue, which was nobody's choice."""
+    manual = health.get("manual")
+    if not manual or not has_boot_time_changed(manual["boot_time"], session.boot_time()):
+        return health
+    ran = dict(health.get("ran", {}))
+    for name, service in session.services(manual["names"]).items():
+        if service.start_type == "manual":
+            ran[name] = "manual"
+    return {**health, "ran": ran}
 
 
 def is_kept_out(facts: HostFacts) -> bool:

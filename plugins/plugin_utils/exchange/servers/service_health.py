@@ -119,7 +119,10 @@ def forget_what_runs(session: Session, *, front_end: bool) -> None:
     saved = incomplete_recovery.IncompleteRecovery.read(read_entry(session, UNRECOVERED)).before or {}
     if "ran" in saved and incomplete_recovery.NO_INSTALLER_YET not in saved and not _installer_is_running(session):
         server = read_services(session, front_end=front_end)
-        incomplete_recovery.save_health_baseline(session, after_rescue(saved, server))
+        rescued = after_rescue(saved, server)
+        if manual := [name for name, start in saved["ran"].items() if start == "manual" and server.runs(name)]:
+            rescued["manual"] = {"names": manual, "boot_time": session.boot_time()}
+        incomplete_recovery.save_health_baseline(session, rescued)
 
 
 def start_each(session: Session, names: Iterable[str]) -> list[str]:
