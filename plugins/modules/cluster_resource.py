@@ -36,7 +36,8 @@ options:
     description:
       - Resource types that stay online with O(state=offline). Type names are in English on every server.
       - If the list has the three default types, what the System Attendant depends on stays online, too, such as a disk
-        of a vendor's type. A Generic Service or Generic Application does only if such a resource needs it.
+        of a vendor's type. A Generic Service, a Generic Application, or what itself needs a Physical Disk, does only
+        if such a resource needs it.
       - With an empty list, the whole group goes offline.
     type: list
     elements: str

@@ -31,8 +31,17 @@ def needed_by_attendant(group: GroupFacts, resources: Mapping[str, ResourceFacts
     # ``hold`` names the group's System Attendant resource.
     hold = group["hold"]
     providers = _providers_of([hold["resource"]] if hold else [], resources)
-    needed = {name for name in providers if resources[name]["type"].lower() not in _PROGRAM_TYPES}
+    needed = {name for name in providers if not _is_program(name, resources)}
     return needed | _providers_of(needed, resources)
+
+
+def _is_program(name: str, resources: Mapping[str, ResourceFacts]) -> bool:
+    """Return whether a resource runs a program. One of a vendor's type counts as that if it needs a Physical Disk."""
+    kind = resources[name]["type"]
+    if kind in STAY_ONLINE_TYPES:
+        return False
+    needs_disk = any(resources[other]["type"] == "Physical Disk" for other in _providers_of([name], resources))
+    return needs_disk or kind.lower() in _PROGRAM_TYPES
 
 
 def _providers_of(names: Iterable[str], resources: Mapping[str, ResourceFacts]) -> set[str]:

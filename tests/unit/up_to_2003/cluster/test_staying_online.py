@@ -25,6 +25,14 @@ CASES = {
         {"scanner": ("Generic Service", ["disk"]), "attendant": ("Generic Service", ["name", "scanner"])},
         set(),
     ),
+    "the same with a type of its own": (
+        {
+            "disk": ("Physical Disk", []),
+            "scanner": ("Scanner", ["disk"]),
+            "attendant": ("Microsoft Exchange System Attendant", ["name", "scanner"]),
+        },
+        set(),
+    ),
     "a service that the disk needs": (
         {"mirror": ("Generic Service", []), "disk": ("Physical Disk", ["mirror"])},
         {"mirror"},
