@@ -9,13 +9,14 @@ from collections.abc import Iterator
 
 from ..formats.checks import CheckResult
 from ..formats.health import FailedHealth
+from ..formats.host import HostFacts
 from ..formats.states import OUT_OF_POOL, STARTED_PHASES, PoolState
 from ..formats.update import Update
 from ..updates import security
 from ..updates.kinds import kind_of
 from ..updates.missing_releases import release_name
 from ..updates.saved_progress import is_held_out
-from ..updates.server_state import server_state
+from ..updates.server_state import ServerState, server_state
 from ..updates.service_rules import INSTALLERS
 from ..wording.lists import join_names
 from ..wording.names import is_among
@@ -100,7 +101,18 @@ def _is_left_out(view: View, host: str) -> bool:
     """Return whether a run has left a server up to Exchange 2003 out of service."""
     if view.is_modern(host):
         return False
-    return server_state(host, view.hosts[host]).is_left_by_run or _is_drained_by_run(view, host)
+    facts = view.hosts[host]
+    state = server_state(host, facts)
+    if state.is_left_by_run or _is_drained_by_run(view, host):
+        return True
+    # Outside a cluster, no state file has the services that a failed Setup has stopped.
+    is_down = state in (ServerState.STOPPED, ServerState.DISABLED) and not facts["exchange"]["clustered"]
+    return is_down and _has_run_installer(facts)
+
+
+def _has_run_installer(facts: HostFacts) -> bool:
+    has_job = any(job.get("phase") in STARTED_PHASES for job in facts["installations"].values())
+    return has_job or bool(facts["exchange"].get("failed_setup"))
 
 
 def _is_drained_by_run(view: View, host: str) -> bool:
@@ -176,8 +188,7 @@ def _has_begun(view: View, host: str) -> bool:
     facts = view.hosts[host]
     if view.progress(host).installer_started or facts["exchange"].get("unfinished_setup"):
         return True
-    has_run_installer = any(job.get("phase") in STARTED_PHASES for job in facts["installations"].values())
-    return (has_run_installer or bool(facts["exchange"].get("failed_setup"))) and _is_left_out(view, host)
+    return _has_run_installer(facts) and _is_left_out(view, host)
 
 
 def _was_installed(update: Update, health: FailedHealth) -> bool:

@@ -185,3 +185,22 @@ def test_a_stopped_node_rejoins_or_is_finished_alone(job: Any, expected: Any) ->
     servers["hosts"]["n2"] |= job
     servers["hosts"]["n2"]["exchange"]["services"] = {"ClusSvc": {"state": "stopped", "start_type": "auto"}}
     assert hold_with_2003(servers)[1] == expected
+
+
+@pytest.mark.parametrize(
+    ("job", "state", "start_type", "is_finished"),
+    [
+        (FAILED_SETUP, "stopped", "auto", True),
+        (FAILED_SETUP, "stopped", "disabled", True),
+        (FAILED_SETUP, "running", "auto", False),
+        ({}, "stopped", "auto", False),
+    ],
+    ids=["stopped-by-setup", "disabled-by-setup", "serves-again", "stopped-by-somebody-else"],
+)
+def test_a_back_end_without_mail_since_its_setup_is_finished(job, state, start_type, is_finished) -> None:
+    servers = estate()
+    servers["hosts"]["mbx1"] |= {**job, "front_end": False}
+    servers["hosts"]["mbx1"]["exchange"]["services"] = {"MSExchangeIS": {"state": state, "start_type": start_type}}
+    waiting, changes = hold_with_2003(servers)
+    assert ("mbx1" not in waiting) is is_finished
+    assert changes == ({"result": "warning", "holds": ["n1", "n2"]} if is_finished else {})
