@@ -118,4 +118,8 @@ def test_a_capture_says_what_the_servers_said_and_not_who_they_are(tmp_path: Pat
         replayed.play("plan")
         assert len(planned) > 24
         assert sorted(steps(replayed)) == sorted(planned)
-        assert gates(replayed.play("preflight", record="gates")) == gates(judged)
+        checked = replayed.play("preflight", record="gates")
+        # A capture has no confirmations, and only one proves a backup of Exchange 5.5.
+        assert gates(checked) == gates(judged) | {("failed", "backup_databases")}
+        backups = [row for row in checked.record["gates"] if row["id"] == "backup_databases"]
+        assert ["5.5" in row["observed"] for row in backups if row["result"] == "failed"] == [True]
