@@ -220,4 +220,6 @@ def _checked_services(session: Session, name: str, entries: Mapping[str, object]
             f"{path_of(session, name)} on {session.host} does not contain the service states saved before an update",
             remedy="Check the file on the host; restore the services manually, then delete it",
         )
+    for entry in entries.values():
+        entry.setdefault("start_type", None)
     return entries

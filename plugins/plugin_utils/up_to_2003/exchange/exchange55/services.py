@@ -162,7 +162,7 @@ def start_again(
 
     def start(name: str) -> None:
         start_type = services[name].start_type
-        if is_turned_off(saved[name].get("start_type") or "manual", start_type) and not _is_needed(name):
+        if is_turned_off(saved[name]["start_type"] or "manual", start_type) and not _is_needed(name):
             # If Setup has done that, the list of what ran restores it.
             session.caller.warnings.append(f"{session.host}: {name} is not started, because it is {start_type} now.")
             return
@@ -200,7 +200,7 @@ def _is_needed(name: str) -> bool:
 def _may_stay_stopped(name: str, saved: SavedService) -> bool:
     """Return whether the health check reports a service instead. Key Management Server may await its password."""
     is_optional = is_among(name, exchange_services()) and not is_among(name, MAIL_SERVICES_IN_5_5)
-    return is_optional and saved.get("start_type") == "manual"
+    return is_optional and saved["start_type"] == "manual"
 
 
 def current_states(session: Session, names: Iterable[str]) -> dict[str, ServiceState]:
