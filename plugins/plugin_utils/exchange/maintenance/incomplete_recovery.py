@@ -29,6 +29,7 @@ from ...hosts.session import Session
 from ...updates.catalogue_age import is_same_patch_month
 from ...wording.names import is_among
 from ..catalogue.modern_exchange import MAIL
+from ..servers.exchange_info import exchange_services
 from ..state_files.server_record import MAINTENANCE, SERVICES, UNRECOVERED, read_entry, read_record, write_entries
 from .deferred_errors import DeferredErrors
 from .service_snapshot import ServiceSnapshot
@@ -210,7 +211,8 @@ def _with_manual_services(session: Session, health: SavedHealth) -> SavedHealth:
     if not manual or not has_boot_time_changed(manual["boot_time"], session.boot_time()):
         return health
     ran = dict(health.get("ran", {}))
-    for name, service in session.services(manual["names"]).items():
+    names = [name for name in exchange_services() if name in manual["names"]]
+    for name, service in session.services(names).items():
         if service.start_type == "manual":
             ran[name] = "manual"
     return {**health, "ran": ran}
