@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 
 from ...formats.cluster import STAY_ONLINE_TYPES, ClusterFacts, GroupFacts, ResourceFacts
+from ...wording.names import is_among
 
 _PROGRAM_TYPES = ("generic service", "generic application")
 """Types of resources that run a program, such as a virus scanner."""
@@ -38,10 +39,10 @@ def needed_by_attendant(group: GroupFacts, resources: Mapping[str, ResourceFacts
 def _is_program(name: str, resources: Mapping[str, ResourceFacts]) -> bool:
     """Return whether a resource runs a program. One of a vendor's type counts as that if it needs a Physical Disk."""
     kind = resources[name]["type"]
-    if kind in STAY_ONLINE_TYPES:
+    if is_among(kind, STAY_ONLINE_TYPES):
         return False
-    needs_disk = any(resources[other]["type"] == "Physical Disk" for other in _providers_of([name], resources))
-    return needs_disk or kind.lower() in _PROGRAM_TYPES
+    needed_types = [resources[other]["type"] for other in _providers_of([name], resources)]
+    return is_among("Physical Disk", needed_types) or is_among(kind, _PROGRAM_TYPES)
 
 
 def _providers_of(names: Iterable[str], resources: Mapping[str, ResourceFacts]) -> set[str]:

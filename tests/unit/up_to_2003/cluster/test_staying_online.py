@@ -54,6 +54,12 @@ def test_what_the_system_attendant_needs_stays_online(changes, further):
     assert staying_online(cluster_with(changes), "EVS1") == {"address", "name", "disk", *further}
 
 
+def test_the_case_of_a_type_does_not_matter():
+    changes, _ = CASES["the same with a type of its own"]
+    cluster = cluster_with(changes | {"disk": ("PHYSICAL DISK", [])})
+    assert staying_online(cluster, "EVS1") == {"address", "name", "disk"}
+
+
 @pytest.mark.parametrize(
     ("types", "kept"),
     [([], set()), (["ip address"], {"address"}), ([*STAY_ONLINE_TYPES, "File Share"], {"address", "name", "disk"})],
