@@ -108,7 +108,9 @@ def wait_for(
         if now >= deadline and checks > 1 and time.monotonic() - real_start >= clock.min_real_seconds:
             detail = f" (last response: {last_error})" if last_error is not None else ""
             raise WaitTimeout(
-                f"timed out after {format_wait(timeout)} waiting for {what}{detail}", waited=round(now - start)
+                f"timed out after {format_wait(timeout)} waiting for {what}{detail}",
+                waited=round(now - start),
+                timed_out=True,
             )
         reporter.report_if_due(has_responded=last_error is None)
         early_pause = max(_FIRST_PAUSE_SECONDS, (now - start) * _EARLY_PAUSE_FRACTION) if expect_soon else interval

@@ -44,4 +44,4 @@
       when:
         - not (exchange_roll_server.modern or exchange_roll_check_mode)
         - not (exchange_roll_state.restart_due or (exchange_roll_reread | mailops.exchange.summary).restart_pending)
-        - exchange_roll_installed.details.waited is undefined
+        - not exchange_roll_installed.details.timed_out | default(false)
