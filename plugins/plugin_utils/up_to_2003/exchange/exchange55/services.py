@@ -162,6 +162,7 @@ def start_again(
 
     def start(name: str) -> None:
         start_type = services[name].start_type
+        # Without a saved start type, only Disabled shows that the site has turned the service off.
         if is_turned_off(saved[name]["start_type"] or "manual", start_type) and not _is_needed(name):
             # If Setup has done that, the list of what ran restores it.
             session.caller.warnings.append(f"{session.host}: {name} is not started, because it is {start_type} now.")
