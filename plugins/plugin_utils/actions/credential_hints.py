@@ -22,6 +22,7 @@ from ansible.plugins.inventory import expand_hostname_range
 from ..files import limits
 from ..hosts.errors import Refused
 from ..hosts.winrm.ansible_winrm_options import USERS, short_name
+from ..wording.repeated_parts import with_line
 
 CONNECTION_PREFIX = "mailops.exchange."
 PASSWORDS = (
@@ -117,7 +118,7 @@ def _describe_loss_in_ini(name: str, value: Any, variables: Mapping[str, Any], h
             if arrived.partition("=")[2] == str(value) != written[1]:
                 lost = next((description for pattern, description in _LOST_IN_INI if pattern.search(written[1])), "")
                 if lost:
-                    where = f"{path.name}, line {number}"
+                    where = with_line(path.name, number)
                     return f"In {where}, {lost} of {name} is lost: put the value in single quotes ({name}='...')."
     return ""
 

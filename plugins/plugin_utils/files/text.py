@@ -15,6 +15,7 @@ import re
 from pathlib import Path
 
 from ..hosts.errors import Refused
+from ..wording.repeated_parts import with_line
 from . import limits
 
 # The longer marks come first, because that of UTF-32 begins with that of UTF-16.
@@ -44,7 +45,7 @@ def code_page_problem(path: str | Path, text: str) -> str:
     match = UNDECODED_BYTE.search(text)
     if not match:
         return ""
-    return f"{path}, line {line_of(match)}: {describe_undecoded_byte(match[0])}"
+    return f"{with_line(path, line_of(match))}: {describe_undecoded_byte(match[0])}"
 
 
 def line_of(match: re.Match[str]) -> int:

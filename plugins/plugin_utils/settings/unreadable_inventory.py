@@ -14,6 +14,7 @@ from pathlib import Path
 from ..files import limits
 from ..files.text import SAVE_AS_UTF8, decode, line_of
 from ..files.yaml_text import YamlMistake, parse
+from ..wording.repeated_parts import with_line
 from .suggestions import nearest
 
 _DEFAULT_INVENTORY = "/etc/ansible/hosts"
@@ -83,9 +84,9 @@ def _why_unreadable(path: Path) -> str:
     if b"\0" in data:
         return f"{path} is written in UTF-16, which Ansible does not read. {SAVE_AS_UTF8}"
     if tab := _TAB_INDENT.search(text):
-        return f"{path}, line {line_of(tab)}, is indented with a tab, which Ansible does not read: use spaces."
+        return f"{with_line(path, line_of(tab))}, is indented with a tab, which Ansible does not read: use spaces."
     if space := _NO_BREAK_SPACE.search(text):
-        return f"{path}, line {line_of(space)}, has a no-break space, which Ansible does not read: use spaces."
+        return f"{with_line(path, line_of(space))}, has a no-break space, which Ansible does not read: use spaces."
     if not text.strip():
         return f"{path} is empty."
     if not path.suffix.islower():
@@ -93,7 +94,7 @@ def _why_unreadable(path: Path) -> str:
     try:
         parse(without_ansible_tags(text))
     except YamlMistake as error:
-        place = f"{path}, line {error.line}" if error.line else str(path)
+        place = with_line(path, error.line)
         return f"{place}: {error.text}."
     return ""
 

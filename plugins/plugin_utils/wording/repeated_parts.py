@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import re
+from pathlib import Path
 
 RECORD_HEADING = "CHANGE RECORD"
 """The beginning of a run's last lines."""
@@ -70,9 +71,9 @@ def without_endpoint(message: str) -> str:
     return re.sub(r"^WinRM on \S+ \(https?://\S+\) ", "", message)
 
 
-def with_line(path: str, line: int) -> str:
+def with_line(path: str | Path, line: int | None) -> str:
     """Return a place in a file."""
-    return f"{path}, line {line}"
+    return f"{path}, line {line}" if line else str(path)
 
 
 def file_of(place: str) -> str:

@@ -19,6 +19,7 @@ from ...updates.levels import WINDOWS
 from ...updates.procedures import PROCEDURES
 from ...updates.security import build_numbers, is_release
 from ...wording.lists import join_with
+from ...wording.repeated_parts import with_line
 
 PLACEHOLDERS = frozenset({"package", "folder", "log"})
 LOG_PLACEHOLDERS = frozenset({"folder", "exchange", "drive"})
@@ -118,7 +119,7 @@ class CatalogueError(Exception):
     remedy = "Correct the file."
 
     def __init__(self, file: str, key: str, expected: str, line: int | None = None) -> None:
-        where = file if line is None else f"{file}, line {line}"
+        where = with_line(file, line)
         super().__init__(f"{where}: {expected}" if key == WHOLE_FILE else f"{where}: {key}: {expected}")
         self.file = file
         self.key = key
