@@ -9,6 +9,7 @@ from collections.abc import Mapping
 from typing import NotRequired, TypedDict
 
 from ..cmdlets.shell import ExchangeShell
+from ..exchange.catalogue.known_services import exchange_services
 from ..exchange.catalogue.modern_exchange import (
     MAIL,
     ON_DEMAND_SERVICES,
@@ -20,7 +21,6 @@ from ..exchange.catalogue.modern_exchange import (
     own_services,
 )
 from ..exchange.maintenance import incomplete_recovery, interfering_services, maintenance_status
-from ..exchange.servers.exchange_info import exchange_services
 from ..exchange.servers.server_health import DATABASES, HealthCheck, compare_health
 from ..exchange.state_files.json_files import read_command
 from ..exchange.state_files.server_record import OTHER_SERVICES, commands_to_prefetch

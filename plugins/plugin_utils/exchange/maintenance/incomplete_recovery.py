@@ -28,8 +28,8 @@ from ...hosts.jobs import has_boot_time_changed
 from ...hosts.session import Session
 from ...updates.catalogue_age import is_same_patch_month
 from ...wording.names import is_among
+from ..catalogue.known_services import exchange_services
 from ..catalogue.modern_exchange import MAIL
-from ..servers.exchange_info import exchange_services
 from ..state_files.server_record import MAINTENANCE, SERVICES, UNRECOVERED, read_entry, read_record, write_entries
 from .deferred_errors import DeferredErrors
 from .service_snapshot import ServiceSnapshot

@@ -9,7 +9,7 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping
 from functools import cache
-from typing import NotRequired, TypedDict
+from typing import TypedDict
 
 from ...formats.host import CLUSTER_SERVICE, Exchange, no_exchange
 from ...hosts import pending_renames
@@ -28,6 +28,7 @@ from ..catalogue.builds import (
     version_of,
     version_shown,
 )
+from ..catalogue.known_services import exchange_services
 from ..catalogue.modern_exchange import (
     INSTALLED_KEYS,
     MODERN_WINDOWS,
@@ -78,24 +79,9 @@ class _HotfixKeys(TypedDict):
     flat: list[str]
 
 
-class KnownService(TypedDict):
-    """An entry of data/services.yml, which explains the keys."""
-
-    of: list[str]
-    evidence: NotRequired[bool]
-    edition: NotRequired[str]
-
-
 @cache
 def _hotfix_keys() -> _HotfixKeys:
     table: _HotfixKeys = load_data("hotfix_keys.yml")
-    return table
-
-
-@cache
-def exchange_services() -> dict[str, KnownService]:
-    """Return the services of Exchange (data/services.yml)."""
-    table: dict[str, KnownService] = load_data("services.yml")
     return table
 
 

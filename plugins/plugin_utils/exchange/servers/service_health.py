@@ -21,10 +21,10 @@ from ...hosts.session import Session
 from ...updates.service_rules import INSTALLERS, ServerServices
 from ...updates.serving import MAIL_SERVICES
 from ...wording.names import is_among
+from ..catalogue.known_services import exchange_services
 from ..maintenance import incomplete_recovery
 from ..maintenance.restore_services import SERVICE_ERRORS
 from ..state_files.server_record import OTHER_SERVICES, UNRECOVERED, read_entry
-from .exchange_info import exchange_services
 
 SERVICES: Final = "services"
 """The aspect of a server's health with the services that mail needs."""

@@ -18,7 +18,8 @@ from ...hosts.errors import HostError, WaitTimeout
 from ...hosts.lost_contact import CONNECTION_ERRORS
 from ...hosts.session import Session
 from ...wording.names import ByName, is_among
-from .exchange_info import exchange_services, read_exchange
+from ..catalogue.known_services import exchange_services
+from .exchange_info import read_exchange
 
 DATABASE_TIMEOUT = 14400
 """Default seconds for a store to upgrade its databases."""

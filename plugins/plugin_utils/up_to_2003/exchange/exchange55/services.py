@@ -16,8 +16,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from fnmatch import fnmatchcase
 
+from ....exchange.catalogue.known_services import exchange_services
 from ....exchange.maintenance.restore_services import SERVICE_ERRORS, restore_after_error, restore_each
-from ....exchange.servers.exchange_info import exchange_services
 from ....exchange.state_files.json_files import path_of, remove_json, write_json
 from ....formats.host import CLUSTER_SERVICE
 from ....formats.results import RestoredServices, ServiceChanges
