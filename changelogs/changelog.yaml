@@ -913,10 +913,6 @@ releases:
   1.7.0:
     changes:
       bugfixes:
-        - maintenance - ``maintenance=left`` also returns a server that now reports the name of another host.
-        - apply - a server that cannot be read after its restart is not restarted a second time.
-        - apply - a DAG member that has not joined its cluster is no longer called back in service.
-        - state files - an impossible time gets a message that names the file.
         - Exchange 5.5, 2000 and 2003 - a service pack whose Setup has failed is unfinished,
           even if the registry shows it. A rerun repeats Setup, and ``verify`` fails
           until then. After a manual repair, delete the file that the message names.
@@ -925,6 +921,8 @@ releases:
         - Exchange 5.5, 2000 and 2003 - antivirus and backup agents start before a
           virtual server comes online on their node. A start that fails before the
           store runs is repeated afterwards. Approved digests stay valid.
+        - apply - a DAG member that has not joined its cluster is no longer called
+          back in service.
         - apply - a dead service that mail needs keeps the same update off other servers,
           in every version.
         - apply - a failed virtual server is no longer told to avoid the only node
@@ -943,6 +941,8 @@ releases:
           while the passive node was updated.
         - apply - a server stays in service if a service of its last partner has stopped
           since the plan was made.
+        - apply - a server that cannot be read after its restart is not restarted
+          a second time.
         - apply - after Ctrl-Z, the question takes no keys from the shell.
         - apply - on Exchange 2000 and 2003, a store that was mounted before the update
           and fails to mount after it stops the run, unless ``mailops_exchange_databases_failure``
@@ -972,6 +972,8 @@ releases:
           server restarts at once. The change record says so.
         - host_restart - waits for a running MSI installation on Windows Server 2003
           and earlier, too.
+        - maintenance - ``maintenance=left`` also returns a server that now reports
+          the name of another host.
         - maintenance, reinstall - say that they are not for Exchange 2003 and earlier,
           and what to run instead.
         - modules - a directory's ``timeout`` alone no longer drops ``mailops_exchange_directory``.
@@ -990,6 +992,7 @@ releases:
           once, without a second attempt.
         - server_maintenance - components that are inactive only in Active Directory,
           as after a restored snapshot, are activated.
+        - state files - an impossible time gets a message that names the file.
         - update_install - the log of a failed hotfix is quoted with the lines before
           its error code.
         - virtual_server - runs the task's ``command`` unless another method is named.
@@ -1069,4 +1072,152 @@ releases:
       - summary.yml
       - switchover-retry.yml
       - test-commands.yml
+    release_date: '2026-12-31'
+  1.8.0:
+    changes:
+      bugfixes:
+        - Exchange 5.5 - mail runs until the operator of a service pack stops the
+          services, so the hook ``before_installation`` finds them running. Before
+          a ``command`` or custom installation tasks, the run still stops them.
+        - apply - a mounted store that is set not to mount at start-up gets a warning,
+          and fails the check ``databases`` if it stays dismounted.
+        - apply - a rerun no longer leaves a virtual server on a node from which you
+          have moved it because its stores fail there.
+        - apply - a store that does not mount after a repeated Setup holds the other
+          servers, as after the first attempt.
+        - apply - an interrupted server with Exchange 2003 or earlier returns to service
+          without its update while another server's failed health check holds it.
+          If its own Setup has left it without mail, that Setup is repeated.
+        - apply - the connectors for Lotus Notes, GroupWise and cc:Mail run again
+          if they ran before the update.
+        - apply - up to Exchange 2003, an optional service that you set to Manual
+          or Disabled after a failed run stays so, and keeps no front-end out of its
+          pool.
+        - change record - a pool is out of service from the start of its drain. Waiting
+          for an operator while Exchange runs is no downtime. A virtual server that
+          comes online after a timeout is not called offline, and a cluster's due
+          backup is listed once.
+        - change record - records and plans are writable only for their owner, so
+          that the next run trusts them under any umask.
+        - cluster_resource - check mode predicts ``partially_online``, as the real
+          run returns it, for a group with resources that stay offline.
+        - cluster_resource - what the System Attendant depends on stays online, such
+          as a disk of a vendor's type. A program, such as a virus scanner, still
+          goes offline.
+        - exchange_addon - it no longer uses the built-in unpacking, which waits at
+          a dialog. Without ``mailops_exchange_addon_source`` or your own ``extract``,
+          an add-on becomes a follow-up task (result ``due``).
+        - exchange_info - the last store fix for Exchange 5.5 SP3 is no longer taken
+          for SP4.
+        - lab - a rehearsal no longer adds a minute to the outage of a virtual server.
+        - lab - a rehearsal no longer changes the site's metrics, confirmations, timer
+          or other files of the collection.
+        - last lines - an advised command no longer adds a check, such as a missing
+          backup, to a confirmation in your name. The confirmation is offered separately.
+        - last lines - check mode names each preflight check that would refuse the
+          real run, also in your own playbook.
+        - make - it works after ``ansible-galaxy collection install`` in the clone,
+          and ``make test`` passes with any login name, umask and date.
+        - make build, make install - a user's files in the clone, such as ``.vault-password``,
+          stay out of the collection.
+        - manual steps - a prompt promises only what the role, the task or the ad
+          hoc command does, and says if the operator has to stay. On Exchange 5.5
+          it warns against Ignore and a move of the group, in AWX against Cancel.
+          A reminder no longer looks like a new call.
+        - modules - with ``delegate_to``, a setting from ``set_fact`` or ``include_vars``
+          wins again over one that the server has only from the group ``all``.
+        - own playbooks - a heading names the servers of the batch and their outages,
+          also if the batch is smaller than the wave.
+        - performance_optimizer - without ``users`` and ``server_type``, or an answer
+          file, it no longer tunes the server as the smallest kind. The new check
+          ``optimizer`` warns, and ``verify`` lists it until somebody has run it.
+        - preflight - Exchange 5.5 logs no proof of a backup, so ``backup_databases``
+          fails until you confirm it. ``backup_running`` warns that it sees only NTBackup.
+        - preflight - the package of an operator's Setup is tested, too. Up to Exchange
+          2003, one that was not checked, as on a CD, gets a warning.
+        - preflight - warns of a disabled service before a service pack of Exchange
+          5.5, and of an offline MSDTC before a hotfix of 2000 or 2003.
+        - preflight, verify - no backup is demanded of a front-end whose store is
+          disabled, or of a recovery storage group.
+        - update_install - KB870540 and KB831464 run without ``/log``, which they
+          do not have. A hotfix whose command names no log is evaluated by ``%SystemRoot%\KBn.log``.
+          Approved digests stay valid.
+        - update_install - Windows Server 2003 needs no KB 938397, because a package
+          that it cannot hash is read back over SMB.
+        - update_install - a failed step in Setup's log is no longer revoked by a
+          later routine entry. The closing code ``0X80004002`` and a ``FileInUse::``
+          line without ``FileList`` no longer fail an update.
+        - update_install - an ad hoc command saves that a backup and the Performance
+          Optimizer are due after a service pack, as a task does.
+        - update_install - files that an unattended service pack of Exchange 2000
+          or 2003 leaves for a restart get that restart.
+        - verify - a store that Active Directory no longer lists is no failure. A
+          back-end whose mailbox stores have all failed is reported with NO MAIL.
+      minor_changes:
+        - catalogue - a hotfix of Exchange 5.5, 2000 or 2003 needs only a name such
+          as ``exchange2000-kb123456``, and its package. The plan shows what was assumed,
+          and which safeguards a long entry lacks. An incomplete entry gets one message
+          with all missing keys.
+        - catalogue - a long entry of such a hotfix gains its version's log phrases,
+          so a file in use fails it. ``database_minutes`` implies ``databases``.
+        - catalogue - with the key ``answer_file``, a service pack of Exchange 2003
+          runs unattended outside clusters. Its unpacking is tried before any downtime,
+          and so is the built-in unpacking of Exchange 5.5 for a custom ``command``.
+        - change record - the failed check ``release_notes`` names its updates in
+          ``to_confirm``.
+        - cluster_resource, virtual_server - the store goes offline as late as possible,
+          and the upgrade is noticed sooner.
+        - directory_info - each database also has ``storage_group``, ``public``, ``recovery``
+          and ``mount_at_startup``.
+        - examples - the new folder has a playbook, an inventory and a configuration
+          to copy, for the cluster of KB 328839 and for a DAG.
+        - exchange2003_frontend - a pool under Network Load Balancing drains for 60
+          seconds instead of 600, because nobody can connect meanwhile. Set ``mailops_exchange_drain_timeout``
+          to keep a longer drain.
+        - lab - an estate's own hotfix takes ``store_version``, and fits every service
+          pack unless it has ``from``.
+        - lab - estates keep their defaults, and gain the keys ``package.on_control_node``,
+          ``package.unpacks``, ``directory_connector.by_hand``, ``recovery_storage_group``
+          and ``disk_type``.
+        - lab - in the default rehearsal an operator runs Setup, and the package is
+          on the control node, as at a real site.
+        - molecule - plain ``molecule test`` updates the cluster of KB 328839.
+        - rpc connection - reading large event logs and restricting possible owners
+          are faster.
+        - server_maintenance, update_install - add the results ``stranded`` and ``stopped_at``,
+          respectively.
+      release_summary: 'The job of KB 328839 works from the manual alone. A hotfix
+        needs only its name and its package, and a service pack of Exchange 2003
+
+        can run unattended outside clusters. What a server shows counts more than
+        what a run has saved, and no advised command confirms
+
+        anything in your name.
+
+
+        This release has no breaking changes. It finishes an update that 1.7.0 has
+        begun, and approved plans stay approved. Some runs that
+
+        would have harmed users, or have reported a false result, now stop: the entries
+        below list them.
+
+        **If you have Exchange 5.5, or front-ends of Exchange 2003 under Network Load
+        Balancing, see** ``docs/upgrading.md``.
+
+
+        It has not yet updated a real Windows or Exchange server.
+
+        '
+    fragments:
+      - advice-and-downtime.yml
+      - clone.yml
+      - cluster-resource-check-mode.yml
+      - delegation.yml
+      - examples-and-rehearsals.yml
+      - exchange55-and-ordinary-estates.yml
+      - own-hotfixes.yml
+      - saved-failures.yml
+      - shorter-outages.yml
+      - summary.yml
+      - unattended-service-packs.yml
     release_date: '2026-12-31'
