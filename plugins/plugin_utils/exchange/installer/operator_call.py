@@ -281,9 +281,10 @@ def call_lines(call: Call, deadline: str, report_files: tuple[str, str], *, agai
     if call.troubleshooting:
         lines += ["", *call.troubleshooting]
     lines += ["", f"If it fails, report the failure. The run then {call.reaction_to_failure}."]
-    lines += [f"At a command prompt on {call.computer}:", f"    echo what it said > {on_server}"]
+    lines.append(f"Replace REASON with the error in a few words. Type this at a command prompt on {call.computer}:")
+    lines.append(f"    echo REASON > {on_server}")
     if on_control_node:
-        lines += ["or on the computer where the playbook runs:", f"    echo what it said > {on_control_node}"]
+        lines += ["or on the computer where the playbook runs:", f"    echo REASON > {on_control_node}"]
     return [*lines, "", f"The run detects when you are done. It waits until {deadline}."]
 
 
