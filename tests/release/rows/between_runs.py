@@ -9,7 +9,7 @@ from collections.abc import Callable
 
 from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench
 from ansible_collections.mailops.exchange.tests.lab.driven.topologies import NT4, WINDOWS_2000
-from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, Intended, Row
+from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, Row
 
 WITH_POP3 = {"services": {"POP3Svc": {"state": "running", "start_type": "auto"}}, "setup": {"exit_code": 3010}}
 FRONT_END = {**WINDOWS_2000, **WITH_POP3, "role": "front_end", "load_balanced": "web"}
@@ -48,42 +48,24 @@ def dismount_the_public_store_for_good(lab: Bench) -> None:
     entry["attributes"]["msExchEDBOffline"] = ["TRUE"]
 
 
-ALL_SERVE = {"apply: called out of service": [], "apply: really out of service": []}
 ROWS = {
     "a_held_server_has_exchange_stopped": Row(
         {"update": "exchange55-sp4", "mail_test": "mailtest@contoso.example", "hosts": {"ex1": OF_5_5, "ex2": OF_5_5}},
         fail_the_mail_test_and_kill_the_next_run,
         APPLY,
         faults=[{"host": "ex1", "on": "mail", "do": "stay", "times": 99}],
-        intended=[
-            Intended(
-                "1.7.0", "A held server returns without its update.", {**ALL_SERVE, "apply: rule 7 broken on ex2": None}
-            )
-        ],
     ),
     "pop3_is_disabled_after_a_failed_setup": Row(
         {"update": "exchange2003-sp2", "hosts": {"ex1": WITH_POP3}},
         turn_pop3_off_after_a_failure("disabled"),
         APPLY,
         faults=[{"host": "ex1", "on": "install", "do": "exit", "code": 1603, "times": 1}],
-        intended=[
-            Intended(
-                "1.7.0",
-                "The service stays disabled. The referee compares with the time before the administrator's change.",
-                {"apply: exit": 0, "apply: rule 7 broken on ex1": True},
-            )
-        ],
     ),
     "pop3_of_a_front_end_is_set_to_manual": Row(
         {"update": "exchange2000-sp3", "hosts": {"ex1": FRONT_END, "ex2": FRONT_END}},
         turn_pop3_off_after_a_failure("manual"),
         APPLY,
         faults=[POP3_NEVER_STARTS],
-        intended=[
-            Intended(
-                "1.7.0", "Manual is the site's choice.", {"apply: exit": 0, "apply: installations": 1, **ALL_SERVE}
-            )
-        ],
     ),
     "a_store_is_dismounted_on_purpose": Row(
         {"update": "exchange2003-sp2", "hosts": {"ex1": {}}}, dismount_the_public_store_for_good, APPLY

@@ -10,7 +10,7 @@ from pathlib import Path
 import yaml
 
 from ansible_collections.mailops.exchange.tests.lab.own_tasks import task
-from ansible_collections.mailops.exchange.tests.release.comparison import Command, Intended, Row
+from ansible_collections.mailops.exchange.tests.release.comparison import Command, Row
 
 PLAYBOOK = Path("site.yml")
 SP2 = "exchange2003-sp2"
@@ -40,7 +40,6 @@ ROWS = {
         ESTATE,
         operator_in("all"),
         {"own": Command(PLAYBOOK)},
-        intended=[Intended("1.7.0", "It ignored set_fact.", {"own: exit": 0, "own: installations": 1})],
     ),
     "the_group_of_the_server_wins_over_set_fact": Row(
         ESTATE, operator_in("exchange_servers"), {"own": Command(PLAYBOOK)}
