@@ -19,6 +19,7 @@ from typing import TYPE_CHECKING
 from ..errors import ProcessEnded
 from ..faults import GATEWAY, TIMEOUT
 from ..programs import load
+from ..programs.cmd import strip_outer_quotes
 from ..shell.exits import ExitShell
 from ..shell.interpreter import Shell
 from ..shell.run import Result, first_word, run_line
@@ -111,7 +112,12 @@ class RemoteCommand:
         try:
             context = shell.context()
             context.process = self._process
-            result = run_direct(context, self.line) if self.direct else run_line(context, self.line, bytes(self._input))
+            if self.direct:
+                result = run_direct(context, self.line)
+            else:
+                # WinRM starts ``cmd.exe /C LINE`` [I, the tests of WinRb/WinRM]. There even a line with only two
+                # quotes has lost them [V, issue 3189 of vividus].
+                result = run_line(context, strip_outer_quotes(self.line.lstrip(), simple=True), bytes(self._input))
         except BaseException:
             # The process was ended before it began, or there is an error in the lab itself.
             if not self.done:

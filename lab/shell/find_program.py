@@ -8,6 +8,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
+from ..errors import Win32Error
 from .argv import unquote
 from .call import FINDERS, PROGRAMS, Program
 
@@ -45,7 +46,11 @@ def find(shell: Shell, name: str, rest: str) -> Found | BatchFile | Missing:
     plain = unquote(name)
     lowered = plain.lower().replace("/", "\\")
     stem = lowered[:-4] if lowered.endswith((".exe", ".com")) else lowered
-    for path in _candidates(shell, plain):
+    try:
+        candidates = _candidates(shell, plain)
+    except Win32Error as error:
+        return Missing(shell.text(f"win32.{error.code}"), 1)
+    for path in candidates:
         if path.lower().endswith(BATCH):
             return BatchFile(path)
         known = PROGRAMS.get(_stem(path))
@@ -61,7 +66,7 @@ def find(shell: Shell, name: str, rest: str) -> Found | BatchFile | Missing:
         return Found(known)
     if "\\" in plain and not shell.disk.is_dir(plain.rsplit("\\", 1)[0] + "\\"):
         return Missing(shell.text("win32.3"), 1)
-    if any(_stem(path) not in PROGRAMS for path in _candidates(shell, plain)):
+    if any(_stem(path) not in PROGRAMS for path in candidates):
         return Missing(shell.text("cmd.cannot_execute"), 1)
     return Missing(shell.text("cmd.not_recognized", name=name), 9009)
 

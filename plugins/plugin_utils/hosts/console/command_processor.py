@@ -8,6 +8,9 @@ is a command that runs before each line, so its output precedes each output. Wit
 ``!``. The switches ``/d`` and ``/v:off`` disable both, but a WinRM shell starts cmd.exe itself, and can only omit it
 (``WINRS_SKIP_CMD_SHELL``) up to Server 2012 [V, pypsrp's documentation]. Therefore an output only counts from a marker
 on, and a line with a ``!`` is passed to a second cmd.exe that has the switches.
+
+That cmd.exe also removes the first and the last quote of a line that begins with one [V, ``cmd /?``; for WinRM, the
+tests of WinRb/WinRM, and issue 3189 of vividus]. A marker before such a line keeps its quotes.
 """
 
 from __future__ import annotations
@@ -53,7 +56,25 @@ def parse_settings(answer: bytes, token: str) -> ShellSettings:
 def add_marker(line: str, token: str) -> str:
     """Return the line after a marker on both outputs, and with ERRORLEVEL 0 as usual; see ``after_marker``."""
     mark = f"echo {token}{_OUTPUT_MARKER}"
-    return f"ver >nul& {mark}& {mark}>&2& {line}"
+    return f"ver >nul& {mark}& {mark}>&2& {_without_extra_quotes(line)}"
+
+
+def _has_extra_quotes(line: str) -> bool:
+    """Return whether the line's author has put it into a further pair of quotes, for cmd.exe to remove."""
+    return line.lstrip().startswith('""')
+
+
+def _without_extra_quotes(line: str) -> str:
+    """Remove that further pair, which cmd.exe leaves alone as soon as something precedes the line."""
+    if not _has_extra_quotes(line):
+        return line
+    inner, _last_quote, rest = line.lstrip()[1:].rpartition('"')
+    return inner + rest
+
+
+def would_lose_quotes(line: str) -> bool:
+    """Return whether cmd.exe would remove quotes that the line needs, if nothing preceded the line."""
+    return line.lstrip().startswith('"') and not _has_extra_quotes(line)
 
 
 def split(output: bytes, token: str) -> tuple[bytes, bytes | None]:
@@ -76,7 +97,7 @@ def protect_exclamation_marks(line: str) -> str:
     """
     if "!" not in line:
         return line
-    inner = line.replace("^", "^^").replace("!", "^!")
+    inner = _without_extra_quotes(line).replace("^", "^^").replace("!", "^!")
     quoted = escape(f'"{inner}"')
     return f"%COMSPEC% /d /v:off /s /c {quoted}"
 
@@ -85,4 +106,4 @@ def adapt_line(line: str, settings: ShellSettings, token: str) -> str:
     """Return the line as it must be sent to a cmd.exe with these settings."""
     if settings.delayed:
         line = protect_exclamation_marks(line)
-    return add_marker(line, token) if settings.autorun else line
+    return add_marker(line, token) if settings.autorun or would_lose_quotes(line) else line

@@ -172,7 +172,7 @@ class WinrmSession(Session):
             return command_processor.adapt_line(line, self._shell_settings, self.token)
         # Until the settings are known, AutoRun may print something before the output.
         marked = command_processor.add_marker(line, self.token)
-        return marked if len(marked) <= _MAX_LINE_LENGTH else line
+        return marked if len(marked) <= _MAX_LINE_LENGTH or command_processor.would_lose_quotes(line) else line
 
     def sent_length(self, line: str) -> int:
         """Return the length of a line as it is sent to cmd.exe."""
@@ -201,6 +201,11 @@ class WinrmSession(Session):
             elif not self._can_send(call.line):
                 self._run_first_query()
         line = self._adapt_line(call.line)
+        if len(line) > _MAX_LINE_LENGTH and command_processor.would_lose_quotes(call.line):
+            raise Refused(
+                f"a command line is too long for cmd.exe on {self.host}, together with the text that keeps its quotes",
+                remedy=f"shorten it by {len(line) - _MAX_LINE_LENGTH} characters, or put it into a command file",
+            )
         if len(line) > _MAX_LINE_LENGTH:
             raise Refused(
                 f"a command line is too long for cmd.exe on {self.host}, because of the workaround for AutoRun or "
