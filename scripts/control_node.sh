@@ -4,7 +4,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
 # control_node.sh [FOLDER] [legacy]: install or upgrade everything that the playbooks need on the control node. It creates
-# FOLDER/venv with the newest usable Python, whatever `python3` is, and installs this checkout or unpacked tarball as the user's
+# FOLDER/venv with the preferred Python, whatever `python3` is, and installs this checkout or unpacked tarball as the user's
 # collection. With an empty FOLDER, it upgrades the account's installations, which all use that one collection.
 # legacy: also what Exchange 5.5, 2000 and 2003 need. Later calls keep it up to date.
 #
@@ -29,7 +29,7 @@ stop() { say "$@" && exit 1; }
 has_working_environment() { (cd / && LC_ALL=C.UTF-8 "$1/venv/bin/ansible-config" --version </dev/null >/dev/null 2>&1); }
 has_kerberos() { "$1/bin/python" -c 'import gssapi, krb5' 2>/dev/null; }
 
-# Print the Python for a folder: the one that PYTHON names, that of its environment, or the newest one.
+# Print the Python for a folder: the one that PYTHON names, that of its environment, or the preferred one.
 python_for() {
   if [ -z "${PYTHON:-}" ] && PYTHON=$1/venv/bin/python scripts/install.sh python 2>/dev/null; then return; fi
   scripts/install.sh python

@@ -10,10 +10,10 @@
 # This takes pip alone, because uv does not read pip.conf, which may name a company's package index and CA.
 # install.sh windows DIRECTORY: add the collection ansible.windows to that environment, or upgrade it.
 # install.sh check DIRECTORY: print "yes" if the environment still fits this checkout and PYTHON=...
-# install.sh python: print the path of the newest usable Python.
+# install.sh python: print the path of the preferred Python.
 # install.sh python 3.12: print the path of that version. If this machine does not have it, micromamba gets it.
 #
-# It only needs a Python of 3.11 to 3.14 (PYTHON=... selects one). pip installs uv, which is several times as fast, into
+# It only needs a Python of 3.11 to 3.15 (PYTHON=... selects one). pip installs uv, which is several times as fast, into
 # .cache/uv. If uv is not available or does not work, pip installs everything.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
@@ -37,7 +37,7 @@ inspect() {
   "$1" -c '
 import sys
 import ctypes, ssl, venv, zlib
-if (3, 11) <= sys.version_info[:2] <= (3, 14) and sys.implementation.name == "cpython":
+if (3, 11) <= sys.version_info[:2] <= (3, 15) and sys.implementation.name == "cpython":
     print("3.%d %s" % (sys.version_info[1], getattr(sys, "_base_executable", None) or sys.executable))
 ' 2>/dev/null || true
 }
@@ -48,7 +48,7 @@ find_python() {
     inspect "$PYTHON"
     return
   fi
-  for minor in 14 13 12 11; do
+  for minor in 15 14 13 12 11; do
     for candidate in "python3.$minor" "${PYENV_ROOT:-$HOME/.pyenv}/versions/3.$minor".*/bin/python3 \
       "$HOME/.local/share/uv/python/cpython-3.$minor".*/bin/python3; do
       inspect "$candidate"
@@ -59,11 +59,12 @@ find_python() {
   done
 }
 
+# The newest Python is preferred, but 3.15 comes last: it needs another ansible-core, and the checks do not run on it.
 choose_python() { # sets $python
-  python=$(find_python | sort -t. -k2,2nr -s | head -n 1 | cut -d' ' -f2-)
+  python=$(find_python | sed 's/^3\.15 /3.0 /' | sort -t. -k2,2nr -s | head -n 1 | cut -d' ' -f2-)
   [ -z "$python" ] || return 0
-  say "No usable Python: this needs CPython 3.11 to 3.14${PYTHON:+, and PYTHON=$PYTHON is none or does not start}."
-  say "Looked for python3.14 down to python3.11, python3 and python on the PATH, in ~/.pyenv/versions and"
+  say "No usable Python: this needs CPython 3.11 to 3.15${PYTHON:+, and PYTHON=$PYTHON is none or does not start}."
+  say "Looked for python3.15 down to python3.11, python3 and python on the PATH, in ~/.pyenv/versions and"
   say "where uv keeps its own; PYTHON=/path/to/python names another one. Beside an older python3 there can be a newer one:"
   say "  sudo dnf install python3.12           # Red Hat Enterprise Linux 9 and its like"
   say "  sudo apt install python3.11-venv      # Ubuntu 22.04"

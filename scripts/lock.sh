@@ -11,7 +11,9 @@ uv=$(command -v uv || echo .cache/uv/bin/uv)
 # These limit only the pins. A site's own environment may have other releases.
 limits='
 # 2.22 hides every value of an encrypted file, which an upgrade by make install should not bring unasked.
-ansible-core<2.22
+ansible-core<2.22 ; python_version < "3.15"
+# Python 3.15 is supported from this release on.
+ansible-core>=2.22 ; python_version >= "3.15"
 # With 51, each command of Ansible begins with a warning about DSA.
 cryptography<51
 # Otherwise early releases of Python 3.11 get Sphinx 3.

@@ -1,0 +1,52 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The installation chooses its Python, and each Python has one ansible-core."""
+
+from __future__ import annotations
+
+import re
+import shutil
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+from packaging.requirements import Requirement
+
+ROOT = Path(__file__).resolve().parents[3]
+
+
+def choose(folder, minors, **variables):
+    """Return the name of the chosen Python. Each is the running one, which pretends to have another version."""
+    for program in ("bash", "dirname", "sed", "sort", "head", "cut"):
+        (folder / program).symlink_to(shutil.which(program))
+    for minor in minors:
+        python = folder / f"python3.{minor}"
+        pretence = f"import sys; sys.version_info = (3, {minor}); sys._base_executable = '{python.name}'"
+        python.write_text(f'#!/bin/sh\nexec "{sys.executable}" -c "{pretence}$2"\n')
+        python.chmod(0o755)
+    environment = {"PATH": str(folder), "HOME": str(folder), **variables}
+    command = [ROOT / "scripts/install.sh", "python"]
+    return subprocess.run(
+        command, env=environment, capture_output=True, text=True, timeout=120, check=False
+    ).stdout.strip()
+
+
+@pytest.mark.parametrize(
+    ("minors", "chosen"), [([15], "python3.15"), ([11, 15], "python3.11"), ([12, 14, 15], "python3.14")]
+)
+def test_python_3_15_is_the_last_choice(tmp_path, minors, chosen):
+    assert choose(tmp_path, minors) == chosen
+
+
+@pytest.mark.parametrize(("minor", "chosen"), [(10, ""), (15, "python3.15"), (16, "")])
+def test_a_specified_python_is_taken_if_it_is_supported(tmp_path, minor, chosen):
+    assert choose(tmp_path, [14, minor], PYTHON=f"python3.{minor}") == chosen
+
+
+@pytest.mark.parametrize("minor", range(11, 16))
+def test_only_python_3_15_gets_ansible_core_2_22(minor):
+    pins = map(Requirement, re.findall(r"(?m)^ansible-core[^\\]*", (ROOT / "requirements/run.txt").read_text()))
+    (pin,) = (pin for pin in pins if pin.marker.evaluate({"python_full_version": f"3.{minor}.1"}))
+    assert str(pin.specifier).startswith("==2.22.") == (minor == 15)
