@@ -114,9 +114,11 @@ import: build .cache/importer/importer.ready # What Galaxy would say about the a
 		python -m galaxy_importer.main mailops-exchange-*.tar.gz 2>&1 | tee importer.log
 	@! grep -E '^(WARNING|ERROR):' .cache/import/importer.log
 
-next-month: copy # The unit tests in a copy whose catalogue has a further security update
+SEES_ALL_RELEASES := last_release\.VARIABLE|security_updates\.yml|add_releases
+# tests/conftest.py hides the added release from all other tests. The copy uses this checkout's environment.
+next-month: copy # The tests of the whole catalogue, in a copy whose catalogue has a further security update
 	@$(PY) tests/utils/next_month.py $(COPY)
-	@$(MAKE) -C $(COPY) test ARGS=tests/unit
+	@cd $(COPY) && ANSIBLE_COLLECTIONS_PATH="$$ROOT/.cache/copy" python -m pytest $$(git grep -lE '$(SEES_ALL_RELEASES)' 'tests/unit/*/test_*.py')
 
 # The benchmark runs as a user's installation does: with compiled byte code, but without the tests' cache for templates.
 benchmark: .venv/dev.ready # Count the cost of an apply, and the article's outages (ARGS=--write saves the counts; ESTATE=file for others)

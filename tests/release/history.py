@@ -1,12 +1,14 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Find the last release in git's history."""
+"""Find the last release in git's history, and the folder of its saved answers."""
 
 from __future__ import annotations
 
+import os
 import re
 import subprocess
+from hashlib import sha256
 from pathlib import Path
 
 import yaml
@@ -48,3 +50,13 @@ def commit_of(clone: Path, version: str) -> str:
     if not commits:
         raise LookupError(f"No commit has version {version} in galaxy.yml. Tag that release as v{version}.")
     return commits[-1]
+
+
+def answers_folder(clone: Path, commit: str) -> Path:
+    """Return the folder for a release's answers. All of a user's clones share it while their lab is the same."""
+    digest = sha256()
+    for name in sorted(git(clone, "ls-files", "--cached", "--others", "--exclude-standard", "lab").splitlines()):
+        if (clone / name).is_file():
+            digest.update(name.encode() + (clone / name).read_bytes())
+    cache = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache")
+    return cache / "mailops-exchange/last-release" / f"{commit}-{digest.hexdigest()[:16]}"

@@ -18,7 +18,7 @@ from pathlib import Path
 from ansible_collections.mailops.exchange.lab.rehearsal.playbook import COLLECTION
 from ansible_collections.mailops.exchange.tests.lab.support import LIMIT, ROOT
 from ansible_collections.mailops.exchange.tests.release.comparison import Answers, all_rows, ask
-from ansible_collections.mailops.exchange.tests.release.history import export
+from ansible_collections.mailops.exchange.tests.release.history import answers_folder, export
 
 _FROM_THIS_CHECKOUT = ("lab", "tests/release")
 """Both releases meet the same servers, and get the same rows. The lab shares no code with either."""
@@ -32,10 +32,11 @@ class LastRelease:
         self._commit = commit
         self._rows = all_rows()
         self._folder = folder
+        self._answers = answers_folder(ROOT, commit)
         self._process: subprocess.Popen[str] | None = None
 
     def kept_answers(self, name: str) -> Answers | None:
-        """Return what it has answered for a row earlier, or None. The lab may have changed since."""
+        """Return what it has answered for a row earlier, or None."""
         try:
             return json.loads(self._file_for(name).read_text(encoding="utf-8"))
         except (OSError, ValueError):
@@ -68,7 +69,7 @@ class LastRelease:
         row = self._rows[name]
         arrangement = inspect.getsource(row.arrange) if inspect.isfunction(row.arrange) else ""
         question = repr((row.estate, arrangement, row.commands, row.settings, row.faults))
-        return ROOT / ".cache/last-release" / self._commit / f"{name}-{sha256(question.encode()).hexdigest()[:8]}.json"
+        return self._answers / f"{name}-{sha256(question.encode()).hexdigest()[:8]}.json"
 
     def _start(self) -> subprocess.Popen[str]:
         collection = self._folder / COLLECTION

@@ -40,7 +40,7 @@ def test_row(tmp_path: Path, last_release: LastRelease, name: str) -> None:
     row = ROWS[name]
     new = ask(row, tmp_path / "new")
     old = last_release.kept_answers(name)
-    # A kept answer may be that to an earlier lab, so it is never the proof of a difference.
+    # A kept answer may be older than a function that the row calls, so it is never the proof of a difference.
     if old is None or unlisted_differences(old, new, row.intended, VERSION):
         old = last_release.ask(name, tmp_path / "old")
     differences = unlisted_differences(old, new, row.intended, VERSION)

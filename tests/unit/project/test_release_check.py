@@ -14,7 +14,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from ansible_collections.mailops.exchange.tests.release.history import commit_of, git, last_version
+from ansible_collections.mailops.exchange.tests.release.history import answers_folder, commit_of, git, last_version
 from ansible_collections.mailops.exchange.tests.unit.sources import make_targets
 
 ROOT = Path(__file__).resolve().parents[3]
@@ -85,6 +85,24 @@ def test_some_parts_are_not_the_whole_check(clone: Path) -> None:
     done = check(clone, "year", "import")
     assert (done.returncode, list(results(done.stdout))) == (0, ["year", "import"])
     assert "has not passed yet" in done.stdout.splitlines()[-1]
+
+
+def test_a_result_has_its_commit_and_both_times(clone: Path) -> None:
+    check(clone, "year")
+    saved = (clone / "build/ci/year.result").read_text()
+    assert re.fullmatch(rf"passed {git(clone, 'rev-parse', 'HEAD')}\n\d+ \d+\n", saved)
+
+
+def test_clones_share_the_answers_of_the_last_release_while_the_lab_is_the_same(clone, tmp_path_factory):
+    (clone / "lab").mkdir()
+    (clone / "lab/world.py").write_text("first")
+    commit(clone)
+    other = tmp_path_factory.mktemp("other")
+    git(clone, "clone", "--quiet", ".", str(other))
+    (other / "Makefile").write_text("changed")
+    assert answers_folder(other, "abc") == answers_folder(clone, "abc") != answers_folder(clone, "def")
+    (other / "lab/world.py").write_text("second")
+    assert answers_folder(other, "abc") != answers_folder(clone, "abc")
 
 
 def test_files_that_differ_from_the_commit_do_not_count(clone: Path) -> None:
