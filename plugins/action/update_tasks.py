@@ -14,6 +14,7 @@ from ..plugin_utils.actions.results import recorded_step
 from ..plugin_utils.actions.update_action import UpdateAction
 from ..plugin_utils.exchange.installer import update_progress
 from ..plugin_utils.exchange.maintenance import incomplete_recovery
+from ..plugin_utils.formats.action_results import ErrorDetails, details_of
 from ..plugin_utils.formats.articles import Article
 from ..plugin_utils.formats.update import Update
 from ..plugin_utils.hosts.errors import Refused
@@ -60,13 +61,13 @@ class ActionModule(UpdateAction, HostAction):
                 "remedy": options["details"].get("remedy") or _FAILED_TASKS_REMEDY,
                 "articles": _all_articles(after, options),
                 "left_out": options["details"].get("left_out", []),
-                "details": {"over": bool(options["details"].get("over"))},
+                "details": ErrorDetails(over=bool(options["details"].get("over"))),
             }
         else:
             result = super()._attempt(options)
             if result.get("failed"):
                 # The tasks have run to their end, and only their result is refused or cannot be saved.
-                result |= {"changed": True, "details": {**result.get("details", {}), "over": True}}
+                result |= {"changed": True, "details": details_of(result) | ErrorDetails(over=True)}
         return {**result, "started": after["started"], "step": recorded_step(after["step"])}
 
     def perform(self, session: Session, options: dict[str, Any]) -> dict[str, Any]:

@@ -10,10 +10,10 @@ that is renamed on one side only.
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from typing import Any, TypedDict
+from typing import Any, TypedDict, cast
 
 from .checks import CheckResult
-from .cluster import ClusterFacts
+from .cluster import ClusterFacts, ServerEvent
 from .dag import DagFacts
 from .directory import DirectoryFacts
 from .host import Exchange, HostFacts, Installation, MaintenanceFacts, OtherRun, StagedPackage, UnfinishedWork
@@ -21,9 +21,35 @@ from .results import Result
 from .state_files import SavedOwners
 
 
-class ErrorDetails(TypedDict, total=False):
-    """The details of an error that the record reads."""
+class StopTime(TypedDict, total=False):
+    """A part of a result, or of an error's details, if the outage does not begin with the step."""
 
+    stopped_at: float | None
+    """When Exchange was last seen running, in epoch seconds. None if it has kept running."""
+
+
+class PartialReturn(TypedDict, total=False):
+    """The state of a server that has left maintenance mode, although not everything was restored."""
+
+    databases: bool
+    """True if its copies are healthy, so that databases may fail back to it."""
+    switched: float | None
+    """When it took users again, in epoch seconds."""
+    no_mail: bool
+    """True if its users have no mail."""
+    lacks_mail_service: bool
+    """True if a service that mail needs is not running."""
+    apart: bool
+    """True if it has not rejoined its cluster."""
+    stranded: list[str] | None
+    """The databases that cannot be moved off a member that is down."""
+
+
+class ErrorDetails(PartialReturn, StopTime, total=False):
+    """The details of an error that are read outside its task: by the rescue, or by the record."""
+
+    serving: bool
+    """True if the server is in service nevertheless. The keys of ``PartialReturn`` say how far."""
     goes_on: bool
     """True if an installer did not end in time, and is still running."""
     taken_over: bool
@@ -31,13 +57,20 @@ class ErrorDetails(TypedDict, total=False):
     logon_refused: bool
     not_tried: bool
     """With ``logon_refused``: other hosts have refused the account, so it was not sent to this one."""
+    timed_out: bool
+    """True if a wait for a state has reached its timeout."""
+    over: bool
+    """True if the custom tasks of an update have ended, so that none of them is still installing."""
+    missing_option: str
+    """The option that the command lacks, such as -k."""
+    events: list[ServerEvent]
+    """What has happened to virtual servers before the error."""
 
 
-class StopTime(TypedDict, total=False):
-    """A part of a result, or of an error's details, if the outage does not begin with the step."""
-
-    stopped_at: float | None
-    """When Exchange was last seen running, in epoch seconds. None if it has kept running."""
+def details_of(result: Mapping[str, Any]) -> ErrorDetails:
+    """Return the details of a task's failure. They are empty if the result has none."""
+    details = result.get("details")
+    return cast(ErrorDetails, details) if isinstance(details, Mapping) else {}
 
 
 class LevelResult(Result, total=False):

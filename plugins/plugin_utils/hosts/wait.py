@@ -9,6 +9,7 @@ import time
 from collections.abc import Callable
 from typing import TypeVar
 
+from ..formats.action_results import ErrorDetails
 from ..wording.durations import format_wait
 from .clock import Clock
 from .errors import WaitTimeout
@@ -110,7 +111,7 @@ def wait_for(
             raise WaitTimeout(
                 f"timed out after {format_wait(timeout)} waiting for {what}{detail}",
                 waited=round(now - start),
-                timed_out=True,
+                **ErrorDetails(timed_out=True),
             )
         reporter.report_if_due(has_responded=last_error is None)
         early_pause = max(_FIRST_PAUSE_SECONDS, (now - start) * _EARLY_PAUSE_FRACTION) if expect_soon else interval

@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
+from ..formats.action_results import details_of
 from ..formats.states import TaskStatus
 from ..rolling.data_format import Plan
 from .data_format import RecordedStep, RecordedTurn
@@ -35,7 +36,7 @@ def step_from_result(host: str, result: Mapping[str, Any], at: str, status: Task
     entry["ended"] = ended
     entry["status"] = status
     entry |= {key: result[key] for key in ("before", "after") if isinstance(result.get(key), Mapping)}
-    details = result.get("details") or {}
+    details = details_of(result)
     if switched := result.get("switched") or details.get("switched"):
         entry["switched"] = timestamp_or_default(switched, ended)
     for source in (result, details):
@@ -78,10 +79,7 @@ def unplanned_cluster_step(host: str, cluster: str, result: Mapping[str, Any], a
 
 def virtual_server_events(result: Mapping[str, Any]) -> list[Any]:
     """Return the events of virtual servers in a result. A failure has those until then in its details."""
-    events = result.get("events")
-    details = result.get("details")
-    if not events and isinstance(details, Mapping):
-        events = details.get("events")
+    events = result.get("events") or details_of(result).get("events")
     return events if isinstance(events, list) else []
 
 

@@ -9,6 +9,7 @@ from collections.abc import Collection, Mapping
 from typing import Any
 
 from ..dag.state import BLOCKED
+from ..formats.action_results import PartialReturn, details_of
 from ..formats.dag import DagFacts
 from ..formats.host import DirectoryServer, HostFacts, OtherRun, UnfinishedWork
 from ..formats.states import OUT_OF_POOL, PoolState, StepName
@@ -221,7 +222,7 @@ class ServerStates:
         elif name == "install_update" and succeeded and self.is_out(host):
             self._set_state(host, ServerState.INTERRUPTED)
 
-    def returned_in_part(self, host: str, details: Mapping[str, Any], at: str) -> None:
+    def returned_in_part(self, host: str, details: PartialReturn, at: str) -> None:
         """Record the details of a failure after the end of maintenance mode. Its step has been taken."""
         if details.get("apart"):
             self._out_since.setdefault(host, self._stopped_at.get(host, at))
@@ -354,7 +355,7 @@ def recorded_states(record: Mapping[str, Any]) -> dict[str, ServerState]:
 def maintenance_step(host: str, result: Mapping[str, Any], at: str) -> RecordedStep | None:
     """Return a result of ``server_maintenance`` as a step. None if it shows nothing about the server."""
     # A failure after a change may have left components offline, unless it says that the server is back.
-    serving = (result.get("after") or {}).get("serving", (result.get("details") or {}).get("serving"))
+    serving = (result.get("after") or {}).get("serving", details_of(result).get("serving"))
     if serving is None and not result.get("changed"):
         return None
     return {

@@ -11,6 +11,7 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Iterable, Mapping
 from typing import Any, TypedDict
 
+from ..formats.action_results import details_of
 from ..formats.host import HostFacts, Rotation, read_host_facts
 from ..formats.states import OUT_OF_POOL
 from ..rolling.data_format import Plan, no_plan
@@ -258,7 +259,7 @@ def progress(hosts: Hosts) -> Progress:
     copied_before = late["steps"] if own_wave >= late["wave"] else ()
     lost_in_copy = hosts_where(copied_before, lambda state: not state.late_copies_ended)
     has_stopped = bool(unstarted or waited_for(unprepared + not_back + failing))
-    lock_details = (hosts.fact(host, LOCK).get("details") or {} for host in dag_members)
+    lock_details = (details_of(hosts.fact(host, LOCK)) for host in dag_members)
     return {
         "host": name,
         "not_started": unstarted,

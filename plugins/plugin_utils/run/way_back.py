@@ -11,6 +11,7 @@ from dataclasses import dataclass
 from enum import StrEnum
 from typing import Any, Self, TypedDict
 
+from ..formats.action_results import details_of
 from ..formats.host import HostFacts, UnfinishedWork
 from ..updates import reinstall
 from ..updates.saved_progress import saved_progress
@@ -81,7 +82,7 @@ class Attempt:
         ``restart_due``: an earlier installer of this run has asked for the restart that follows this one.
         """
         begun = bool(result) and not result.get("skipped")
-        installation_is_over = (result.get("details") or {}).get("over")
+        installation_is_over = details_of(result).get("over")
         failed = begun and bool(result.get("failed"))
         changed = bool(result.get("changed", True))
         return cls(

@@ -15,6 +15,7 @@ from typing import Any, Union, get_args, get_origin, get_type_hints, is_typeddic
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats import checks, estate, host
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.action_results import ErrorDetails
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling import data_format
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.steps import step_definitions
 from ansible_collections.mailops.exchange.plugins.plugin_utils.run import (
@@ -66,6 +67,8 @@ TYPES = {name: declared_type(row["type"]) for name, row in declared().items()} |
 #: .get('key'), ['key'] and .key, or else an index that is computed.
 ACCESS = r"\.get\('(\w+)'[^()]*\)|\['(\w+)'\]|\.(\w+)\b(?!\()|\[[^\[\]:]+\]"
 READING = re.compile(rf"\b({'|'.join(TYPES)})((?:{ACCESS})+)")
+#: The details of a failure, in the result of whichever module.
+DETAIL = re.compile(rf"[\w.]*(?:\.details|\['details'\]|\.get\('details'[^()]*\))((?:{ACCESS})+)")
 
 
 @cache
@@ -85,12 +88,13 @@ def type_of(kind: Any, key: str) -> Any:
 
 
 def unknown_keys(text: str) -> Iterator[str]:
-    for reading in READING.finditer(text):
-        kind = TYPES[reading[1]]
-        for names in re.findall(ACCESS, reading[2]):
+    readings = [(found[0], TYPES[found[1]], found[2]) for found in READING.finditer(text)]
+    readings += [(found[0], ErrorDetails, found[1]) for found in DETAIL.finditer(text)]
+    for reading, kind, accesses in readings:
+        for names in re.findall(ACCESS, accesses):
             kind = kind and type_of(kind, "".join(names))
         if kind is None:
-            yield reading[0]
+            yield reading
 
 
 @cache
@@ -105,6 +109,11 @@ def test_roles_and_playbooks_read_only_known_keys() -> None:
 
 def test_each_variable_is_still_read_under_its_name() -> None:
     assert {each[1] for text in task_files().values() for each in READING.finditer(text)} >= set(LOCAL_TYPES)
+
+
+def test_the_details_that_the_rescue_reads_are_among_the_checked_keys() -> None:
+    read = {found[1] for text in task_files().values() for found in DETAIL.finditer(text)}
+    assert read >= {".databases", ".taken_over", ".timed_out"}
 
 
 def test_the_roles_get_no_key_of_the_progress_that_they_do_not_read() -> None:
@@ -131,6 +140,10 @@ def test_a_step_is_a_list_exactly_if_it_repeats() -> None:
         "exchange_roll_todo.phase",
         "exchange_roll_return.pool_task",
         "exchange_roll_todo.end_maintenance.objects",
+        "exchange_roll_installed.details.timedout",
+        "exchange_roll_failed_result.details.database",
+        "exchange_roll_lock['details'].get('takenover')",
+        "ansible_failed_result.get('details', {}).in_service",
     ],
 )
 def test_a_wrong_key_is_found(reading: str) -> None:

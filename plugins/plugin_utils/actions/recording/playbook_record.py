@@ -14,6 +14,7 @@ from datetime import UTC, datetime
 from typing import Any
 
 from ...ansible_internals import result_attribute
+from ...formats.action_results import details_of
 from ...formats.states import TaskStatus
 from ...reports.data_format import Schedule
 from ...reports.next_step import Cause, DigestSource
@@ -283,7 +284,7 @@ class PlaybookRecord:
         self._problems.setdefault(host, []).extend(problems)
         self._last_problems[host] = problems
         self.deserves_record = True
-        option = data.get("missing_option") or (data.get("details") or {}).get("missing_option")
+        option = data.get("missing_option") or details_of(data).get("missing_option")
         if option and is_recorded_action(action) and option not in (*self.missing_options, *sys.argv):
             self.missing_options.append(str(option))
 

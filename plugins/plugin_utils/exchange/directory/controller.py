@@ -14,6 +14,7 @@ from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Self, TypeVar
 
+from ...formats.action_results import ErrorDetails
 from ...formats.host import DirectoryServer, DirectoryStore
 from ...hosts import libraries
 from ...hosts.accounts import principal
@@ -150,7 +151,7 @@ class Directory:
             raise DirectoryError(
                 "a user and a password are needed to read the directory",
                 remedy="Add -k to the command, which prompts for the password, or set both in the inventory.",
-                missing_option="-k",
+                **ErrorDetails(missing_option="-k"),
             )
         if tls_minimum not in _TLS_VERSIONS:
             raise DirectoryError(

@@ -7,9 +7,10 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Sequence
 from dataclasses import dataclass, field
-from typing import Any
+from typing import Any, Unpack
 
 from ...dag.remedies import start_services_command
+from ...formats.action_results import ErrorDetails, PartialReturn
 from ...hosts.errors import CommandFailed, ConnectionLost, HostError
 
 
@@ -63,16 +64,16 @@ class DeferredErrors:
         """Remove the errors about services that failed to start at first, and have started since."""
         self.errors = [error for error in self.errors if error.details.get("service") not in started]
 
-    def raise_if_any(self, summary: str, **details: Any) -> None:
+    def raise_if_any(self, summary: str, **state: Unpack[PartialReturn]) -> None:
         """Raise CommandFailed with all errors in one sentence that begins with ``summary``, if there are any.
 
-        The details of the error say that the server is in service nevertheless. ``details``: whether its ``databases``
-        may return to it, and when it was ``switched`` on for its users.
+        The details of the error say that the server is in service nevertheless. ``state`` says how far.
         """
         if self.errors:
             remedies = dict.fromkeys(error.remedy.rstrip(".") for error in self.errors if error.remedy)
             messages = "; ".join(dict.fromkeys(error.message for error in self.errors))
-            raise CommandFailed(f"{summary}: {messages}", remedy="; ".join(remedies), serving=True, **details)
+            details: dict[str, Any] = {**ErrorDetails(serving=True), **state}
+            raise CommandFailed(f"{summary}: {messages}", remedy="; ".join(remedies), **details)
 
 
 def start_services_advice(server: str, stopped_services: Sequence[str]) -> str:

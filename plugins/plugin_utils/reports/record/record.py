@@ -14,6 +14,7 @@ from datetime import timedelta
 from typing import Any, Final
 
 from ...dag.manual_commands import end_maintenance_commands
+from ...formats.action_results import details_of
 from ...formats.checks import CheckResult
 from ...formats.clients import ClientOutage
 from ...formats.host import DirectoryServer, Exchange, HostFacts, no_exchange
@@ -332,7 +333,7 @@ class Record:
         """Record the result of a task for a planned step. status: ok, failed, unreachable, ignored or skipped."""
         target = delegated or host
         self._add_result(host, target, result, at, status)
-        details = result.get("details") or {}
+        details = details_of(result)
         if details.get("serving") and not self.check_mode:
             self.servers.returned_in_part(target, details, at)
 

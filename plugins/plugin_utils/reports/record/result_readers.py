@@ -34,6 +34,7 @@ from ...formats.action_results import (
     RehearsalResult,
     RestartResult,
     ServerStateResult,
+    details_of,
 )
 from ...formats.dag import read_dag_facts
 from ...formats.health import RecheckResult
@@ -135,7 +136,7 @@ def _read_level(record: Record, task: FinishedTask, result: CommonResult) -> Non
 
 
 def _read_error_details(record: Record, task: FinishedTask, result: CommonResult) -> None:
-    details = result.get("details") or {}
+    details = details_of(result)
     if details.get("goes_on"):
         record.continues_earlier_run = True
     if details.get("logon_refused"):

@@ -66,12 +66,12 @@ def restore_virtual_server(
                 new_target = _choose_node(session, current, update, directory, fallback_node, name)
                 if new_target in tried_nodes:
                     raise
-                events += error.details.get("events", [])
+                events += error.typed_details.get("events", [])
                 continue
             after = {"owner": change["after"]["owner"], "state": "online"}
             return _online_result(name, before, after, [*events, *change["events"]])
     except HostError as error:
-        error.details["events"] = [*events, *error.details.get("events", [])]
+        error.typed_details["events"] = [*events, *error.typed_details.get("events", [])]
         raise
 
 

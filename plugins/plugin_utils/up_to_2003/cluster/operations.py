@@ -303,7 +303,7 @@ class _Events:
         try:
             yield
         except HostError as error:
-            error.details.setdefault("events", self.recorded)
+            error.typed_details.setdefault("events", self.recorded)
             raise
 
 

@@ -274,7 +274,7 @@ def restore_group(session: Session, group: str, update: Update, first_owner: str
             events += _move_back(session, name, original_node, seconds_left())
         change = operations.bring_online(session, name, seconds_left())
     except HostError as error:
-        error.details["events"] = [*events, *error.details.get("events", [])]
+        error.typed_details["events"] = [*events, *error.typed_details.get("events", [])]
         raise
     after: ObjectState = {"owner": change["after"]["owner"], "state": change["after"]["state"]}
     return _online_result(name, before, after, [*events, *change["events"]], changed=True)
@@ -288,7 +288,7 @@ def _move_back(session: Session, name: str, original_node: str, timeout: float) 
         session.progress(f"moving {name} back to its original owner {original_node}")
         events += operations.move_group(session, name, original_node, timeout)["events"]
     except (CommandFailed, Refused) as error:
-        events += error.details.get("events", [])
+        events += error.typed_details.get("events", [])
         session.progress(f"{name} stays where it is: {error.message}")
     return events
 

@@ -105,7 +105,7 @@ def install_during_outage(
                 operations.bring_online(session, outage.group, seconds_left)
             outage.end()
     except HostError as error:
-        error.details["events"] = outage.events
+        error.typed_details["events"] = outage.events
         if isinstance(error, WaitTimeout) and outage.is_ongoing:
             error.remedy = f"{outage.group} is offline until Setup finishes, so act now. {error.remedy}"
         raise
