@@ -70,6 +70,11 @@ def is_shell_limit(error: HostError) -> bool:
     return fault_code(error) in NOT_EXECUTED - {SHELL_GONE} or _TOO_MANY_SHELLS in error.message
 
 
+def advises_local_shell(error: HostError) -> bool:
+    """Return whether the remedy of an error is the server's own shell."""
+    return bool(error.details.get("advises_local_shell"))
+
+
 def from_error_records(records: Sequence[Any], cmdlet: str, server: str) -> CmdletFailed:
     """Return the first of a cmdlet's error records as an exception, with the others in its details.
 
@@ -168,6 +173,7 @@ def _no_remote_shell_error(status: int, endpoint: Endpoint, server: str, may_hav
         remedy="if a cumulative update has removed remote PowerShell, set mailops_exchange_cmdlets: local; otherwise "
         "specify a Mailbox server with Exchange 2013 or later: an Edge Transport server has none",
         why=WRONG_SETTINGS,
+        advises_local_shell=True,
     )
 
 

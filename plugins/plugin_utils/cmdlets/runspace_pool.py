@@ -20,7 +20,13 @@ from ..hosts.clock import Clock
 from ..hosts.errors import NO_LOGON, ConnectionLost, HostError, Unreachable
 from ..hosts.winrm.transport import Connection, Endpoint
 from ..hosts.winrm.winrm_errors import OPERATION_TIMEOUT, SHELL_GONE, fault_code, may_be_passing_fault
-from .cmdlet_errors import USE_HTTPS_REMEDY, from_connection_error, is_shell_limit, may_have_taken_effect
+from .cmdlet_errors import (
+    USE_HTTPS_REMEDY,
+    advises_local_shell,
+    from_connection_error,
+    is_shell_limit,
+    may_have_taken_effect,
+)
 from .psrp import Conversation, IncompleteMessage
 from .runner import Outcome
 
@@ -160,8 +166,11 @@ class PoolConnection:
             for refusal in refusals
             if fault_code(refusal) == OPERATION_TIMEOUT or is_shell_limit(refusal)
         )
+        details = next(transient, {})
+        if advises_local_shell(refusals[0]):
+            details = {**details, "advises_local_shell": True}
         raise Unreachable(
-            f"none of the Exchange servers can be queried: {reasons}", remedy=refusals[0].remedy, **next(transient, {})
+            f"none of the Exchange servers can be queried: {reasons}", remedy=refusals[0].remedy, **details
         )
 
     def _open_on_first_server(self) -> tuple[Conversation, PoolTransport]:

@@ -15,6 +15,7 @@ from contextlib import AbstractContextManager
 from dataclasses import replace
 from typing import Any
 
+from ...cmdlets.cmdlet_errors import advises_local_shell
 from ...exchange.catalogue.modern_exchange import EDGE, TOOLS, describe_version
 from ...exchange.directory.controller import Directory
 from ...exchange.directory.forest import Forest
@@ -189,7 +190,7 @@ def check_cmdlets(
     finding = _try_cmdlets(str(facts["computer_name"]), shell_settings, trace, session)
     if shell_settings["cmdlets"] != LOCAL:
         # The server's own shell would not give the account a role that it lacks.
-        if finding.error is None or "mailops_exchange_cmdlets" in finding.remedy:
+        if finding.error is None or advises_local_shell(finding.error):
             return finding
         return replace(finding, remedy=f"{sentence(finding.remedy)} {_TRY_LOCAL}".strip())
     if (
