@@ -88,6 +88,11 @@ def places_of(label: str) -> list[Place]:
     return [Place(BALANCER, label.removeprefix(_BALANCER_LABEL_PREFIX))]
 
 
+def is_hook(label: str, *names: str) -> bool:
+    """Return whether a value of ``exchange_roll_place`` means one of these hooks."""
+    return any(place.kind == HOOK and place.name in names for place in places_of(label))
+
+
 def last_hooks(hooks: Collection[str]) -> tuple[str, str]:
     """Return the hooks that may end their play after the last server, because nothing follows them in it.
 

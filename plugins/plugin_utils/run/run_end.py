@@ -15,11 +15,11 @@ from ..rolling.data_format import Plan, Step
 from ..updates.security import is_modern
 from ..updates.server_state import ServerState, describe_disabled, server_state
 from ..updates.serving import unchecked_services
-from .places import HOOK, last_hooks
+from .places import is_hook, last_hooks
 from .progress import FACTS, GATES, RESUMED, Hosts, Progress, progress, unique
 from .role_stop import why_role_was_missed
 from .run_start import saving_host
-from .run_state import ALWAYS, ended_the_play, returns_if_held
+from .run_state import ended_the_play, returns_if_held
 from .server_summary import must_return, stopped_services
 
 _RESUME_FAILBACK: StepName = "remove_databases_note"
@@ -129,7 +129,7 @@ def due_at_end(
         "resumes_failback": bool(unfinished_dag) and not run_progress["dag_taken_over"],
         "failback_paused": " ".join(unique(filter(None, paused_failbacks))),
         # An operator who has been called may start Setup at any moment, as with an installer that is running.
-        "restore": hosts.own_state.is_cut_short and "hook attention" not in hosts.own_state.custom,
+        "restore": hosts.own_state.is_cut_short and not hosts.own_state.is_calling_operator,
         "returns": not rehearsal and _was_passed_over(hosts),
         "dag_files": _steps_that_remove_dag_file(hosts, run_progress),
         "complete": is_complete,
@@ -193,10 +193,10 @@ def _was_passed_over(hosts: Hosts) -> bool:
 def _ended_plays(hosts: Hosts, host: str, hooks: Collection[str]) -> list[str]:
     """Return a problem for the custom tasks that have ended a play on a host, unless nothing follows them in it."""
     state = hosts.state(host)
-    may_end_play = [ALWAYS]
+    may_end_play = ["always"]
     if state.status in ("planned", "updated"):
-        may_end_play += [f"{HOOK} {name}" for name in last_hooks(hooks)]
-    return [ended_the_play(place, host) for place in state.custom if place not in may_end_play]
+        may_end_play += last_hooks(hooks)
+    return [ended_the_play(place, host) for place in state.custom if not is_hook(place, *may_end_play)]
 
 
 def _problems(hosts: Hosts, host: str, hooks: Collection[str]) -> list[str]:

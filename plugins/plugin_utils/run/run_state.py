@@ -33,12 +33,11 @@ from ..formats.checks import CheckResult
 from ..formats.host import read_host_facts
 from ..rolling.data_format import Plan, Turn
 from ..updates.saved_progress import saved_progress
+from .places import is_hook
 
 if TYPE_CHECKING:
     from .progress import StateProgress
 
-ALWAYS = "hook always"
-"""The place of the hook always among the custom tasks."""
 Status = Literal["new", "planned", "starting", "unprepared", "skipped", "postponed", "updating", "updated", "failed"]
 
 
@@ -133,6 +132,11 @@ class HostState(_Fact):
         """True if a host whose wave is over may still be out of service, because Ansible has run no ``rescue``."""
         return self.status == "updating" or (self.has_turn and self.status != "updated" and bool(self.custom))
 
+    @property
+    def is_calling_operator(self) -> bool:
+        """True if the hook attention has begun and not returned."""
+        return any(is_hook(place, "attention") for place in self.custom)
+
 
 def ended_the_play(place: str, host: str) -> str:
     """Return the problem of custom tasks that have not returned."""
@@ -215,7 +219,7 @@ def _left_role(state: HostState, why: str) -> HostState:
 
 
 def _custom_begun(state: HostState, place: str) -> HostState:
-    return replace(state, custom=[*state.custom, place], always_begun=state.always_begun or place == ALWAYS)
+    return replace(state, custom=[*state.custom, place], always_begun=state.always_begun or is_hook(place, "always"))
 
 
 def _begins_new_outage(turn: Turn, facts: object) -> bool:
