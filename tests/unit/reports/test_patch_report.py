@@ -60,6 +60,15 @@ def test_the_newest_of_a_product_wants_no_newer_one(build: str) -> None:
     assert (row["state"], row["remarks"]) == ("current", [])
 
 
+@pytest.mark.parametrize(("product", "build", "pack"), [("5.5", 2653, 4), ("2000", 6249, 3), ("2003", 7638, 2)])
+def test_the_last_service_pack_is_not_said_to_lack_nothing(product: str, build: int, pack: int) -> None:
+    (row,) = report({"old": server(product, build, service_pack=pack)})
+    assert (row["verdict"], row["fails"], row["state"], row["lacks"]) == ("patched", False, "current", [])
+    assert "other hotfixes not checked" in table([row])[1]
+    assert "other hotfixes not checked" in page([row], AT)
+    assert describe_verdict(row) == "is patched as specified. Other hotfixes were not checked."
+
+
 def test_disabled_services_and_pending_restarts_are_reported() -> None:
     disabled, restart = rows()["ex3"]["remarks"]
     assert "MSExchangeIS" in disabled

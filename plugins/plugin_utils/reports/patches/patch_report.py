@@ -10,7 +10,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from ...updates.catalogue_age import describe_age
-from ...updates.patches import Row
+from ...updates.patches import Row, has_unchecked_hotfixes
 from ...updates.verdict import MISSING, PATCHED, VERDICT_NAMES
 from ...updates.windows_notices import describe_left_out
 from ...wording.lists import summarise_names
@@ -83,6 +83,8 @@ def _describe_missing(row: Row) -> str:
         return "; ".join(parts)
     if row["verdict"] == MISSING:
         return "see the reasons"
+    if has_unchecked_hotfixes(row):
+        return "other hotfixes not checked"
     catalogue_may_lack_updates = row["patch_tuesday"] and not row["silence_is_proof"]
     if row["verdict"] != PATCHED or catalogue_may_lack_updates:
         return "nothing known"
