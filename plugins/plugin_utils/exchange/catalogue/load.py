@@ -107,6 +107,8 @@ def load(
             update = _complete(key, apply_site_choices(complete_new_entry(key, entry), choices), known_keys)
         except Mistake as mistake:
             raise _locate_mistake(mistake, key, entry, sources_of_key) from None
+        if not any("final" in _log_in(file.entries.get(key, {})) for file in custom_files):
+            update["log"]["final"] = _inherited_final_phrases(update)
         sources_of_path = [source for source in sources_of_key if source.has(f"{key}.package.path")]
         package_source = (sources_of_path or files_with_hash or sources_of_key)[-1]
         updates[key] = with_files(package_source, update, folders, needed=key in needed)
@@ -170,6 +172,18 @@ def _find_hash(paths: Sequence[str], folders: Folders, key: str, name: str) -> s
 def _hash_in(entry: Mapping[str, Any]) -> Any:
     package = entry.get("package")
     return package.get("sha256") if isinstance(package, Mapping) else None
+
+
+def _log_in(entry: Mapping[str, Any]) -> Mapping[str, Any]:
+    log = entry.get("log")
+    return log if isinstance(log, Mapping) else {}
+
+
+def _inherited_final_phrases(update: Update) -> list[str]:
+    """Return ``log.final`` without the phrases that the site has removed from the built-in ``log.failure``."""
+    builtin_phrases = _log_in(_builtin_file().entries.get(update["id"], {})).get("failure", [])
+    kept = {phrase.casefold() for phrase in update["log"]["failure"]}
+    return [phrase for phrase in update["log"]["final"] if phrase not in builtin_phrases or phrase.casefold() in kept]
 
 
 @cache
