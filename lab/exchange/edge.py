@@ -11,6 +11,7 @@ lists, class and properties in the queries of monitoring tools]. How much mail t
 from __future__ import annotations
 
 import string
+from collections.abc import Callable
 from typing import TYPE_CHECKING, Any
 
 from ..windows.context import Account
@@ -38,12 +39,14 @@ class EdgeTransport:
         self._minutes, self._poison = minutes, poison
         self._since = world.clock.time
         self._left = BUSY
+        self.is_offline: Callable[[], bool] = lambda: False
+        """Whether ServerWideOffline is inactive. That stops mail as on a Mailbox server [I]."""
         world.observers.append(self._observe)
 
     @property
     def takes_mail(self) -> bool:
         """True if the server accepts mail."""
-        return self._host.up and self._host.services[SERVICE].state == "running"
+        return self._host.up and self._host.services[SERVICE].state == "running" and not self.is_offline()
 
     @property
     def messages(self) -> int:

@@ -109,8 +109,8 @@ def _get_component_state(organization: Organization, here: Server, parameters: P
                 "Component": component,
                 "State": Word(f"{DATA}.ServiceState", state, STATES[state]),
                 "ServerWideOfflineIsOffline": server.offline,
-                "RemoteStates": _requests(organization, component, there_asked),
-                "LocalStates": _requests(organization, component, here_asked),
+                "RemoteStates": _requests(organization, here, component, there_asked),
+                "LocalStates": _requests(organization, here, component, here_asked),
                 "Identity": entry_of(organization, server),
                 "IsValid": True,
                 "ObjectState": Word(f"{DATA}.ObjectState", "New", 0),
@@ -118,7 +118,8 @@ def _get_component_state(organization: Organization, here: Server, parameters: P
         )
 
 
-def _requests(organization: Organization, component: str, states: Mapping[str, str]) -> Many:
+def _requests(organization: Organization, here: Server, component: str, states: Mapping[str, str]) -> Many:
+    """Return the requests as the shell on ``here`` writes them, whichever server they are about [I]."""
     now = organization.now
     kind = f"{MANAGEMENT}.ServerComponentStatePresentationObject+RequesterDetails"
     clock = f"{now.month}/{now.day}/{now.year} {now.hour % 12 or 12}:{now:%M:%S %p}"
@@ -133,6 +134,10 @@ def _requests(organization: Organization, component: str, states: Mapping[str, s
         )
         for requester, state in recorded.items()
     )
+    if here.version[:2] == (15, 0):
+        # The text is only the name of the type [V, exported from Exchange 2013 CU23]. The properties do not arrive in a
+        # remote shell [V, the Nagios plugin check_Ex2013_ManagedAvailability.ps1].
+        items = (Thing((kind,), kind) for _requester in recorded)
     assembly = f"{DATA}.Directory, Version=15.0.0.0, Culture=neutral, PublicKeyToken=31bf3856ad364e35"
     return Many(f"System.Collections.Generic.List`1[[{kind}, Microsoft.Exchange.{assembly}]]", tuple(items))
 

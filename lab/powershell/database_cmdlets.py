@@ -190,10 +190,21 @@ def _like(name: str, pattern: str) -> bool:
 
 def _get_copy_status(organization: Organization, here: Server, parameters: Parameters) -> Iterator[Thing]:
     for database, copy in copies(organization, here, parameters):
-        yield _copy_status(organization, database, copy)
+        yield _copy_status(organization, here, database, copy)
 
 
-def _copy_status(organization: Organization, database: Database, copy: Copy) -> Thing:
+def _index_state(here: Server, server: Server, copy: Copy) -> Word | int:
+    """Return the state of a content index. A shell of Exchange 2013 has no name for that of 2019.
+
+    [V, pull request 36 of cunninghamp/Test-ExchangeServerHealth.ps1]
+    """
+    state = index(copy, server)
+    if state == "NotApplicable" and here.version[:2] == (15, 0):
+        return 11
+    return Word(f"{_REPLAY}.ContentIndexStatusType", state, 0)
+
+
+def _copy_status(organization: Organization, here: Server, database: Database, copy: Copy) -> Thing:
     server, dag = server_of(organization, copy.server), organization.dags.get(database.group)
     state, active = status(database, copy, organization.find), copy.server == database.server
     newest = int(database.logs)
@@ -219,7 +230,7 @@ def _copy_status(organization: Organization, database: Database, copy: Copy) -> 
         "ErrorMessage": "" if copy.lasting in (HEALTHY, "Suspended") else f"The copy is {copy.lasting}.",
         "CopyQueueLength": database.copy_queue(copy, organization.now),
         "ReplayQueueLength": 0 if active else int(copy.replay_queue),
-        "ContentIndexState": Word(f"{_REPLAY}.ContentIndexStatusType", index(copy, server), 0),
+        "ContentIndexState": _index_state(here, server, copy),
         "LatestAvailableLogTime": seen,
         "LastInspectedLogTime": seen,
         "LastLogGenerated": 0 if active else newest,

@@ -143,6 +143,14 @@ def _setup_works(made: dict[str, Organization], kind: str, facts: dict[str, Any]
                 server.ask(component, "Functional", INACTIVE if facts["offline"] else ACTIVE)
 
 
+def _initial_requests(described: Mapping[str, Mapping[str, str]]) -> dict[str, dict[str, str]]:
+    """Return an estate's requests on top of those that Setup leaves [V, exported from 2013, 2016, 2019 and an Edge]."""
+    requests = {component: dict(states) for component, states in described.items()}
+    for component in (WIDE, *NOT_WIDE):
+        requests.setdefault(component, {}).setdefault("Functional", ACTIVE)
+    return requests
+
+
 def _join(organization: Organization, host: Host, settings: dict[str, Any]) -> Server:
     server = Server(
         host.computer_name,
@@ -150,7 +158,7 @@ def _join(organization: Organization, host: Host, settings: dict[str, Any]) -> S
         role=_ROLES[host.role],
         site=settings["site"],
         activation_policy=settings["activation_policy"],
-        components={name: dict(states) for name, states in settings["components"].items()},
+        components=_initial_requests(settings["components"]),
         language=host.language,
         on_wide_request=partial(_log_end_of_front_end, host),
         on_local_request=partial(_write_request, host),
@@ -162,6 +170,8 @@ def _join(organization: Organization, host: Host, settings: dict[str, Any]) -> S
     server.max_preferred = settings["max_preferred"]
     server.own_port = "own_port" not in host.lacks
     organization.add(server)
+    if host.more.edge is not None:
+        host.more.edge.is_offline = lambda: server.offline
     _certify(organization, host, server, settings["certificate_ends"])
     if settings["lost_certificate"] == "key":
         for each in server.certificates:
