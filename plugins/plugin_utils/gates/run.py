@@ -12,12 +12,13 @@ from collections.abc import Iterator
 
 from ..formats.update import Update
 from ..updates.downloads import release_notes_of
+from ..updates.front_end_rules import MissingSetting, find_missing_setting
 from ..updates.kinds import kind_of
 from ..updates.rollback import rollback_plans
 from ..updates.unreadable_directory import unknown_preparation_reason
 from ..wording.advice import CONFIRM, Command, advise
 from ..wording.lists import join_names
-from .model import FAILED, INFORMATION, PASSED, WARNING, Finding, View
+from .model import FAILED, INFORMATION, PASSED, WARNING, Finding, View, preflight_facts
 
 RELEASE_NOTES = "release_notes"
 
@@ -96,7 +97,32 @@ def _hosts_by_update(view: View) -> dict[str, set[str]]:
 
 
 def directory(view: View) -> Iterator[Finding]:
-    """Check that the directory could be read, if the run needs it. Exchange 5.5 has a directory of its own."""
+    """Check that the directory could be read if the run needs it, and that the front-ends and their pools are known."""
+    finding = _check_reading_of_directory(view)
+    if missing := missing_front_end_setting(view):
+        finding = Finding("", WARNING, missing.risk, missing.remedy)
+    yield finding
+
+
+def missing_front_end_setting(view: View) -> MissingSetting | None:
+    """Return the warning of the check ``directory`` on front-ends. There is none while that check fails."""
+    if _check_reading_of_directory(view).result == FAILED:
+        return None
+    to_update = list(filter(view.changes_exchange, view.hosts_to_update))
+    servers = None if view.directory is None else view.directory_servers
+    return find_missing_setting(view.readable_hosts, to_update, servers, _controller_to_suggest(view))
+
+
+def _controller_to_suggest(view: View) -> str:
+    """Return the address of a controller, if possible of one that was read, or "". NT 4.0 has no directory."""
+    systems = {name: preflight_facts(facts)["system"] for name, facts in view.controllers.items()}
+    candidates = [name for name, system in systems.items() if system != "nt4"]
+    best = min(candidates, key=lambda name: systems[name] is None, default="")
+    return view.controller_addresses.get(best, best)
+
+
+def _check_reading_of_directory(view: View) -> Finding:
+    """Return whether the directory could be read, if the run needs it. Exchange 5.5 has a directory of its own."""
     upgraded_clusters = [
         cluster.name
         for cluster in view.clusters_to_update()
@@ -117,16 +143,16 @@ def directory(view: View) -> Iterator[Finding]:
         server_count = len(view.directory["servers"])
         unknown_reason = unknown_preparation_reason(view.directory)
         if server_count or unknown_reason is None:
-            yield Finding("", PASSED, f"read; Exchange servers in it: {server_count}")
-            return
+            return Finding("", PASSED, f"read; Exchange servers in it: {server_count}")
         problem, remedy = unknown_reason
     if clusters:
         observed = f"{problem}; the versions of the virtual servers of {join_names(clusters)} are unknown without it"
-        yield Finding("", FAILED, observed, remedy)
-    elif products_with_own_directory:
+        return Finding("", FAILED, observed, remedy)
+    if products_with_own_directory:
         reason = f"Exchange {join_names(products_with_own_directory)} has its own directory"
-        yield Finding("", PASSED, f"{problem}; this run does not need it: {reason}")
-    elif view.directory_given:
-        yield Finding("", FAILED if domain_servers else WARNING, problem, remedy)
-    else:
-        yield Finding("", INFORMATION, f"{problem}; this run does not need it", remedy)
+        return Finding("", PASSED, f"{problem}; this run does not need it: {reason}")
+    if view.directory_given:
+        return Finding("", FAILED if domain_servers else WARNING, problem, remedy)
+    if any(view.procedure(host).front_end_role for host in view.standalone_hosts()):
+        return Finding("", INFORMATION, f"{problem}; only the inventory says which servers are front-ends", remedy)
+    return Finding("", INFORMATION, f"{problem}; this run does not need it", remedy)

@@ -30,17 +30,6 @@ def _excluded_server(name: str, host: AbsentHost) -> Server:
     return Server(name, host["exchange"]["computer_name"] if host["exchange"] else None)
 
 
-def is_front_end(facts: HostFacts, directory_entry: DirectoryServer | None, *, clustered: bool) -> bool:
-    """Return whether a server is a front-end: by the operator's setting, else by the directory, else by its pool."""
-    if clustered:
-        return False
-    if facts.get("front_end") is not None:
-        return bool(facts["front_end"])
-    if directory_entry:
-        return bool(directory_entry["front_end"])
-    return bool(facts["rotation"])
-
-
 def read_rotation(
     name: str, facts: HostFacts, front_end: bool, problems: Problems
 ) -> tuple[str | None, PoolState | None]:
