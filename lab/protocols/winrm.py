@@ -275,12 +275,14 @@ class HttpConnection:
         self.cookie, self.new_cookie = request.headers.get("cookie", ""), ""
         if path.rstrip("/").lower() != self.server.path:
             return self.server.page(request) or Response(404)
+        if request.method == "POST":
+            # Also before a refusal, or time would stand still for a client that waits for its end.
+            self.server.waited(request.headers.get("x-rehearsal-waited", ""))
         refused = self.server.refusal(request)
         if refused:
             return refused
         if request.method != "POST":
             return Response(405, [("Allow", "POST")])
-        self.server.waited(request.headers.get("x-rehearsal-waited", ""))
         if request.headers.get("wsmanidentify", "").lower() == "unauthenticated":
             return self._operate(request, None)
         authorization = request.headers.get("authorization", "")
