@@ -22,6 +22,7 @@ from ..hosts.clock import Clock, RehearsalClock, SteppedClock
 from ..hosts.errors import HostError, Refused, Unreachable
 from ..hosts.run_folder import RunFacts
 from ..hosts.session import Session, explain
+from ..hosts.timeouts import Timeout
 from ..settings.spec import settings
 from ..settings.values import is_blank, read
 from .ansible_config import temporary_folder
@@ -169,7 +170,7 @@ class HostConnection(ConnectionBase):
             output = self.own_session().run(
                 line,
                 changes=True,
-                timeout=float(self.get_option("command_timeout")),
+                timeout=Timeout.of(self.get_option("command_timeout"), "mailops_exchange_command_timeout"),
                 # With no_log not even the command line is shown with -vvv.
                 secrets=[line] if getattr(self._play_context, "no_log", False) else [],
             )

@@ -31,6 +31,7 @@ from ..hosts.errors import (
     WaitTimeout,
 )
 from ..hosts.session import Session
+from ..hosts.timeouts import how_to_raise
 from .folders import own_folder, record_folder
 
 T = TypeVar("T")
@@ -82,6 +83,7 @@ def read_when_reachable(
         )
     except WaitTimeout:
         if last_error:
+            last_error[0].message += how_to_raise(seconds)
             raise last_error[0] from None
         raise
     result, problem = answer

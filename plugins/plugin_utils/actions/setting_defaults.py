@@ -94,6 +94,13 @@ def read_site_setting(setting: str, variables: Mapping[str, Any], templar: Any) 
     return (value or {}).get(key) if key else value, _as_problems(mistakes)
 
 
+def is_set(setting: str, variables: Mapping[str, Any], templar: Any) -> bool:
+    """Return whether a setting has a value under one of its names, even one that equals its default."""
+    rules = replace(settings()[PREFIX + setting], default=None)
+    names = [name for name in _variable_names(setting, variables) if name in variables]
+    return bool(names) and not is_blank(_read_variable(rules, names[0], variables, templar)[0])
+
+
 def _as_problems(mistakes: Iterable[Mistake]) -> list[dict[str, str]]:
     return [
         {"what": ": ".join(filter(None, (mistake.what, mistake.why))), "remedy": mistake.remedy} for mistake in mistakes

@@ -13,6 +13,7 @@ from ..formats.action_results import ErrorDetails
 from ..wording.durations import format_wait
 from .clock import Clock
 from .errors import WaitTimeout
+from .timeouts import how_to_raise
 
 T = TypeVar("T")
 Progress = Callable[[str], None]
@@ -109,7 +110,7 @@ def wait_for(
         if now >= deadline and checks > 1 and time.monotonic() - real_start >= clock.min_real_seconds:
             detail = f" (last response: {last_error})" if last_error is not None else ""
             raise WaitTimeout(
-                f"timed out after {format_wait(timeout)} waiting for {what}{detail}",
+                f"timed out after {format_wait(timeout)} waiting for {what}{detail}{how_to_raise(timeout)}",
                 waited=round(now - start),
                 **ErrorDetails(timed_out=True),
             )

@@ -21,6 +21,7 @@ from ...hosts.jobs import JobState
 from ...hosts.lost_contact import CONNECTION_ERRORS
 from ...hosts.process_names import running_on
 from ...hosts.session import Session
+from ...hosts.timeouts import how_to_raise
 from ...updates.cumulative import DIRECTORY_PARTS
 from ...updates.directory_requirements import (
     PendingPreparation,
@@ -245,7 +246,7 @@ def _wait_for_replication(session: Session, update: Update, read_directory: Read
         names = "; ".join(f"{name}: {why}" for name, why in lagging_before.items())
         raise CommandFailed(
             f"Active Directory is prepared for {update['title']}, but this has not replicated to every domain "
-            f"controller: {names}",
+            f"controller: {names}{how_to_raise(timeout)}",
             remedy="Check replication (repadmin /showrepl). The next run keeps waiting. If Exchange does not use that "
             "domain controller, list the ones it uses in mailops_exchange_directory_controllers.",
         ) from error

@@ -24,6 +24,7 @@ from ...hosts.errors import (
 )
 from ...hosts.jobs import Job, JobState
 from ...hosts.session import Session
+from ...hosts.timeouts import with_seconds
 from ...hosts.wait import ProgressReporter
 from .outcome import exit_code_text
 
@@ -51,7 +52,7 @@ class Limit:
     @property
     def remaining_seconds(self) -> float:
         """Remaining seconds, at least 0."""
-        return max(self.at - self._clock.now(), 0.0)
+        return with_seconds(self.seconds, max(self.at - self._clock.now(), 0.0))
 
 
 class SetupJob:

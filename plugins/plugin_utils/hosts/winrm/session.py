@@ -23,6 +23,7 @@ from ..diagnosis import Finding
 from ..errors import ConnectionLost, HostError, Refused, Unreachable, Unreadable, WaitTimeout
 from ..models import Output
 from ..session import Session, _Call
+from ..timeouts import how_to_raise
 from ..wait import Progress
 from . import diagnosis as winrm_diagnosis
 from .transport import Connection, Endpoint
@@ -415,7 +416,8 @@ class WinrmSession(Session):
                     self._signal(command_id)
                 self._drop_shell()
                 raise WaitTimeout(
-                    f"a command on {self.host} did not finish within {format_wait(call.timeout)}: {call.shown[:200]}",
+                    f"a command on {self.host} did not finish within {format_wait(call.timeout)}"
+                    f"{how_to_raise(call.timeout)}: {call.shown[:200]}",
                     remedy="check on the host what it is waiting for",
                 )
 

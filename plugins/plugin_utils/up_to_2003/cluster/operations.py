@@ -23,6 +23,7 @@ from ...hosts.caller import Expected
 from ...hosts.console.commands import command, quote, switch
 from ...hosts.errors import CommandFailed, HostError, Refused, WaitTimeout
 from ...hosts.session import Session
+from ...hosts.timeouts import remainder
 from ...wording.names import spelled_as_in
 from .configuration import INFORMATION_STORE
 from .model import PENDING_RESOURCE_STATES, Change, ClusterState, Group, ObservedState
@@ -106,7 +107,7 @@ def move_group(session: Session, group: str, node: str, timeout: float) -> Chang
         if initial.state in in_service_states:
             events.add("offline", session.clock.now())
         line = command("cluster", "group", quote(name), switch("moveto", target))
-        seconds_left = max(timeout - (session.clock.now() - started), 0.0)
+        seconds_left = remainder(timeout, session.clock.now() - started)
         try:
             what = f"moving {name} from {initial.owner} to {target}"
             final_reading = run_and_wait(
@@ -182,7 +183,7 @@ def take_offline(
             if not taken_offline and state.is_in_service(name):
                 events.add("offline", session.clock.now())
             line = command("cluster", "res", quote(resource), switch("off"))
-            seconds_left = max(timeout - (session.clock.now() - started), 0.0)
+            seconds_left = remainder(timeout, session.clock.now() - started)
             try:
                 run_and_wait(
                     session,
@@ -261,7 +262,7 @@ def bring_online(session: Session, group: str, timeout: float, leave_offline: Se
         nonlocal last_snapshot, equal_readings
         last_snapshot = None
         equal_readings = 0
-        seconds_left = max(timeout - (session.clock.now() - started), 0.0)
+        seconds_left = remainder(timeout, session.clock.now() - started)
         hint = _slow_start_hint(state, name, resources)
         return run_and_wait(session, line, lambda: read_status(resources), what=what, timeout=seconds_left, hint=hint)
 

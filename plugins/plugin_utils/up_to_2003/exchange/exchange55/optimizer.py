@@ -34,6 +34,7 @@ from ....hosts.errors import HostError, Refused, WaitTimeout
 from ....hosts.jobs import JobState
 from ....hosts.lost_contact import CONNECTION_ERRORS
 from ....hosts.session import Session
+from ....hosts.timeouts import at_least
 from . import optimizer_by_hand, tuning
 from . import services as services55
 from .optimizer_log import Log, read_log
@@ -174,7 +175,7 @@ def run(
         state = _start_job(setup_job, state_file, answer_lines, account, password, service_timeout)
     try:
         state = setup_job.wait(state, limit)
-        _wait_for_program(session, max(limit.remaining_seconds, 60.0))
+        _wait_for_program(session, at_least(limit.remaining_seconds, 60.0))
     except WaitTimeout as error:
         error.remedy = _hang_remedy(session)
         setup_job.report(_NOT_ENDED)

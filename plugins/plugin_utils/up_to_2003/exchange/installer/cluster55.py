@@ -30,6 +30,7 @@ from ....hosts.errors import CommandFailed, HostError, Refused
 from ....hosts.jobs import Job
 from ....hosts.process_names import running_on
 from ....hosts.session import Session
+from ....hosts.timeouts import remainder
 from ....updates.kinds import kind_of
 from ...cluster import operations
 from ...cluster.model import ClusterState
@@ -265,7 +266,7 @@ def restore_group(session: Session, group: str, update: Update, first_owner: str
         return _online_result(name, before, before, events, changed=False)
 
     def seconds_left() -> float:
-        return max(timeout - (session.clock.now() - started), 0.0)
+        return remainder(timeout, session.clock.now() - started)
 
     is_hotfix = kind_of(update).cluster55 != "in_place"
     original_node = state.find_node(first_owner) if is_hotfix and first_owner else None

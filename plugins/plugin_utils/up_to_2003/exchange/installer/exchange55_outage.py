@@ -22,6 +22,7 @@ from ....formats.update import Update
 from ....hosts.computer import computer_name
 from ....hosts.errors import ConnectionLost, HostError, Unreachable, WaitTimeout
 from ....hosts.session import Session
+from ....hosts.timeouts import at_least, remainder
 from ...cluster import operations
 from ...cluster.run_and_wait import STABLE_READINGS, TRANSIENT_ERRORS
 from ...cluster.state_reader import read_cluster
@@ -98,7 +99,7 @@ def install_during_outage(
         result = install(session, update, timeout=timeout, watch=outage.poll, **options)
         if result["changed"] and result["success"] and result["before"] != result["after"]:
             outage.begin(started)
-        seconds_left = max(timeout - (session.clock.now() - started), 600.0)
+        seconds_left = at_least(remainder(timeout, session.clock.now() - started), 600.0)
         if not _wait_until_online(session, outage, seconds_left) and result["success"]:
             session.progress(f"Setup has left {outage.group} offline; bringing it online on its current node")
             with explain_failures(session, str(update["product"])):

@@ -35,6 +35,7 @@ from typing import TYPE_CHECKING
 from ....hosts.console import output as console
 from ....hosts.errors import CommandFailed, ConnectionLost, HostError, Unreachable, WaitTimeout
 from ....hosts.models import Output
+from ....hosts.timeouts import how_to_raise
 from ....wording.durations import format_wait
 from . import folder_acl
 from . import services as rpc_services
@@ -271,8 +272,8 @@ class Run:
             elapsed = clock.now() - started
             if elapsed > self._timeout and session.real_time() - real_start >= min(self._timeout, _REAL_GRACE_SECONDS):
                 raise WaitTimeout(
-                    f"a command on {session.host} did not finish within {format_wait(self._timeout)}: "
-                    f"{self._shown[:200]}",
+                    f"a command on {session.host} did not finish within {format_wait(self._timeout)}"
+                    f"{how_to_raise(self._timeout)}: {self._shown[:200]}",
                     remedy="check on the host what it is waiting for",
                 )
             clock.sleep(pause)
