@@ -12,6 +12,7 @@ from typing import Any
 
 from ..plugin_utils.actions.action import HostAction, Session
 from ..plugin_utils.actions.restarts import wait_after_restart
+from ..plugin_utils.exchange.installer.install_timeouts import windows_update_timeout
 from ..plugin_utils.exchange.installer.update_progress import save_answer, wait_for_windows
 from ..plugin_utils.exchange.state_files import restart_marks
 from ..plugin_utils.facts.facts import read_restart_reasons
@@ -46,11 +47,15 @@ class ActionModule(HostAction):
                 next_action = self._evaluate_result(session, calls, selection, options)
             else:
                 next_action = CALL if options["calls"] else _begin(session, calls, selection, options["articles"])
+            if next_action in (CALL, RETRY):
+                timeout = _call_timeout(session, calls, options["timeout"])
+                if session.heartbeat and calls.goal != SEARCHED:
+                    # The call sends no heartbeat. The role renews the lock as usual after the last one.
+                    session.heartbeat(lasts=True, seconds=timeout)
+                next_call = {"arguments": calls.arguments(selection), "timeout": timeout}
+                return {"calls": asdict(calls), "next": next_call, "msg": "Windows Update is called."}
         except HostError as error:
             next_action = calls.fail(error.message, error.remedy)
-        if next_action in (CALL, RETRY):
-            next_call = {"arguments": calls.arguments(selection), "timeout": options["timeout"]}
-            return {"calls": asdict(calls), "next": next_call, "msg": "Windows Update is called."}
         report = _report(session.host, calls, selection, restart=next_action == RESTART)
         return {"report": report, "msg": calls.problem or "Windows Update has answered."}
 
@@ -60,8 +65,9 @@ class ActionModule(HostAction):
         is_installing = calls.goal == INSTALLED
         restarted = calls.restarted
         if options["timed_out"]:
+            seconds = _call_timeout(session, calls, options["timeout"])
             calls.fail(
-                f"Windows Update has not finished within {format_wait(options['timeout'])}",
+                f"Windows Update has not finished within {format_wait(seconds)}",
                 "Check the server's Windows Update page. If it is only slow, raise "
                 "mailops_exchange_install_timeout. While Windows installs, the server stays in maintenance mode.",
             )
@@ -89,7 +95,8 @@ class ActionModule(HostAction):
         if is_installing and not answered:
             # Windows may go on with what the call has begun.
             wait_after_restart(session, self._address)
-            wait_for_windows(session, options["timeout"])
+            with windows_update_timeout(session, options["timeout"]) as timeout:
+                wait_for_windows(session, timeout)
         elif is_installing and calls.problem:
             calls.over = True
             # Otherwise the registry is asked.
@@ -109,6 +116,12 @@ class ActionModule(HostAction):
                     return self.read_with_retries(
                         session, lambda: read_restart_reasons(session), SETTLE_SECONDS, starting=True
                     )
+
+
+def _call_timeout(session: Session, calls: Calls, usual: float) -> int:
+    """Return the seconds for the current call."""
+    with windows_update_timeout(session, usual) as of_installation:
+        return int(of_installation if calls.state == INSTALLED else usual)
 
 
 def _begin(session: Session, calls: Calls, selection: Selection, articles: Any) -> str:

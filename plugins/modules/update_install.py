@@ -122,6 +122,7 @@ options:
     description:
       - Seconds to wait for Setup to finish.
       - By default C(mailops_exchange_install_timeout).
+      - If neither the option nor that setting is given, the unattended Setup of a cumulative update gets four hours.
     type: int
     default: 7200
   database_timeout:

@@ -36,7 +36,7 @@ DOCUMENTATION:
     timeout:
       description:
         - Seconds for each call, and for an installation that Windows continues after a failed one.
-        - By default C(mailops_exchange_install_timeout).
+        - By default C(mailops_exchange_install_timeout). Without that setting, an installation gets four hours.
       type: int
       default: 7200
     repeat:

@@ -22,6 +22,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.run_ident
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files.lock_file import (
     HEARTBEAT_TIMEOUT,
     LONG_WORK_TIMEOUT,
+    LONGEST_SILENCE,
     Lock,
     ObservedLock,
 )
@@ -113,7 +114,7 @@ def test_a_later_job_takes_the_place_of_the_one_that_was_cancelled(launched: str
 
 def test_what_an_operator_copies_from_a_lock_is_harmless() -> None:
     lock = Lock.read({"run": "run-1{{x}}", "out": "@/etc/hosts,*", "silent": 1e9})
-    assert (lock.run, lock.out, lock.silent) == ("run-1--x--", "_/etc/hosts__", LONG_WORK_TIMEOUT)
+    assert (lock.run, lock.out, lock.silent) == ("run-1--x--", "_/etc/hosts__", LONGEST_SILENCE)
 
 
 @pytest.mark.parametrize(

@@ -9,7 +9,8 @@
 # Command line and its switches: V, Microsoft's document on unattended setup. By its full path: a bare name finds the
 # setup of the installed version, which does nothing and reports success [V, Microsoft's support pages].
 # Exit code 1 does not distinguish failed prerequisites from a failed installation, but the log does [V, published logs].
-# A restart before and after: V; setup makes none itself: V. An hour: V, Microsoft; up to two: R.
+# A restart before and after: V; setup makes none itself: V.
+# The plan allows 90 minutes [R]. Microsoft estimates 180 for the whole upgrade, so a run waits longer than that.
 every:
   kind: cumulative_update
   restart: always

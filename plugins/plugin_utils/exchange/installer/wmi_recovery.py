@@ -25,10 +25,9 @@ from ..catalogue import security_updates
 from ..catalogue.cumulative_updates import builtin_entries
 from ..maintenance import installer_wait, running_installers, service_snapshot
 from .cumulative_progress import SetupProgress
+from .install_timeouts import SLOW_INSTALLATION_SECONDS
 from .installer import Installer
 
-TIMEOUT = 4 * 3600.0
-"""Longer than the longest known setup of a cumulative update."""
 _WMI = "Winmgmt"
 _STARTED_FILE = "started.txt"
 
@@ -84,7 +83,7 @@ def _wait_for_job(session: Session, job: Job, name: str) -> None:
     is_cumulative_update = name in builtin_entries()
     what = f"the installation of {_title(name)}"
     try:
-        timeout = TIMEOUT if is_cumulative_update else installer_wait.TIMEOUT
+        timeout = SLOW_INSTALLATION_SECONDS if is_cumulative_update else installer_wait.TIMEOUT
         job.wait(timeout, what, SetupProgress(session).poll if is_cumulative_update else None)
     except WaitTimeout as error:
         error.remedy = (

@@ -33,6 +33,8 @@ HEARTBEAT_INTERVAL = 300.0
 """Seconds between two heartbeats during a wait."""
 LONG_WORK_TIMEOUT = 4 * 3600.0
 """Like ``HEARTBEAT_TIMEOUT``, for long work without a heartbeat: while a package is copied, or custom tasks run."""
+LONGEST_SILENCE = 86400.0
+"""The most that a lock can announce. Only Windows Update needs more than ``LONG_WORK_TIMEOUT``."""
 FORGOTTEN_AFTER = 7 * 86400.0
 """Seconds without a heartbeat after which a dead run's lock is deleted, even by a run that does not need the server."""
 _ATTEMPTS = 3
@@ -115,7 +117,7 @@ class Lock(Run):
             lock,
             run=_NOT_IN_RUN_NAMES.sub("-", lock.run),
             out=_NOT_IN_HOST_NAMES.sub("_", lock.out),
-            silent=min(max(lock.silent, 0.0), LONG_WORK_TIMEOUT),
+            silent=min(max(lock.silent, 0.0), LONGEST_SILENCE),
         )
 
 
@@ -287,10 +289,11 @@ class Heartbeat:
         self._sent_at_uptime = _uptime()
         self._previous_silence = 0.0
 
-    def __call__(self, *, lasts: bool | None = None) -> None:
+    def __call__(self, *, lasts: bool | None = None, seconds: float = 0.0) -> None:
         """Send a heartbeat if one is due. Called at each check during a wait.
 
-        ``lasts``: True before long work without checks, and False after it.
+        ``lasts``: True before long work without checks, and False after it. ``seconds``: the timeout of that work,
+        which the lock has to outlast.
         """
         session = self._session
         now = self._session.clock.now()
@@ -304,7 +307,7 @@ class Heartbeat:
         # The custom tasks for which the run may be silent can include tasks of this collection.
         silent = None
         if lasts is not None:
-            silent = LONG_WORK_TIMEOUT if lasts else self._previous_silence
+            silent = max(LONG_WORK_TIMEOUT, seconds + HEARTBEAT_TIMEOUT) if lasts else self._previous_silence
         try:
             previous_silence = update_heartbeat(session, self._run, silent)
             if lasts:
