@@ -23,6 +23,11 @@ _LIKE_A_RELEASE = re.compile(r"exchange(20[2-9]\d[01]\d|new)")
 _MONTH = re.compile(r"20[2-9]\d-?\d\d(?!\d)")
 _PRODUCT = re.compile(r"5\.?5|2000|2003|2013|2016|2019|(?:(?<=exchange)|\b)se\b")
 _SERVICE_PACK = re.compile(r"(?:exchange)?(?:sp|servicepack)(\d)")
+_OLD_HOTFIX = re.compile(
+    r"(?:exchange(?P<version>55|2000|2003)(?P<level>sp[0-4])?)?(?:kb|q)?(?P<number>[0-9]{6,7}[a-z]?)"
+)
+_OLD_ARTICLE = re.compile(r"[^45][0-9]{5}[a-z]?")
+"""Six digits after KB. With a 4 or 5 in front, they are rather a recent number that has lost a digit."""
 _MOST_LISTED = 8
 _ADD_IT = "A package in your package folder, or a catalogue file, can add an update"
 
@@ -101,6 +106,8 @@ def update_key(written: str, catalogue: Mapping[str, Update]) -> str:
     if service_packs := _service_packs_with_number(written, catalogue):
         remedy = f"Write its name with the product: {_join_sorted(service_packs)}"
         raise UnknownUpdate(f"the catalogue has no update {written}", remedy=remedy)
+    if remedy := _advise_on_old_hotfix(written, catalogue):
+        raise UnknownUpdate(f"the catalogue has no update {written}", remedy=remedy)
     similar_key = nearest(written, _names_of_same_month(written, catalogue))
     if similar_key is None and _bare(written)[:1] in ("k", "q"):
         article = nearest(written, sorted({kb for entry in catalogue.values() if (kb := entry["kb"])}))
@@ -145,6 +152,25 @@ def _service_packs_with_number(written: str, catalogue: Mapping[str, Update]) ->
     number = _SERVICE_PACK.fullmatch(_bare(written))
     keys = [key for key in catalogue if number and key.endswith(f"-sp{number[1]}")]
     return [key for key in keys if has_package_path(catalogue[key])] or keys
+
+
+def _advise_on_old_hotfix(written: str, catalogue: Mapping[str, Update]) -> str:
+    """Return the entry for a hotfix up to Exchange 2003, or "" for another name. A similar number is another hotfix."""
+    name = _OLD_HOTFIX.fullmatch(_bare(written))
+    if not name or not (name["version"] or (_OLD_ARTICLE.fullmatch(name["number"]) and not _MONTH.match(written))):
+        return ""
+    number = name["number"]
+    version = name["version"] or "2003"
+    prefix = "-".join(filter(None, [f"exchange{version}", name["level"]]))
+    same_hotfix = [key for key in catalogue if key.startswith(f"exchange{version}-") and key.endswith(f"-kb{number}")]
+    known = f"For that KB article it has {_join_sorted(same_hotfix)}. " if same_hotfix else ""
+    product = version.replace("55", "5.5")
+    other_versions = "" if name["version"] else " (for 2000 or 5.5, begin it with exchange2000 or exchange55)"
+    package = f"{{path: Exchange{product}-KB{number}-x86-ENU.exe, sha256: kb{number}.sha256}}"
+    return (
+        f'{known}To add a hotfix of Exchange {product}, write the line "{prefix}-kb{number}: {{package: {package}}}" '
+        f"into a catalogue file{other_versions}. Put in the paths of your package and of the file with its SHA-256"
+    )
 
 
 def _names_of_same_month(written: str, names: Iterable[str]) -> list[str]:
