@@ -6,30 +6,34 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Iterator, Sequence
+
+from .text import UNDECODED_BYTE
 
 NAMES = {32: "MD5", 40: "SHA-1", 64: "SHA-256", 96: "SHA-384", 128: "SHA-512"}
 """Number of hexadecimal digits -> algorithm."""
 _SEPARATORS = r"[ \t\u00a0\u202f:-]"
 _HEX_RUN = re.compile(rf"(?<![0-9A-Za-z])[0-9A-Fa-f]{{2}}(?:{_SEPARATORS}?[0-9A-Fa-f]{{2}})*(?![0-9A-Za-z])")
+_BEFORE_NAME = (r"(?:^|[\\/*(\"']|[0-9a-f]{32}\s+|: )", r"(?<![\w.-])")
+"""What precedes a file's name, the surest first. After a mere blank, it may be the end of another name."""
+_AFTER_NAME = r"(?![\w.\\/-])"
 
 
-def read_hash(text: str, wanted: tuple[int, ...] = (64,), file: str = "") -> str:
+def read_hash(text: str, wanted: tuple[int, ...] = (64,), names: Sequence[str] = ()) -> str:
     """Return the hash in a text, in lower case. ``wanted``: allowed numbers of digits.
 
-    From a list of several hashes, as ``sha256sum *`` writes it, the hash of ``file`` is taken. Raises ValueError with a
-    sentence that says what is wrong.
+    From a list of several hashes, as ``sha256sum *`` writes it, the hash of the first of ``names`` that it has is
+    taken. Raises ValueError with a sentence that says what is wrong.
     """
     digits = re.sub(rf"{_SEPARATORS}|\s", "", text)
     if re.fullmatch("[0-9A-Fa-f]+", digits) and len(digits) in wanted:
         return digits.lower()
-    lines = text.splitlines()
-    lines_with_name = [line for line in lines if file and file.casefold() in line.casefold()]
-    # certutil writes the file's name in one line, and the hash in the next.
-    hashes = _find_hashes(lines_with_name, wanted) or _find_hashes(lines, wanted)
+    labelled_hashes = list(_hashes_with_labels(text.splitlines(), wanted))
+    hashes = {digest for digest, _label in labelled_hashes}
     if len(hashes) == 1:
-        return hashes[0]
+        return hashes.pop()
     if hashes:
-        raise ValueError(f"it contains {len(hashes)} hashes, but none with the name {file or 'of the file'}")
+        return _choose_by_name(labelled_hashes, names)
     expected = " or ".join(f"{number} hexadecimal digits ({NAMES[number]})" for number in wanted)
     if not re.fullmatch("[0-9A-Fa-f]+", digits):
         raise ValueError(f"{expected} are expected")
@@ -37,9 +41,38 @@ def read_hash(text: str, wanted: tuple[int, ...] = (64,), file: str = "") -> str
     raise ValueError(f"{expected} are expected, and there are {len(digits)}{hint}")
 
 
-def _find_hashes(lines: list[str], wanted: tuple[int, ...]) -> list[str]:
-    runs = (re.sub(_SEPARATORS, "", run) for line in lines for run in _HEX_RUN.findall(line))
-    return list(dict.fromkeys(run.lower() for run in runs if len(run) in wanted))
+def _hashes_with_labels(lines: list[str], wanted: tuple[int, ...]) -> Iterator[tuple[str, str]]:
+    """Yield each hash with the line that names its file."""
+    padded = ["", *(line.strip() for line in lines if line.strip()), ""]
+    for previous, line, following in zip(padded, padded[1:], padded[2:], strict=False):
+        label = line
+        if previous.endswith(":") and _HEX_RUN.fullmatch(line):
+            label = previous  # certutil
+        elif re.match(r"Hash\s*:", line) and re.match(r"Path\s*:", following):
+            label = following  # Get-FileHash | Format-List
+        runs = (re.sub(_SEPARATORS, "", run) for run in _HEX_RUN.findall(line))
+        yield from ((run.lower(), label) for run in runs if len(run) in wanted)
+
+
+def _choose_by_name(labelled_hashes: list[tuple[str, str]], names: Sequence[str]) -> str:
+    """Return the only hash with one of the names. Raises ValueError."""
+    patterns = [before + _name_pattern(name) + _AFTER_NAME for name in names for before in _BEFORE_NAME]
+    # The file may have had a longer name when it was hashed.
+    patterns += [_name_pattern(name) for name in names[-1:]]
+    how_many = "but none"
+    for pattern in patterns:
+        hashes = {digest for digest, label in labelled_hashes if re.search(pattern, label, re.IGNORECASE)}
+        if len(hashes) == 1:
+            return hashes.pop()
+        if hashes:
+            how_many = "and several"
+    name = " or ".join(names) or "of the file"
+    raise ValueError(f"it contains {len(labelled_hashes)} hashes, {how_many} with the name {name}")
+
+
+def _name_pattern(name: str) -> str:
+    """Return a pattern for a name, which also finds it in a text with an unknown code page."""
+    return "".join(re.escape(char) if char.isascii() else f"(?:{char}|{UNDECODED_BYTE.pattern})" for char in name)
 
 
 __all__ = ["NAMES", "read_hash"]

@@ -83,6 +83,11 @@ def describe_undecoded_byte(character: str) -> str:
     )
 
 
+def looks_like_ini(text: str) -> bool:
+    """Return whether a text has a [section] and then a key, as an answer file has. No message may quote such a text."""
+    return "=" in text.partition("[")[2].partition("]")[2]
+
+
 __all__ = [
     "SAVE_AS_UTF8",
     "UNDECODED_BYTE",
@@ -91,5 +96,6 @@ __all__ = [
     "describe_undecoded_byte",
     "encoding_of",
     "line_of",
+    "looks_like_ini",
     "read_text",
 ]

@@ -16,7 +16,7 @@ from typing import Any
 import yaml
 
 from .limits import DEPTH, TOO_DEEP, YAML_PARTS
-from .text import SAVE_AS_UTF8, UNDECODED_BYTE, describe_undecoded_byte
+from .text import SAVE_AS_UTF8, UNDECODED_BYTE, describe_undecoded_byte, looks_like_ini
 
 _USE_SINGLE_QUOTES = "YAML treats a backslash in double quotes as an escape character: write the path in single quotes:"
 _TAB_WIDTHS = (2, 4, 8)
@@ -260,6 +260,8 @@ def _check_text(node: yaml.ScalarNode, place: str, text: str) -> None:
 
 def _single_quoted(text: str) -> str:
     """Return a text in single quotes, which YAML reads literally."""
+    if looks_like_ini(text):
+        return "'...'"
     return "'" + text.strip(f" {_QUOTATION_MARKS}").replace("'", "''") + "'"
 
 

@@ -5,6 +5,8 @@
 
 from __future__ import annotations
 
+import random
+
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.files.hashes import read_hash
@@ -30,7 +32,7 @@ PAIRS = " ".join(HASH[at : at + 2] for at in range(0, 64, 2))
     ],
 )
 def test_the_hash_is_found_in_the_text(text: str) -> None:
-    assert read_hash(text, file="E3SP2ENG.EXE") == HASH
+    assert read_hash(text, names=["E3SP2ENG.EXE"]) == HASH
 
 
 @pytest.mark.parametrize(
@@ -40,8 +42,29 @@ def test_the_hash_is_found_in_the_text(text: str) -> None:
         (HASH[:-1], "there are 63"),
         ("to be done", "64 hexadecimal digits"),
         (f"{HASH} a.exe\n{OTHER} b.exe", "none with the name E3SP2ENG.EXE"),
+        (f"{HASH} a/E3SP2ENG.EXE\n{OTHER} b/E3SP2ENG.EXE", "several with the name E3SP2ENG.EXE"),
     ],
 )
 def test_text_without_a_matching_hash_is_refused(text: str, words: str) -> None:
     with pytest.raises(ValueError, match=words):
-        read_hash(text, file="E3SP2ENG.EXE")
+        read_hash(text, names=["E3SP2ENG.EXE"])
+
+
+@pytest.mark.parametrize(
+    "form",
+    [
+        "{hash}  {name}",
+        "{hash} *packages/{name}",
+        "SHA256 ({name}) = {hash}",
+        "SHA256          {hash}       C:\\updates\\{name}",
+        "Algorithm : SHA256\nHash      : {hash}\nPath      : C:\\updates\\{name}\n",
+        "SHA256 hash of D:\\{name}:\n{hash}\nCertUtil: -hashfile command completed successfully.",
+    ],
+)
+def test_each_of_similar_names_gets_its_own_hash_in_any_order(form: str) -> None:
+    chance = random.Random(328839)
+    names = ["sp2.exe", "e3sp2.exe", "sp2 (1).exe", "sp2.exe.old", "Copy of sp2.exe", "für sp2.exe", "de-sp2.exe"]
+    for _ in range(20):
+        hashes = {name: chance.randbytes(32).hex() for name in chance.sample(names, chance.randint(2, len(names)))}
+        text = "\n".join(form.format(hash=digest, name=name) for name, digest in hashes.items())
+        assert {name: read_hash(text, names=[name.upper()]) for name in hashes} == hashes

@@ -11,7 +11,7 @@ from __future__ import annotations
 
 import difflib
 import re
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import lru_cache
 from pathlib import Path
@@ -20,7 +20,7 @@ from typing import Any, Literal
 from ...files import limits
 from ...files.hashes import read_hash
 from ...files.paths import Folders, exists, find, is_windows_path, normalise_path
-from ...files.text import decode, read_text
+from ...files.text import decode, looks_like_ini
 from ...files.yaml_text import Content, YamlMistake, parse, plain_name
 from ...formats.update import Update
 from ...hosts.errors import Refused
@@ -122,9 +122,10 @@ def normalise_content(path: str, content: Content, known: tuple[str, ...] = ()) 
 
 
 def _read_id(file: CatalogueFile, written: str, known: tuple[str, ...], *, new: bool) -> str:
-    """Return the id of an update. A known id may be written in capitals. ``new``: the entry has a title."""
-    is_well_formed = re.fullmatch(r"[a-z0-9][a-z0-9.-]*", written) is not None
-    if is_well_formed and (new or written in known):
+    """Return the id of an update. It may be written in any letter case. ``new``: the entry has a title."""
+    key = written.lower()
+    is_well_formed = re.fullmatch(r"[a-z0-9][a-z0-9.-]*", key) is not None
+    if is_well_formed and written == key and (new or written in known):
         return written
     same_spellings = [key for key in known if plain_name(key) == plain_name(written)]
     if same_spellings:
@@ -132,9 +133,9 @@ def _read_id(file: CatalogueFile, written: str, known: tuple[str, ...], *, new: 
     if not is_well_formed:
         raise file.mistake(
             written,
-            f"an update id of lowercase letters, digits, dots and hyphens is expected{suggest_key(written, known)}",
+            f"an update id of letters, digits, dots and hyphens is expected{suggest_key(written, known)}",
         )
-    return written
+    return key
 
 
 def _read_entry(file: CatalogueFile, key: str, written: Mapping[Any, Any]) -> dict[str, Any]:
@@ -166,7 +167,9 @@ def _read_entry(file: CatalogueFile, key: str, written: Mapping[Any, Any]) -> di
             for name, value in entry["result"].items()
         }
     if entry.get("answer_file"):
-        entry["answer_file"] = _convert(file, f"{key}.answer_file", _read_path, entry["answer_file"])
+        entry["answer_file"] = _convert(file, f"{key}.answer_file", _read_answer_path, entry["answer_file"])
+    if isinstance(entry.get("requires"), list):
+        entry["requires"] = [_read_requirement(requirement) for requirement in entry["requires"]]
     package = entry.get("package")
     if isinstance(package, dict):
         for name, read_value in (("size", _read_size), ("sha256", _read_hash), ("path", _read_path)):
@@ -254,6 +257,20 @@ def _read_path(value: Any) -> Any:
     return normalise_path(value, "it") if isinstance(value, str) else value
 
 
+def _read_answer_path(value: Any) -> Any:
+    """Return the path of an answer file. Its pasted text is refused without a quotation: it may have a password."""
+    if not isinstance(value, str) or "\n" in value.strip() or looks_like_ini(value):
+        raise ValueError("the path of a file on the control node is expected, on one line, and not the file's text")
+    return _read_path(value)
+
+
+def _read_requirement(written: Any) -> Any:
+    """Return an item of ``requires`` with the id of its update in lower case."""
+    if isinstance(written, dict) and isinstance(written.get("update"), str):
+        return {**written, "update": written["update"].lower()}
+    return written
+
+
 def with_files(file: CatalogueFile, update: Update, folders: Folders, *, needed: bool) -> Update:
     """Return an update with the full path of a package on the control node, and with its hash if that is in a file.
 
@@ -269,8 +286,9 @@ def with_files(file: CatalogueFile, update: Update, folders: Folders, *, needed:
         return f"{located}/" if Path(located).is_dir() else located
 
     def read_file(value: str) -> str:
-        name = package["file"] or re.split(r"[\\/]", package["path"] or "")[-1]
-        return _hash_in_file(value, name, search_folders)
+        # A list may have the original name of a file that was renamed since.
+        names = [re.split(r"[\\/]", package["path"] or "")[-1], package["file"]]
+        return _hash_in_file(value, list(dict.fromkeys(filter(None, names))), search_folders)
 
     located = package.copy()
     for name in ("path", "sha256"):
@@ -288,11 +306,12 @@ def listed_hash(file: CatalogueFile, key: str, name: str, folders: Folders) -> s
     value = str(package.get("sha256") or "") if isinstance(package, Mapping) else ""
     if not (_is_hash_file(value) and exists(value, search_folders)):
         return value
-    return str(_convert(file, f"{key}.package.sha256", lambda path: _hash_in_file(path, name, search_folders), value))
+    return str(_convert(file, f"{key}.package.sha256", lambda path: _hash_in_file(path, [name], search_folders), value))
 
 
-def _hash_in_file(path: str, name: str, folders: Folders) -> str:
-    return read_hash(read_text(find(path, "it", folders)), file=name)
+def _hash_in_file(path: str, names: Sequence[str], folders: Folders) -> str:
+    # certutil writes in the console's code page, which does not matter for digits.
+    return read_hash(decode(limits.read(find(path, "it", folders))), names=names)
 
 
 def _with_folder_of(file: CatalogueFile, folders: Folders) -> Folders:
