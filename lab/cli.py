@@ -141,6 +141,8 @@ def _rehearse(options: argparse.Namespace, extra: list[str]) -> int:
         tuple(extra),
         weather=options.weather,
         own_playbook=options.playbook,
+        # The first demonstration should be quick. `serve` has the same estate, and lets its time pass.
+        skips_waits=options.estate is EXAMPLE,
     )
     # SIGTERM works like Ctrl-C, so that ansible-playbook is not left running.
     signal.signal(signal.SIGTERM, _interrupt)

@@ -246,8 +246,6 @@ def chosen(estate: dict[str, Any]) -> int | None:
 
 def told(world: World) -> str:
     """Return a summary of the weather in one line."""
-    if world.weather is None:
-        return "Weather: calm"
     befell = ", ".join(f"{kind} ({count})" for kind, count in sorted(world.befell.items())) or "no effects"
     return f"Weather {world.weather}: {befell}"
 

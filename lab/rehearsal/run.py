@@ -56,6 +56,8 @@ class Request:
     weather: int | str | None = None
     #: A playbook of the user, which runs in place of `apply`.
     own_playbook: str | None = None
+    #: Waiting takes no real time, whatever the speed of the estate is.
+    skips_waits: bool = False
 
 
 def load(estate: Path, faults: Path | None) -> tuple[dict[str, Any], list[dict[str, Any]]]:
@@ -117,6 +119,8 @@ def rehearse(request: Request, say: Say = print) -> int:
         if not request.own_playbook:
             _check_rolled(request, estate)
         _go_past(estate, request.past)
+        if request.skips_waits:
+            estate["speed"] = 0
         clean(out)
         if request.hooks:
             estate["settings"] = {**estate["settings"], SETTING: write_hooks(out, request.hooks)}
@@ -209,7 +213,7 @@ def _report(lab: Lab, outcome: str | None, judgement: dict[str, Any], out: Path,
     say("")
     say(f"Outcome: {outcome or 'the playbook wrote no record'}")
     if judgement["availability"]:
-        say("Downtime as the lab measured it, of the stores alone. The run sees it from outside, and may count more:")
+        say("The lab measured this downtime of the stores. The run sees the servers from outside, and may count more:")
     for server, numbers in judgement["availability"].items():
         times = "once" if numbers["times"] == 1 else f"{numbers['times']} times"
         say(f"  {server}: offline {times}, {round(numbers['seconds'])} s in total")
@@ -219,7 +223,8 @@ def _report(lab: Lab, outcome: str | None, judgement: dict[str, Any], out: Path,
         say(f"VIOLATION of rule {violation['rule']} at {violation['time']}, {violation['host']}: {violation['what']}")
     if not violations:
         say("The referee found no rule violation.")
-    say(told(lab.world))
+    if lab.world.weather is not None:
+        say(told(lab.world))
     for fault in lab.world.faults.faults:
         if not fault.struck:
             say(f"This fault was never triggered: {fault}")

@@ -385,6 +385,13 @@ def test_the_weather_is_said(
     request = request_for(f"speed: 0\nhosts: {{mbx1: }}\n{estate}", faults, weather=asked)
     assert rehearse(request, say) == 0
     assert json.loads((request.out / "referee.json").read_text())["weather"] == {"number": number, "befell": {}}
-    told = "Weather: calm" if number is None else f"Weather {number}: no effects"
-    assert told in lines
+    told = [] if number is None else [f"Weather {number}: no effects"]
+    assert [line for line in lines if line.startswith("Weather")] == told
     assert bool(number) == any(f"noise: weather {number} " in line for line in lines)
+
+
+@pytest.mark.parametrize(("estate", "speed"), [([], 0), ([str(cli.EXAMPLE)], 60)], ids=["default", "specified"])
+def test_only_the_first_demonstration_skips_its_waits(stand_in, tmp_path, monkeypatch, estate, speed):
+    monkeypatch.setattr(cli.signal, "signal", lambda *arguments: None)
+    stand_in(f"assert group['vars']['mailops_exchange_time_scale'] == {speed}\nrecord('done')\n")
+    assert cli.main(["rehearse", "--out", str(tmp_path / "out"), *estate]) == 0
