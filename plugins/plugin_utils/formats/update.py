@@ -185,8 +185,8 @@ class Update(_From):  # pylint: disable=inherit-non-class
 
     # Only a hotfix for Exchange 2003 and earlier has these.
     own_hotfix: NotRequired[OwnHotfix]
-    digest_command: NotRequired[str]
-    """The earlier form of a built-in ``command``. Digests have it instead, so that approvals outlast its correction."""
+    digest_command: NotRequired[str | None]
+    """The default ``command`` of earlier releases, or None if they had none. Digests have it, so approvals last."""
 
     # Only an update without a package has these task files.
     check: NotRequired[str | None]

@@ -98,15 +98,46 @@ def _of_short_entry(key: str, entry: Mapping[str, Any]) -> dict[str, Any]:
     if name["service_pack"]:
         defaults["from"] = [{"service_pack": int(name["service_pack"])}]
     file = _file_name(entry)
-    # Only this name shows which installer it is [V, KB 817903]. With an older one, and so with any file for
-    # Exchange 5.5, /z restarts the computer [V, Q257946].
-    if not re.fullmatch(rf"Exchange{product.replace('.', '[.]?')}(-.*)?-KB{number}-.*\.exe", file, re.IGNORECASE):
-        defaults["command"] = None
+    if not _has_usual_name(product, number, file):
+        if _has_name_of_55(product, number, file) and _can_be_proved(entry["package"]):
+            # Up to version 1.8.0 it had no command.
+            defaults["digest_command"] = None
+        else:
+            defaults["command"] = None
     if defaults.get("returns_early"):
         folder = f"Q{number}" if file.upper().startswith("Q") else number
         defaults["log"] = {**defaults["log"], "path": rf"{{exchange}}\{folder}\INSTALL.LOG"}
         defaults["processes"] = list(dict.fromkeys(filter(None, [file, f"Q{number}.exe"])))
     return defaults
+
+
+def is_named_as_published(update: Update, file: str) -> bool:
+    """Return whether a file has a name from which the command of this hotfix follows."""
+    name = _NAME.fullmatch(update["id"])
+    if not name:
+        return False
+    product = update["product"]
+    return _has_usual_name(product, name["number"], file) or _has_name_of_55(product, name["number"], file)
+
+
+def _has_usual_name(product: str, number: str, file: str) -> bool:
+    # Only this name shows which installer it is [V, KB 817903]. With an older one, /z restarts the computer
+    # [V, Q257946].
+    return bool(re.fullmatch(rf"Exchange{product.replace('.', '[.]?')}(-.*)?-KB{number}-.*\.exe", file, re.IGNORECASE))
+
+
+def _has_name_of_55(product: str, number: str, file: str) -> bool:
+    # All of these take /s [V, Q257946, Q326322, MS05-029].
+    pattern = rf"(Q|Exchange5\.?5-KB){number}(?![0-9]).*\.exe"
+    return product == "5.5" and bool(re.fullmatch(pattern, file, re.IGNORECASE))
+
+
+def _can_be_proved(package: Mapping[str, Any]) -> bool:
+    """Return whether the entry says enough for a job. An operator may also bring a package, or run it unchecked."""
+    path = str(package.get("path") or "")
+    if re.match("[A-Za-z]:", path):
+        return bool(package.get("sha256")) or package.get("verify") == "size"
+    return bool(path)
 
 
 def _file_name(entry: Mapping[str, Any]) -> str:
@@ -146,15 +177,24 @@ def _assumptions(update: Update) -> dict[str, str]:
     """Return key -> what its default means."""
     levels = ", ".join(str(level.get("service_pack")) for level in update["from"])
     successes = ", ".join(str(code) for code, meaning in update["exit_codes"].items() if meaning["success"])
-    usual_name = f"Exchange{update['product']}-{hotfix_number(update)}-*.exe"
-    command = f"an operator installs it, because its file is not named {usual_name}"
-    if update["command"]:
-        command = f"it runs as {update['command']}"
     return {
         "from": f"it is for service pack {levels}",
-        "command": command,
+        "command": _describe_command(update),
         "exit_codes": f"it succeeds with {successes}",
         "restart": "it needs no restart" if update["restart"] == "never" else "a restart follows if it asks for one",
         "log": f"it logs to {effective_log_path(update)}",
         "databases": "it upgrades the databases" if update["databases"] else "it upgrades no database",
     }
+
+
+def _describe_command(update: Update) -> str:
+    """Return how the hotfix is installed, and why."""
+    if update["command"]:
+        return f"it runs as {update['command']}"
+    if is_named_as_published(update, _file_name(update)):
+        return "an operator installs it, because package.path or package.sha256 is not set"
+    article = str(hotfix_number(update))
+    names = f"Exchange{update['product']}-{article}-*.exe"
+    if update["product"] == "5.5":
+        names = f"Exchange5.5-{article}*.exe or Q{article.removeprefix('KB')}*.exe"
+    return f"an operator installs it, because its file is not named {names}"
