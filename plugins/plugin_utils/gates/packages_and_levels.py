@@ -21,6 +21,7 @@ from ..updates import levels
 from ..updates.downloads import download_advice
 from ..updates.kinds import kind_of
 from ..updates.procedures import PROCEDURES, procedure_for
+from ..updates.unattended import command_problem, has_gained_command
 from ..wording.servers import short
 from .model import FAILED, INFORMATION, PASSED, WARNING, Finding, View, package_path, preflight_facts, read_data
 from .update_requirements import iis_fix_key_for, join_sentences
@@ -58,7 +59,7 @@ def package(view: View) -> Iterator[Finding]:
         descriptions = []
         are_all_checked = True
         for update in view.packages(host):
-            if objection := _wrong_answer_file(view, host, update):
+            if objection := _wrong_command(view, host, update) or _wrong_answer_file(view, host, update):
                 objections.append(objection)
             if objection := _objection(view, host, update) or _unchecked(view, host, update):
                 objections.append(objection)
@@ -198,7 +199,10 @@ def _objection(view: View, host: str, update: Update) -> _Objection | None:
     if specified["verify"] == "sha256" and not staged.get("staged"):
         problem = problem or view.trial_result(host).get("hash_problem")
     if problem:
-        return _Objection(str(problem["what"]), str(problem["remedy"]))
+        remedy = str(problem["remedy"])
+        if has_gained_command(update) and not staged.get("needed"):
+            remedy += f" Or set {key}.command to null, so that an operator runs it from a CD."
+        return _Objection(str(problem["what"]), remedy)
     if specified["verify"] == "sha256" and not specified["sha256"]:
         return _Objection(
             f"the SHA-256 of the package of {key} is not known",
@@ -223,6 +227,13 @@ def _unchecked(view: View, host: str, update: Update) -> _Objection | None:
         "Run mailops.exchange.doctor, which connects to the share.",
         only_warns=True,
     )
+
+
+def _wrong_command(view: View, host: str, update: Update) -> _Objection | None:
+    """Return why a job could not run the command lines of an update, or None."""
+    is_used = update in view.chain(host) and view.is_installed_by_job(host, update)
+    problem = command_problem(update) if is_used and not view.progress(host).installing else None
+    return _Objection(*problem) if problem else None
 
 
 def _wrong_answer_file(view: View, host: str, update: Update) -> _Objection | None:

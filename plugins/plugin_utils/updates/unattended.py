@@ -29,3 +29,19 @@ def needs_preparation(update: Update, *, clustered: bool) -> bool:
         return True
     may_show_dialog = kind_of(update).is_service_pack and (update["extract"] or "").endswith(_UNPACKING_BEFORE_55)
     return may_show_dialog and bool(update["command"])
+
+
+def has_gained_command(update: Update) -> bool:
+    """Return whether earlier releases have called an operator for an entry that now has a default command."""
+    return update.get("digest_command", "") is None
+
+
+def command_problem(update: Update) -> tuple[str, str] | None:
+    """Return why a command line cannot run, and the remedy. The line is not quoted, because it may have a password."""
+    for name, line in (("command", update["command"]), ("extract", update["extract"])):
+        if line and line.lstrip().startswith(("/", "-")):
+            return (
+                f"{update['id']}.{name} begins with a switch, but a whole command line is expected",
+                f"""Write the program before the switches: {name}: '"{{package}}" SWITCHES'.""",
+            )
+    return None

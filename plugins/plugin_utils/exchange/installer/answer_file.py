@@ -11,6 +11,7 @@ from __future__ import annotations
 
 import hashlib
 import re
+import shlex
 from collections.abc import Iterable
 from contextlib import AbstractContextManager, nullcontext
 from functools import cache
@@ -47,12 +48,23 @@ def read(update: Update) -> bytes:
     return content
 
 
+def _refuse_vaulted(update: Update) -> None:
+    """Raise Refused if Setup would get ciphertext. Such a file still has a fingerprint, as no server may need it."""
+    if decode(read(update)).lstrip().startswith("$ANSIBLE_VAULT"):
+        path = str(update.get("answer_file"))
+        raise Refused(
+            f"the answer file {path} is encrypted with ansible-vault, which Setup cannot read",
+            remedy=f"Decrypt it before you make the plan: ansible-vault decrypt {shlex.quote(path)}",
+        )
+
+
 def answer_files_on_control_node(updates: Iterable[Update]) -> dict[str, SourceFile]:
     """Return what the preflight checks need of the answer files, by their paths in lower case."""
     files: dict[str, SourceFile] = {}
     for update in updates:
         if path := update.get("answer_file"):
             try:
+                _refuse_vaulted(update)
                 files[path.casefold()] = {"has_sections": bool(_SECTION.search(decode(read(update))))}
             except Refused as error:
                 files[path.casefold()] = {"problem": error.message, "remedy": error.remedy}
@@ -85,6 +97,7 @@ def copy(session: Session, installer: Installer) -> bool:
             return False
         if fingerprint(update) != expected:
             raise medium.changed_since_plan(f"the answer file {source}")
+        _refuse_vaulted(update)
         session.make_dir(installer.folder)
         # The copy would continue a file that is there.
         session.delete(target)

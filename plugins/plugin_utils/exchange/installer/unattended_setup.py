@@ -5,17 +5,19 @@
 
 from __future__ import annotations
 
+from ...formats.update import Update
 from ...hosts.errors import Refused
 from ...hosts.session import Session
-from ...updates.unattended import has_command
+from ...updates.unattended import command_problem, has_command, has_gained_command
 from ..catalogue.load import fill_command_line
 from . import answer_file, stray_files, unpacking
 from .installer import Installer
+from .operator_call import WAITING_FILE
 from .package import prove_again
 
 
 def check(installer: Installer, package: str | None, *, clustered: bool) -> None:
-    """Raise Refused without a command line, or without its package."""
+    """Raise Refused without a usable command line, or without its package."""
     update = installer.update
     if not has_command(update, clustered=clustered):
         where = " on a cluster node" if update.get("answer_file") else ""
@@ -23,12 +25,22 @@ def check(installer: Installer, package: str | None, *, clustered: bool) -> None
             f"no command line is known for an unattended installation of {update['id']}{where}",
             remedy="Use the method operator, or set command in a catalogue file.",
         )
+    if problem := command_problem(update):
+        what, remedy = problem
+        raise Refused(what, remedy=remedy)
     needs_package = not update["command"] or "{package}" in f"{update['extract']} {update['command']}"
     if package is None and needs_package:
         raise Refused(
             f"the package for {update['id']} is not on the host",
             remedy="Copy it there first, with mailops.exchange.update_package.",
         )
+
+
+def keeps_operator(session: Session, update: Update) -> bool:
+    """Return whether a call is open for an update that has got its command since. The operator may start any time."""
+    if not has_gained_command(update):
+        return False
+    return session.file_size(f"{session.run_path(update['id'])}\\{WAITING_FILE}") is not None
 
 
 def prepare(session: Session, installer: Installer, package: str, *, in_run: bool) -> bool:
