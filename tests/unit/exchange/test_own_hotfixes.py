@@ -5,14 +5,17 @@
 
 from __future__ import annotations
 
+import re
 from pathlib import Path
 
 import pytest
 import yaml
 
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.plan_content import _cover_updates
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue import check
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.hotfixes import describe_own_hotfix
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import CatalogueError, load
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.stray_files import is_self_contained
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.hotfix_log import effective_log_path
 
 KEY = "exchange2000-kb123456"
@@ -187,3 +190,69 @@ def test_the_reference_has_every_key():
 )
 def test_a_changed_built_in_entry_is_judged_by_the_log_that_is_written(entry, key, keys, log):
     assert effective_log_path(entry(key, **keys)) == log
+
+
+@pytest.mark.parametrize(
+    "file", ["Q326322enui386.exe", "q326322.EXE", "Exchange5.5-KB326322.exe", "Exchange5.5-KB326322a-x86-enu.exe"]
+)
+def test_a_hotfix_of_5_5_runs_unattended_with_the_digest_that_it_had_with_an_operator(entry, file):
+    derived = entry("exchange55-kb326322", file)
+    by_operator = entry("exchange55-kb326322", file, command=None)
+    written = entry("exchange55-kb326322", file, command=derived["command"])
+    assert (derived["command"], by_operator["command"]) == ('"{package}" /s', None)
+    assert list(_cover_updates([derived])) == list(_cover_updates([by_operator])) != list(_cover_updates([written]))
+
+
+def test_a_hotfix_of_5_5_that_had_its_command_keeps_it_in_the_digest(entry):
+    assert "digest_command" not in entry("exchange55-kb326322", "Exchange5.5-KB326322-x86-ENU.exe")
+
+
+@pytest.mark.parametrize(
+    ("package", "reason"),
+    [
+        ({"path": "/srv/Q3263221.exe"}, "or Q326322*.exe"),
+        ({"path": "/srv/run-Q326322.exe"}, "or Q326322*.exe"),
+        ({"path": "/srv/Q326322.zip"}, "or Q326322*.exe"),
+        ({"file": "Q326322.exe"}, "package.path"),
+        ({"path": r"E:\Q326322.exe"}, "package.sha256"),
+    ],
+)
+def test_an_operator_still_installs_another_file_or_an_unchecked_one_on_5_5(entry, package, reason):
+    update = entry("exchange55-kb326322", package=package)
+    assert update["command"] is None
+    assert reason in notices(update)
+
+
+@pytest.mark.parametrize(
+    ("key", "file", "keys", "is_copied"),
+    [
+        (KEY, FILE, {}, True),
+        (KEY, "wrapper.exe", {"command": QUIET}, False),
+        ("exchange55-kb326322", "Q326322enui386.exe", {}, True),
+        ("exchange2003-kb912442", "Exchange2003-KB912442-x86-DEU.exe", {}, True),
+        ("exchange2003-kb912442", "wrapper.exe", {}, False),
+        ("exchange2003-sp2", "E3SP2DEU.EXE", {}, True),
+        ("exchange2003-sp2", "E3SP2ENG.EXE", {"extract": None}, True),
+        ("exchange2003-sp2", "renamed.exe", {"answer_file": "a.ini"}, True),
+        ("exchange2003-sp2", "launch.exe", {}, False),
+        ("exchange2003-sp2", "sp2.cmd", {"command": QUIET}, False),
+        ("exchange2003-sp2", "run-sp2.exe", {"command": QUIET, "extract": None}, False),
+        ("exchange2003-sp2", "UPDATE.EXE", {"command": QUIET}, False),
+        ("exchange55-sp4", "setup.exe", {"package": {"path": "E:\\i386\\", "file": "setup.exe"}}, False),
+    ],
+)
+def test_only_a_program_that_needs_no_neighbours_is_copied_to_the_protected_folder(entry, key, file, keys, is_copied):
+    assert is_self_contained(entry(key, file, **keys), file) is is_copied
+
+
+@pytest.mark.parametrize("version", ["55", "2000", "2003"])
+def test_the_defaults_in_the_manual_can_be_typed_as_they_are(entry, version):
+    page = (Path(__file__).parents[3] / "docs/packages.md").read_text(encoding="utf-8")
+    (block,) = [block for block in re.findall(r"```yaml\n(.*?)```", page, re.DOTALL) if "databases:" in block]
+    key = f"exchange{version}-kb123456"
+    printed = yaml.safe_load(block)[key]
+    typed = entry(key, **printed)
+    assumed = entry(key, package=printed["package"])
+    for name in ("from", "command", "restart", "databases"):
+        assert printed[name] == typed[name] == assumed[name]
+    assert printed["log"]["path"] == effective_log_path(typed) == effective_log_path(assumed)

@@ -10,14 +10,25 @@ belongs to the run and the server is already out of service. If a file cannot be
 
 from __future__ import annotations
 
+import re
+
+from ...formats.update import Update
 from ...hosts.console.commands import Raw, command, quote
+from ...hosts.errors import CommandFailed, Unreadable
 from ...hosts.run_folder import remember_folder
 from ...hosts.session import Session
+from ...updates.kinds import kind_of
+from ...updates.unattended import has_command
+from ..catalogue.hotfixes import is_named_as_published
 from .installer import Installer
 
 _HARMLESS_EXTENSIONS = (".txt", ".log", ".tmp", ".new", ".part", ".proof")
 """Extensions of the run's own files. No program loads such a file by itself."""
 _COPY_TIMEOUT = 1800.0
+_UNPACKED_SETUPS = ("update.exe", "setup.exe")
+_NAMES_SERVICE_PACK = re.compile(r"sp[0-9]")
+_ROOM_IN_PACKAGES = 4
+"""Room for a copy and for what is unpacked from it, as a multiple of the package's size. It is an estimate."""
 
 
 def find_stray_files(names: list[str], package: str) -> list[str]:
@@ -36,7 +47,14 @@ def isolate_package(session: Session, installer: Installer, package: str) -> str
     package_folder, _separator, name = package.rpartition("\\")
     folder = installer.folder
     if package_folder.casefold() != folder.casefold():
-        if not _is_self_contained(installer, name):
+        if not is_self_contained(installer.update, name):
+            return package
+        if not _has_room(session, package, f"{folder}\\{name}"):
+            session.delete(f"{folder}\\{name}")
+            session.caller.warnings.append(
+                f"{package} runs in place on {session.host}, because there is no room for it in {folder}. It could "
+                f"load any file beside it, so let only administrators write to {package_folder}."
+            )
             return package
         # On drives other than C:, all users can usually write to an administrator's folders.
         session.make_dir(folder)
@@ -53,14 +71,28 @@ def isolate_package(session: Session, installer: Installer, package: str) -> str
     return f"{folder}\\{name}"
 
 
-def _is_self_contained(installer: Installer, name: str) -> bool:
+def _has_room(session: Session, package: str, copy: str) -> bool:
+    """Return whether a copy leaves enough room for the installation. If that cannot be read, the copy is tried."""
+    try:
+        free = session.free_space(copy[:2])
+    except (CommandFailed, Unreadable):
+        return True
+    needed = _ROOM_IN_PACKAGES * (session.file_size(package) or 0)
+    return free is None or free + (session.file_size(copy) or 0) >= needed
+
+
+def is_self_contained(update: Update, name: str) -> bool:
     """Return whether a program is a package as Microsoft offers it, which needs no file next to it.
 
-    Another program may be the setup of an unpacked medium. Any other file is opened by a program of Windows.
+    Another program may be the setup of an unpacked medium, or a site's wrapper. Any other file is opened by a program
+    of Windows.
     """
-    catalogue_name = str(installer.update["package"]["file"] or "")
-    return (
-        not installer.kind.is_cumulative_update
-        and name.casefold().endswith(".exe")
-        and name.casefold() == catalogue_name.casefold()
-    )
+    name = name.casefold()
+    if kind_of(update).is_cumulative_update or not name.endswith(".exe") or name in _UNPACKED_SETUPS:
+        return False
+    if name == (update["package"]["file"] or "").casefold() or is_named_as_published(update, name):
+        return True
+    if "{package}" not in (update["extract"] or ""):
+        return False
+    # An operator does not use ``extract``, so an entry for a wrapper or a CD's launcher may have kept the built-in one.
+    return has_command(update, clustered=False) or bool(_NAMES_SERVICE_PACK.search(name))

@@ -114,6 +114,30 @@ def test_a_setup_that_was_unpacked_beforehand_runs_in_place(site: Site) -> None:
     assert site.host.service_pack == 2
 
 
+def test_the_modules_give_setup_neither_ciphertext_nor_bare_switches(site: Site) -> None:
+    site.answers.write_text("$ANSIBLE_VAULT;1.1;AES256\n3132\n")
+    assert "ansible-vault" in site.copy()["msg"]
+    assert not site.host.files.exists(COPY)
+    site.describe(command="/q /z")
+    assert "begins with a switch" in site.install()["msg"]
+
+
+@pytest.mark.parametrize("has_room", [True, False])
+def test_a_renamed_package_runs_from_the_protected_folder_if_there_is_room(site: Site, has_room: bool) -> None:
+    files = site.host.files
+    staged = site.copy()["package"]
+    files.make_dir(r"C:\Downloads")
+    files.rename(staged["path"], r"C:\Downloads\renamed.exe")
+    site.describe(package={"path": r"C:\Downloads\renamed.exe", "sha256": staged["sha256"]})
+    if not has_room:
+        volume, *_rest = files._locate("C:\\", None)
+        volume.capacity -= volume.free_bytes - 3 * staged["size"]
+    result = site.install()
+    assert site.host.service_pack == 2
+    assert (rb"C:\Downloads" not in files.read(rf"{FOLDER}\run.cmd")) is has_room
+    assert ("runs in place" not in str(result.get("warnings"))) is has_room
+
+
 def test_the_answer_file_is_removed_after_a_failed_setup(site: Site) -> None:
     site.answers.write_text("[Something else]\n")
     site.copy()
