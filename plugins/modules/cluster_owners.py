@@ -116,7 +116,7 @@ progress:
   type: list
   elements: str
   sample:
-    - "waiting for removing N1 as a possible owner of Exchange System Attendant (EVS1): 30 s of at most 5 min"
+    - "waiting for the possible owners of Exchange System Attendant (EVS1) to change: 30 s of at most 5 min"
 step:
   description: Keys of O(step) for the change record.
   returned: when O(step) is specified

@@ -45,6 +45,22 @@ _WAITS = {
     "offline-alone": "apart from servers that are offline",
 }
 
+_MEANINGS = {
+    "last-copy": "each database keeps enough healthy copies",
+    "one-away": "its partners must be in service",
+    "whole-set": "a pool is updated as a whole",
+    "newer-node": "a virtual server must not be newer than its node",
+    "stays-on-node": "the group must not move during the update",
+    "lanes": "limits parallel updates",
+    "offline-alone": "offline servers return first",
+}
+"""For the rules whose names do not explain themselves."""
+
+
+def describe_rule(rule: str) -> str:
+    """Return the name of a rule, followed by its meaning if the name does not tell it."""
+    return f"{rule}, the rule that {_MEANINGS[rule]}" if rule in _MEANINGS else rule
+
 
 def describe_wait(rule: str, *, named: bool) -> str:
     """Return why a wave does not start earlier. ``named``: with the name of the rule."""

@@ -115,7 +115,8 @@ def backup_controllers(view: View) -> Iterator[Finding]:
             "",
             _result_without_proof(only_warn),
             "no domain controller is known to the run (group exchange_controllers)",
-            _BACK_UP_SYSTEM_STATE,
+            "Add a domain controller to the inventory group exchange_controllers, or confirm that the domain"
+            " controllers have a backup of their system state.",
         )
         return
     for name, controller in sorted(view.controllers.items()):

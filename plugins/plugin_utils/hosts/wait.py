@@ -10,7 +10,7 @@ from collections.abc import Callable
 from typing import TypeVar
 
 from ..formats.action_results import ErrorDetails
-from ..wording.durations import format_wait
+from ..wording.durations import format_limit, format_wait
 from .clock import Clock
 from .errors import WaitTimeout
 from .timeouts import how_to_raise
@@ -52,7 +52,7 @@ class ProgressReporter:
         """Report the wait if a report is due. ``has_responded``: whether the host has responded to the last check."""
         elapsed = self._clock.now() - self.start
         if self._progress is not None and elapsed >= self._next:
-            self._progress(f"waiting for {self._what}: {format_wait(elapsed)} of at most {format_wait(self._timeout)}")
+            self._progress(f"waiting for {self._what}: {format_wait(elapsed)} of at most {format_limit(self._timeout)}")
             self._next = _next_report_time(elapsed)
 
 
@@ -110,7 +110,7 @@ def wait_for(
         if now >= deadline and checks > 1 and time.monotonic() - real_start >= clock.min_real_seconds:
             detail = f" (last response: {last_error})" if last_error is not None else ""
             raise WaitTimeout(
-                f"timed out after {format_wait(timeout)} waiting for {what}{detail}{how_to_raise(timeout)}",
+                f"timed out after {format_limit(timeout)} waiting for {what}{detail}{how_to_raise(timeout)}",
                 waited=round(now - start),
                 **ErrorDetails(timed_out=True),
             )

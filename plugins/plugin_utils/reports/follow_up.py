@@ -84,7 +84,7 @@ def _installed_service_pack(step: RecordedStep, service_packs: Mapping[str, str]
 
 def _describe_backup(subject: str, title: str, may_keep_backups: Collection[str]) -> str:
     """Return the task. may_keep_backups: the service packs after which older backups may still be restored."""
-    fate = "may no longer be usable" if title in may_keep_backups else "can no longer be restored"
+    fate = "may no longer be usable" if title in may_keep_backups else "can no longer be restored to this server"
     return backup_task(subject, f"{title} was installed; earlier backups {fate}.")
 
 

@@ -79,6 +79,8 @@ class Situation:
     """The excluded servers that lack an update, as far as earlier records show."""
     units: Mapping[str, Sequence[str]] = field(default_factory=dict)
     """Server with Exchange 2003 or earlier -> it and its cluster or pool. Empty if those are unknown."""
+    excluded_nodes: Sequence[str] = ()
+    """The nodes that --limit has cut off from a cluster with a problem."""
     is_approved: bool = False
     """The digest of an approved plan is in force, on the command line or in the inventory."""
     approved_limit: Sequence[str] | None = None
@@ -421,6 +423,8 @@ def _step_for_cause(situation: Situation) -> NextStep | None:
     ):
         return step
     # No template of AWX takes a limit for an update.
+    if cause is Cause.PROBLEM and situation.excluded_nodes and not situation.in_awx:
+        return _step_with_all_nodes(situation)
     if cause is Cause.PROBLEM and situation.update_first and not situation.in_awx:
         return _step_for_broken_partners(situation)
     step = NextStep(*BY_CAUSE[cause], to_confirm=situation.to_confirm, needs_new_window=cause is Cause.WINDOW_ENDED)
@@ -467,6 +471,14 @@ def _step_to_plan_reinstall(lead: str, limit: Sequence[str] | None, situation: S
 def _without_digest(situation: Situation) -> dict[str, str]:
     """Return the variables that turn the approved digest off. A survey of AWX cannot do that."""
     return {} if situation.in_awx else dict.fromkeys(situation.digest_sources, "")
+
+
+def _step_with_all_nodes(situation: Situation) -> NextStep:
+    """Return the same command for the whole cluster. Other excluded servers stay excluded."""
+    others = set(situation.excluded) - set(situation.excluded_nodes)
+    limit = sorted({*situation.states, *situation.excluded_nodes} - others) if others else []
+    lead = "Fix any other problem. With every node of the cluster,"
+    return NextStep(lead, SAME, limit, to_confirm=situation.to_confirm)
 
 
 def _step_for_broken_partners(situation: Situation) -> NextStep:
@@ -539,7 +551,8 @@ def _routine_step(situation: Situation) -> NextStep | None:
         remark = _describe_update(replace(situation, due=[situation.pilot]))
         return replace(step, lead="Next, begin with one server as a pilot", limit=[situation.pilot], remark=remark)
     if playbook == READY:
-        return replace(step, remark=_describe_update(situation))
+        lead = step.lead if situation.in_awx else f"{step.lead}, run this or your own playbook"
+        return replace(step, lead=lead, remark=_describe_update(situation))
     if playbook == REINSTALL:
         return NextStep("To check the result,", step.playbook, variables=_without_digest(situation))
     if playbook == VERIFY and situation.excluded:

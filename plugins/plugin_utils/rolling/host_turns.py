@@ -341,7 +341,9 @@ def closing_steps(draft: Draft, name: str) -> list[Step]:
     host = draft.model.hosts[name]
     if host.backup_due:
         consequence = (
-            "can no longer be restored" if PROCEDURES[host.product].invalidates_backups else "may no longer be usable"
+            "can no longer be restored to this server"
+            if PROCEDURES[host.product].invalidates_backups
+            else "may no longer be usable"
         )
         reason = f"Backups from before the service pack {consequence}."
         due = {"backup_due": host.backup_due}

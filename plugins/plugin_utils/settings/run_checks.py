@@ -43,7 +43,10 @@ def check_update_is_set(servers: VariablesByHost) -> list[Problem]:
     name = f"{PREFIX}update"
     if not servers or any(is_given(name, variables) for variables in servers.values()):
         return []
-    remedy = "Specify the key of an update in the catalogue, or a list of keys in installation order."
+    remedy = (
+        "Specify the key of an update in the catalogue, such as exchange2003-sp2 or exchange-newest-su, or a list of"
+        " keys in installation order."
+    )
     return [run_problem(f"{name} is not set", remedy)]
 
 

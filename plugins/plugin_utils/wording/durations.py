@@ -23,6 +23,11 @@ def format_wait(seconds: float) -> str:
     return f"{hours} h {minutes} min" if minutes else f"{hours} h"
 
 
+def format_limit(seconds: float) -> str:
+    """Return a time limit. A long one is rounded to minutes, because a step has used some seconds before it waits."""
+    return format_wait(round(seconds / 60) * 60 if seconds > 240 else seconds)
+
+
 def _format_minutes_and_seconds(seconds: int) -> str:
     if seconds < 60:
         return f"{seconds} s"

@@ -75,7 +75,7 @@ def test_a_move_waits_for_the_databases_however_long_they_take() -> None:
     assert [event["event"] for event in result["events"]] == ["offline", "moved", "online"]
     assert result["events"][-1]["at"] - result["events"][0]["at"] > 60 * 60
     assert any("EVS1 is still coming online: if the store has to upgrade" in line for line in said)
-    assert any("waiting for moving EVS1 from N1 to N2" in line for line in said)
+    assert any("waiting for EVS1 to move from N1 to N2" in line for line in said)
     assert seen == {"owner": "N2", "state": "online", "version": {"service_pack": 3, "build": 6249}}
 
 

@@ -13,7 +13,7 @@ import pytest
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import Clock, RehearsalClock, SteppedClock
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Unreachable, WaitTimeout
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.wait import wait_for
-from ansible_collections.mailops.exchange.plugins.plugin_utils.wording.durations import format_wait
+from ansible_collections.mailops.exchange.plugins.plugin_utils.wording.durations import format_limit, format_wait
 
 
 class HandClock(Clock):
@@ -185,3 +185,8 @@ def test_the_lab_skips_no_pauses_of_a_wait_that_has_ended() -> None:
     answers = iter([None, "upgraded"])
     wait_for(lambda: next(answers), what="the upgrade", timeout=3600, clock=clock, interval=2)
     assert clock.headers() == {"X-Rehearsal-Waited": "1002.000 2.000 0.000"}
+
+
+@pytest.mark.parametrize(("seconds", "words"), [(899, "15 min"), (7195, "2 h"), (90, "1 min 30 s"), (20, "20 s")])
+def test_a_long_limit_is_shown_in_whole_minutes(seconds, words):
+    assert format_limit(seconds) == words

@@ -192,7 +192,14 @@ def test_a_return_has_the_fewest_servers(typed: str, found: dict[str, Any], advi
 
 @pytest.mark.parametrize(("waits", "when"), [(False, "now"), (True, "in the maintenance window")])
 def test_ready_says_what_the_update_starts(waits: bool, when: str) -> None:
-    assert step_after(line("ready"), due=["ex1"], waits_for_window=waits).heading == f"Next (this updates ex1 {when})"
+    step = step_after(line("ready"), due=["ex1"], waits_for_window=waits)
+    assert step.heading == f"Next, run this or your own playbook (this updates ex1 {when})"
+
+
+@pytest.mark.parametrize(("excluded", "follows"), [(["n1"], "apply"), (["n1", "mbx1"], "apply --limit n1,n2")])
+def test_a_limit_that_splits_a_cluster_is_not_advised_again(excluded, follows):
+    situation = {"states": {"n2": ServerState.IN_SERVICE}, "excluded": excluded, "excluded_nodes": ["n1"]}
+    assert next_command(line("apply --limit n2"), Cause.PROBLEM, **situation) == shlex.join(line(follows))
 
 
 @pytest.mark.parametrize("state", [ServerState.STOPPED, ServerState.OUT_OF_POOL])

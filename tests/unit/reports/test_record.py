@@ -40,7 +40,7 @@ def test_done() -> None:
     assert {"product", "version", "service_pack", "build", "hotfixes"} <= set(found["hosts"]["n1"]["after"])
     assert found["due"] == [
         "mail/EVS1 (on n1, n2): full backup due of all Exchange databases. Exchange Server 2003 Service Pack 2 was"
-        " installed; earlier backups can no longer be restored.",
+        " installed; earlier backups can no longer be restored to this server.",
         "Mail flow is not tested: mail/EVS1. Send a message through it, and check that it arrives. With an address in"
         " mailops_exchange_mail_test, the run does this for you.",
     ]
@@ -290,10 +290,10 @@ def test_the_rule_that_holds_a_server_is_named() -> None:
     found = ended(record)
     assert [each["rule"] for each in found["problems"]] == ["one-away", "quorum"]
     told = summary(found, "record.json")
-    assert "  - DAG1 (one-away): EX3 is out of service." in told
+    assert "  - DAG1 (one-away, the rule that its partners must be in service): EX3 is out of service." in told
     assert "<code>quorum</code>" in render(found)
     lines = failure_lines("DAG1", "Make the plan", {"msg": "No plan can be made.", "problems": [problem]})
-    assert "  - one-away: EX3 is out of service." in lines
+    assert "  - one-away, the rule that its partners must be in service: EX3 is out of service." in lines
     assert "quorum: EX2" in " ".join(failure_lines("ex2", "Leave", {"msg": "EX2 must stay.", "rule": "quorum"}))
 
 
@@ -507,11 +507,11 @@ def test_the_summary_names_virtual_server_versions_and_failbacks() -> None:
     lines = summary(found, "x")
     assert f"  {shown}: n1; virtual server mail/EVS1" in lines
     assert [line for line in lines if " is on " in line] == [
-        "  mail/Cluster Group is on N1: Cluster Group was on N1 before the update",
-        "  mail/EVS1 is on N1: N1 is a preferred owner of EVS1",
+        "  mail/Cluster Group is on N1. It was there before the update.",
+        "  mail/EVS1 is on N1. That is one of its preferred owners.",
     ]
     page = render(found)
-    assert f"<td><b>{shown}</b></td>" in page and "N1 is a preferred owner of EVS1" in page
+    assert f"<td><b>{shown}</b></td>" in page and "one of its preferred owners" in page
 
 
 def test_the_version_of_a_virtual_server_that_an_earlier_run_has_upgraded() -> None:

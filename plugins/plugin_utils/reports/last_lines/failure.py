@@ -16,6 +16,7 @@ from typing import Any
 
 from ...ansible_internals import delegated_host, is_internal_key
 from ...files import atomic_files
+from ...formats.rules import describe_rule
 from ...wording.repeated_parts import REMEDY_LABEL, without_check, without_first_problem
 from ..scrub import scrub_strictly
 
@@ -101,7 +102,7 @@ def failure_lines(host: str, task: str, result: Mapping[str, Any]) -> list[str]:
     text = failure_message(result)
     problems = [item for item in result.get("problems") or [] if isinstance(item, Mapping) and item.get("what")]
     if not problems:
-        rule = f"{result['rule']}: " if result.get("rule") else ""
+        rule = f"{describe_rule(result['rule'])}: " if result.get("rule") else ""
         return [heading, *_indent(f"{rule}{text}"), *_remedy_lines(result.get("remedy"))]
     lines = [heading]
     only_repeats_problems = all(_normalise(problem["what"]) in _normalise(text) for problem in problems)
@@ -133,7 +134,7 @@ def _describe_problem(problem: Mapping[str, str], named_host: str) -> str:
 def problem_prefix(problem: Mapping[str, str], named_host: str = "") -> str:
     """Return what precedes the sentence of a problem: its host, unless that is ``named_host``, and its rule."""
     host = problem.get("host") or ""
-    rule = problem.get("rule") or ""
+    rule = describe_rule(problem.get("rule") or "")
     if host == named_host:
         host = ""
     if host and rule:

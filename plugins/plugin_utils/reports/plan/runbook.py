@@ -67,10 +67,10 @@ def runbook_sections(
     """Return the same text in pieces, each with its host. Without ``steps``, only a server's updates are listed."""
     if plan["changes"]:
         keys = ", ".join(headline_updates(plan["update"], planned_hosts_by_update(plan)))
-        lines = _without_host([f"{plan['title']} ({keys})" if keys else plan["title"], f"Plan {plan['digest']}"])
+        lines = _without_host([f"{plan['title']} ({keys})" if keys else plan["title"], digest_line(plan)])
         lines += _PlanText(plan, schedule or make_schedule(plan, {}), detailed=steps).lines()
     else:
-        lines = _without_host([plan["title"], f"Plan {plan['digest']}", "", nothing_to_install(plan)])
+        lines = _without_host([plan["title"], digest_line(plan), "", nothing_to_install(plan)])
     if plan.get("left_out"):
         lines.insert(2, Line("", _describe_excluded(plan)))
     lines += _without_host(_notes_and_tasks(plan))
@@ -80,10 +80,15 @@ def runbook_sections(
     ]
 
 
+def digest_line(plan: Plan) -> str:
+    """Return the line with the digest. Scripts read its first two words."""
+    return f"Plan {plan['digest']} (its digest, for an approval)"
+
+
 def brief_runbook(plan: Plan, schedule: Schedule, known_notes: Collection[str]) -> list[str]:
     """Return what a run tells nowhere else: it announces each wave with its user impact, and ends with its tasks."""
     text = _PlanText(plan, schedule, detailed=False)
-    lines = [f"Plan {plan['digest']}"]
+    lines = [digest_line(plan)]
     if plan.get("left_out"):
         lines.append(_describe_excluded(plan))
     known = {statement for note in known_notes for statement in _per_server(note)}

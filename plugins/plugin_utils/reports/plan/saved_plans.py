@@ -22,7 +22,7 @@ from ..data_format import Schedule
 from ..folder import PLAN, WRONG_FORM, load_plan, read_with_trust
 from ..scrub import scrub
 from ..times import parse_time
-from .runbook import brief_runbook, runbook
+from .runbook import brief_runbook, digest_line, runbook
 from .window_fit import window_lines
 
 _REMEMBERED_FOR = timedelta(hours=4)
@@ -111,7 +111,7 @@ def describe_if_already_shown(
         has_same_updates = seen["changes"] and _updates(plan) <= _updates(seen)
         return "\n".join(brief_runbook(plan, schedule, seen["notices"])) if starts and has_same_updates else ""
     lines = [
-        f"Plan {plan['digest']}",
+        digest_line(plan),
         f"  Unchanged since you saw it at {run_clock.at(shown_at.timestamp()):%H:%M}:"
         f" {len(plan['steps'])} steps, about {format_estimate(schedule['seconds'])} in total. See plan.html.",
         *window_lines(schedule),

@@ -21,9 +21,9 @@ def list_final_locations(record: ChangeRecord) -> list[str]:
     lines = []
     for group, step in sorted(last_moves.items()):
         owner = (step.get("after") or {}).get("owner")
-        # In the plan, the reason continues with the test that the move also was.
+        # In the records of earlier releases, the reason continues with the test that the move also was.
         reason = str(step.get("reason") or "").partition(";")[0].rstrip(".")
         if owner:
             location = f"{group} is on {owner}"
-            lines.append(f"{location}: {reason}" if reason else location)
+            lines.append(f"{location}. {reason}." if reason else location)
     return lines + describe_unplanned_switchovers(record["steps"]) + describe_failbacks(record["steps"])

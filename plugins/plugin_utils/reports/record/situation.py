@@ -88,6 +88,7 @@ def situation_of(
         due=due if record["digest"] else None,
         due_elsewhere=sorted(earlier.due & invocation.left_out.keys()) if names_excluded else (),
         units=record.get("updated_together", {}),
+        excluded_nodes=_excluded_nodes(record, servers, invocation),
         digest_sources=invocation.digest_sources,
         digest=record["digest"] or "",
         lacks_approval=invocation.lacks_approval,
@@ -118,6 +119,15 @@ def situation_of(
         failing_web=list(web_cures),
         to_reinstall=[host for host, cure in web_cures.items() if cure == "reinstall"],
     )
+
+
+def _excluded_nodes(record: ChangeRecord, servers: ServerStates, invocation: Invocation) -> list[str]:
+    """Return the nodes that the limit has cut off from a cluster for which the run was refused."""
+    # The subject of a problem is a cluster, or CLUSTER/NODE.
+    subjects = {problem["host"].partition("/")[0] for problem in record["problems"] if problem.get("rule")}
+    hosts = [host for host, cluster in servers.units.cluster_of.items() if cluster in subjects]
+    nodes = {node for host in hosts for node in servers.units.of(host, invocation.left_out) or ()}
+    return sorted(nodes & invocation.left_out.keys())
 
 
 def _pilot(plan: Plan, due: Sequence[str], servers: ServerStates) -> str:

@@ -111,7 +111,13 @@ def move_group(session: Session, group: str, node: str, timeout: float) -> Chang
         try:
             what = f"moving {name} from {initial.owner} to {target}"
             final_reading = run_and_wait(
-                session, line, read_status, what=what, timeout=seconds_left, hint=_slow_start_hint(state, name)
+                session,
+                line,
+                read_status,
+                what=what,
+                awaited=f"{name} to move from {initial.owner} to {target}",
+                timeout=seconds_left,
+                hint=_slow_start_hint(state, name),
             )
         except CommandFailed:
             if last_state in in_service_states:
@@ -190,6 +196,7 @@ def take_offline(
                     line,
                     partial(read_status, resource, previous_state),
                     what=f"taking {resource} offline",
+                    awaited=f"{resource} to go offline",
                     timeout=seconds_left,
                 )
             except WaitTimeout as error:
@@ -258,24 +265,32 @@ def bring_online(session: Session, group: str, timeout: float, leave_offline: Se
             return Reading("done", snapshot, "partial")
         return Reading("unchanged", snapshot, f"{', '.join(still_offline)} stay offline", _CHECK_EVENT_LOGS)
 
-    def run_online_command(line: str, resources: Sequence[str], what: str) -> Reading:
+    def run_online_command(line: str, resources: Sequence[str], subject: str) -> Reading:
         nonlocal last_snapshot, equal_readings
         last_snapshot = None
         equal_readings = 0
         seconds_left = remainder(timeout, session.clock.now() - started)
         hint = _slow_start_hint(state, name, resources)
-        return run_and_wait(session, line, lambda: read_status(resources), what=what, timeout=seconds_left, hint=hint)
+        return run_and_wait(
+            session,
+            line,
+            lambda: read_status(resources),
+            what=f"bringing {subject} online",
+            awaited=f"{subject} to come online",
+            timeout=seconds_left,
+            hint=hint,
+        )
 
     offline = [resource for resource in wanted if state.resources[resource].state != "online"]
     with events.attach_to_errors():
         if offline and not to_leave_offline:
             line = command("cluster", "group", quote(name), switch("on"))
-            run_online_command(line, wanted, f"bringing {name} online")
+            run_online_command(line, wanted, name)
         for resource in wanted:
             if current.resources[resource].state == "online":
                 continue
             line = command("cluster", "res", quote(resource), switch("on"))
-            run_online_command(line, [resource], f"bringing {resource} online")
+            run_online_command(line, [resource], resource)
         if offline:
             events.add("online", session.clock.now())
     return {

@@ -52,11 +52,14 @@ def run_and_wait(
     read_status: Callable[[], Reading],
     *,
     what: str,
+    awaited: str,
     timeout: float,
     with_wait_switch: bool = True,
     hint: str = "",
 ) -> Reading:
     """Run the command ``line``, and read the cluster with ``read_status`` until that returns ``done``.
+
+    ``what``: the work, as in "bringing EVS1 online". ``awaited``: its result, as in "waiting for EVS1 to come online".
 
     ``with_wait_switch``: let cluster.exe wait for the end of its work, with all the time that is left. When its wait is
     over it cancels the command [V, cc783967, cc785087], and no document says whether the cluster then interrupts the
@@ -72,7 +75,7 @@ def run_and_wait(
     """
     lost_connections = 0
     failed_output: Output | None = None
-    reporter = ProgressReporter(what, timeout, session.clock, session.progress)
+    reporter = ProgressReporter(awaited, timeout, session.clock, session.progress)
     # A simulated wait takes no time, and needs no explanation.
     pending_hints = [hint] if hint and not session.clock.waits_take_no_time else []
 
@@ -95,7 +98,7 @@ def run_and_wait(
         except ConnectionLost:
             session.reconnect()
             lost_connections += 1
-            session.progress(f"the connection was lost on {what}; checking its result")
+            session.progress(f"the connection was lost while {what}; checking its result")
             return "lost"
         except WaitTimeout:
             # The command hangs, but may have done its work all the same.
@@ -141,4 +144,4 @@ def run_and_wait(
             session.clock.sleep(max(SLOW_POLL_SECONDS - session.poll_interval, 0.0))
         return None
 
-    return session.wait(poll, what=what, timeout=timeout, tolerate=TRANSIENT_ERRORS, reporter=reporter)
+    return session.wait(poll, what=awaited, timeout=timeout, tolerate=TRANSIENT_ERRORS, reporter=reporter)

@@ -51,7 +51,7 @@ def play(exit_codes, verdicts, **options):
 
     session = Node(answer=answer)
     try:
-        run_and_wait(session, "cluster group", read_status, what="move", timeout=600, **options)
+        run_and_wait(session, "cluster group", read_status, what="move", awaited="the move", timeout=600, **options)
         outcome = "success"
     except HostError as error:
         outcome = error.message

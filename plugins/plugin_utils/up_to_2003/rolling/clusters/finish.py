@@ -204,7 +204,6 @@ def _failover_path(
     for node in path:
         reason = f"This tests that {group} comes online on {node}."
         if node == home:
-            ending = "." if failover_test == "none" else "; this also tests its failover."
-            reason = draft.describe_home(cluster_name, current, home) + ending
+            reason = f"{draft.describe_home(cluster_name, current, home)}."
         steps.append(draft.add_group_move(step_name, host, cluster_name, group, node, "finish", reason))
     return steps

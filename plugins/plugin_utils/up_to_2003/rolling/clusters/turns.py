@@ -429,7 +429,7 @@ def _free_node(
         target = choose_target(cluster, group, updated_nodes, home) or choose_target(cluster, group, later, home, order)
         reason = f"The group leaves {node} before its Cluster service stops."
         if group.quorum:
-            reason = "The group of the quorum resource goes first: it shows that another node takes groups over."
+            reason = "The group with the quorum resource moves first, to prove that the other node can take over."
         if target:
             steps.append(
                 draft.add_group_move("move_group", host, cluster_name, group.name, target, "free", reason, turn=host)
