@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import json
 import os
-import re
+import shlex
 import shutil
 import subprocess
 from pathlib import Path
@@ -16,16 +16,11 @@ from typing import Any
 import yaml
 
 from ansible_collections.mailops.exchange.lab.rehearsal.inventory import DOWNLOADS, PASSWORD
-from ansible_collections.mailops.exchange.tests.lab.support import LIMIT, PLUMBING, ROOT, Serving, write
+from ansible_collections.mailops.exchange.tests.lab.support import LIMIT, PLUMBING, Serving, write
 
+EXAMPLES_PAGE = "examples/README.md"
 CLUSTER_EXAMPLE = "exchange2003-cluster"
 _OF_A_HOST = ("ansible_host", "ansible_port", "mailops_exchange_smb_port", "mailops_exchange_netbios_name")
-
-
-def printed_commands(heading: str, page: str = "examples/README.md") -> list[str]:
-    """Return the first commands below a heading."""
-    section = (ROOT / page).read_text(encoding="utf-8").partition(f"# {heading}\n")[2]
-    return re.findall(r"```console\n(.*?)```", section, re.DOTALL)[0].splitlines()
 
 
 class ExampleSite:
@@ -44,7 +39,10 @@ class ExampleSite:
     def _lead_to_lab(self) -> None:
         """Override the example's addresses and account with the lab's, and add its ports and its clock."""
         groups = yaml.safe_load(self._lab.inventory.read_text(encoding="utf-8"))["all"]["children"]
-        shared = ("ansible_user", *(f"mailops_exchange_{name}" for name in (*PLUMBING, "directory")))
+        shared = ["ansible_user", *(f"mailops_exchange_{name}" for name in PLUMBING)]
+        inventory = yaml.safe_load((self.folder / "inventory.yml").read_text(encoding="utf-8"))
+        if "mailops_exchange_directory" in inventory["exchange_servers"]["vars"]:
+            shared.append("mailops_exchange_directory")
         for group_name, group in groups.items():
             variables = {name: value for name, value in group["vars"].items() if name in shared}
             # The lab has no Kerberos.
@@ -52,17 +50,10 @@ class ExampleSite:
             for host, own in group["hosts"].items():
                 write(self.folder / "host_vars", f"{host}.yml", {name: own[name] for name in _OF_A_HOST if name in own})
 
-    def edit(self, name: str, replacements: dict[str, str]) -> None:
-        """Replace texts in one of the files."""
-        text = (self.folder / name).read_text(encoding="utf-8")
-        for old, new in replacements.items():
-            assert old in text, old
-            text = text.replace(old, new)
-        (self.folder / name).write_text(text, encoding="utf-8")
-
     def run(self, command: str, status: int = 0) -> str:
-        """Type a command, answer its prompts for password and name, and return its output."""
-        line = command.replace(" -k ", f" --connection-password-file '{self._lab.out / PASSWORD}' ")
+        """Type a command, answer its prompts for password and name, and return the output that its user would see."""
+        password = f" --connection-password-file {shlex.quote(str(self._lab.out / PASSWORD))} "
+        line = command.replace(" -k ", password)
         line = line.replace(".confirm ", ".confirm -e who=Rossi ").replace("YOUR NAME", "Rossi")
         pipes = {"stdin": subprocess.DEVNULL, "stdout": subprocess.PIPE, "stderr": subprocess.STDOUT}
         done = subprocess.run(
@@ -71,7 +62,7 @@ class ExampleSite:
         with self.folder.with_name("terminal.txt").open("a", encoding="utf-8") as terminal:
             print(f"$ {command}\n{done.stdout}", file=terminal)
         assert done.returncode == status, done.stdout
-        return done.stdout
+        return done.stdout.replace(password, " -k ")
 
     def read_record(self) -> dict[str, Any]:
         """Return the change record."""

@@ -1,7 +1,7 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A reader can follow "Your first update" and "Every month" on the lab, and the README's demonstration ends well."""
+"""A reader can follow "Your first update" and "Every month" on the lab, and the README's demonstrations end well."""
 
 from __future__ import annotations
 
@@ -12,6 +12,7 @@ from pathlib import Path
 
 from ansible_collections.mailops.exchange.tests.lab.guides.practice import LAB, practice_shell, type_commands
 from ansible_collections.mailops.exchange.tests.lab.support import ESTATES, LIMIT, ROOT
+from ansible_collections.mailops.exchange.tests.unit.project.guide_files import assert_printed
 
 MONTH = "sed -i 's/exchange-newest-su/[exchange-newest-su, windows-updates]/' inventory.yml"
 
@@ -42,12 +43,20 @@ def test_the_commands_of_the_guides_work_in_the_shell_of_make_practice(tmp_path:
     assert json.loads((tmp_path / "referee.json").read_text(encoding="utf-8"))["violations"] == []
 
 
-def test_the_demonstration_prints_what_the_readme_shows(tmp_path: Path) -> None:
-    command = [*LAB, "rehearse", "--out", str(tmp_path), str(ESTATES / "demo.yml")]
+def demonstrate(out: Path, *estate: Path) -> str:
+    """Run the command of `make rehearse`, and return its output."""
+    command = [*LAB, "rehearse", "--out", out, *estate]
     done = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, timeout=LIMIT, check=False)
     assert done.returncode == 0, done.stdout + done.stderr
-    (shown,) = re.findall(r"```text\n(.*?)```", (ROOT / "README.md").read_text(encoding="utf-8"), re.DOTALL)
-    assert [line for line in shown.splitlines() if line not in done.stdout.splitlines()] == []
+    return done.stdout
+
+
+def test_the_first_demonstration_prints_what_the_readme_shows(tmp_path: Path) -> None:
+    assert_printed("README.md", "mailops.exchange", demonstrate(tmp_path))
+
+
+def test_the_demonstration_of_a_dag_prints_what_the_readme_shows(tmp_path: Path) -> None:
+    assert_printed("README.md", "What a run reports", demonstrate(tmp_path, ESTATES / "demo.yml"))
     page = (tmp_path / "record.html").read_text(encoding="utf-8")
     assert [words for words in ("(newer)", "will be", "none →", "→ none", "<pre") if words in page] == []
 

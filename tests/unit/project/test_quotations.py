@@ -23,9 +23,10 @@ FOREIGN = {
     "Enforce password history",
 }
 """Names in other programs, which are in italics, too."""
+COMPARED_WITH_A_RUN = (ROOT / "README.md", ROOT / "docs/when-it-stops.md")
+"""The tests in tests/lab/guides compare the ``text`` blocks of these pages with real output."""
 VALUES = re.compile(
     r"\.\.\.|\b(?:rossi|EX1 is|Failed|done|Security(?= update of)|October"
-    r"|Security update for Exchange SE RTM|then Windows updates"
     r"|(?<=\d )(?:servers?|waves)|[\w/]*\d[\w/:]*(?: (?:h|min|s))?)\b"
 )
 """Gaps, and the values of the examples: names, numbers, times."""
@@ -92,9 +93,15 @@ def lost(page: str) -> list[str]:
     return [each for each in found if each not in FOREIGN and not is_said(each)]
 
 
+def read_page(page: Path) -> str:
+    """Return a page, in which output that other tests compare is no longer marked as ``text``."""
+    text = page.read_text(encoding="utf-8")
+    return text.replace("```text", "```") if page in COMPARED_WITH_A_RUN else text
+
+
 def test_the_product_says_what_the_manual_quotes() -> None:
     pages = [ROOT / "README.md", *sorted(ROOT.glob("docs/*.md")), *sorted(ROOT.glob("docs/reference/*.md"))]
-    found = [f"{page.name}: {each}" for page in pages for each in lost(page.read_text(encoding="utf-8"))]
+    found = [f"{page.name}: {each}" for page in pages for each in lost(read_page(page))]
     assert found == [], "quote today's message; for what is none, see FOREIGN, VALUES and INSERTED in this file"
 
 

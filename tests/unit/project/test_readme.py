@@ -22,7 +22,7 @@ from ansible_collections.mailops.exchange.lab.rehearsal.inventory import catalog
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.tests.unit.action.settings_runner import run
 from ansible_collections.mailops.exchange.tests.unit.hosts.authority import Authority
-from ansible_collections.mailops.exchange.tests.unit.project.guide_files import PAGES, ROOT, files_of
+from ansible_collections.mailops.exchange.tests.unit.project.guide_files import PAGES, ROOT, files_of, missing_passages
 
 
 @pytest.fixture(params=PAGES)
@@ -73,7 +73,7 @@ def first_block(page: str, language: str) -> str:
 def test_the_rehearsals_of_the_readme_have_no_random_weather() -> None:
     commands = first_block("README.md", "console")
     assert commands.partition("#")[0].strip() == "make rehearse"
-    for estate in (EXAMPLE, *re.findall(r"ESTATE=(\S+)", commands)):
+    for estate in (EXAMPLE, *re.findall(r"ESTATE=(\S+)", (ROOT / "README.md").read_text(encoding="utf-8"))):
         assert chosen(load_estate(ROOT / estate)) is None
 
 
@@ -91,7 +91,7 @@ def test_the_playbook_of_the_readme_is_the_one_that_tests_run(file: str) -> None
     assert (ROOT / file).read_text(encoding="utf-8").endswith(first_block("README.md", "yaml"))
 
 
-@pytest.mark.parametrize("example", ["exchange2003-cluster", "dag"])
+@pytest.mark.parametrize("example", ["exchange2003-cluster", "exchange2003-unattended", "dag"])
 def test_an_example_has_the_configuration_of_the_manual_and_no_setting_in_the_group_all(example: str) -> None:
     """AWX 24.6.1 keeps a variable of that group after it was removed from Git."""
     folder = ROOT / "examples" / example
@@ -99,3 +99,19 @@ def test_an_example_has_the_configuration_of_the_manual_and_no_setting_in_the_gr
     inventory = yaml.safe_load((folder / "inventory.yml").read_text(encoding="utf-8"))
     assert "mailops_" not in str(inventory.get("all"))
     assert "mailops_exchange_update" in inventory["exchange_servers"]["vars"]
+
+
+@pytest.mark.parametrize(
+    ("excerpt", "missing"),
+    [
+        ("22:00 n2 5/28 Stop\n...\nCHANGE RECORD  SP2: done\n  offline 3 min 45 s", []),
+        ("n2 6/28 Stop", ["n2 6/28 Stop"]),
+        ("for 2 min", ["for 2 min"]),
+        ("Install\n...\nStop", ["Stop"]),
+        ("Stop\nCHANGE RECORD", ["Stop CHANGE RECORD"]),
+    ],
+    ids=["other times", "other step", "other estimate", "other order", "unmarked gap"],
+)
+def test_printed_output_may_differ_from_the_real_one_only_in_its_times(excerpt: str, missing: list[str]) -> None:
+    output = "for 9 min\n09:15 n2  5/28 Stop\n09:16 n2  6/28 Install\n\nCHANGE RECORD  SP2: done\n  offline 4 min\n"
+    assert missing_passages(excerpt, output) == missing
