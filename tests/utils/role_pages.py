@@ -96,7 +96,7 @@ def _describe(name: str, setting: dict[str, Any]) -> str:
     """Return the name of a setting with its first sentence, its choices and its default."""
     first_sentence = re.split(r"(?<=\.) ", setting["description"])[0]
     sentences = [f"C({name}): {first_sentence}"]
-    if "choices" in setting:
+    if any(f"V({choice})" not in first_sentence for choice in setting.get("choices", ())):
         sentences.append(f"One of {', '.join(f'V({choice})' for choice in setting['choices'])}.")
     if setting.get("default") not in (None, []):
         sentences.append(f"Default: V({yaml.safe_dump([setting['default']], default_flow_style=True)[1:-2]}).")

@@ -3,8 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Update the settings in the guides and in docs/public.yml from the argument specs of the role exchange_roll.
 
-``make generate`` runs it. The pages decide where a setting is listed. A table row has the whole description,
-and a list item its first sentence.
+``make generate`` runs it. The pages decide where a setting is listed.
 """
 
 from __future__ import annotations
@@ -40,23 +39,24 @@ def scope(name: str) -> str:
     from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.table import RUN_SETTINGS
 
     short = name.removeprefix("mailops_exchange_")
-    return (
-        "run"
-        if short in RUN_SETTINGS
-        else "both"
-        if any(each.startswith(f"{short}.") for each in RUN_SETTINGS)
-        else "server"
-    )
+    if short in RUN_SETTINGS:
+        return "per run"
+    if any(setting.startswith(f"{short}.") for setting in RUN_SETTINGS):
+        return "per run or server"
+    return "per server"
 
 
 def row(name: str, option: dict[str, Any]) -> str:
-    """Return the line of a setting anew: name, default, scope and description."""
+    """Return the line of a setting: name, default, scope, first sentence, and the choices unless that has them all."""
     default = option.get("default")
     written = f"[{', '.join(default)}]" if isinstance(default, list) else default
-    shown = "none" if default is None else f"`{str(default).lower() if isinstance(default, bool) else written}`"
-    text = re.sub(r"[CMV]\(([^)]*)\)", r"`\1`", option["description"])
-    facts = scope(name) if default in (None, []) else f"{shown}, {scope(name)}"
-    return f"* `{name}` ({facts}): {SENTENCE_END.split(text)[0]}"
+    shown = str(default).lower() if isinstance(default, bool) else written
+    facts = scope(name) if default in (None, []) else f"default `{shown}`, {scope(name)}"
+    text = SENTENCE_END.split(re.sub(r"[CMV]\(([^)]*)\)", r"`\1`", option["description"]))[0]
+    choices = [f"`{choice}`" for choice in option.get("choices", ())]
+    if any(choice not in text for choice in choices):
+        text += f" Write {' or '.join(choices)}."
+    return f"* `{name}` ({facts}): {text}"
 
 
 def without_row() -> set[str]:

@@ -20,7 +20,7 @@ argument_specs:
       - >-
         C(mailops_exchange_update): The update to install, or a list in installation order.
       - >-
-        C(mailops_exchange_catalogue): Package folders and catalogue files.
+        C(mailops_exchange_catalogue): The folders with your downloaded packages, and your own catalogue files.
       - >-
         C(mailops_exchange_start_after): The start of the maintenance window, such as V(Saturday 22:00).
       - >-
@@ -40,22 +40,22 @@ argument_specs:
       - >-
         C(mailops_exchange_keep_services): Services that are never stopped.
       - >-
-        C(mailops_exchange_setup_method): Whether Setup runs unattended (V(command)) or manually (V(operator)). One of
-        V(auto), V(command), V(operator). Default: V(auto).
+        C(mailops_exchange_setup_method): Whether Setup runs unattended (V(command)) or manually (V(operator)); V(auto)
+        runs it unattended if the update has a command line. Default: V(auto).
       - >-
         C(mailops_exchange_share_user): The account that reads the package share.
       - >-
-        C(mailops_exchange_directory): The connection to Active Directory.
+        C(mailops_exchange_directory): The connection to Active Directory, whose key C(uri) names a domain controller.
       - >-
         C(mailops_exchange_front_end): Whether the server is a front-end.
       - >-
         C(mailops_exchange_load_balanced): The server's load balancer pool.
       - >-
-        C(mailops_exchange_rotation): How the server leaves its pool: V(nlb), V(hook) or V(none). One of V(auto),
-        V(nlb), V(none), V(hook). Default: V(auto).
+        C(mailops_exchange_rotation): Whether the server leaves its pool by Network Load Balancing (V(auto) or V(nlb)),
+        by your own task files (V(hook)), or not at all (V(none)). Default: V(auto).
       - >-
-        C(mailops_exchange_drain_timeout): Seconds allowed for client connections to drain; if unset, 60 for an Exchange
-        2003 pool under NLB. Default: V(600).
+        C(mailops_exchange_drain_timeout): Seconds allowed for client connections to drain; for an Exchange 2003 pool
+        under Network Load Balancing, the default is 60. Default: V(600).
     examples: |
       ---
       - name: Check, plan, lock and prepare

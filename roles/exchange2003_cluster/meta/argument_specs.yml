@@ -21,7 +21,7 @@ argument_specs:
       - >-
         C(mailops_exchange_update): The update to install, or a list in installation order.
       - >-
-        C(mailops_exchange_catalogue): Package folders and catalogue files.
+        C(mailops_exchange_catalogue): The folders with your downloaded packages, and your own catalogue files.
       - >-
         C(mailops_exchange_start_after): The start of the maintenance window, such as V(Saturday 22:00).
       - >-
@@ -41,21 +41,22 @@ argument_specs:
       - >-
         C(mailops_exchange_keep_services): Services that are never stopped.
       - >-
-        C(mailops_exchange_setup_method): Whether Setup runs unattended (V(command)) or manually (V(operator)). One of
-        V(auto), V(command), V(operator). Default: V(auto).
+        C(mailops_exchange_setup_method): Whether Setup runs unattended (V(command)) or manually (V(operator)); V(auto)
+        runs it unattended if the update has a command line. Default: V(auto).
       - >-
         C(mailops_exchange_share_user): The account that reads the package share.
       - >-
-        C(mailops_exchange_directory): The connection to Active Directory.
+        C(mailops_exchange_directory): The connection to Active Directory, whose key C(uri) names a domain controller.
       - >-
-        C(mailops_exchange_home): Where cluster groups end up. One of V(preferred), V(as_found), V(stay). Default:
+        C(mailops_exchange_home): Where cluster groups are after the update: on their preferred owner (V(preferred)), on
+        the node where they were before (V(as_found)), or wherever the update has moved them (V(stay)). Default:
         V(preferred).
       - >-
-        C(mailops_exchange_failover_test): The number of nodes on which each virtual server's failover is tested at the
-        end. One of V(all), V(one), V(none). Default: V(all).
+        C(mailops_exchange_failover_test): Whether the final failover test moves each virtual server to V(all) of its
+        possible owners, to V(one) of them, or to V(none). Default: V(all).
       - >-
-        C(mailops_exchange_max_virtual_servers): How many virtual servers a node may run at the same time. Default:
-        V(0).
+        C(mailops_exchange_max_virtual_servers): How many virtual servers a node may run at the same time; V(0) means as
+        many as Exchange allows. Default: V(0).
       - >-
         C(mailops_exchange_group_timeout): Seconds allowed for a cluster group to move, go offline or come online.
         Default: V(900).
@@ -66,8 +67,8 @@ argument_specs:
         C(mailops_exchange_databases_failure): Whether a newly dismounted database stops the run. One of V(stop),
         V(continue). Default: V(stop).
       - >-
-        C(mailops_exchange_upgrade_method): Who upgrades an Exchange 2003 virtual server. One of V(operator),
-        V(command). Default: V(operator).
+        C(mailops_exchange_upgrade_method): Whether an V(operator) upgrades an Exchange 2003 virtual server in Cluster
+        Administrator, or your own V(command) does. Default: V(operator).
       - >-
         C(mailops_exchange_upgrade_command): A custom command line that upgrades a virtual server.
     examples: |

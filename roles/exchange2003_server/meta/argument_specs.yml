@@ -20,7 +20,7 @@ argument_specs:
       - >-
         C(mailops_exchange_update): The update to install, or a list in installation order.
       - >-
-        C(mailops_exchange_catalogue): Package folders and catalogue files.
+        C(mailops_exchange_catalogue): The folders with your downloaded packages, and your own catalogue files.
       - >-
         C(mailops_exchange_start_after): The start of the maintenance window, such as V(Saturday 22:00).
       - >-
@@ -40,15 +40,15 @@ argument_specs:
       - >-
         C(mailops_exchange_keep_services): Services that are never stopped.
       - >-
-        C(mailops_exchange_setup_method): Whether Setup runs unattended (V(command)) or manually (V(operator)). One of
-        V(auto), V(command), V(operator). Default: V(auto).
+        C(mailops_exchange_setup_method): Whether Setup runs unattended (V(command)) or manually (V(operator)); V(auto)
+        runs it unattended if the update has a command line. Default: V(auto).
       - >-
         C(mailops_exchange_share_user): The account that reads the package share.
       - >-
-        C(mailops_exchange_directory): The connection to Active Directory.
+        C(mailops_exchange_directory): The connection to Active Directory, whose key C(uri) names a domain controller.
       - >-
-        C(mailops_exchange_connector): Whether to upgrade Active Directory Connector (ADC). One of V(upgrade), V(leave).
-        Default: V(upgrade).
+        C(mailops_exchange_connector): Whether to V(upgrade) Active Directory Connector (ADC), or to V(leave) that to
+        you as a follow-up task. Default: V(upgrade).
       - >-
         C(mailops_exchange_databases_failure): Whether a newly dismounted database stops the run. One of V(stop),
         V(continue). Default: V(stop).

@@ -20,7 +20,7 @@ argument_specs:
       - >-
         C(mailops_exchange_update): The update to install, or a list in installation order.
       - >-
-        C(mailops_exchange_catalogue): Package folders and catalogue files.
+        C(mailops_exchange_catalogue): The folders with your downloaded packages, and your own catalogue files.
       - >-
         C(mailops_exchange_start_after): The start of the maintenance window, such as V(Saturday 22:00).
       - >-
@@ -40,16 +40,17 @@ argument_specs:
       - >-
         C(mailops_exchange_keep_services): Services that are never stopped.
       - >-
-        C(mailops_exchange_setup_method): Whether Setup runs unattended (V(command)) or manually (V(operator)). One of
-        V(auto), V(command), V(operator). Default: V(auto).
+        C(mailops_exchange_setup_method): Whether Setup runs unattended (V(command)) or manually (V(operator)); V(auto)
+        runs it unattended if the update has a command line. Default: V(auto).
       - >-
         C(mailops_exchange_share_user): The account that reads the package share.
       - >-
-        C(mailops_exchange_home): Where cluster groups end up. One of V(preferred), V(as_found), V(stay). Default:
+        C(mailops_exchange_home): Where cluster groups are after the update: on their preferred owner (V(preferred)), on
+        the node where they were before (V(as_found)), or wherever the update has moved them (V(stay)). Default:
         V(preferred).
       - >-
         C(mailops_exchange_passive_cluster_service): Whether the Cluster service on the passive node of an Exchange 5.5
-        cluster runs during a service pack. One of V(stopped), V(running). Default: V(stopped).
+        cluster is V(stopped) or V(running) during a service pack. Default: V(stopped).
       - >-
         C(mailops_exchange_group_timeout): Seconds allowed for a cluster group to move, go offline or come online.
         Default: V(900).

@@ -20,7 +20,7 @@ argument_specs:
       - >-
         C(mailops_exchange_update): The update to install, or a list in installation order.
       - >-
-        C(mailops_exchange_catalogue): Package folders and catalogue files.
+        C(mailops_exchange_catalogue): The folders with your downloaded packages, and your own catalogue files.
       - >-
         C(mailops_exchange_start_after): The start of the maintenance window, such as V(Saturday 22:00).
       - >-
@@ -40,13 +40,13 @@ argument_specs:
       - >-
         C(mailops_exchange_keep_services): Services that are never stopped.
       - >-
-        C(mailops_exchange_setup_method): Whether Setup runs unattended (V(command)) or manually (V(operator)). One of
-        V(auto), V(command), V(operator). Default: V(auto).
+        C(mailops_exchange_setup_method): Whether Setup runs unattended (V(command)) or manually (V(operator)); V(auto)
+        runs it unattended if the update has a command line. Default: V(auto).
       - >-
         C(mailops_exchange_share_user): The account that reads the package share.
       - >-
-        C(mailops_exchange_addons): Whether to upgrade Mailbox Manager and InterOrg Replication. One of V(upgrade),
-        V(leave). Default: V(upgrade).
+        C(mailops_exchange_addons): Whether to V(upgrade) Mailbox Manager and InterOrg Replication, or to V(leave) that
+        to you as follow-up tasks. Default: V(upgrade).
       - >-
         C(mailops_exchange_optimizer): The answers for the Performance Optimizer.
     examples: |

@@ -20,7 +20,7 @@ argument_specs:
       - >-
         C(mailops_exchange_update): The update to install, or a list in installation order.
       - >-
-        C(mailops_exchange_catalogue): Package folders and catalogue files.
+        C(mailops_exchange_catalogue): The folders with your downloaded packages, and your own catalogue files.
       - >-
         C(mailops_exchange_start_after): The start of the maintenance window, such as V(Saturday 22:00).
       - >-
