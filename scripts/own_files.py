@@ -49,7 +49,15 @@ FOLDERS = (
 CACHES = {"__pycache__", ".plugin-cache.yaml", ".gitkeep"}
 # An archive has no list of its files, so their names have to tell.
 SUFFIXES = {".cfg", ".j2", ".json", ".md", ".mk", ".pem", ".png", ".ps1", ".py", ".rst", ".sh", ".txt", ".yaml", ".yml"}
-EXAMPLE_FILES = {"README.md", "ansible.cfg", "inventory.yml", "site.yml", "site-updates.yml"}
+EXAMPLE_FILES = {
+    "README.md",
+    "ansible.cfg",
+    "inventory.yml",
+    "site.yml",
+    "site-updates.yml",
+    "prerequisites_check.yml",
+    "prerequisites_install.yml",
+}
 NAMES_OF_A_SITE = {
     "group_vars",
     "host_vars",

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import shutil
 from pathlib import Path
 from typing import Any
 
@@ -13,8 +14,9 @@ from ansible_collections.mailops.exchange.lab.rehearsal.inventory import CATALOG
 from ansible_collections.mailops.exchange.tests.lab.driven.administrator import unavailable
 from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
 from ansible_collections.mailops.exchange.tests.lab.driven.topologies import QUICK
-from ansible_collections.mailops.exchange.tests.lab.recipes.pages import code_blocks, commands, problems, run_command
+from ansible_collections.mailops.exchange.tests.lab.recipes.pages import commands, problems, run_command
 from ansible_collections.mailops.exchange.tests.lab.recipes.windows_modules import windows_modules
+from ansible_collections.mailops.exchange.tests.lab.support import ROOT
 
 PAGE = "cu-prerequisites.md"
 LACKS = {"ex1": ["vc2013", "url_rewrite", "framework"], "ex2": ["url_rewrite"], "ex3": []}
@@ -27,19 +29,16 @@ def estate() -> dict[str, Any]:
     return complete({"speed": 0, "hosts": hosts, "dags": {"DAG1": dag}, **update})
 
 
-def write_files(folder: Path) -> dict[str, object]:
-    """Write the files of the page, and return the setting that lists the catalogue file."""
-    site = folder / "site"
-    site.mkdir()
-    for text in code_blocks(PAGE, "yaml"):
-        (site / text.splitlines()[0].removeprefix("# ")).write_text(text, encoding="utf-8")
+def copy_files(folder: Path) -> dict[str, object]:
+    """Copy the files of the example, and return the setting that lists the catalogue file."""
+    site = shutil.copytree(ROOT / "examples/cu-prerequisites", folder / "site")
     return {"mailops_exchange_catalogue": [str(folder / CATALOGUE), str(site / "site-updates.yml")]}
 
 
 def test_each_member_gets_what_it_lacks_also_after_a_failed_installer(tmp_path: Path) -> None:
     ready, apply = commands(PAGE)
     with bench(estate(), tmp_path, extra=QUICK) as lab, windows_modules(lab) as windows:
-        settings = write_files(tmp_path)
+        settings = copy_files(tmp_path)
         together = lab.run("ready", extra=settings | {"mailops_exchange_update": "cu-prerequisites,exchange2019-cu15"})
         assert "the check prerequisites fails on ex1, ex2" in together.record["readiness"]["fix"]
         answer = run_command(lab, ready, settings)
