@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Queries and responses of each channel as entries of a capture: plain data that still shows the original types.
 
-Responses are not interpreted here, because a replay has to send the same response again. docs/development/captures.md
+Responses are not interpreted here, because a replay has to send the same response again. ``document.py``
 describes the keys.
 """
 

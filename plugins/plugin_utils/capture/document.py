@@ -3,7 +3,55 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The text of a capture file. Pure.
 
-docs/development/captures.md describes the format. It only grows: readers ignore keys that they do not know.
+The format is YAML, and only grows: readers ignore keys that they do not know. These are the keys at the top::
+
+    capture     the version of the format: 1
+    updates     the keys of the updates that the run was about
+    accounts    who logged on (connection), and who runs Setup (setup)
+    servers     by name; controller says whether a server is a domain controller
+    left_out    only in older captures: servers of which there is nothing, with the reason
+    answers     the entries, one for each request
+
+Every entry has ``server``. Most have ``at``, the time of the answer by the control node's clock. The other keys depend
+on the request, and are listed here as request -> answer::
+
+    command line    program -> exit_code; output and errors, with a row for each line; page, the code page
+    WMI             wmi (a query, or Class.Method), namespace, keys, arguments -> instances or result, in which a
+                    reference to another instance has only its key; fault and said if WMI has refused
+    cmdlet          cmdlet, parameters -> objects; warnings; errors with type, reason, category, id, text; failed
+    directory       search (the filter), base, scope, attributes -> result (LDAP's code); entries with dn, attributes
+    SMB or RPC      asked (see below), of (the key, service, log or path) -> answer, which is null for what does not
+                    exist; fault, a Windows error code, if the registry has refused
+
+The connection ``mailops.exchange.rpc`` uses a command line only where there is no call. Only text files are captured
+with their content. These are the values of ``asked``, with their ``answer``::
+
+    registry        values with name, type, data; keys, the names of the subkeys
+    service         state, start_type
+    services        all services, with name, state, display_name
+    processes       name, number
+    events          time, source, id, type, strings, computer; the request may be limited by sources and ids
+    file            size, modified, folder (whether it is one)
+    folder          the same for each name in the folder
+    text            the lines of a text file
+    version         the version of a program
+    held            whether a program has the file open
+    drive           the free bytes
+    clock           the server's own time, in seconds since 1970
+    start           when Windows was started
+    administrators  the members of that local group
+    rights          whether the account of the connection is an administrator
+
+``M000000000000`` stands for a marker that differs in each session. A value for which YAML has no type is a mapping
+with the key ``is``, and these further keys::
+
+    object          type, text (how it is displayed), properties
+    enumeration     type, text, number
+    datetime        text; so have date, time, interval and guid
+    timespan        seconds
+    table           pairs
+    bytes           count; the bytes themselves are not kept
+    certificate     thumbprint, subject, names, ends
 """
 
 from __future__ import annotations
