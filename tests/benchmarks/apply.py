@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Measure one real ``apply`` against the lab, and compare its counts with counts.json. ``make benchmark`` runs it.
 
-speed.md and benchmarks.md in docs/development explain the figures. All but the processor time are counted by the
+docs/development/benchmarks.md explains the figures. All but the processor time are counted by the
 lab, or read from its clock.
 """
 

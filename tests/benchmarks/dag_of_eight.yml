@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# For docs/development/speed.md: a DAG of eight members, and a database with three copies for each.
+# For docs/development/benchmarks.md: a DAG of eight members, and a database with three copies for each.
 speed: 0
 update: exchange-2026-10-su
 operator: {members_at_once: most}
