@@ -6,6 +6,9 @@
 Therefore one server after the other tries a password, until one accepts or refuses it. This covers all accounts of a
 run, however they log on: for connections, Exchange's cmdlets, the directory and setup. The results are in the folder
 for temporary files, which the processes of one run of Ansible share, and nobody else can read.
+
+Servers outside a domain whose accounts have the same name and password share their attempts. A server that goes silent
+during a logon can cost one more attempt.
 """
 
 from __future__ import annotations
