@@ -35,9 +35,10 @@ options:
   keep_types:
     description:
       - Resource types that stay online with O(state=offline). Type names are in English on every server.
-      - If the list has the three default types, what the System Attendant depends on stays online, too, such as a disk
-        of a vendor's type. A Generic Service, a Generic Application, or what itself needs a Physical Disk, does only
-        if such a resource needs it.
+      - If the list includes the three default types, the System Attendant's dependencies also stay online, such as a
+        third-party disk resource.
+      - Programs among these dependencies still go offline, unless one of the other dependencies needs them. A program
+        is a Generic Service, a Generic Application, or a third-party resource that depends on a Physical Disk.
       - With an empty list, the whole group goes offline.
     type: list
     elements: str
