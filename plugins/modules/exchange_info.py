@@ -48,8 +48,9 @@ options:
       - Version that the host must have. With O(step), it defaults to the version after that step.
       - The file version of C(store.exe) must also match, if the host returns one.
       - The automatic services that mail needs must also be running. On a front-end, W3SVC is one of them.
-      - Up to Exchange 2003, a run saves which services ran before the update. With that list, those count that ran and
-        are automatic, and the automatic System Attendant, store and SMTP service of a back-end.
+      - With Exchange 2003 and earlier, a run saves which services were running before the update. If the host has that
+        list, the automatic services in it must be running. So must a back-end's System Attendant, store and SMTP
+        service, if they are automatic.
     type: dict
     suboptions:
       service_pack:
