@@ -40,6 +40,14 @@ options:
       - By default C(mailops_exchange_service_timeout).
     type: int
     default: 600
+  database_timeout:
+    description:
+      - Seconds to wait for the Information Store with O(state=restored), if a service pack was installed since the list
+        was saved. The store then upgrades its databases while it starts. It gets at least O(timeout).
+      - By default C(mailops_exchange_database_timeout).
+    type: int
+    default: 14400
+    version_added: 1.9.0
 extends_documentation_fragment:
   - mailops.exchange.attributes
   - mailops.exchange.attributes.CHANGES

@@ -56,7 +56,10 @@ UNUSED = {
         Unused("command", "method", ("operator",)),
     ],
     "exchange_info": [Unused("source verify", "updates", ([],)), Unused("source verify", "unfinished_work")],
-    "exchange_services": [Unused("timeout", "state", ("noted",))],
+    "exchange_services": [
+        Unused("timeout", "state", ("noted",)),
+        Unused("database_timeout", "state", ("noted", "stopped")),
+    ],
     "host_restart": [Unused("settle", "only_check", (True,))],
     "interfering_services": [Unused("extra keep", "state", ("restored",))],
     "mail_test": [Unused("closed timeout", "state", ("asked",))],

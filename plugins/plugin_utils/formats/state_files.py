@@ -78,6 +78,8 @@ class SavedService(TypedDict):
     since: NotRequired[float]
     given_back: NotRequired[bool]
     """True if it did not start when its server returned to service."""
+    service_pack: NotRequired[int]
+    """Of the store of Exchange 5.5: the one with which it ran. With a later one it upgrades its databases."""
 
 
 class ServiceEntry(TypedDict, total=False):

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Mapping
 
 from ...formats.state_files import SavedService
-from ...hosts.errors import CommandFailed, HostError, WaitTimeout
+from ...hosts.errors import CommandFailed, HostError, WaitTimeout, sentence
 from ...hosts.session import Session
 
 SERVICE_ERRORS = (CommandFailed, WaitTimeout)
@@ -36,10 +36,13 @@ def restore_each(
             problems.append(error)
             session.progress(error.message)
     if problems:
+        # A service that is known to start slowly needs no further start.
+        advice = next((error.remedy for error in problems if isinstance(error, WaitTimeout) and error.remedy), "")
+        advice = sentence(advice) or "Check the server's event logs, and start the service."
         raise CommandFailed(
             "; ".join(error.message for error in problems),
             exit_code=getattr(problems[0], "exit_code", None),
-            remedy=f"Check the server's event logs, and start the service. {state_file_hint}",
+            remedy=f"{advice} {state_file_hint}",
             note=dict(state_file),
         )
 

@@ -11,10 +11,12 @@ normal, so there is a separate timeout for it.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
 
 from ...formats.host import Exchange, ServiceFacts
 from ...hosts.errors import HostError, WaitTimeout
+from ...hosts.long_waits import longer_once
 from ...hosts.lost_contact import CONNECTION_ERRORS
 from ...hosts.session import Session
 from ...wording.names import ByName, is_among
@@ -46,6 +48,21 @@ def starting_services(services: Mapping[str, ServiceFacts]) -> list[str]:
     return sorted(name for name in starting if name in of_exchange and not is_among(name, [_KEY_MANAGEMENT]))
 
 
+@contextmanager
+def database_upgrade(session: Session, *, usual: float, longer: float) -> Iterator[float]:
+    """Yield the seconds for a store that may upgrade its databases, and give a timeout its remedy.
+
+    ``usual`` counts instead of ``longer`` after this run has waited for that store in vain.
+    """
+    try:
+        with longer_once(session, "the start of the store", usual=usual, longer=longer) as seconds:
+            # A plain number, because the remedy names the setting.
+            yield float(seconds)
+    except WaitTimeout as error:
+        error.remedy = DATABASE_UPGRADE_REMEDY
+        raise
+
+
 def read_after_startup(session: Session, timeout: float, exchange: Exchange | None = None) -> Exchange:
     """Return the facts of Exchange once none of its services is starting any more, or at once if none is.
 
@@ -67,17 +84,14 @@ def read_after_startup(session: Session, timeout: float, exchange: Exchange | No
     names = ", ".join(sorted(all_starting))
     explanation = "; the store may be upgrading its databases" if is_among(STORE, all_starting) else ""
     session.progress(f"{names}: starting{explanation}")
-    try:
+    with database_upgrade(session, usual=timeout, longer=timeout) as seconds:
         exchange = session.wait(
             read_if_settled,
             what=f"{names} to start",
-            timeout=timeout,
+            timeout=seconds,
             interval=max(INTERVAL, session.poll_interval),
             tolerate=CONNECTION_ERRORS,
         )
-    except WaitTimeout as error:
-        error.remedy = DATABASE_UPGRADE_REMEDY
-        raise
     if is_among(STORE, all_starting):
         report_upgraded_databases(session, began_at)
     return exchange

@@ -14,19 +14,23 @@ the command twice [V, Q246287]. Here it is repeated after the directory has stop
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
+from contextlib import suppress
 from fnmatch import fnmatchcase
 
 from ....exchange.catalogue.known_services import exchange_services
 from ....exchange.maintenance.restore_services import SERVICE_ERRORS, restore_after_error, restore_each
+from ....exchange.servers.exchange_info import read_version_facts
+from ....exchange.servers.service_startup import DATABASE_TIMEOUT, STORE, database_upgrade
 from ....exchange.state_files.json_files import path_of, remove_json, write_json
 from ....formats.host import CLUSTER_SERVICE
 from ....formats.results import RestoredServices, ServiceChanges
 from ....formats.state_files import SavedService
 from ....formats.states import ACTIVE_STATES, ServiceState
 from ....hosts.console.commands import Raw, command
-from ....hosts.errors import CommandFailed, Refused, WaitTimeout
+from ....hosts.errors import CommandFailed, Refused, Unreadable, WaitTimeout
 from ....hosts.models import Output, Service
 from ....hosts.session import Session
+from ....hosts.timeouts import at_least
 from ....updates.service_rules import ALWAYS_NEEDED, is_turned_off
 from ....updates.serving import MAIL_SERVICES_IN_5_5
 from ....wording.names import is_among
@@ -82,6 +86,8 @@ def save(session: Session, services: Mapping[str, SavedService]) -> None:
     """Save services in the state file before they are changed. Existing entries stay: they have the original state."""
     saved = read_saved_services(session) or {}
     merged = {**services, **saved}
+    if STORE in services and STORE not in saved and (service_pack := _read_service_pack(session)) is not None:
+        merged[STORE] = {**services[STORE], "service_pack": service_pack}
     if merged != saved:
         write_json(session, SERVICES_FILE, merged)
 
@@ -131,18 +137,25 @@ def stop(session: Session, timeout: float) -> ServiceChanges:
     }
 
 
-def restore(session: Session, timeout: float) -> RestoredServices:
+def restore(session: Session, timeout: float, database_timeout: float = DATABASE_TIMEOUT) -> RestoredServices:
     """Start all services in the state file, then delete the state file. ``timeout``: seconds for each service.
 
     If an installer is running that stops and starts the services itself, its end is awaited first. If a service does
     not start, the others are started all the same, the state file stays, and CommandFailed is raised. Idempotent.
+
+    ``database_timeout``: seconds for the store if a service pack was installed since it ran.
     """
     saved = read_saved_services(session)
     if saved is None:
         return {"changed": False, "before": {}, "after": {}, "gone": []}
     _wait_for_installers(session, timeout)
+    upgrade_timeout = max(database_timeout, timeout) if _has_new_service_pack(session, saved) else None
+    if upgrade_timeout and is_among(STORE, session.pending_services()):
+        # Setup, a restart or an earlier run has started it. A failure is retried and reported below.
+        with suppress(CommandFailed):
+            _start_service(session, STORE, timeout, upgrade_timeout)
     _wait_until_settled(session, timeout)
-    before, missing_services = start_again(session, saved, timeout, SERVICES_FILE)
+    before, missing_services = start_again(session, saved, timeout, SERVICES_FILE, upgrade_timeout)
     remove_json(session, SERVICES_FILE)
     after = {name: entry["state"] for name, entry in saved.items() if name not in missing_services}
     after |= current_states(session, [name for name in after if not _is_needed(name)])
@@ -150,12 +163,16 @@ def restore(session: Session, timeout: float) -> RestoredServices:
 
 
 def start_again(
-    session: Session, saved: Mapping[str, SavedService], timeout: float, state_file: str
+    session: Session,
+    saved: Mapping[str, SavedService],
+    timeout: float,
+    state_file: str,
+    upgrade_timeout: float | None = None,
 ) -> tuple[dict[str, ServiceState], list[str]]:
     """Start the services that ran before, in their order. Return their previous states, and the missing services.
 
     ``state_file``: file name of their state file for the message of CommandFailed, which lists all services that did
-    not start.
+    not start. ``upgrade_timeout``: seconds for the store, if it upgrades its databases.
     """
     services = session.services(list(saved))
     missing_services = [name for name in saved if name not in services]
@@ -169,7 +186,7 @@ def start_again(
             return
         session.progress(f"starting {name} again")
         try:
-            session.start_service(name, timeout)
+            _start_service(session, name, timeout, upgrade_timeout)
         except SERVICE_ERRORS as error:
             if not _may_stay_stopped(name, saved[name]):
                 if not _is_needed(name):
@@ -192,6 +209,27 @@ def start_again(
     for name in missing_services:
         session.progress(f"the service {name} no longer exists and is skipped")
     return {name: _running_or_stopped(service) for name, service in services.items()}, missing_services
+
+
+def _start_service(session: Session, name: str, timeout: float, upgrade_timeout: float | None) -> None:
+    if name != STORE or upgrade_timeout is None or session.read_only:
+        session.start_service(name, timeout)
+        return
+    session.progress(f"{STORE} may upgrade its databases while it starts")
+    with database_upgrade(session, usual=timeout, longer=upgrade_timeout) as seconds:
+        session.start_service(STORE, seconds)
+
+
+def _has_new_service_pack(session: Session, saved: Mapping[str, SavedService]) -> bool:
+    """Return whether a service pack was installed since the store ran. Files of 1.8.0 and earlier do not tell."""
+    before = saved[STORE].get("service_pack") if STORE in saved else None
+    return before is not None and _read_service_pack(session) not in (before, None)
+
+
+def _read_service_pack(session: Session) -> int | None:
+    with suppress(Unreadable):
+        return read_version_facts(session)["service_pack"]
+    return None
 
 
 def _is_needed(name: str) -> bool:
@@ -255,7 +293,7 @@ def _wait_until_settled(session: Session, timeout: float) -> None:
         pending = [name for name in session.pending_services() if is_exchange_service(name)]
         return None if pending else True
 
-    limit = max(timeout, float(exchange55_data()["services"]["directory_seconds"]))
+    limit = at_least(timeout, float(exchange55_data()["services"]["directory_seconds"]))
     session.wait(is_settled, what="the Exchange services to stop or start", timeout=limit)
 
 
@@ -267,7 +305,7 @@ def _wait_for_installers(session: Session, timeout: float) -> None:
         return None if any(fnmatchcase(image, pattern) for image in images for pattern in patterns) else True
 
     try:
-        session.wait(have_ended, what="the installer on the host to finish", timeout=max(timeout, 1800.0))
+        session.wait(have_ended, what="the installer on the host to finish", timeout=at_least(timeout, 1800.0))
     except WaitTimeout as error:
         error.remedy = (
             "Exchange services are not started while an installer is running. Check whether it is waiting for input in"
