@@ -33,6 +33,8 @@ description:
     to it.
   - The Exchange cmdlets run on one of O(servers), and on the server itself only if no other server responds. Services
     and the cluster node are managed over the connection to the host.
+  - If the cmdlets do not work yet, V(left) shows the manual commands and retries for 30 minutes, once per server and
+    run. It does not retry after a refused logon, a missing role or wrong settings, nor without the saved state.
   - The task fails if another administrator has put the server into maintenance mode.
   - The module waits for a running installer, whoever has started it, and fails if that does not end. V(left) waits up
     to two hours, and V(entered) ten minutes.
@@ -148,6 +150,12 @@ options:
       - Seconds to wait for each cmdlet, for the queues to drain, and for the services to start.
     type: int
     default: 600
+  service_timeout:
+    description:
+      - Seconds to wait for the transport service to stop or start, if the task or the site sets more than O(timeout).
+      - By default C(mailops_exchange_service_timeout).
+    type: int
+    version_added: 1.9.0
 extends_documentation_fragment:
   - mailops.exchange.attributes
   - mailops.exchange.attributes.CHANGES

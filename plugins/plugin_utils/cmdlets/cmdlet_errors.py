@@ -11,7 +11,16 @@ from collections.abc import Sequence
 from typing import Any
 
 from ..hosts import certificates
-from ..hosts.errors import LOGON_REFUSED, NO_SUCH_NAME, WRONG_SETTINGS, ConnectionLost, HostError, Unreachable
+from ..hosts.errors import (
+    LOGON_REFUSED,
+    NO_KDC,
+    NO_SUCH_NAME,
+    WRONG_SETTINGS,
+    ConnectionLost,
+    HostError,
+    Unreachable,
+    WaitTimeout,
+)
 from ..hosts.kerberos_packages import kerberos_install_remedy, missing_library
 from ..hosts.winrm import kerberos_errors, wsman_faults
 from ..hosts.winrm.transport import Endpoint
@@ -32,6 +41,7 @@ _ACCESS_DENIED = 5
 # Exchange's own refusals have the same number as every error of PowerShell's plugin. This text is the one for accounts
 # without a role [V, quoted answers]. Other texts of AuthZ mean a problem of the server, or a budget that is used up.
 _NO_ROLE = "FailureCategory=AuthZ-CmdletAccessDenied"
+_NO_DIRECTORY_RIGHT = "INSUFF_ACCESS_RIGHTS"
 NO_SUCH_PARAMETER = "ParameterBindingException"
 _TOO_MANY_SHELLS = "maximum number of connections"
 # Response of Exchange's front end itself: plain text instead of a message [V, quoted by administrators].
@@ -73,6 +83,20 @@ def is_shell_limit(error: HostError) -> bool:
 def advises_local_shell(error: HostError) -> bool:
     """Return whether the remedy of an error is the server's own shell."""
     return bool(error.details.get("advises_local_shell"))
+
+
+def may_be_temporary(error: HostError) -> bool:
+    """Return whether the same cmdlet may work later, without a change of the account, its roles or the settings.
+
+    The errors of a directory that is away have many types, so every error without a known lasting cause counts.
+    """
+    if _NO_ROLE in error.message or _NO_DIRECTORY_RIGHT in error.message:
+        return False
+    if isinstance(error, NoAnswer):
+        return error.why in ("", NO_KDC) and fault_code(error) != _NO_CONFIGURATION
+    if isinstance(error, CmdletFailed):
+        return error.reason not in _REMEDIES and error.details.get("category") != "PermissionDenied"
+    return isinstance(error, WaitTimeout)
 
 
 def from_error_records(records: Sequence[Any], cmdlet: str, server: str) -> CmdletFailed:

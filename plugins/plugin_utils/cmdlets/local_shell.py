@@ -26,6 +26,7 @@ from ..hosts.computer import to_down_level_name
 from ..hosts.console.commands import quote
 from ..hosts.errors import (
     LOGON_REFUSED,
+    WRONG_SETTINGS,
     CommandFailed,
     ConnectionLost,
     HostError,
@@ -170,6 +171,7 @@ class LocalShell(Runner):
                 f"PowerShell exited on {self.server} before it read the script{task.last_error()}",
                 remedy=f"check that {self._account} is an administrator of the server, and that its execution policy "
                 "and application control allow the script (docs/security.md has its hash)",
+                why=WRONG_SETTINGS,
             )
         if started["Errors"]:
             reasons = "; ".join(dict.fromkeys(_error_text(start_error) for start_error in reversed(started["Errors"])))

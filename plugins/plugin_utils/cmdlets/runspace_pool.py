@@ -169,8 +169,10 @@ class PoolConnection:
         details = next(transient, {})
         if advises_local_shell(refusals[0]):
             details = {**details, "advises_local_shell": True}
+        # Waiting may help as long as one of the servers may only be starting.
+        why = refusals[0].why if all(refusal.why for refusal in refusals) else ""
         raise Unreachable(
-            f"none of the Exchange servers can be queried: {reasons}", remedy=refusals[0].remedy, **details
+            f"none of the Exchange servers can be queried: {reasons}", remedy=refusals[0].remedy, why=why, **details
         )
 
     def _open_on_first_server(self) -> tuple[Conversation, PoolTransport]:

@@ -106,6 +106,7 @@ exchange_info:
   - timeout <- install_timeout if set and unfinished_work=wait
   - verify <- verify_package if set
 exchange_services:
+  - database_timeout <- database_timeout
   - timeout <- service_timeout
 health_recheck:
   - cmdlets <- cmdlets
@@ -221,6 +222,7 @@ server_maintenance:
   - copies_left <- copies_left
   - dead_members <- dead_members
   - queue_timeout <- queue_timeout
+  - service_timeout <- service_timeout
   - snap_in <- snap_in
   - standby_copies <- standby_copies
 setup_trial:

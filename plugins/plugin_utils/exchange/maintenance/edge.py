@@ -75,6 +75,8 @@ class EdgeMaintenance:
     name: str
     timeout: float
     queue_timeout: float
+    transport_timeout: float | None = None
+    """Seconds for transport to pause, and to run again; ``timeout`` by default."""
 
     def serving(self) -> bool:
         """Return whether the server accepts mail."""
@@ -117,7 +119,7 @@ class EdgeMaintenance:
             write_entries(self.session, {MAINTENANCE: state_file, SERVICES: services_before})
         changed = False
         if state == RUNNING:
-            changed = services.pause(self.session, SERVICE, self.timeout)
+            changed = services.pause(self.session, SERVICE, self.transport_timeout or self.timeout)
         was_offline = state_file.get("offline")
         messages_left = self._wait_for_empty_queues() if changed or not was_offline else 0
         if not was_offline:
@@ -170,7 +172,7 @@ class EdgeMaintenance:
 
     def _resume_transport(self) -> None:
         try:
-            services.resume(self.session, SERVICE, self.timeout)
+            services.resume(self.session, SERVICE, self.transport_timeout or self.timeout)
         except Unreadable:
             # An unknown state is no reason to leave the service paused.
             output = self.session.control_service(SERVICE, "continue")

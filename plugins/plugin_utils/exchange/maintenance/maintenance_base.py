@@ -77,6 +77,8 @@ class MaintenanceBase:
     """True for a step of a plan. Its preflight checks have read the whole DAG, and its databases have been moved."""
     standby_copies: bool = False
     """Whether the operator allows switchovers to healthy copies that Exchange would not choose by itself."""
+    transport_timeout: float | None = None
+    """Seconds for transport to stop, and to start; ``timeout`` by default."""
 
     @cached_property
     def components(self) -> Components:
@@ -86,7 +88,7 @@ class MaintenanceBase:
     @cached_property
     def transport(self) -> Transport:
         """Transport service of the server."""
-        return Transport(self.session, self.shell, self.name, self.timeout)
+        return Transport(self.session, self.shell, self.name, self.timeout, self.transport_timeout or self.timeout)
 
     @cached_property
     def mailbox_server(self) -> Answer | None:
