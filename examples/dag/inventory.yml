@@ -11,4 +11,6 @@ exchange_servers:
     ansible_user: exadmin@CONTOSO.EXAMPLE # a local administrator, in Organization Management
     mailops_exchange_update: exchange-newest-su
     mailops_exchange_catalogue: [packages] # the folder with the downloaded update
+    # A test message is the only guard against mail that is stuck after an update. Its mailbox must exist.
+    # mailops_exchange_mail_test: mailtest@contoso.example
 exchange_servers_to_update: # start_run fills it

@@ -336,9 +336,13 @@ public_folder_tree:
 
 object_exists:
   text: [[Active Directory operation failed on, already exists]]
-  explanation: Setup cannot see an existing Active Directory object, usually because of missing permissions.
-  remedy: Check that the object named in the log inherits its permissions and denies nothing. Then run Setup again.
-  source: "V: reviewer"
+  explanation: >-
+    Setup tried to create an Active Directory object that exists. Either it lacks the permissions to see the object, or
+    another object, such as a policy, has the same name.
+  remedy: >-
+    Find the object named in the log. If it is one of your own, rename it. Otherwise check that it inherits its permissions
+    and denies nothing. Then run Setup again.
+  source: "V: reviewer; a policy's name: Microsoft Q&A 365522"
 
 schema_import:
   text: [[error while running 'ldifde.exe' to import the schema file]]

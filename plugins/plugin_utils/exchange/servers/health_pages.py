@@ -47,6 +47,11 @@ def is_error(reason: str) -> bool:
     return status.isdigit() and int(status) >= http.client.BAD_REQUEST and int(status) not in _REFUSALS
 
 
+def is_internal_error(reason: str) -> bool:
+    """Return whether a page has answered 500. A site that turns a protocol off causes other answers, such as 503."""
+    return reason.partition(" ")[0] == "500"
+
+
 def certificate(address: str, port: int) -> bytes | None:
     """Return the certificate that clients get there, or None if there is no response."""
     try:

@@ -40,7 +40,8 @@ _CAUSES: dict[int, tuple[str, str]] = {
     _BASE + 6: _NO_USER,
     _BASE + 7: (
         "the realm does not know the server by this name",
-        "use the server's FQDN from Active Directory (setspn -L lists its names); a workgroup server, such as an "
+        "use the server's FQDN from Active Directory (setspn -L lists its names); if reverse DNS has another name for "
+        "its address, set rdns = false under [libdefaults] in krb5.conf; a workgroup server, such as an "
         "Edge Transport server, needs a local account and mailops_exchange_transport: ntlm",
     ),
     # Samba's KDC returns this for an account that may not log on from a computer, as Windows' does; silos, and trusts
