@@ -162,6 +162,8 @@ class SavedRecovery(TypedDict, total=False):
 class SavedRotation(TypedDict):
     """Network Load Balancing before a run took the host out of the rotation."""
 
+    by_administrator: NotRequired[bool]
+    """True if no run has taken the host out, but an administrator."""
     interfaces: Annotated[dict[str, int | None], Check.UNCHECKED]
     """Registry key -> its ClusterModeOnStart."""
 
