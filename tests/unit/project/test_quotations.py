@@ -21,6 +21,7 @@ ROOT = Path(__file__).resolve().parents[3]
 FOREIGN = {
     *("Paths to expose to isolated jobs", "Prompt on launch", "Job slicing", "Concurrent jobs"),
     "Enforce password history",
+    "Digital Signatures",
 }
 """Names in other programs, which are in italics, too."""
 COMPARED_WITH_A_RUN = (ROOT / "README.md", ROOT / "docs/when-it-stops.md")
