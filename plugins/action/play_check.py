@@ -11,7 +11,7 @@ from ..plugin_utils.actions.action import ControlAction
 from ..plugin_utils.actions.own_play.planned_settings import current_play_refusal
 from ..plugin_utils.actions.own_play.written_plays import in_batches
 from ..plugin_utils.actions.setting_variables import Variables
-from ..plugin_utils.ansible_internals import parents_of, read_host_results, task_id
+from ..plugin_utils.ansible_internals import parents_of, read_host_results, role_of, task_id
 from ..plugin_utils.formats.action_results import PlayCheckResult
 from ..plugin_utils.run import own_play
 from ..plugin_utils.run.progress import Hosts
@@ -31,7 +31,7 @@ class ActionModule(ControlAction):
         hosts = Hosts(plan, name, facts, in_play, in_play)
         has_ended = hosts.run.in_apply and not hosts.run.started
         if not plan or (has_ended and not hosts.run.stop_reason):
-            return {"failed": True, "refused": True, "msg": own_play.NO_START}
+            return {"failed": True, "refused": True, "msg": own_play.no_start_refusal(self._called_role())}
         is_free = own_play.is_free_strategy(str(self._task.get_play().strategy))
         return {
             "refusal": self._refusal(hosts),
@@ -92,6 +92,11 @@ class ActionModule(ControlAction):
             for host in hosts.select_by_state(hosts.plan["turns"], lambda state: state.has_turn)
             if host not in batch
         ]
+
+    def _called_role(self) -> str:
+        """Return the role that the user's play has called, which is the outermost one."""
+        roles = [role for task in (self._task, *parents_of(self._task)) if (role := role_of(task))]
+        return roles[-1] if roles else "ROLE"
 
     def _section(self) -> str:
         """Return the section of the play that has the role. ``roles`` count as ``tasks``."""

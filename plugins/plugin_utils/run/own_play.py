@@ -17,11 +17,6 @@ _HOSTS_OF_PLAN = "\"{{ hostvars['localhost']['exchange_roll_plan']['waves'] | de
 _SERIAL_WITH_POOLS = "\"{{ hostvars['localhost']['exchange_roll_batches'] | default(1) }}\""
 _START = "- name: Check, plan, lock and prepare\n  ansible.builtin.import_playbook: mailops.exchange.start_run"
 _FINISH = "- name: Fail back, clean up and unlock\n  ansible.builtin.import_playbook: mailops.exchange.finish_run"
-NO_START = (
-    "This role needs a plan, and no run has started. Nothing was changed. Run the playbook mailops.exchange.apply, or"
-    f" write:\n{_START}\n- name: Update the servers\n  hosts: {GROUP}\n  serial: 1\n  # The rest of your play"
-    f"\n{_FINISH}"
-)
 NO_FINISH = (
     "mailops.exchange.start_run is only the beginning of a run. Without its end, nothing would fail back or release the"
     " locks. Import start_run in a playbook of your own, and write after your play:"
@@ -44,6 +39,18 @@ class OwnPlay:
     """False if the playbook imports the task files of exchange_roll itself."""
     group_is_in_order: bool = True
     """False if ``GROUP`` is missing, or has the order of an earlier run of the same command."""
+
+
+def no_start_refusal(role: str) -> str:
+    """Return why a role does not run alone, with a whole playbook for it."""
+    serial = _SERIAL_WITH_POOLS if role.endswith("exchange2003_frontend") else "1"
+    return (
+        "This role needs a plan, and no run has started. Nothing was changed. Put your servers into the inventory group"
+        " exchange_servers, and specify the update in mailops_exchange_update, as the collection's folder examples"
+        f" shows. Then run the playbook mailops.exchange.apply, or write:\n{_START}\n"
+        f"- name: Update the servers\n  hosts: {GROUP}\n  serial: {serial}\n  gather_facts: false\n  roles: [{role}]\n"
+        f"{_FINISH}"
+    )
 
 
 def is_free_strategy(strategy: str) -> bool:

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import json
 import os
+import re
 import subprocess
 from pathlib import Path
 from typing import Any
@@ -158,6 +159,18 @@ def test_a_role_without_a_plan_says_what_to_do(tmp_path: Path) -> None:
     assert done.status != 0
     assert "This role needs a plan" in " ".join(done.output.split())
     assert done.journal == []
+
+
+def test_the_playbook_that_a_lone_role_advises_works_when_it_is_pasted(tmp_path, monkeypatch):
+    monkeypatch.setenv("ANSIBLE_STDOUT_CALLBACK", "mailops.exchange.terminal")
+    play = {"hosts": "exchange_servers", "gather_facts": False, "roles": ["mailops.exchange.exchange2003_server"]}
+    with serving(tmp_path, {"update": "exchange2003-sp2", "speed": 0, "hosts": {"mbx1": {}}}) as lab:
+        playbook = write(tmp_path, "own.yml", [play])
+        (advice,) = re.findall(r"(?ms)^ *- name: Check, plan.*?finish_run$", lab.play(str(playbook)).output)
+        assert f"roles: [{play['roles'][0]}]" in advice
+        playbook.write_text(advice, encoding="utf-8")
+        done = lab.play(str(playbook))
+    assert (done.status, done.record["outcome"]) == (0, "done"), done.output[-3000:]
 
 
 def test_the_output_of_a_json_callback_is_json(tmp_path: Path) -> None:
