@@ -222,6 +222,12 @@ DOCUMENTATION:
       type: bool
       default: false
       version_added: 1.6.0
+    refusal_follows:
+      description:
+        - Whether a failed check ends the run at once. The callback P(mailops.exchange.terminal#callback) then shows it only in the last lines.
+      type: bool
+      default: false
+      version_added: 1.9.0
     suggest_stated:
       description:
         - Whether the terminal suggests the variable C(stated) for missing confirmations.

@@ -15,6 +15,11 @@ from typing import Any
 from .ansible_config import ansible_setting
 
 
+def has_own_stdout_callback() -> bool:
+    """Return whether the collection's callback ``terminal`` writes the output."""
+    return str(ansible_setting("DEFAULT_STDOUT_CALLBACK")) == "mailops.exchange.terminal"
+
+
 def show(display: Any, text: str, **options: Any) -> None:
     """Display a text. It goes to standard error if the stdout callback writes JSON, as ansible.posix.json does."""
     callback = str(ansible_setting("DEFAULT_STDOUT_CALLBACK"))

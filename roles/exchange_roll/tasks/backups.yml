@@ -22,4 +22,6 @@
 - name: List the follow-up tasks
   ansible.builtin.debug:
     msg: "{{ exchange_roll_backup_seen.due }}"
+  vars:
+    listed_in_last_lines: true
   when: exchange_roll_backup_seen.due is defined

@@ -68,6 +68,7 @@
     languages: "{{ preflight_languages }}"
     show_problems: "{{ preflight_show_problems | default(true) }}"
     failures_follow: "{{ preflight_asks_if_ready | default(false) }}"
+    refusal_follows: "{{ not preflight_only_judges | default(false) and not exchange_roll_interrupted | default(false) }}"
     # `stated` would confirm nothing for the run in the window.
     suggest_stated: "{{ not preflight_asks_if_ready | default(false) }}"
     may_wait: "{{ preflight_waits | default(false) }}"

@@ -5,8 +5,10 @@
 
 from __future__ import annotations
 
+import yaml
+
 from ansible_collections.mailops.exchange.tests.lab.guards.situations import SERVER, SU
-from ansible_collections.mailops.exchange.tests.lab.support import serving
+from ansible_collections.mailops.exchange.tests.lab.support import ESTATES, ROOT, serving
 
 
 def test_the_plan_is_shown_once_and_verify_has_none(tmp_path, monkeypatch):
@@ -46,3 +48,38 @@ def test_a_plan_with_a_limit_is_recognized_by_the_next_process(tmp_path, monkeyp
             monkeypatch.setenv("PYTHONHASHSEED", seed)
             output = lab.play("ready", "--limit", "ex1").output
     assert "Unchanged since" in output
+
+
+def test_each_refusal_and_the_due_backup_of_a_cluster_are_told_once(tmp_path, monkeypatch):
+    monkeypatch.setenv("ANSIBLE_STDOUT_CALLBACK", "mailops.exchange.terminal")
+    estate = yaml.safe_load((ESTATES / "example.yml").read_text(encoding="utf-8")) | {"speed": 0}
+    del estate["hosts"]["mbx1"]
+    without_serial = tmp_path / "site.yml"
+    without_serial.write_text(
+        (ROOT / "examples/exchange2003-cluster/site.yml").read_text().replace("  serial: 1\n", "")
+    )
+    with serving(tmp_path, estate) as lab:
+        limited = lab.play("apply", "--limit", "n2")
+        runs = {
+            "N1 is not part of this run": limited,
+            "has no update nonsense": lab.play("apply", "-e", "mailops_exchange_update=nonsense"),
+            "not the plan that was approved": lab.play("apply", "-e", f"approved_plan={'a' * 64}"),
+            "The batch is too large": lab.play(str(without_serial)),
+            "full backup due": lab.play("apply"),
+            "full backup due of": lab.play("verify"),
+        }
+    for words, run in runs.items():
+        assert " ".join(run.output.split()).count(words) == 1, run.output[-3000:]
+    assert "Remove --limit" in limited.output and "--limit n2" not in limited.output
+
+
+def test_a_refusal_that_a_user_rescues_is_shown(tmp_path, monkeypatch):
+    monkeypatch.setenv("ANSIBLE_STDOUT_CALLBACK", "mailops.exchange.terminal")
+    role = {"ansible.builtin.include_role": {"name": "mailops.exchange.preflight"}}
+    tasks = [{"block": [role], "rescue": [{"ansible.builtin.debug": {}}]}]
+    playbook = tmp_path / "own.yml"
+    playbook.write_text(yaml.safe_dump([{"hosts": "exchange_servers", "gather_facts": False, "tasks": tasks}]))
+    estate = {"update": SU, "speed": 0, "hosts": {"ex1": SERVER}, "operator": {"read_release_notes": False}}
+    with serving(tmp_path, estate) as lab:
+        run = lab.play(str(playbook))
+    assert (run.status, " ".join(run.output.split()).lower().count("nobody has confirmed")) == (0, 1), run.output

@@ -32,7 +32,7 @@ from .failure import problem_lines
 _MOST_LINES = 12
 """More standalone servers with outages than this share a line. More outages of one database are counted."""
 MOST_PROBLEMS = 5
-"""Further problems are counted, except by the playbook ``ready``, whose answer they are."""
+"""Further problems are counted, except after a refusal and by the playbook ``ready``, whose answer they are."""
 _USER_DOWNTIME_KEYS = frozenset({"missed_from", "missed_to"})
 
 
@@ -64,7 +64,8 @@ def summary(record: ChangeRecord, path: str, outlook: Sequence[str] = ()) -> lis
     # One wrong password is one problem, however many servers refuse it.
     also_refused = record.get("logon_refused", [])[1:]
     problems = [problem for problem in record["problems"] if problem["host"] not in also_refused]
-    lines += _problem_lines(problems, len(problems) if "readiness" in record else MOST_PROBLEMS)
+    lists_all = "readiness" in record or record["outcome"] == "refused"
+    lines += _problem_lines(problems, len(problems) if lists_all else MOST_PROBLEMS)
     if record["check_mode"]:
         lines += _missing_packages(record)
         if not record["verdicts"]:

@@ -29,6 +29,8 @@
     - name: Stop the run with the reason
       ansible.builtin.fail:
         msg: "{{ exchange_roll_stop_in_wave.why }}"
+      vars:
+        listed_in_last_lines: true
       when: exchange_roll_stop_in_wave.why | length > 0
 
   # Not earlier, because the hooks of the end may run all handlers.
