@@ -93,6 +93,23 @@ def add_mail_test(plan: Plan, recipient: str, *, in_awx: bool) -> None:
         plan["due"] = [*plan["due"], task]
 
 
+def add_hook_notice(plan: Plan, hosts: Sequence[str]) -> None:
+    """Add to a plan where the hook before_installation finds Exchange 5.5 running, and the task that stops it.
+
+    ``hosts``: the servers that have this hook, and no custom tasks for the stop or the installation.
+    """
+    stopped_by_operator = {
+        step["host"] for step in plan["steps"] if step["step"] == "stop_exchange" and step.get("by_hand")
+    }
+    if servers := sorted(stopped_by_operator.intersection(hosts)):
+        notice = (
+            f"{', '.join(servers)}: the hook before_installation finds Exchange running, because the operator stops it"
+            " later. If the hook needs Exchange stopped, begin it with the task `mailops.exchange.exchange_services:"
+            " {state: stopped}`. Mail is then unavailable while the run waits for the operator."
+        )
+        plan["notices"] = [*plan["notices"], notice]
+
+
 def add_parallel_sites_notice(plan: Plan, seconds: float, seconds_with: Callable[[int | str], float]) -> None:
     """Add to a plan how long the run takes with one site at a time and with several, if that makes a difference.
 
