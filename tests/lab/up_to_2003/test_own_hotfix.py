@@ -8,9 +8,12 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
+import yaml
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
+from ansible_collections.mailops.exchange.lab.rehearsal.inventory import CATALOGUE
 from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
+from ansible_collections.mailops.exchange.tests.lab.driven.moments import run_until
 
 NODE = {"os": "2000", "service_pack": 3, "cluster": "mail"}
 GROUPS = {"EVS1": {"owner": "n1", "database_minutes": 40}, "EVS2": {"owner": "n2"}}
@@ -25,6 +28,7 @@ ESTATES = {
     ("product", "file", "store", "operator"),
     [
         ("5.5", "Exchange5.5-KB899999-x86-ENU.exe", "5.5.2658.40", None),
+        ("5.5", "Q899999enui386.exe", "5.5.2658.40", None),
         ("2000", "Exchange2000-KB899999-x86-ENU.exe", "6.0.6620.1", None),
         ("2003", "Q899999.exe", "6.5.7655.1", {}),
     ],
@@ -50,3 +54,26 @@ def test_a_mistyped_number_gets_advice_after_the_operator_has_installed_the_file
         run = lab.run()
     assert run.outcome == "stopped"
     assert f"{key}.result.hotfix" in run.record["problems"][0]["remedy"]
+
+
+def test_a_hotfix_that_has_got_its_command_keeps_its_digest_and_the_operator_who_was_called(tmp_path: Path) -> None:
+    key = "exchange55-kb899999"
+    package = {"file": "Q899999enui386.exe", "size": 2**20, "product": "5.5", "hotfix": "KB899999"}
+    estate = {**ESTATES["5.5"], "update": key, "packages": {key: package}, "speed": 0, "operator": None}
+    with bench(complete(estate), tmp_path) as lab:
+        host = lab.world.hosts["s1"]
+        catalogue = tmp_path / CATALOGUE
+        entry = yaml.safe_load(catalogue.read_text())[key]
+        digest = lab.run("plan").plan["digest"]
+        # Release 1.8.0 has read the entry so.
+        catalogue.write_text(yaml.safe_dump({key: {**entry, "command": None}}))
+        assert lab.run("plan").plan["digest"] == digest
+        run_until(lab, lambda: host.files.exists(rf"{host.system_root}\mailops\{key}\WAITING-FOR-OPERATOR.txt"))
+
+        catalogue.write_text(yaml.safe_dump({key: entry}))
+        waited = lab.run()
+        assert waited.outcome == "stopped"
+        assert "an operator" in waited.record["problems"][0]["what"]
+        # Nobody has come, and the call is withdrawn.
+        assert lab.run().outcome == "done"
+        assert lab.world.referee.report()["violations"] == []
