@@ -18,6 +18,7 @@ from ...formats.update import Update
 from ...updates.hotfix_log import effective_log_path
 from ...updates.kinds import has_four_part_build, kind_of
 from ...updates.levels import hotfix_number
+from ...updates.procedures import procedure_for, procedure_of
 from .builds import load_data
 from .check import KEYS_OF_NEW_ENTRY
 
@@ -129,7 +130,7 @@ def _has_usual_name(product: str, number: str, file: str) -> bool:
 def _has_name_of_55(product: str, number: str, file: str) -> bool:
     # All of these take /s [V, Q257946, Q326322, MS05-029].
     pattern = rf"(Q|Exchange5\.?5-KB){number}(?![0-9]).*\.exe"
-    return product == "5.5" and bool(re.fullmatch(pattern, file, re.IGNORECASE))
+    return procedure_of(product).has_sms_installer and bool(re.fullmatch(pattern, file, re.IGNORECASE))
 
 
 def _can_be_proved(package: Mapping[str, Any]) -> bool:
@@ -195,6 +196,6 @@ def _describe_command(update: Update) -> str:
         return "an operator installs it, because package.path or package.sha256 is not set"
     article = str(hotfix_number(update))
     names = f"Exchange{update['product']}-{article}-*.exe"
-    if update["product"] == "5.5":
+    if procedure_for(update).has_sms_installer:
         names = f"Exchange5.5-{article}*.exe or Q{article.removeprefix('KB')}*.exe"
     return f"an operator installs it, because its file is not named {names}"
