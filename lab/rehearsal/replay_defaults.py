@@ -21,6 +21,8 @@ _KEYS = (
     r"software\policies\microsoft\windows\windowsupdate\au",
     # Windows Installer's mark during an installation.
     r"software\microsoft\windows\currentversion\installer\inprogress",
+    # The requests for the states of all components.
+    r"software\microsoft\exchangeserver\v15\servercomponentstates",
     # Keys of Exchange 2013 and later. If it is installed, every release requests them.
     r"software\microsoft\exchangeserver\v15\setup",
 )

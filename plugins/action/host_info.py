@@ -14,6 +14,7 @@ from ..plugin_utils.actions.action import Session
 from ..plugin_utils.actions.run_identity import other_run
 from ..plugin_utils.actions.server_name_action import ServerNameAction
 from ..plugin_utils.actions.update_action import UpdateAction
+from ..plugin_utils.dag.offline_advice import describe_other_requests
 from ..plugin_utils.exchange.installer.wmi_recovery import SetupAtWork
 from ..plugin_utils.exchange.maintenance import obsolete_state
 from ..plugin_utils.exchange.maintenance.maintenance_status import how_to_end_maintenance
@@ -21,13 +22,13 @@ from ..plugin_utils.exchange.state_files import lock_file, pending_hooks
 from ..plugin_utils.facts.host import HostRequest, facts_for_plan, read_host
 from ..plugin_utils.facts.shared_reads import describe_exchange, describe_skipped_connector, version_notices
 from ..plugin_utils.formats.action_results import FinalStateResult, HostInfoAdditions, HostInfoResult, ServerStateResult
-from ..plugin_utils.formats.host import Exchange, Leftovers, OtherRun
+from ..plugin_utils.formats.host import Exchange, HostFacts, Leftovers, OtherRun
 from ..plugin_utils.gates.signed_statements import is_retired, read_overrides
 from ..plugin_utils.hosts.errors import Refused, Unreadable, sentence
 from ..plugin_utils.updates import task_updates
-from ..plugin_utils.updates.saved_progress import SETUP_AT_WORK
+from ..plugin_utils.updates.saved_progress import SETUP_AT_WORK, is_in_maintenance
 from ..plugin_utils.updates.security import is_modern
-from ..plugin_utils.updates.server_state import lock_remedy, not_recovered
+from ..plugin_utils.updates.server_state import ServerState, lock_remedy, not_recovered, server_state
 from ..plugin_utils.updates.serving import disabled_services, has_disabled_store
 from ..plugin_utils.updates.updates import with_required
 
@@ -99,8 +100,8 @@ class ActionModule(UpdateAction, ServerNameAction):
         connector = facts["connector"]
         if connector and connector["due"] and options["leave_connector"]:
             result["due"] = [describe_skipped_connector(session.host, connector, known)]
-        if facts.get("manual_maintenance"):
-            result["due"] = [how_to_end_maintenance(session.host, exchange)]
+        if task := _task_for_components(session.host, facts):
+            result["due"] = [task]
         return {**facts, **result}
 
     def _perform_or_preview(self, session: Session, options: dict[str, Any]) -> dict[str, Any]:
@@ -126,6 +127,17 @@ class ActionModule(UpdateAction, ServerNameAction):
 
     def _read_when_reachable(self, session: Session, seconds: float, read: Any) -> Any:
         return self.read_with_retries(session, read, seconds)
+
+
+def _task_for_components(host: str, facts: HostFacts) -> str:
+    """Return the follow-up task for requests that no run withdraws. The change record has the one for Setup's."""
+    state = server_state(host, facts)
+    if facts.get("manual_maintenance") or state is ServerState.MANUAL_MAINTENANCE:
+        return how_to_end_maintenance(host, facts["exchange"], facts)
+    if is_in_maintenance(facts) or state is ServerState.RETIRED:
+        return ""
+    task = describe_other_requests(facts["exchange"]["computer_name"] or host, facts.get("component_requests", {}))
+    return f"{host}: {task}" if task else ""
 
 
 def _leftover_notices(host: str, leftovers: Leftovers) -> list[str]:

@@ -12,17 +12,19 @@ from typing import Any
 from ..plugin_utils.actions.action import Session
 from ..plugin_utils.actions.run_identity import is_abandoned, is_own_maintenance, other_run
 from ..plugin_utils.actions.server_name_action import ServerNameAction
-from ..plugin_utils.exchange.maintenance import obsolete_state
+from ..plugin_utils.exchange.maintenance import component_requests, obsolete_state, offline_by_setup
 from ..plugin_utils.exchange.maintenance.maintenance_status import how_to_end_maintenance
 from ..plugin_utils.exchange.servers.exchange_info import read_exchange
 from ..plugin_utils.exchange.state_files import lock_file
 from ..plugin_utils.exchange.state_files.server_record import DAG_LAYOUT
 from ..plugin_utils.facts import unfinished_work
 from ..plugin_utils.formats.action_results import LockResult
+from ..plugin_utils.formats.components import MAINTENANCE_REQUESTER, offline_requesters
 from ..plugin_utils.formats.host import HostFacts, no_facts
 from ..plugin_utils.formats.results import ObjectState
 from ..plugin_utils.hosts.computer import computer_name
 from ..plugin_utils.hosts.errors import Refused, Unreadable
+from ..plugin_utils.updates.serving import disabled_services
 from ..plugin_utils.wording.servers import Server
 
 _YIELDS = "yields to another run"
@@ -63,14 +65,14 @@ class ActionModule(ServerNameAction):
             with suppress(Refused, Unreadable):
                 found["unfinished_work"] = unfinished_work.read_obstacles(session)
         elif not session.is_legacy:
-            found["manual_maintenance"] = obsolete_state.has_maintenance_request(session)
+            _add_offline_requests(session, found)
         if maintenance or found["dag_note"] or found.get("manual_maintenance"):
             with suppress(Refused, Unreadable):
                 found["computer_name"] = self.check_name(computer_name(session))[0]
         result: LockResult = {"other": other, "maintenance": maintenance, "found": found, "msg": message}
         if found.get("manual_maintenance"):
             with suppress(Refused, Unreadable):
-                result["due"] = [how_to_end_maintenance(session.host, read_exchange(session))]
+                result["due"] = [how_to_end_maintenance(session.host, read_exchange(session), found)]
         return result
 
     def perform(self, session: Session, options: dict[str, Any]) -> LockResult:
@@ -100,3 +102,17 @@ class ActionModule(ServerNameAction):
             return {"other": other, "msg": f"{other['words']}."}
         session.run_facts.remember(key)
         return {"other": None, "msg": "This run holds the lock."}
+
+
+def _add_offline_requests(session: Session, found: HostFacts) -> None:
+    """Add whether a person or Setup has taken the server offline."""
+    registry = component_requests.read_registry(session) or {}
+    found["manual_maintenance"] = MAINTENANCE_REQUESTER in offline_requesters(registry)
+    if offline_requesters(registry):
+        found["component_requests"] = registry
+    if by_setup := offline_by_setup.read(session, registry):
+        with suppress(Refused, Unreadable):
+            # It may be retired, which only the facts of a run on that server show.
+            if by_setup["setup"] == "ended" and disabled_services(read_exchange(session)):
+                return
+        found["offline_by_setup"] = by_setup

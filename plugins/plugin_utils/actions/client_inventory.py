@@ -46,6 +46,7 @@ class ClientInventoryAction(ControlAction):
                     "port": value_of("web_port", settings),
                     "optional": _optional_services(facts[host]) if exchange else None,
                     "stopped": stopped_protocol_services(facts[host]) if exchange else None,
+                    "component_requests": facts[host].get("component_requests", {}) if exchange else {},
                     "in_run": host in facts,
                     "retired": facts[host].get("retired", False) if exchange else is_retired(host, overrides),
                     "accepts": accepts,

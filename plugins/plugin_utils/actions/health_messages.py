@@ -9,7 +9,6 @@ from collections.abc import Collection, Iterable, Iterator, Mapping
 
 from ..dag.manual_commands import set_state_command
 from ..dag.names import quote
-from ..exchange.maintenance.components import ACTIVE
 from ..exchange.servers.certificates import Certificate
 from ..exchange.servers.health_pages import PAGES
 from ..exchange.servers.server_health import (
@@ -23,6 +22,7 @@ from ..exchange.servers.server_health import (
     WEB,
 )
 from ..exchange.servers.service_health import SERVICES
+from ..formats.components import ACTIVE
 from ..formats.health import WebCure
 from ..updates.reinstall import OWA_REPAIR_ADVICE, REINSTALL_ADVICE
 from ..updates.store_rules import CLEAR_THE_BOX

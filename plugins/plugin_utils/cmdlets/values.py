@@ -26,7 +26,8 @@ _IGNORED_PROPERTIES = frozenset({"PSComputerName", "RunspaceId", "PSShowComputer
 _SIZE = re.compile(r"\((\d[\d.,'\s\u00a0\u202f]*+)[^\d()]*+\)\s*$")
 _VERSION = re.compile(r"(?<!\d)(\d+)\.(\d+) \(\D*(\d+)\.(\d+)")
 # "Requestor:Maintenance; State:Inactive; Timestamp:9/28/2021 5:32:01 PM" [V]
-_REQUESTER = re.compile(r"^\w+:\s*(\w+);\s*\w+:\s*(\w+)")
+# A name that was typed with a blank is a requester of its own [V, exported from Exchange 2019].
+_REQUESTER = re.compile(r"^\w+:\s*+([\w ]++);\s*\w+:\s*(\w+)")
 # [-][d.]hh:mm:ss[.fffffff], as .NET writes time spans [V]
 _SPAN = re.compile(r"(-)?(?:(\d+)\.)?(\d+):(\d+):(\d+(?:\.\d+)?)")
 _PAIR = re.compile(r"\[([^,]+),\s*+(.*)\]")

@@ -19,6 +19,7 @@ from typing import NamedTuple
 from ..formats.clients import ClientOutage, ClientServer
 from ..formats.components import (
     HEALTH_REQUESTER,
+    MAINTENANCE_COMPONENTS,
     SETUP_REQUESTER,
     is_withdrawn_on_return,
 )
@@ -55,6 +56,8 @@ SERVICES = {
 OPTIONAL_SERVICES = {name: SERVICES[name].windows_service for name in ("imap", "pop")}
 """Protocols that count only where the site runs their Windows service, which does not start by default [V]."""
 WHOLE_SERVER = "ServerWideOffline"
+UNKNOWN_REQUESTER = "?"
+"""For an inactive component whose requesters cannot be read. It is no cover, and proves no fault."""
 CHECK = "client_cover"
 """The preflight check whose override lets a server leave without cover."""
 _WEB = "web"
@@ -132,13 +135,19 @@ def after_return(server: ClientServer) -> ClientServer:
     if server["inactive"] is None:
         return server
     inactive = {
-        component: [requester for requester in requesters if not is_withdrawn_on_return(component, requester)]
+        component: [requester for requester in requesters if not _ends_with_maintenance(component, requester)]
         for component, requesters in server["inactive"].items()
     }
     if inactive == server["inactive"]:
         return server
     # Its pages and services say nothing while it is being updated.
     return {**server, "inactive": inactive, "errors": {}, "stopped": None}
+
+
+def _ends_with_maintenance(component: str, requester: str) -> bool:
+    if requester == UNKNOWN_REQUESTER:
+        return component in MAINTENANCE_COMPONENTS
+    return is_withdrawn_on_return(component, requester)
 
 
 def client_outages(server: ClientServer, partners: Sequence[ClientServer], wave: Collection[str]) -> list[ClientOutage]:

@@ -45,7 +45,9 @@ def objections(dag: Dag, member: str, copies_left: int | None = None, beside: Co
 def after_maintenance(dag: Dag, members: Collection[str]) -> Dag:
     """Return the DAG as it will be when these members have left maintenance mode, and their copies have caught up."""
     for name in members:
-        dag = dag.change_member(name, up=True, node="up", held={}, policy=UNRESTRICTED, move_now=False)
+        dag = dag.change_member(
+            name, up=True, node="up", held={}, inactive={}, is_only_listed=False, policy=UNRESTRICTED, move_now=False
+        )
 
     def caught_up(database: Database, member: str, copy: Copy) -> Copy:
         if member not in members or member == database.active or "Suspended" in copy.status:

@@ -12,6 +12,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from ..formats.components import SERVER_WIDE_OFFLINE, SETUP_COMPONENTS, SETUP_REQUESTER
 from .manual_commands import end_maintenance_commands
 from .names import copy_name, quote
 from .state import BLOCKED, HEALTHY, Dag, Database, Member
@@ -53,9 +54,29 @@ def back_in_service(member: Member) -> str:
         return f"Start {member.name} and its Cluster service (Invoke-Command {name} {{ Start-Service ClusSvc }})."
     if not member.up:
         return _start_replication(member.name)
+    if member.inactive or member.is_only_listed:
+        return _activate_components(member)
     return (
         f"Ask who is working on {member.name}; if nobody is, take it out of maintenance mode ({'; '.join(commands)})."
     )
+
+
+def _activate_components(member: Member) -> str:
+    """Return the advice for a member that is out of service without a known maintenance. No requester is guessed."""
+    if member.setup_is_unfinished:
+        return f"Setup has to be complete on {member.name} first."
+    requests = [(component, requester) for component, by in member.inactive.items() for requester in by]
+    if not requests:
+        return (
+            f"Ask who is working on {member.name}; if nobody is, withdraw each request under the name of its requester "
+            f"(Get-ServerComponentState {quote(member.name)} | ForEach-Object LocalStates)."
+        )
+    condition = "Unless that is intended"
+    if (SERVER_WIDE_OFFLINE, SETUP_REQUESTER) in requests:
+        condition = "Unless its Setup is running or has broken off"
+        requests += [(component, SETUP_REQUESTER) for component in SETUP_COMPONENTS]
+    commands = end_maintenance_commands(member.name, requests=requests)
+    return f"{condition}, return {member.name} to service ({'; '.join(commands)})."
 
 
 def end_quarantine_command(member: str) -> str:

@@ -13,6 +13,7 @@ from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field, fields, replace
 from typing import Any
 
+from ..formats.components import MAINTENANCE_COMPONENTS, maintenance_components, restrictions
 from ..formats.dag import CopyFacts, DagFacts, MemberFacts
 from ..formats.host import HostFacts
 from ..wording.servers import short
@@ -85,6 +86,12 @@ class Member:
     """Its MaximumPreferredActiveDatabases."""
     held: Mapping[str, str] = field(default_factory=dict)
     """Components that are inactive for maintenance, with their state."""
+    inactive: Mapping[str, list[str]] = field(default_factory=dict)
+    """Components that keep it out of service, and are not known to show a maintenance -> their requesters, if known."""
+    setup_is_unfinished: bool = False
+    """True if Setup has taken it offline, and still runs or has broken off."""
+    is_only_listed: bool = False
+    """True if Exchange lists it in ServersInMaintenance, and neither its cluster nor a component says why."""
     dead: bool = False
     """True if the operator has declared that the member will not return."""
     held_by_run: bool = False
@@ -118,10 +125,31 @@ class Member:
             return f"its cluster node is {self.node}"
         if not self.up:
             return "its replication service does not respond"
+        if self.inactive:
+            return ", ".join(
+                f"its component {name} is not active, by request of {' and '.join(by) or 'an unknown requester'}"
+                for name, by in sorted(self.inactive.items())
+            )
+        if self.is_only_listed:
+            return "Exchange lists it in ServersInMaintenance"
         if self.held:
             components = ", ".join(f"{name} {state}" for name, state in sorted(self.held.items()))
             return f"it is in maintenance mode ({components})"
         return None
+
+    def with_own_facts(self, facts: HostFacts) -> Member:
+        """Return the member with the requesters that its registry names. They change only what is said about it."""
+        by_setup = facts.get("offline_by_setup")
+        member = replace(self, setup_is_unfinished=by_setup is not None and by_setup["setup"] != "ended")
+        if not (self.held and self.inactive):
+            return member
+        registry = {
+            name: restrictions(facts.get("component_requests", {}).get(name, {})) for name in MAINTENANCE_COMPONENTS
+        }
+        if held := maintenance_components(registry):
+            return replace(member, held=held, inactive={})
+        named = {name: sorted(registry[name]) for name in self.inactive if registry[name]}
+        return replace(member, inactive=named or self.inactive)
 
 
 @dataclass(frozen=True)
@@ -199,6 +227,11 @@ class Dag:
         for facts in hosts:
             nodes = {short(node): state for node, state in (facts["nodes"] or {}).items()}
             name = member_name(facts)
+            if name in members:
+                members[name] = members[name].with_own_facts(facts)
+            for other in members.keys() & nodes.keys():
+                if self.members[other].node == "paused" and nodes[other] == "up":
+                    members[other] = replace(members[other], node="up", is_only_listed=True)
             if facts.get("manual_maintenance") and name in members and nodes.get(name) == "paused":
                 members[name] = replace(members[name], node="paused")
         return replace(self, work_in_progress=next(other_work, ""), members=members)

@@ -20,13 +20,21 @@ from typing import Any, TypeVar
 
 from ..exchange.catalogue.modern_exchange import EDGE, TOOLS
 from ..exchange.installer import ended_jobs, install
-from ..exchange.maintenance import incomplete_recovery, nlb, obsolete_state, running_installers
+from ..exchange.maintenance import (
+    component_requests,
+    incomplete_recovery,
+    nlb,
+    obsolete_state,
+    offline_by_setup,
+    running_installers,
+)
 from ..exchange.maintenance.draining import SERVICE as TRANSPORT_SERVICE
 from ..exchange.servers import certificates, setup_prerequisites
 from ..exchange.servers.exchange_info import read_exchange
 from ..exchange.servers.other_roles import other_work
 from ..exchange.state_files import backups_due, json_files, lock_file, pending_hooks, restart_marks, server_record
 from ..exchange.state_files.server_record import DAG_LAYOUT, MAINTENANCE, OTHER_SERVICES, TRACKS_HOOKS, UNRECOVERED
+from ..formats.components import MAINTENANCE_REQUESTER, offline_requesters
 from ..formats.host import Exchange, HostFacts, Installation, Rotation, TaskUpdate, no_facts
 from ..formats.states import RUNNING_OR_FINISHED, PoolState
 from ..formats.update import Update
@@ -144,6 +152,9 @@ def read_host(
         facts["windows_restart"] = retry(partial(_windows_waits_for_restart, session, facts))
     if jobs.broken:
         facts["broken_updates"] = list(jobs.broken)
+    by_setup = facts.get("offline_by_setup")
+    if by_setup and by_setup["setup"] == "ended" and any(update["half_installed"] for update in jobs.broken):
+        by_setup["setup"] = "broken_off"
     if saved.was_taken_offline:
         facts["unfinished_work"] = unfinished_work.read(session, exchange, request.catalogue, facts["installations"])
     if saved.was_taken_offline and not saved.entries[MAINTENANCE].get(TRACKS_HOOKS):
@@ -276,10 +287,8 @@ def _read_remaining_facts(
     }
     if (rotation := facts["rotation"]) and incomplete_recovery.is_kept_out(facts) and not is_in_maintenance(facts):
         facts["rotation"] = {**rotation, "held": False, "kept_out": True}
-    if _may_be_manually_offline(so_far):
-        facts["manual_maintenance"] = obsolete_state.has_maintenance_request(session) or _has_paused_node(so_far)
-    elif exchange["role"] == EDGE and not is_in_maintenance(so_far):
-        facts["manual_maintenance"] = TRANSPORT_SERVICE in services and services[TRANSPORT_SERVICE].state == "paused"
+    if _has_components(exchange):
+        _add_components(session, facts, services)
     jobs = ended_jobs.read(session) if is_modern else None
     if legacy:
         updates = list(request.updates.values())
@@ -325,8 +334,8 @@ def _ask_ahead(session: Session, facts: HostFacts, request: HostRequest) -> None
             trees.append(certificates.STORE_KEY)
     else:
         keys += _registry_keys_of_verdict(exchange, request)
-    if _may_be_manually_offline(facts):
-        keys.append(obsolete_state.OFFLINE_KEY)
+    if _has_components(exchange):
+        trees.append(component_requests.STATES_KEY)
     session.ask_ahead(commands, values=keys, trees=trees, services=connector["services"])
 
 
@@ -349,11 +358,23 @@ def _add_preflight_facts(
     facts["against_harm"] = preflight.get("against_harm", {})
 
 
-def _may_be_manually_offline(facts: HostFacts) -> bool:
-    """Return whether a server has components that an operator can set offline, and no run has done that."""
-    exchange = facts["exchange"]
-    has_components = security.is_modern(exchange) and exchange["role"] not in (EDGE, TOOLS)
-    return has_components and not is_in_maintenance(facts)
+def _has_components(exchange: Exchange) -> bool:
+    return security.is_modern(exchange) and exchange["role"] != TOOLS
+
+
+def _add_components(session: Session, facts: HostFacts, services: Mapping[str, Service]) -> None:
+    """Add the requests for the server's components, and who has taken it offline if no run has."""
+    registry = component_requests.read_registry(session) or {}
+    if registry:
+        facts["component_requests"] = registry
+    if is_in_maintenance(facts):
+        return
+    if facts["exchange"]["role"] == EDGE:
+        facts["manual_maintenance"] = TRANSPORT_SERVICE in services and services[TRANSPORT_SERVICE].state == "paused"
+    else:
+        facts["manual_maintenance"] = MAINTENANCE_REQUESTER in offline_requesters(registry) or _has_paused_node(facts)
+    if by_setup := offline_by_setup.read(session, registry):
+        facts["offline_by_setup"] = by_setup
 
 
 def _has_paused_node(facts: HostFacts) -> bool:

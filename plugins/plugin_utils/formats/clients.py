@@ -29,6 +29,8 @@ class InventoryHost(TypedDict):
     """Of ``imap`` and ``pop``: those whose service is in use. None if that is unknown."""
     stopped: dict[str, StoppedService] | None
     """The Windows services of its protocols that do not run. None if that is unknown."""
+    component_requests: NotRequired[dict[str, dict[str, str]]]
+    """As in its facts. They stand in for the requesters that a shell does not name."""
     in_run: NotRequired[bool]
     retired: NotRequired[bool]
     """True if whatever it does not serve is switched off on purpose."""

@@ -56,6 +56,10 @@ class MemberFacts(TypedDict, total=False):
     """With ``max_active``: its MaximumActiveDatabases and MaximumPreferredActiveDatabases."""
     held: Mapping[str, str]
     """Components that are inactive for maintenance, with their state."""
+    inactive: Mapping[str, list[str]]
+    """Components that keep it out of service, and are not known to show a maintenance -> their requesters, if known."""
+    setup_is_unfinished: bool
+    """True if Setup has taken it offline, and still runs or has broken off."""
     components_unread: bool
     """True if the member has not reported its components, so that an empty ``held`` proves nothing."""
     dead: bool

@@ -10,7 +10,7 @@ them where they enter. A key is required if it can be completed with None, an em
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any, NotRequired, Required, TypedDict
+from typing import Any, Literal, NotRequired, Required, TypedDict
 
 from .articles import Article, Offer
 from .cluster import ClusterFacts
@@ -551,6 +551,15 @@ class PreflightFacts(TypedDict, total=False):
     """The certificates of an Edge Transport server."""
 
 
+class OfflineBySetup(TypedDict):
+    """A server that Setup has taken offline outside of a run's maintenance."""
+
+    name: str
+    """As Exchange knows it."""
+    is_edge: bool
+    setup: Literal["running", "broken_off", "ended"]
+
+
 class HostFacts(TypedDict):
     """All facts of a host. A part is None where it does not apply, and has the form of the module that reads it."""
 
@@ -586,6 +595,9 @@ class HostFacts(TypedDict):
     """Missing if there is none."""
     manual_maintenance: NotRequired[bool]
     """Whether the server is in a maintenance mode that no run has begun. Missing where that is not read."""
+    component_requests: NotRequired[dict[str, dict[str, str]]]
+    """Component -> requester -> state, from the registry. Missing if that was not read."""
+    offline_by_setup: NotRequired[OfflineBySetup]
     retired: NotRequired[bool]
     """True if an override of the check ``services_enabled`` says that its services are disabled on purpose."""
     dag_note: SavedDatabases | None

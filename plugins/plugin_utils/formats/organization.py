@@ -17,6 +17,8 @@ class ComponentFacts(TypedDict):
     """Like ``registry``: requester -> state other than active, or None if that is unreadable."""
     requests: NotRequired[dict[str, str]]
     """Those of both places that count. Facts that an earlier release has read do not have it."""
+    unread_requests: NotRequired[int]
+    """The number of requests in the registry, if the shell does not say whose they are."""
 
 
 class QueueFacts(TypedDict, total=False):

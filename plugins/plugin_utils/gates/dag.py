@@ -71,7 +71,7 @@ def _dags_to_update(view: View) -> Iterator[_DagInRun]:
         reported_states: Mapping[str, str] = next(filter(None, reports), {})
         nodes = {short(node): state for node, state in reported_states.items()}
         for member in dag.members:
-            dag = dag.change_member(member, node=nodes.get(member, dag.members[member].node))
+            dag = dag.change_member(member, node=nodes.get(member, dag.members[member].node), is_only_listed=False)
         members_to_update = tuple(member for member, host in sorted(hosts.items()) if host in view.hosts_to_update)
         if members_to_update:
             yield _DagInRun(dag, hosts, members_to_update, cluster_was_read=bool(nodes))
@@ -87,6 +87,9 @@ def dag_members(view: View) -> Iterator[Finding]:
         for name in sorted(group.dag.members):
             # For servers of the run, the check `in_service` reports inactive components.
             dag = group.dag.change_member(name, held={}) if name in group.hosts else group.dag
+            if group.members_to_update == (name,):
+                # No other member has to rely on it.
+                dag = dag.change_member(name, inactive={})
             member = dag.members[name]
             if member.why_unavailable and not member.is_lost:
                 remedy_by_problem[f"{name} is not in service: {member.why_unavailable}"] = missing_member_advice(

@@ -7,6 +7,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from ..dag.offline_advice import describe_other_requests, how_to_bring_online
+from ..formats.components import SETUP_REQUESTER, offline_requesters
 from ..formats.organization import Certificates
 from ..updates.kinds import kind_of
 from ..wording.names import ByName
@@ -24,23 +26,39 @@ GET_FULL_RIGHTS = (
 
 
 def in_service(view: View) -> Iterator[Finding]:
-    """Check that the transport service has not been paused by an administrator."""
+    """Check that nobody else has paused the transport service, or taken the server offline."""
     for host in view.hosts_to_update:
         if not view.is_edge(host):
             continue
         service = ByName(view.readable_hosts[host]["exchange"]["services"]).get(TRANSPORT, {})
         state = service.get("state")
+        registry = view.readable_hosts[host].get("component_requests", {})
         if view.progress(host).in_maintenance:
             yield Finding(host, INFORMATION, view.maintenance_message(host))
         elif state == "paused":
             remedy = f"Ask who is working on it. If it was left paused by mistake: sc continue {TRANSPORT}"
             yield Finding(host, FAILED, "its transport service was paused outside this collection", remedy)
+        elif requesters := offline_requesters(registry):
+            yield _offline_finding(view, host, requesters)
+        elif state == "running" and (requests := describe_other_requests(view.computer_name(host), registry)):
+            yield Finding(host, WARNING, "components are inactive, and stay that way", requests)
         elif state == "running":
             yield Finding(host, PASSED, "the server accepts mail")
         else:
             yield Finding(
                 host, WARNING, f"its transport is {state or 'missing'}, and stays that way", f"Check {TRANSPORT}."
             )
+
+
+def _offline_finding(view: View, host: str, requesters: list[str]) -> Finding:
+    """Refuse an offline server, unless the run resumes the Setup that has taken it offline."""
+    facts = view.readable_hosts[host]
+    runs_setup = any(kind_of(update).is_cumulative_update for update in view.chain(host))
+    if requesters == [SETUP_REQUESTER] and facts["exchange"]["unfinished_setup"] and runs_setup:
+        return Finding(host, INFORMATION, "a Setup that has broken off left it offline; the run resumes that Setup")
+    observed = f"it was taken offline outside this collection, by request of {' and '.join(requesters)}"
+    remedy = how_to_bring_online(view.computer_name(host), facts["component_requests"], facts.get("offline_by_setup"))
+    return Finding(host, FAILED, observed, remedy)
 
 
 def certificates(view: View) -> Iterator[tuple[str, Certificates]]:

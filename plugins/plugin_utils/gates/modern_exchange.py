@@ -14,9 +14,10 @@ from ..formats.components import (
     MAINTENANCE_REQUESTER,
     SETUP_COMPONENTS,
     SETUP_REQUESTER,
+    UM_CALL_ROUTER,
     is_withdrawn_on_return,
     maintenance_components,
-    restrictions_of,
+    restrictions_by_component,
 )
 from ..formats.organization import CertificateFacts, Certificates, OrganizationServer
 from ..formats.states import AUTOMATIC_BUT_STOPPED, CheckVerdict
@@ -154,8 +155,11 @@ def _component_findings(view: View, host: str, server: OrganizationServer) -> It
     """Evaluate the inactive components of a server, by who has requested their state."""
     name = server["name"]
     components = server.get("components")
-    requests = {component: restrictions_of(facts) for component, facts in (components or {}).items()}
-    if components is None or any(requests.get(component) == {} for component in MAINTENANCE_COMPONENTS):
+    requests = restrictions_by_component(components or {}, view.readable_hosts[host].get("component_requests", {}))
+    # Managed Availability alone takes the call router offline [V, exported from Exchange 2013].
+    if components is None or any(
+        requests.get(component) == {} for component in {*MAINTENANCE_COMPONENTS} - {UM_CALL_ROUTER}
+    ):
         # Settings of others could then be neither left alone nor restored.
         result: CheckVerdict = INFORMATION if view.was_begun_earlier(host) else FAILED
         yield Finding(host, result, "could not read which requester made its components inactive", _how_to_check(name))

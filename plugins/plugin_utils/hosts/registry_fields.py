@@ -61,7 +61,8 @@ class Key(Answer):
         data = {name.casefold(): data for name, (unused, data) in (values or {}).items()}
         fields = fields_of(key)
         if _ANY in fields:
-            fields = dict.fromkeys(values or (), fields[_ANY])
+            named = {name: kind for name, kind in fields.items() if name != _ANY}
+            fields = dict.fromkeys(values or (), fields[_ANY]) | named
         super().__init__(key, f"the registry of {host}", data, fields)
 
     @property

@@ -114,6 +114,8 @@ class Situation:
     """Its job in AWX, if it has one."""
     commands: Mapping[str, Sequence[str]] = field(default_factory=dict)
     """Server -> the commands that start what no run has stopped. None helps while an installation is incomplete."""
+    returnable: Collection[str] = ()
+    """The servers that Setup has left offline, and that ``maintenance=left`` can return."""
     other_run_is_active: bool = False
     plan_has_steps: bool = True
     checks_have_passed: bool = True
@@ -200,6 +202,7 @@ BY_STATE = {
     ),
     ServerState.UNREACHABLE: _Row("Bring {servers} up, or repair the connection. Then", SAME),
     ServerState.DISABLED: _Row("To enable and start the services of {servers},", MAINTENANCE),
+    ServerState.OFFLINE_BY_SETUP: _Row("Do the follow-up task for {servers}. Then", SAME),
     ServerState.STOPPED: _Row("Unless {servers} is stopped on purpose, type {commands}.", SAME),
     ServerState.OUT_OF_POOL: _Row("Unless that is intended, to put {servers} back into the pool,", APPLY),
 }
@@ -324,6 +327,11 @@ def _with_stopped_servers(step: NextStep | None, situation: Situation) -> NextSt
 
 def _step_for_state(state: ServerState, servers: list[str], situation: Situation) -> NextStep:
     row = BY_STATE[state]
+    if state is ServerState.OFFLINE_BY_SETUP and (
+        returnable := [host for host in servers if host in situation.returnable]
+    ):
+        row = _Row(_LEAD_TO_RETURN, MAINTENANCE)
+        servers = returnable
     lead = row.lead.format(servers=summarise_names(servers))
     if state is ServerState.BEING_UPDATED:
         lead = _lead_to_wait(lead, situation)

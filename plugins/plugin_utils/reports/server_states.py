@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping
 from typing import Any
 
+from ..dag.offline_advice import how_to_bring_online
 from ..dag.state import BLOCKED
 from ..formats.action_results import PartialReturn, details_of
 from ..formats.dag import DagFacts
@@ -29,6 +30,7 @@ from ..updates.serving import (
     find_service_faults,
     has_disabled_store,
 )
+from ..wording.follow_up_tasks import offline_by_setup_task
 from ..wording.servers import Server, same_server
 from .data_format import EstateStatus, RecordedStep, ServerStatesPart
 from .half_updated import HalfUpdatedClusters
@@ -67,6 +69,9 @@ class ServerStates:
         """The servers that this run has tried to return to service outside of a plan."""
         self.commands: dict[str, list[str]] = {}
         """Server -> the commands that start what no run has stopped there."""
+        self.returnable: set[str] = set()
+        """The servers that Setup has left offline, and that ``maintenance=left`` can return."""
+        self._remedies_for_setup: dict[str, str] = {}
         self.mail = MailService()
         self.clusters = HalfUpdatedClusters()
         self.units = UpdateUnits()
@@ -112,6 +117,13 @@ class ServerStates:
         self._not_recovered[host] = ", ".join(not_recovered(facts))
         if state in (ServerState.STOPPED, ServerState.DISABLED):
             self.commands[host] = scrub(commands_to_start(facts))
+        self.returnable.discard(host)
+        if by_setup := facts.get("offline_by_setup"):
+            self._remedies_for_setup[host] = how_to_bring_online(
+                by_setup["name"], facts["component_requests"], by_setup
+            )
+            if by_setup["setup"] == "ended" and not by_setup["is_edge"]:
+                self.returnable.add(host)
         if "at_work" in facts:
             self.lock_read(host, facts["at_work"])
         self.mail.server_read(host, facts)
@@ -119,6 +131,14 @@ class ServerStates:
         self.units.server_read(host, facts)
         if state is not ServerState.UNREACHABLE:
             self._refused_logons.pop(host, None)
+
+    def follow_up_tasks(self) -> list[str]:
+        """Return the tasks that end with a server's state, because the run itself may repair it."""
+        return [
+            scrub(offline_by_setup_task(host, remedy))
+            for host, remedy in sorted(self._remedies_for_setup.items())
+            if self._states[host] is ServerState.OFFLINE_BY_SETUP
+        ]
 
     def directory_read(self, servers: Mapping[str, DirectoryServer]) -> None:
         """Record the servers of Active Directory, which a run reads right after the servers themselves."""
@@ -272,7 +292,7 @@ class ServerStates:
         }
         offline = [
             host
-            for host in (*out_since, *in_manual_maintenance)
+            for host in (*out_since, *in_manual_maintenance, *_hosts_in(states, ServerState.OFFLINE_BY_SETUP))
             if states[host] is not ServerState.PARTLY_RETURNED and host in self.mail.without_stand_in
         ]
         servers = dict.fromkeys(offline, NO_STAND_IN)

@@ -40,19 +40,30 @@ def servers_to_read(estate: Estate, *, before_window: bool) -> list[str]:
     if before_window:
         return [host for host in servers_to_lock(estate["hosts"], estate) if host not in estate["hosts"]]
     members = {name: member for dag in estate["dags"].values() for name, member in dag["members"].items()}
-    in_maintenance = {name for name, member in members.items() if member.get("held") or member.get("policy") == BLOCKED}
+    in_maintenance = {
+        name
+        for name, member in members.items()
+        if member.get("held") or member.get("inactive") or member.get("policy") == BLOCKED
+    }
     computer_of = computer_names(estate)
     return [host for host in estate["absent"] if computer_of[host] in in_maintenance]
 
 
 def mark_members(dags: Mapping[str, DagFacts], excluded: Mapping[str, HostFacts]) -> dict[str, DagFacts]:
-    """Return the DAGs with a mark on the members that a run holds, so that no remedy has their manual commands."""
+    """Return the DAGs with a mark on the members that a run or Setup holds, so that no remedy has their commands."""
     held_by_run = {Server.of(host, facts).computer for host, facts in excluded.items() if is_in_maintenance(facts)}
+    in_setup = {
+        by_setup["name"].upper()
+        for facts in excluded.values()
+        if (by_setup := facts.get("offline_by_setup")) and by_setup["setup"] != "ended"
+    }
     marked: dict[str, DagFacts] = {}
     for name, dag in dags.items():
         members = dict(dag["members"])
         for member in held_by_run & members.keys():
             members[member] = {**members[member], "held_by_run": True}
+        for member in in_setup & members.keys():
+            members[member] = {**members[member], "setup_is_unfinished": True}
         marked[name] = {**dag, "members": members}
     return marked
 

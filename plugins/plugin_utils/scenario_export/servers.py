@@ -12,7 +12,7 @@ from typing import Any
 
 from ..dag.state import UNRESTRICTED
 from ..exchange.maintenance.default_start_types import default_start_type
-from ..formats.components import restrictions_of
+from ..formats.components import REQUESTERS, restrictions, restrictions_by_component
 from ..formats.host import Exchange, HostFacts, PreflightFacts, ServiceFacts
 from ..formats.incoming import read_as
 from ..formats.organization import MailboxDatabase, OrganizationServer
@@ -167,7 +167,7 @@ def _modern_server(observed: ObservedServers, names: EstateNames, name: str) -> 
     if exchange["unfinished_setup"] == "install":
         model["installation_broken_off"] = True
     model |= _activation_limits(observed, str(computer), server_facts)
-    if components := dict(_inactive_components(server_facts)):
+    if components := dict(_inactive_components(server_facts, host.get("component_requests", {}))):
         model["components"] = components
     if types := _start_types(exchange["services"]):
         model["start_types"] = types
@@ -181,11 +181,16 @@ def _modern_server(observed: ObservedServers, names: EstateNames, name: str) -> 
     return model
 
 
-def _inactive_components(server_facts: OrganizationServer) -> Iterator[tuple[str, dict[str, str]]]:
-    """Yield each component that somebody has set inactive, with the state for each requester."""
-    for name, component in (server_facts.get("components") or {}).items():
-        if states := restrictions_of(component):
-            yield name, states
+def _inactive_components(
+    server_facts: OrganizationServer, registry: dict[str, dict[str, str]]
+) -> Iterator[tuple[str, dict[str, str]]]:
+    """Yield each component that somebody has set inactive, with the state for each requester that the lab knows."""
+    components = server_facts.get("components")
+    # No cmdlet shows those of an Edge Transport server.
+    requests = registry if components is None else restrictions_by_component(components, registry)
+    for name, states in requests.items():
+        if known := {requester: state for requester, state in restrictions(states).items() if requester in REQUESTERS}:
+            yield name, known
 
 
 def _activation_limits(observed: ObservedServers, computer: str, server_facts: OrganizationServer) -> EstatePart:

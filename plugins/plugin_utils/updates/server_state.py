@@ -7,12 +7,13 @@ from __future__ import annotations
 
 from enum import StrEnum
 
+from ..formats.components import MAINTENANCE_REQUESTER, offline_requesters
 from ..formats.host import HostFacts, OtherRun, UnfinishedWork
 from ..formats.states import OUT_OF_POOL
 from ..wording.advice import Command, advise
 from ..wording.names import ByName, is_among
 from ..wording.servers import Server, same_server, short
-from .saved_progress import SETUP_AT_WORK, is_held_out, policy_before_block, saved_progress
+from .saved_progress import SETUP_AT_WORK, is_held_out, is_in_maintenance, policy_before_block, saved_progress
 from .security import is_modern
 from .serving import find_service_faults
 
@@ -41,6 +42,8 @@ class ServerState(StrEnum):
     """It is in maintenance mode for other work than an update, as after ``maintenance=entered``."""
     MANUAL_MAINTENANCE = "manual_maintenance"
     """It is in maintenance mode, wholly or in part, and has no state file of a run."""
+    OFFLINE_BY_SETUP = "offline_by_setup"
+    """Setup has made ``ServerWideOffline`` inactive, outside of any maintenance."""
     UNREACHABLE = "unreachable"
     DISABLED = "disabled"
     """Services are disabled that no healthy server does without, and no run has a state file for that."""
@@ -83,6 +86,7 @@ CAUSES = {
     ServerState.ACTIVATION_BLOCKED: "A run has left it blocked for the activation of databases",
     ServerState.HELD: "Maintenance mode was entered for other work than an update",
     ServerState.MANUAL_MAINTENANCE: "No run has a state file for this maintenance mode, so no run ends it",
+    ServerState.OFFLINE_BY_SETUP: "Exchange Setup has taken it offline (ServerWideOffline)",
     ServerState.UNREACHABLE: "The connection fails",
     ServerState.DISABLED: "Exchange's services are disabled, as after an update that was interrupted or cancelled",
     ServerState.STOPPED: "No run has a state file for what is stopped, so no run starts it",
@@ -109,12 +113,21 @@ def server_state(host: str, facts: HostFacts) -> ServerState:
     if faults.disabled:
         return ServerState.RETIRED if facts.get("retired") else ServerState.DISABLED
     if faults:
-        return holder or ServerState.STOPPED
+        return holder or _state_by_request(facts) or ServerState.STOPPED
     if policy_before_block(facts) and not holder:
         return ServerState.ACTIVATION_BLOCKED
     if (facts["rotation"] or {}).get("state") in OUT_OF_POOL:
-        return holder or ServerState.OUT_OF_POOL
-    return ServerState.IN_SERVICE
+        return holder or _state_by_request(facts) or ServerState.OUT_OF_POOL
+    return _state_by_request(facts) or ServerState.IN_SERVICE
+
+
+def _state_by_request(facts: HostFacts) -> ServerState | None:
+    """Return the state of a server that Setup has taken offline, or of an Edge Transport server that a person has."""
+    if not is_in_maintenance(facts) and MAINTENANCE_REQUESTER in offline_requesters(
+        facts.get("component_requests", {})
+    ):
+        return ServerState.MANUAL_MAINTENANCE
+    return ServerState.OFFLINE_BY_SETUP if "offline_by_setup" in facts else None
 
 
 def is_out_of_service(host: str, facts: HostFacts) -> bool:

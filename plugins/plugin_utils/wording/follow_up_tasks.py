@@ -11,6 +11,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 _BACKUP = "full backup due"
+_OFFLINE_BY_SETUP = "Setup has taken it offline. "
 _NODES = " (on "
 _CONNECTOR_TO_UPGRADE = "the upgrade of the Active Directory Connector"
 _CONNECTOR_LEFT = "Active Directory Connector "
@@ -63,6 +64,17 @@ def server_with_old_connector(task: str) -> str:
     """Return the server of either task for a connector, or an empty text for another task."""
     host, text = split_task(task)
     return host if text.startswith((_CONNECTOR_TO_UPGRADE, _CONNECTOR_LEFT)) else ""
+
+
+def offline_by_setup_task(host: str, remedy: str) -> str:
+    """Return the task for a server that Setup has taken offline."""
+    return f"{host}: {_OFFLINE_BY_SETUP}{remedy}"
+
+
+def server_offline_by_setup(task: str) -> str:
+    """Return the server of an ``offline_by_setup_task``, or an empty text for another task."""
+    host, text = split_task(task)
+    return host if text.startswith(_OFFLINE_BY_SETUP) else ""
 
 
 def _names_in(subject: str) -> list[str]:

@@ -95,6 +95,7 @@ STATES: dict[str, Callable[[Bench], None]] = {
     "activation_blocked": _end_after_the_switchovers,
     "held": _hold,
     "manual_maintenance": _enter_manually,
+    "offline_by_setup": lambda lab: server(lab, "ex2").ask("ServerWideOffline", "Functional", "Inactive"),
     "unreachable": lambda lab: switch_off(lab, "ex2"),
     "disabled": lambda lab: disable(lab, "ex2", "MSExchangeIS"),
     "stopped": _stop_the_store,

@@ -51,6 +51,7 @@ NAMED_ROWS = (
     "activation_blocked-member-before_window",
     "held-member-verify",
     "manual_maintenance-member-plan",
+    "offline_by_setup-member-plan",
     "unreachable-standalone-preflight",
     "disabled-standalone-verify",
     "stopped-standalone-verify",

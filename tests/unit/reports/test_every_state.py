@@ -53,6 +53,10 @@ FACTS: dict[str, dict[str, Any]] = {
     "activation_blocked": {"dag_note": {"dag": "DAG1", "policy": "Unrestricted"}},
     "held": {**OUT, "at_work": {**LOCK, "out": "EX2"}},
     "manual_maintenance": {"manual_maintenance": True},
+    "offline_by_setup": {
+        "offline_by_setup": {"name": "EX2", "is_edge": False, "setup": "ended"},
+        "component_requests": {"ServerWideOffline": {"Functional": "Inactive"}},
+    },
     "unreachable": {"unreachable": "ex2 does not respond"},
 }
 STOPPED_STORE = {"not_recovered": "auto", "stopped": "auto", "disabled": "disabled", "retired": "disabled"}
@@ -106,7 +110,7 @@ class Server:
 
     def _change(self, record: Record, typed: str) -> None:
         is_free = self.state == "in_service" or summarise(self.facts, host="ex2")["must_return"]
-        is_free |= (self.state, typed.split()[-1]) == ("disabled", "maintenance=left")
+        is_free |= self.state in ("disabled", "offline_by_setup") and typed.endswith("maintenance=left")
         is_free |= self.state == "out_of_pool" and typed.startswith("apply")
         if "entered" in typed and is_free:
             self.state = "held"
@@ -136,7 +140,7 @@ def test_the_tables_are_complete() -> None:
 @pytest.mark.parametrize("state", FACTS)
 def test_a_run_waits_for_its_window_unless_it_may_have_to_return_the_server(state: str) -> None:
     answers = summarise(Server(state).facts, host="ex2")
-    is_left_alone = state in ("held", "manual_maintenance", "disabled", "stopped", "out_of_pool")
+    is_left_alone = state in ("held", "manual_maintenance", "offline_by_setup", "disabled", "stopped", "out_of_pool")
     waits = is_left_alone or state in ("in_service", "retired")
     assert (answers["state"], not answers["cannot_wait"], bool(answers["left_alone"])) == (state, waits, is_left_alone)
 

@@ -124,7 +124,7 @@ def _read_edge_queues(session: Session) -> None:
         raise Unreadable(f"{session.host} does not report the performance counters of transport")
 
 
-def check_exchange(shell: ExchangeShell, exchange: Exchange) -> Finding:
+def check_exchange(session: Session, shell: ExchangeShell, exchange: Exchange) -> Finding:
     """Read a server's objects in Exchange, with its DAG."""
     readings = _Readings("exchange_readings")
     name = str(exchange["computer_name"]).upper()
@@ -158,7 +158,7 @@ def check_exchange(shell: ExchangeShell, exchange: Exchange) -> Finding:
         return [(check["Check"], check["Result"]) for check in shell.read("Test-ReplicationHealth", Identity=name)]
 
     dag = readings.read("the server's objects", read_server, is_needed=True)
-    readings.read("the component states", Components(shell, name).read, is_needed=True)
+    readings.read("the component states", Components(session, shell, name).read, is_needed=True)
     readings.read("the mail routes", lambda: organization.read_routes(shell))
     if has_databases:
         readings.read("the databases", read_databases, is_needed=True)

@@ -19,6 +19,7 @@ from ...dag.dead_partner import IF_QUORUM_STAYS_LOST
 from ...dag.maintenance_checks import Objection, after_maintenance, keeps_majority
 from ...dag.outage import database_loss_objections, has_quorum_without, is_drained
 from ...dag.state import Dag
+from ...formats.components import INACTIVE, SERVER_WIDE_OFFLINE
 from ...formats.host import CLUSTER_SERVICE
 from ...hosts.caller import Expected
 from ...hosts.computer import COMPUTER_NAME_KEY, computer_name
@@ -27,7 +28,7 @@ from ...hosts.failover import PAUSED, UP, FailoverCluster
 from ...hosts.session import Session
 from ..catalogue.modern_exchange import CLIENT_ACCESS, MAILBOX, REPLICATION_SERVICE
 from ..maintenance import dags, obsolete_state
-from ..maintenance.components import INACTIVE, SERVER_WIDE_OFFLINE, Components
+from ..maintenance.components import Components
 
 ROLES_WITH_USERS = (MAILBOX, CLIENT_ACCESS)
 KEYS = (COMPUTER_NAME_KEY, obsolete_state.OFFLINE_KEY)
@@ -167,7 +168,7 @@ class OutageGuard:
         if in_registry:
             return True
         # Microsoft does not document the registry's values, so the cmdlet counts more.
-        states = self._ask_exchange(lambda shell: Components(shell, self.name).read())
+        states = self._ask_exchange(lambda shell: Components(self.session, shell, self.name).read())
         return INACTIVE in states[SERVER_WIDE_OFFLINE].values() if states else in_registry
 
     def _find_quorum_risk(self) -> str:

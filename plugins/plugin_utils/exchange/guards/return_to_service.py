@@ -10,6 +10,7 @@ from typing import NamedTuple
 
 from ...dag.manual_commands import end_maintenance_commands, service_commands, set_state_command
 from ...formats.components import (
+    ACTIVE,
     SETUP_COMPONENTS,
     SETUP_REQUESTER,
 )
@@ -21,7 +22,6 @@ from ...updates.broken_updates import describe_broken_update
 from ..catalogue.modern_exchange import EDGE, INSTALLED_KEYS, TOOLS, read_unfinished_setup, role_of
 from ..installer import broken_jobs
 from ..maintenance import edge
-from ..maintenance.components import ACTIVE
 from ..maintenance.installer_wait import SHORT_TIMEOUT, wait_for_installers, warn_of_other_product
 from ..maintenance.service_snapshot import ServiceSnapshot
 from ..state_files.server_record import MAINTENANCE, OTHER_SERVICES, read_entry, read_record

@@ -11,39 +11,35 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass
+from functools import cache, partial
 from typing import Any
 
 from ...cmdlets.result_fields import Answer, NotKnown
 from ...cmdlets.shell import ExchangeShell
 from ...dag.names import quote
 from ...formats.components import (
+    ACTIVE,
+    HUB_TRANSPORT,
     MAINTENANCE_COMPONENTS,
     MAINTENANCE_REQUESTER,
+    SERVER_WIDE_OFFLINE,
     SETUP_COMPONENTS,
+    ComponentStates,
     maintenance_components,
 )
 from ...hosts.errors import Unreadable
-from .dags import requesters
+from ...hosts.session import Session
+from .component_requests import follows_server, hides_requesters, read_registry, requesters
 
-ACTIVE = "Active"
-INACTIVE = "Inactive"
-DRAINING = "Draining"
-
-HUB_TRANSPORT = "HubTransport"
-SERVER_WIDE_OFFLINE = "ServerWideOffline"
-UM_CALL_ROUTER = "UMCallRouter"
-HIGH_AVAILABILITY = "HighAvailability"
 COMMON_COMPONENTS = (HUB_TRANSPORT, SERVER_WIDE_OFFLINE)
 """Components of every server with cmdlets [V]."""
-
-ComponentStates = dict[str, dict[str, str]]
-"""Component -> requester -> requested state."""
 
 
 @dataclass
 class Components:
-    """Components of one server. ``name``: as Exchange knows it."""
+    """Components of one server. ``name``: as Exchange knows it; ``session``: to the server itself."""
 
+    session: Session
     shell: ExchangeShell
     name: str
     switched_at: float | None = None
@@ -52,9 +48,10 @@ class Components:
     def read(self) -> ComponentStates:
         """Return the requested states of each component. Raises Unreadable if an important one is unknown."""
         states: ComponentStates = {}
+        registry = cache(partial(read_registry, self.session))
         for row in self.shell.read("Get-ServerComponentState", Identity=self.name):
             try:
-                requests = requesters(row)
+                requests = requesters(row, registry() if hides_requesters(row) else None)
                 self._check_requester_is_known(row, requests)
                 states[row["Component"]] = requests
             except Unreadable:
@@ -73,9 +70,8 @@ class Components:
 
         If the whole server is offline, that is the reason for all other components.
         """
-        has_own_state = row["Component"] == SERVER_WIDE_OFFLINE or not row.value("ServerWideOfflineIsOffline")
         has_requester = any(state != ACTIVE for state in requests.values())
-        if has_own_state and row["State"] != ACTIVE and not has_requester:
+        if not follows_server(row) and row["State"] != ACTIVE and not has_requester:
             raise NotKnown(
                 f"{row['Component']} is {row['State']}, and the requester of that state is unknown",
                 remedy="run Get-ServerComponentState in the Exchange Management Shell",
@@ -102,12 +98,12 @@ class Components:
         return True
 
 
-def offline_requests(shell: ExchangeShell, name: str) -> list[tuple[str, str]]:
+def offline_requests(session: Session, shell: ExchangeShell, name: str) -> list[tuple[str, str]]:
     """Return component and requester of each request that ends a server's maintenance mode when it is withdrawn.
 
     The list is empty for a server that is in service.
     """
-    states = Components(shell, name).read()
+    states = Components(session, shell, name).read()
     in_maintenance = maintenance_components(states)
     requests: list[tuple[str, str]] = []
     for component, requested_states in states.items():

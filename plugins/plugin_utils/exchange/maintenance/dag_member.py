@@ -25,8 +25,9 @@ from ...dag.dead_partner import IF_QUORUM_STAYS_LOST, StrandedDatabase, stranded
 from ...dag.maintenance_checks import (
     Objection,
     after_maintenance,
+    copy_objections,
     member_removal_advice,
-    objections,
+    quorum_objections,
     unavailable_member_objections,
 )
 from ...dag.names import quote
@@ -241,10 +242,17 @@ class Membership:
         return facts, nodes, replace(Dag.read(self.dag_name, facts), standby_copies=self.standby_copies)
 
     def _objections(self, dag: Dag, copies_left: int | None) -> list[Objection]:
+        # A site may keep a spare offline for months. It has its vote, but none of its copies counts.
+        spares = [
+            name
+            for name, other in dag.members.items()
+            if other.inactive and not replace(other, inactive={}).why_unavailable
+        ]
         # If another member is unavailable, all other objections follow from that.
-        return unavailable_member_objections(dag, self.name, *self.at_once) or objections(
-            dag, self.name, copies_left, self.at_once
-        )
+        return unavailable_member_objections(dag, self.name, *self.at_once, *spares) or [
+            *quorum_objections(dag, self.name, *self.at_once),
+            *copy_objections(dag, self.name, copies_left, self.at_once),
+        ]
 
     def _expectations(self, dag: Dag, copies_left: int | None) -> list[Expected]:
         """Return what other tasks can establish so that the member may leave, or nothing if that is not enough."""
@@ -331,7 +339,7 @@ class Membership:
         in_service = [
             name
             for name, member in self._members_at_check.items()
-            if member["up"] and not member["held"] and name not in leaving
+            if member["up"] and not (member["held"] or member.get("inactive")) and name not in leaving
         ]
         yield from (target for target in planned if short(target) in in_service)
         # Mail that is not redirected is delivered as usual.

@@ -23,14 +23,19 @@ from ...cmdlets.shell import ExchangeShell
 from ...dag.activation import COPY_QUEUE_LIMIT, REPLAY_QUEUE_LIMIT
 from ...dag.state import HEALTHY
 from ...formats.components import (
+    ACTIVE,
+    HIGH_AVAILABILITY,
     MAINTENANCE_COMPONENTS,
+    SERVER_WIDE_OFFLINE,
+    UM_CALL_ROUTER,
     maintenance_components,
-    merge_requests,
+    restrictions,
 )
 from ...formats.dag import CopyFacts, DagFacts, MemberFacts
-from ...hosts.errors import Refused, Unreadable
+from ...hosts.errors import Refused
 from ...wording.names import is_among
 from ...wording.servers import short
+from .component_requests import hides_requesters, known_requesters
 
 # States that only an active copy has [V]. In any other, it is changing its state, or its server does not respond.
 _IS_MOUNTED_BY_STATUS = {"Mounted": True, "Dismounted": False}
@@ -112,14 +117,14 @@ def _read_once(
     mailbox_servers = [server for query in queries for server in shell.read("Get-MailboxServer", **query)]
     # The members of several DAGs can be updated at once, and together would need too many shells.
     component_rows |= shell.for_each(members, read_component_rows, side_by_side=not is_single_dag)
-    in_maintenance = {member: _maintenance_components_in(component_rows[member]) for member in members}
+    components = {member: component_facts(component_rows[member]) for member in members}
     dags = {}
     for name, group in groups.items():
         settings = {
             member: site_and_fqdn(exchange_servers.get(member)) | settings_of(group, member, mailbox_servers)
             for member in map(short, group["Servers"])
         }
-        dags[name] = dag_without_databases(group, settings, in_maintenance, dead)
+        dags[name] = dag_without_databases(group, settings, components, dead)
     if is_single_dag:
         add_databases(dags, *databases_on(shell, members, members))
     else:
@@ -232,46 +237,45 @@ def rebalancing_interval(group: Answer) -> float | None:
     return interval if interval is not None and interval > 0 else None
 
 
-def _maintenance_components_in(rows: Sequence[Answer]) -> dict[str, str] | None:
-    """Return ``maintenance_components`` from Get-ServerComponentState, or None without rows. Raises Unreadable."""
-    states = {row["Component"]: requesters(row) for row in rows if row["Component"] in MAINTENANCE_COMPONENTS}
-    return maintenance_components(states) if states else None
-
-
-def known_requesters(row: Answer) -> dict[str, str]:
-    """Return requester -> requested state of a component, as far as registry and directory can be read."""
-    return merge_requests(
-        row.value("State"),
-        registry=values.requesters(row.value("LocalStates")),
-        directory=values.requesters(row.value("RemoteStates")),
-    )
-
-
-def requesters(state: Answer) -> dict[str, str]:
-    """Return requester -> requested state of a component. Raises Unreadable without those of its registry."""
-    if values.requesters(state["LocalStates"]) is None:
-        raise Unreadable(
-            f"the requesters of the state of {state['Component']} cannot be read",
-            remedy="run Get-ServerComponentState in the Exchange Management Shell",
-        )
-    return known_requesters(state)
+def component_facts(rows: Sequence[Answer]) -> MemberFacts:
+    """Return what Get-ServerComponentState says about the service of a member. Raises NotKnown."""
+    by_component = {row["Component"]: row for row in rows if row["Component"] in MAINTENANCE_COMPONENTS}
+    if not by_component:
+        return {"held": {}, "components_unread": True}
+    states = {component: known_requesters(row) for component, row in by_component.items()}
+    # A request that the shell does not name may be a maintenance. The call router is left out, because Managed
+    # Availability alone takes it offline [V, exported from Exchange 2013].
+    unnamed = {
+        component: row["State"]
+        for component, row in by_component.items()
+        if hides_requesters(row) and component != UM_CALL_ROUTER
+    }
+    if unnamed:
+        return {"held": maintenance_components(states) | unnamed, "inactive": {component: [] for component in unnamed}}
+    if held := maintenance_components(states):
+        return {"held": held}
+    for component in (SERVER_WIDE_OFFLINE, HIGH_AVAILABILITY):
+        if component in by_component and by_component[component].value("State", ACTIVE) != ACTIVE:
+            return {"held": {}, "inactive": {component: sorted(restrictions(states[component]))}}
+    return {"held": {}}
 
 
 def dag_without_databases(
     group: Answer,
     settings: Mapping[str, MemberFacts],
-    in_maintenance: Mapping[str, Mapping[str, str] | None],
+    components: Mapping[str, MemberFacts],
     dead: Sequence[str],
 ) -> DagFacts:
-    """Return a DAG without its databases. ``settings``: what is known of the members from other cmdlets."""
+    """Return a DAG without its databases. ``settings``, ``components``: what other cmdlets say about the members."""
     running = {short(name) for name in group["OperationalServers"]}
-    paused = {short(name) for name in group["ServersInMaintenance"] or []}
+    listed = {short(name) for name in group["ServersInMaintenance"] or []}
     dead_members = {short(name) for name in dead}
     members: dict[str, MemberFacts] = {}
     for name in sorted(short(server) for server in group["Servers"]):
+        of_components = components[name]
         if name not in running:
             node = "down"
-        elif name in paused and not in_maintenance[name]:
+        elif name in listed and not (of_components["held"] or of_components.get("inactive")):
             # The list may mean paused nodes, or members in maintenance [U]. The latter show by their components.
             node = "paused"
         else:
@@ -281,11 +285,12 @@ def dag_without_databases(
             "up": node != "down",
             "node": node,
             **member_settings,
-            "held": in_maintenance[name] or {},
+            **of_components,
             "dead": name in dead_members,
         }
-        if in_maintenance[name] is None:
-            members[name]["components_unread"] = True
+        if name not in listed and not of_components["held"] and HIGH_AVAILABILITY in of_components.get("inactive", {}):
+            # It serves clients, and Exchange counts it as in service.
+            del members[name]["inactive"]
     witness_works = _WITNESS_HAS_VOTE.get(str(group.value("WitnessShareInUse")))
     return {
         "members": members,
@@ -319,9 +324,10 @@ def settings_of(group: Answer, name: str, servers: Iterable[Answer]) -> MemberFa
     }
 
 
-def read_maintenance_components(shell: ExchangeShell, name: str) -> dict[str, str] | None:
-    """Return ``maintenance_components`` of another server, or None if it does not report them."""
-    return _maintenance_components_in(read_component_rows(shell, name))
+def read_maintenance_components(shell: ExchangeShell, name: str) -> Mapping[str, str] | None:
+    """Return the ``held`` components of another server, or None if it does not report them."""
+    facts = component_facts(read_component_rows(shell, name))
+    return None if facts.get("components_unread") else facts["held"]
 
 
 def read_component_rows(shell: ExchangeShell, name: str) -> list[Answer]:
@@ -365,7 +371,8 @@ def _copy_facts(row: Answer, database: Answer | None) -> CopyFacts:
         "replay_queue": row["ReplayQueueLength"],
         "activation_suspended": row["ActivationSuspended"],
         "lag": values.seconds(_setting_of_copy(database, "ReplayLagTimes", row)) or 0.0,
-        "index": row["ContentIndexState"] or "NotApplicable",
+        # A shell of Exchange 2013 shows a number for 2019 [V, Test-ExchangeServerHealth.ps1, pull request 36].
+        "index": row.value("ContentIndexState", "NotApplicable"),
     }
 
 

@@ -8,7 +8,8 @@ accepts no new mail, but still delivers what it has. Senders use another server,
 from performance counters, which need no cmdlets.
 
 In a result, ``served`` says whether the server accepted mail before, and ``due`` are the follow-up tasks. ``lifted``,
-the components that Setup had left offline, is always empty here.
+the components that Setup had left offline, is always empty here: only a cmdlet could activate them. The registry shows
+them, and an offline server counts as one that accepts no mail [I, from Mailbox servers].
 """
 
 from __future__ import annotations
@@ -17,6 +18,8 @@ from contextlib import suppress
 from dataclasses import dataclass
 from typing import Any, Final
 
+from ...dag.offline_advice import how_to_bring_online
+from ...formats.components import SETUP_REQUESTER, offline_requesters
 from ...formats.states import ServiceState
 from ...hosts.console import services
 from ...hosts.errors import Refused, Unreadable, WaitTimeout
@@ -31,7 +34,8 @@ from ..state_files.server_record import (
     read_record,
     write_entries,
 )
-from . import configuration_backup, default_start_types, service_snapshot
+from . import configuration_backup, default_start_types, offline_by_setup, service_snapshot
+from .component_requests import read_registry
 from .deferred_errors import DeferredErrors
 from .incomplete_recovery import IncompleteRecovery
 from .maintenance_result import MaintenanceResult
@@ -80,7 +84,7 @@ class EdgeMaintenance:
 
     def serving(self) -> bool:
         """Return whether the server accepts mail."""
-        return self._transport_state() == RUNNING
+        return self._transport_state() == RUNNING and not offline_requesters(read_registry(self.session) or {})
 
     def is_paused(self) -> bool:
         """Return whether transport is paused, so that it accepts no new mail."""
@@ -101,6 +105,7 @@ class EdgeMaintenance:
         if state_file is None:
             if state == PAUSED:
                 raise self._paused_by_others_error()
+            self._refuse_if_offline(may_resume_setup=True)
             services_before = service_snapshot.take_snapshot(self.session)
             if not was_in_service:
                 # Taking the snapshot may have started the service, if an older state file said that it ran. Then it has
@@ -157,12 +162,27 @@ class EdgeMaintenance:
         deferred.raise_if_any(
             f"{self.name} is back in service, but not everything was restored", no_mail=unrecovered.stops_mail
         )
+        self._refuse_if_offline()
         if state_file is None:
             return {"changed": has_started_services, "served": state == RUNNING, "lifted": []}
         result: MaintenanceResult = {"changed": True, "served": state == RUNNING, "lifted": []}
         if follow_ups := configuration_backup.find_settings_lost_in_setup(self.session) + deferred.warnings:
             result["due"] = follow_ups
         return result
+
+    def _refuse_if_offline(self, *, may_resume_setup: bool = False) -> None:
+        """Raise Refused if a person or Setup has made ``ServerWideOffline`` inactive."""
+        registry = read_registry(self.session) or {}
+        requesters = offline_requesters(registry)
+        by_setup = offline_by_setup.read(self.session, registry)
+        has_broken_off = by_setup is not None and by_setup["setup"] == "broken_off"
+        if not requesters or (may_resume_setup and has_broken_off and requesters == [SETUP_REQUESTER]):
+            return
+        raise Refused(
+            f"{self.name} is offline by request of {' and '.join(requesters)}, and no run can change that on an Edge "
+            "Transport server",
+            remedy=how_to_bring_online(self.name, registry, by_setup),
+        )
 
     def _paused_by_others_error(self) -> Refused:
         return Refused(

@@ -24,8 +24,15 @@ from ...dag.manual_commands import end_maintenance_commands
 from ...dag.names import quote
 from ...dag.state import BLOCKED
 from ...formats.components import (
+    DRAINING,
+    HIGH_AVAILABILITY,
+    HUB_TRANSPORT,
+    INACTIVE,
     MAINTENANCE_COMPONENTS,
     MAINTENANCE_REQUESTER,
+    SERVER_WIDE_OFFLINE,
+    UM_CALL_ROUTER,
+    ComponentStates,
     maintenance_components,
 )
 from ...formats.host import CLUSTER_SERVICE
@@ -33,15 +40,6 @@ from ...formats.state_files import RecordChanges, SavedDatabases, SavedMaintenan
 from ...hosts.errors import Refused
 from ..state_files.server_record import DAG_LAYOUT, MAINTENANCE, SERVICES, TRACKS_HOOKS, read_record, write_entries
 from . import activation_block, maintenance_end, obsolete_state, service_snapshot, standalone_databases
-from .components import (
-    DRAINING,
-    HIGH_AVAILABILITY,
-    HUB_TRANSPORT,
-    INACTIVE,
-    SERVER_WIDE_OFFLINE,
-    UM_CALL_ROUTER,
-    ComponentStates,
-)
 from .maintenance_base import MaintenanceBase
 from .maintenance_result import MaintenanceResult
 

@@ -83,7 +83,7 @@ class MaintenanceBase:
     @cached_property
     def components(self) -> Components:
         """Components of the server."""
-        return Components(self.shell, self.name)
+        return Components(self.session, self.shell, self.name)
 
     @cached_property
     def transport(self) -> Transport:

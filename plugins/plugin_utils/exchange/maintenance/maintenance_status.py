@@ -13,13 +13,17 @@ from typing import NotRequired, TypedDict
 
 from ...cmdlets.shell import ExchangeShell
 from ...dag.manual_commands import end_maintenance_commands, manual_maintenance_remedy
-from ...formats.host import Exchange
+from ...dag.offline_advice import how_to_bring_online
+from ...formats.components import SERVER_WIDE_OFFLINE, SETUP_REQUESTER, offline_requesters, requests_to_withdraw
+from ...formats.host import Exchange, HostFacts
 from ...formats.state_files import SavedMaintenance
 from ...hosts.errors import HostError
 from ...hosts.session import Session
+from ...wording.names import ByName
 from ..catalogue.modern_exchange import EDGE
 from ..state_files.server_record import MAINTENANCE, OTHER_SERVICES
-from . import components, edge, obsolete_state
+from . import components, edge, obsolete_state, offline_by_setup
+from .component_requests import read_registry
 from .maintenance_base import MaintenanceBase
 from .standalone_databases import mount_states
 
@@ -56,9 +60,9 @@ def read(session: Session, shell: ExchangeShell | None, name: str) -> ServiceSta
     if shell is None:
         return status
     try:
-        requests = components.offline_requests(shell, name)
+        requests = components.offline_requests(session, shell, name)
         commands = status["by_hand"]
-        if requests and not commands:
+        if requests and not commands and not _awaits_setup(session, requests):
             is_member = MaintenanceBase(session, shell, name, timeout=0).member is not None
             commands = end_maintenance_commands(name, requests=requests, member=is_member)
         service = OUT_OF_SERVICE if requests else IN_SERVICE
@@ -74,10 +78,23 @@ def _is_edge(session: Session, state_file: SavedMaintenance | None) -> bool:
     return edge.is_edge(session)
 
 
+def _awaits_setup(session: Session, requests: list[tuple[str, str]]) -> bool:
+    """Return whether one of these requests is that of a Setup which still runs, or has broken off."""
+    if (SERVER_WIDE_OFFLINE, SETUP_REQUESTER) not in requests:
+        return False
+    by_setup = offline_by_setup.read(session, read_registry(session) or {})
+    return by_setup is not None and by_setup["setup"] != "ended"
+
+
 def _read_edge_status(session: Session, name: str) -> ServiceStatus:
-    if edge.EdgeMaintenance(session, name, timeout=0, queue_timeout=0).is_paused():
-        return {"service": OUT_OF_SERVICE, "by_hand": [f"sc continue {edge.SERVICE}"], "databases": {}, "problem": ""}
-    return {"service": IN_SERVICE, "by_hand": [], "databases": {}, "problem": ""}
+    is_paused = edge.EdgeMaintenance(session, name, timeout=0, queue_timeout=0).is_paused()
+    commands = [f"sc continue {edge.SERVICE}"] if is_paused else []
+    registry = read_registry(session) or {}
+    requests = requests_to_withdraw(registry) if offline_requesters(registry) else []
+    if requests and not _awaits_setup(session, requests):
+        commands += end_maintenance_commands(name, requests=requests)
+    service = OUT_OF_SERVICE if is_paused or requests else IN_SERVICE
+    return {"service": service, "by_hand": commands, "databases": {}, "problem": ""}
 
 
 def _status_from_state_file(record: obsolete_state.EvaluatedRecord, name: str) -> ServiceStatus:
@@ -98,10 +115,16 @@ def _status_from_state_file(record: obsolete_state.EvaluatedRecord, name: str) -
     return {"service": service, "by_hand": commands, "databases": {}, "problem": ""}
 
 
-def how_to_end_maintenance(host: str, exchange: Exchange) -> str:
+def how_to_end_maintenance(host: str, exchange: Exchange, facts: HostFacts) -> str:
     """Return the follow-up task for a maintenance mode that no run has begun."""
-    if exchange["role"] == EDGE:
-        commands = [f"sc.exe continue {edge.SERVICE}"]
-    else:
-        commands = end_maintenance_commands(exchange["computer_name"] or host, member=bool(exchange["member"]))
-    return f"{host}: {manual_maintenance_remedy(commands, member=bool(exchange['member']))}"
+    name = exchange["computer_name"] or host
+    if exchange["role"] != EDGE:
+        commands = end_maintenance_commands(name, member=bool(exchange["member"]))
+        return f"{host}: {manual_maintenance_remedy(commands, member=bool(exchange['member']))}"
+    remedies = []
+    if ByName(exchange["services"]).get(edge.SERVICE, {}).get("state") == edge.PAUSED:
+        remedies.append(manual_maintenance_remedy([f"sc.exe continue {edge.SERVICE}"], member=False))
+    registry = facts.get("component_requests", {})
+    if offline_requesters(registry):
+        remedies.append(how_to_bring_online(name, registry, facts.get("offline_by_setup")))
+    return f"{host}: {' '.join(remedies)}"

@@ -48,8 +48,9 @@ def _read_once(shell: ExchangeShell, dag: str, member: str, dead: Sequence[str])
     names = sorted(short(server) for server in group["Servers"])
     databases, rows = dags.databases_on(shell, names, [member])
     unusual = _unusual_members(group, names, rows)
-    components_in_maintenance = {
-        name: dags.read_maintenance_components(shell, name) if name in unusual else {} for name in names
+    components = {
+        name: dags.component_facts(dags.read_component_rows(shell, name)) if name in unusual else MemberFacts(held={})
+        for name in names
     }
     needing_settings = sorted(unusual | _switchover_candidates(member, rows))
     settings = {
@@ -59,7 +60,7 @@ def _read_once(shell: ExchangeShell, dag: str, member: str, dead: Sequence[str])
         if limits["max_active"] is not None or limits["max_preferred"] is not None:
             # A recovery database does not count towards that limit.
             databases += shell.read("Get-MailboxDatabase", Server=name)
-    facts = dags.dag_without_databases(group, settings, components_in_maintenance, dead)
+    facts = dags.dag_without_databases(group, settings, components, dead)
     if any(member_settings["policy"] == "IntrasiteOnly" for member_settings in settings.values()):
         facts["members"] = with_sites_and_fqdns(shell, facts["members"])
     dags.add_databases({dag: facts}, databases, rows)

@@ -12,16 +12,17 @@ two leaves a maintenance that looks ended. That transport is the run's to start,
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, field
-from typing import NamedTuple
 
 from ...dag.manual_commands import member_commands, service_commands
 from ...formats.components import (
+    ACTIVE,
+    HUB_TRANSPORT,
     MAINTENANCE_COMPONENTS,
     MAINTENANCE_REQUESTER,
+    SERVER_WIDE_OFFLINE,
     SETUP_REQUESTER,
 )
 from ...formats.host import MaintenanceFacts
@@ -34,7 +35,7 @@ from ...hosts.registry_fields import Key
 from ...hosts.session import Session
 from ...wording.names import ByName
 from ..catalogue.builds import load_data
-from ..catalogue.modern_exchange import EDGE, ROLES_KEY
+from ..catalogue.modern_exchange import EDGE
 from ..state_files.server_record import (
     DAG_LAYOUT,
     MAINTENANCE,
@@ -46,34 +47,20 @@ from ..state_files.server_record import (
     select_entries,
     write_entries,
 )
-from .components import HUB_TRANSPORT, SERVER_WIDE_OFFLINE
+from .component_requests import STATES_KEY, parse_request
 from .draining import SERVICE as TRANSPORT_SERVICE
 from .incomplete_recovery import EXPIRY_SECONDS, NO_INSTALLER_YET, IncompleteRecovery
 from .installer_wait import wait_before_return
 from .restore_services import SERVICE_ERRORS
 from .service_snapshot import RETURNED_TO_SERVICE, TIMEOUT
 
-REQUEST_KEYS = [rf"{ROLES_KEY}\ServerComponentStates\{component}" for component in MAINTENANCE_COMPONENTS]
-"""Keys with a value for each requester [V, Microsoft's post "Server Component States in Exchange 2013"]."""
+REQUEST_KEYS = [rf"{STATES_KEY}\{component}" for component in MAINTENANCE_COMPONENTS]
 OFFLINE_KEY = REQUEST_KEYS[MAINTENANCE_COMPONENTS.index(SERVER_WIDE_OFFLINE)]
-_REQUEST_PATTERN = re.compile(r"\d+:(\d+):(\d{1,19})")
-"""Version, state and time in .NET ticks [I]. Exchange's setup logs have these in the attribute msExchComponentStates,
-with 1 for active [V], and public monitoring scripts read the time from the third part of the value."""
-_TICKS_PER_SECOND = 10_000_000
-_SECONDS_FROM_YEAR_1_TO_1970 = 62_135_596_800
 _RECENT_SECONDS = 86400.0
 """Seconds for which a maintenance that has ended is still completed. A run may have been killed in its last steps."""
 _MAINTENANCE_ENTRIES = (MAINTENANCE, SERVICES, OTHER_SERVICES, UNRECOVERED)
 """Entries that describe the server before a maintenance, and become obsolete with it."""
 _RUNNING_TRANSPORT: ServiceEntry = {"start_type": "auto", "state": "running", RETURNED_TO_SERVICE: True}
-
-
-class _Request(NamedTuple):
-    """The state that one requester has set for a component."""
-
-    is_active: bool
-    made_at: float
-    """In epoch seconds."""
 
 
 @dataclass(frozen=True)
@@ -227,14 +214,14 @@ def _end_time_of_requests(keys: Mapping[str, Key], state_file: SavedMaintenance)
         return None
     began_at = state_file.get("since")
     texts = {component: text for component, key in keys.items() if (text := key.value(MAINTENANCE_REQUESTER))}
-    requests = [_parse_request(text) for text in texts.values()]
+    requests = [parse_request(text) for text in texts.values()]
     # Only a run that was killed right after writing the file has made no request.
     must_have_request = state_file.get("drained") or state_file.get("offline") or not began_at
     if must_have_request and HUB_TRANSPORT not in texts:
         return None
     if _has_restriction(keys[SERVER_WIDE_OFFLINE], SETUP_REQUESTER):
         return None
-    restriction_times = [request.made_at for request in requests if not request.is_active]
+    restriction_times = [request.made_at for request in requests if request.state != ACTIVE]
     if restriction_times:
         # Requests that were all made long after the run belong to somebody else's maintenance.
         if began_at and min(restriction_times) - began_at > _RECENT_SECONDS:
@@ -242,14 +229,6 @@ def _end_time_of_requests(keys: Mapping[str, Key], state_file: SavedMaintenance)
         return None
     request_times = [request.made_at for request in requests]
     return float(max([began_at or 0, *request_times]))
-
-
-def has_maintenance_request(session: Session) -> bool:
-    """Return whether anybody has taken the server offline as the requester Maintenance. False if that is unknown."""
-    with suppress(Refused, Unreadable):
-        (key,) = session.registry_keys([OFFLINE_KEY])
-        return _has_restriction(key, MAINTENANCE_REQUESTER)
-    return False
 
 
 def shows_drained_and_offline(session: Session) -> bool:
@@ -278,16 +257,7 @@ def _has_restriction(key: Key, requester: str) -> bool:
     text = key.value(requester)
     if not text:
         return False
-    return not _parse_request(text).is_active
-
-
-def _parse_request(text: str) -> _Request:
-    """Return the request in a value of the registry. Raises Unreadable."""
-    match = _REQUEST_PATTERN.fullmatch(text)
-    if match is None:
-        raise Unreadable(f"{text!r} is not a component state request")
-    state, ticks = match.groups()
-    return _Request(is_active=state == "1", made_at=int(ticks) / _TICKS_PER_SECOND - _SECONDS_FROM_YEAR_1_TO_1970)
+    return parse_request(text).state != ACTIVE
 
 
 def _end_time_on_edge(session: Session, state_file: SavedMaintenance) -> float | None:

@@ -11,21 +11,21 @@ from concurrent.futures import ThreadPoolExecutor
 from ...cmdlets import values
 from ...cmdlets.result_fields import Answer, NotKnown
 from ...cmdlets.shell import ExchangeShell
-from ...dag.client_cover import SERVICES, WHOLE_SERVER, find_partners
+from ...dag.client_cover import SERVICES, UNKNOWN_REQUESTER, WHOLE_SERVER, find_partners
 from ...formats.clients import ClientServer, InventoryHost, StoppedService
+from ...formats.components import ACTIVE, ComponentStates, restrictions
 from ...formats.host import HostFacts
 from ...formats.incoming import read_as
+from ...hosts.errors import Unreadable
 from ...updates.serving import find_stopped_services, is_meant_to_run
 from ...wording.names import ByName
 from ...wording.servers import short
 from ..catalogue.modern_exchange import product_and_cu
-from ..maintenance.components import ACTIVE
-from ..maintenance.dags import known_requesters, read_component_rows, site_and_fqdn
+from ..maintenance.component_requests import follows_server, known_requesters, requesters
+from ..maintenance.dags import read_component_rows, site_and_fqdn
 from . import health_pages
 
 _COMPONENTS = {WHOLE_SERVER, *(service.component for service in SERVICES.values())}
-_UNKNOWN_REQUESTER = "?"
-"""For an inactive component whose requesters cannot be read. It is no cover, and proves no fault."""
 _SEPARATE_FRONT_END = "15.0."
 """The builds in which Client Access is a role of its own. Since Exchange 2016 the Mailbox role includes it."""
 _SERVERS_AT_ONCE = 8
@@ -111,21 +111,24 @@ def _with_state(server: ClientServer, rows: Sequence[Answer]) -> ClientServer:
     if server["front_end"] and server["address"] and server["port"]:
         pages = health_pages.check_pages(server["address"], server["port"])
     errors = {page: answer for page, answer in pages.items() if health_pages.is_error(answer)}
-    return {**server, "inactive": _inactive_components(rows), "errors": errors}
+    return {**server, "inactive": _inactive_components(rows, server.get("component_requests")), "errors": errors}
 
 
-def _inactive_components(rows: Sequence[Answer]) -> dict[str, list[str]] | None:
+def _inactive_components(rows: Sequence[Answer], registry: ComponentStates | None) -> dict[str, list[str]] | None:
     """Return component -> who has requested a state other than active, or None if that is unknown."""
     inactive = {}
     try:
         for row in rows:
             if row["Component"] not in _COMPONENTS or row["State"] == ACTIVE:
                 continue
-            requests = known_requesters(row)
-            if requesters := sorted(requester for requester, state in requests.items() if state != ACTIVE):
-                inactive[row["Component"]] = requesters
-            elif row["Component"] == WHOLE_SERVER or not row.value("ServerWideOfflineIsOffline"):
-                inactive[row["Component"]] = [_UNKNOWN_REQUESTER]
+            try:
+                requests = requesters(row, registry)
+            except Unreadable:
+                requests = known_requesters(row)
+            if names := sorted(restrictions(requests)):
+                inactive[row["Component"]] = names
+            elif not follows_server(row):
+                inactive[row["Component"]] = [UNKNOWN_REQUESTER]
     except NotKnown:
         return None
     return inactive if rows else None

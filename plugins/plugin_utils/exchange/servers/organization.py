@@ -18,7 +18,7 @@ from ...cmdlets.result_fields import Answer, NotKnown
 from ...cmdlets.shell import ExchangeShell
 from ...dag.manual_commands import set_state_command
 from ...dag.names import quote
-from ...formats.components import restrictions_of
+from ...formats.components import ACTIVE, SERVER_WIDE_OFFLINE, restrictions_of
 from ...formats.organization import (
     Aspects,
     CertificateFacts,
@@ -35,8 +35,7 @@ from ...hosts.errors import Refused
 from ...wording.servers import short
 from ..catalogue.modern_exchange import product_and_cu
 from ..catalogue.security_updates import gets_no_more_updates, newest_for
-from ..maintenance.components import ACTIVE, SERVER_WIDE_OFFLINE
-from ..maintenance.dags import known_requesters
+from ..maintenance.component_requests import hides_requesters, known_requesters
 from . import certificates
 from .cmdlet_rights import missing_cmdlets
 from .server_health import health
@@ -217,6 +216,8 @@ def _read_components(shell: ExchangeShell, name: str) -> dict[str, ComponentFact
                 "directory": in_directory,
                 "requests": requests,
             }
+            if hides_requesters(row):
+                components[row["Component"]]["unread_requests"] = len(row["LocalStates"])
     return components
 
 

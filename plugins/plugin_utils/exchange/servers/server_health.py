@@ -16,6 +16,7 @@ from functools import partial
 from ...cmdlets import values
 from ...cmdlets.shell import ExchangeShell
 from ...formats.components import (
+    ACTIVE,
     MAINTENANCE_REQUESTER,
 )
 from ...formats.state_files import SavedHealth
@@ -27,7 +28,7 @@ from ...updates.store_rules import ListedStores
 from ...wording.names import ByName, is_among
 from ...wording.servers import short
 from ..maintenance import dags, standalone_databases
-from ..maintenance.components import ACTIVE, Components
+from ..maintenance.components import Components
 from ..maintenance.database_moves import copy_not_ready_reason, suspended_copy_message
 from . import certificates, event_errors, health_pages, service_health
 from .service_health import SERVICES
@@ -155,7 +156,7 @@ class HealthCheck:
     def _components(self, shell: ExchangeShell) -> Aspect:
         """Return the components that are offline -> their requesters. Maintenance mode is checked elsewhere."""
         components = {}
-        for name, requests in Components(shell, self.name).read().items():
+        for name, requests in Components(self.session, shell, self.name).read().items():
             requesters = {requester for requester, state in requests.items() if state != ACTIVE}
             components[name] = ", ".join(sorted(requesters - {MAINTENANCE_REQUESTER}))
         optional = {name: service for name, service in _OPTIONAL_COMPONENTS.items() if components.get(name)}

@@ -75,7 +75,10 @@ def registry_sections(text: str) -> dict[str, RegistryValues]:
         row = _REGISTRY_ROW.match(line)
         if row and current is not None:
             name = row["name"].lstrip("\t").rstrip("\t ")
-            if re.fullmatch(r"<.*>|\(.*\)", name):
+            if line.startswith(f"    {name}     {row['type']}    "):
+                # Four blanks separate these columns, so the fifth belongs to the name.
+                name += " "
+            if re.fullmatch(r"<.*>|\(.*\)", name.rstrip()):
                 name = ""
             current[name] = (row["type"], registry_data(row["type"], row["data"] or ""))
     return sections

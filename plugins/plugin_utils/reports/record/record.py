@@ -638,7 +638,7 @@ class Record:
 
     def _follow_up_tasks(self, upgraded: Mapping[str, bool | None]) -> list[str]:
         """Return the tasks that modules have reported, those of the plan, the backups, and the mail tests."""
-        tasks = list(self._reported_tasks)
+        tasks = [*self.servers.follow_up_tasks(), *self._reported_tasks]
         if self.check_mode:
             # Nothing was installed.
             return tasks

@@ -109,6 +109,7 @@ def situation_of(
         locked_for={server.name for server in servers.locked_for},
         locking_run=servers.locking_run,
         commands=servers.commands,
+        returnable=servers.returnable,
         other_run_is_active=bool(record["other_runs"]),
         plan_has_steps=bool(record["plan"].get("changes", True)),
         checks_have_passed=invocation.checks_have_passed,

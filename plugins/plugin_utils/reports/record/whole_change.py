@@ -14,7 +14,7 @@ from typing import Any
 
 from ...formats.checks import CheckResult
 from ...updates.task_updates import article_names
-from ...wording.follow_up_tasks import servers_to_back_up
+from ...wording.follow_up_tasks import server_offline_by_setup, servers_to_back_up
 from ..data_format import Availability, ChangeRecord, FinalServer, FinalState, MailTest, RecordedHost, RecordedStep
 from ..follow_up import without_repeated_backups
 from ..mail import missing_mail_tests
@@ -224,6 +224,7 @@ def _join_follow_up_tasks(runs: Sequence[ChangeRecord], mail: Mapping[str, MailT
     last_run = runs[-1]
     tasks: list[str] = []
     for run in runs[:-1]:
+        tasks = _without_outdated_advice(tasks, run)
         tasks += describe_restarts(run["restarts"])
         tasks += [task for task in run["due"] if servers_to_back_up(task)]
         if run["observed"]:
@@ -231,10 +232,16 @@ def _join_follow_up_tasks(runs: Sequence[ChangeRecord], mail: Mapping[str, MailT
         if run["digest"] and run["outcome"] == "done":
             # No rerun follows a stage that is done.
             tasks += _tasks_without_mail_tests(run)
+    tasks = _without_outdated_advice(tasks, last_run)
     tasks += _tasks_without_mail_tests(last_run)
     tasks += missing_mail_tests(_server_steps(runs), mail, has_survey=bool(last_run.get("job")))
     cluster_of = {turn["host"]: turn["cluster"] for run in runs for turn in run["turns"] if turn["cluster"]}
     return without_repeated_backups(tasks, cluster_of)
+
+
+def _without_outdated_advice(tasks: list[str], later_run: ChangeRecord) -> list[str]:
+    """Drop the advice for offline servers that a later run has read again."""
+    return [task for task in tasks if server_offline_by_setup(task) not in later_run.get("server_states", {})]
 
 
 def _tasks_without_mail_tests(run: ChangeRecord) -> list[str]:

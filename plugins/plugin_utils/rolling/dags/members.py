@@ -70,7 +70,9 @@ def with_member_in_service(dag: Dag, name: str, policy: str | None = None) -> Da
     if not policy:
         # In maintenance mode the member has the policy of the run instead of its own.
         policy = "Unrestricted" if member.held else member.policy
-    dag = dag.change_member(name, up=True, node="up", held={}, move_now=False, policy=policy)
+    dag = dag.change_member(
+        name, up=True, node="up", held={}, inactive={}, is_only_listed=False, move_now=False, policy=policy
+    )
     return _with_copies_caught_up(dag, name, dag.databases)
 
 
