@@ -67,7 +67,16 @@ def end_maintenance_commands(
             first_commands.append(command)
     if transport_commands:
         transport_commands.append("Restart-Service MSExchangeTransport")
-    return [*first_commands, *member_commands(server, saved_member), *transport_commands]
+    dag_commands = member_commands(server, saved_member)
+    if member and not saved and any(requester == _REQUESTER for _component, requester in states):
+        # The scripts of sites set this, too. A run never does, and a standby member may have it on purpose.
+        dag_commands.append(keep_databases_command(server))
+    return [*first_commands, *dag_commands, *transport_commands]
+
+
+def keep_databases_command(server: str) -> str:
+    """Return the command after which a DAG member no longer moves its active databases away."""
+    return f"Set-MailboxServer {quote(server)} -DatabaseCopyActivationDisabledAndMoveNow $false"
 
 
 def member_commands(server: str, saved: SavedMember | None) -> list[str]:

@@ -13,7 +13,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from ..formats.components import SERVER_WIDE_OFFLINE, SETUP_COMPONENTS, SETUP_REQUESTER
-from .manual_commands import end_maintenance_commands
+from .manual_commands import end_maintenance_commands, keep_databases_command
 from .names import copy_name, quote
 from .state import BLOCKED, HEALTHY, Dag, Database, Member
 
@@ -96,7 +96,7 @@ def allow_keeping_databases(member: Member) -> str:
     """Return the advice for a member that moves away every database that becomes active there."""
     return (
         f"Allow {member.name} to keep databases, unless it moves them away on purpose "
-        f"(Set-MailboxServer {quote(member.name)} -DatabaseCopyActivationDisabledAndMoveNow $false)."
+        f"({keep_databases_command(member.name)})."
     )
 
 

@@ -88,6 +88,8 @@ def type_commands(lab: Bench, name: str, lines: list[str]) -> None:
                     server(lab, at).ask(component, who, state)
                 case ["Set-MailboxServer", at, "-DatabaseCopyAutoActivationPolicy", policy]:
                     server(lab, at).activation_policy = policy
+                case ["Set-MailboxServer", at, "-DatabaseCopyActivationDisabledAndMoveNow", "$false"]:
+                    server(lab, at).move_now = False
                 case ["Resume-ClusterNode", at]:
                     if host in (cluster := lab.world.failover[server(lab, at).group]).paused:
                         cluster.resume(host)
