@@ -45,8 +45,10 @@ class CmdletWait:
         try:
             return cmdlets()
         except HostError as error:
-            if not self._may_retry(error) or self._used_seconds() >= TIMEOUT:
+            if not self._may_retry(error):
                 raise
+            if self._used_seconds() >= TIMEOUT:
+                raise _after_timeout(error) from None
             return self._retry(cmdlets, error)
 
     def _retry(self, cmdlets: Callable[[], T], last_error: HostError) -> T:
@@ -71,8 +73,7 @@ class CmdletWait:
         try:
             return session.wait(attempt, what="Exchange's cmdlets to work", timeout=seconds_left, interval=_INTERVAL)[0]
         except WaitTimeout:
-            last_error.message = f"{last_error.message.rstrip('.')} (tried for {format_wait(TIMEOUT)})"
-            raise last_error from None
+            raise _after_timeout(last_error) from None
         finally:
             session.run_facts.save(self._fact, str(used_seconds + session.clock.now() - began_at).encode())
 
@@ -96,3 +97,9 @@ class CmdletWait:
     @property
     def _fact(self) -> str:
         return f"seconds that {self.session.host} has waited for cmdlets"
+
+
+def _after_timeout(error: HostError) -> HostError:
+    """Return the error with the length of the wait. A step and its rescue get the same text, which is listed once."""
+    error.message = f"{error.message.rstrip('.')} (tried for {format_wait(TIMEOUT)})"
+    return error
