@@ -35,7 +35,8 @@ argument_specs:
       - >-
         C(mailops_exchange_setup_user): The account that runs Setup.
       - >-
-        C(mailops_exchange_install_timeout): Seconds allowed for an installer, which is never killed. Default: V(7200).
+        C(mailops_exchange_install_timeout): Seconds allowed for an installer; if unset, 14400 for a cumulative update
+        or Windows Update. Default: V(7200).
       - >-
         C(mailops_exchange_interfering_services): Additional services to stop during the update.
       - >-
@@ -67,8 +68,8 @@ argument_specs:
         C(mailops_exchange_databases_failure): Whether a newly dismounted database stops the run. One of V(stop),
         V(continue). Default: V(stop).
       - >-
-        C(mailops_exchange_database_timeout): Seconds allowed for the Exchange 2000 store to upgrade its databases.
-        Default: V(14400).
+        C(mailops_exchange_database_timeout): Seconds allowed for the store of Exchange 5.5 or 2000 to upgrade its
+        databases. Default: V(14400).
     examples: |
       ---
       - name: Check, plan, lock and prepare

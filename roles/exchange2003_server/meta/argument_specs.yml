@@ -34,7 +34,8 @@ argument_specs:
       - >-
         C(mailops_exchange_setup_user): The account that runs Setup.
       - >-
-        C(mailops_exchange_install_timeout): Seconds allowed for an installer, which is never killed. Default: V(7200).
+        C(mailops_exchange_install_timeout): Seconds allowed for an installer; if unset, 14400 for a cumulative update
+        or Windows Update. Default: V(7200).
       - >-
         C(mailops_exchange_interfering_services): Additional services to stop during the update.
       - >-
