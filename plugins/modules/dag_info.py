@@ -79,6 +79,8 @@ dags:
         - Each member with C(up), the state of its cluster C(node), C(site), C(fqdn), activation C(policy), C(move_now),
           C(max_active), C(max_preferred), and the components that an administrator has set inactive for maintenance
           (C(held)). C(dead) shows whether it is in O(dead_members).
+        - A member that is offline for another reason has C(inactive), with the component and its requesters. A shell of
+          Exchange 2013 names no requesters. The list is empty then, and the component is in C(held), too.
         - A member that has not reported its components has C(components_unread).
       type: dict
       returned: success

@@ -176,6 +176,7 @@ organization:
             - Components that are inactive, or requested to be inactive or draining, by name. Each has its C(state), and
               the requests in the server's C(registry) and in Active Directory (C(directory)). C(requests) has those
               that count. For an active component, the registry overrules the directory.
+            - A shell of Exchange 2013 names no requesters. C(unread_requests) then has the number of requests.
           type: dict
           returned: when requested in O(aspects)
         services:

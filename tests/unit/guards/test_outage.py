@@ -304,3 +304,9 @@ def test_warnings_of_a_task_without_a_plan(estate, expected):
     member = Member(estate)
     unplanned(member, "1")
     assert all(words in warning for words, warning in zip(expected, member.caller.warnings, strict=True))
+
+
+def test_a_server_that_was_activated_serves_users_while_its_transport_is_off():
+    member = Member(Estate(registry=ONLINE))
+    member.cmdlets.answer = lambda cmdlet, identity: component_states({"HubTransport": "Maintenance"})
+    assert broken_rule(member.guard.check_offline) == "in-service"
