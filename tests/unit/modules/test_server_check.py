@@ -110,8 +110,9 @@ def test_health_regressions_since_the_update_fail_the_check(lab: Lab) -> None:
     # After an interrupted run, the state before the update is unknown.
     cut_off = on(lab, before={})
     assert not cut_off["failed"] and "it is unknown whether this is new" in cut_off["due"][0]
-    (other,) = on(lab, before={**worse["look"], "certificate": "AB" * 20})["due"]
+    other, still_broken = on(lab, before={**worse["look"], "certificate": "AB" * 20})["due"]
     assert "clients get a different certificate than before, CN=" in other
+    assert still_broken.startswith("ex1, as before its update: ") and "owa/healthcheck.htm" in still_broken
 
 
 def test_an_older_server_has_its_event_logs(lab: Lab) -> None:

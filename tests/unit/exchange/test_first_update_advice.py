@@ -1,0 +1,57 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Advice for what a site has before its first update: reverse DNS, scripts of its own, and a broken web page."""
+
+from __future__ import annotations
+
+from configparser import ConfigParser
+from pathlib import Path
+
+import pytest
+import yaml
+
+from ansible_collections.mailops.exchange.plugins.action.server_check import _pages_still_broken
+from ansible_collections.mailops.exchange.plugins.plugin_utils.dag.manual_commands import end_maintenance_commands
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers.server_health import compare_health
+from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.kerberos_errors import cause
+from ansible_collections.mailops.exchange.plugins.plugin_utils.settings import kerberos_file
+
+ROOT = Path(__file__).parents[3]
+
+
+def test_the_example_and_the_remedy_turn_reverse_dns_off() -> None:
+    configuration = ConfigParser()
+    configuration.read(ROOT / "examples/dag" / kerberos_file.NAME)
+    assert configuration.getboolean("libdefaults", "rdns") is False
+    _what, remedy = cause(Exception("Minor (2529638919): Server not found"))
+    assert "reverse DNS" in remedy and "rdns = false" in remedy
+
+
+def test_a_copy_of_the_example_sends_no_message_to_a_missing_mailbox() -> None:
+    text = (ROOT / "examples/dag/inventory.yml").read_text(encoding="utf-8")
+    assert "# mailops_exchange_mail_test:" in text and "mail_test" not in str(yaml.safe_load(text))
+
+
+@pytest.mark.parametrize(
+    ("situation", "clears"),
+    [
+        ({"member": True}, True),
+        ({"member": True, "requests": [("HubTransport", "Maintenance")]}, True),
+        ({"member": True, "requests": [("ServerWideOffline", "Functional")]}, False),
+        ({"saved": {"member": {"policy": "Unrestricted"}}}, False),
+        ({}, False),
+    ],
+)
+def test_only_the_end_of_a_foreign_maintenance_clears_move_now(situation: dict, clears: bool) -> None:
+    command = "Set-MailboxServer EX1 -DatabaseCopyActivationDisabledAndMoveNow $false"
+    assert (command in end_maintenance_commands("EX1", **situation)) == clears
+
+
+@pytest.mark.parametrize(
+    ("answer", "tasks"),
+    [("500 Internal Server Error", 1), ("403 Forbidden", 0), ("503 Service Unavailable", 0), ("", 0)],
+)
+def test_a_page_that_stays_broken_is_a_follow_up_task_but_not_a_closed_one(answer: str, tasks: int) -> None:
+    health = {"web": {"owa": answer}}
+    assert len(_pages_still_broken("ex1", "EX1", compare_health(health, health))) == tasks
