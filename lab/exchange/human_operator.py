@@ -4,8 +4,8 @@
 """The operator who does what cannot be automated: upgrading virtual servers, running a setup.
 
 The operator checks the notes of the runs whenever the world has changed. If a request still exists after the estate's
-`reacts_after` seconds, he carries it out. After an error he stops until the request is gone or a new run begins. If the
-note on the server says how to report a failure, he does so.
+`reacts_after` seconds, he carries it out. He answers each call once, and a note that is written anew is a new call.
+If the note on the server says how to report a failure, he does so.
 """
 
 from __future__ import annotations
@@ -36,6 +36,8 @@ _BESIDE, _INSIDE = "C:\\mailops", "mailops"
 _TELLING = re.compile(r"^\s*echo .*> *(C:\\\S+)\s*$", re.MULTILINE)
 #: The command in a note that stops Exchange 5.5 before its Setup [V, Q235978].
 _STOP_EXCHANGE = "net stop MSExchangeSA /yes"
+#: The command in a note that stops a mail scanner.
+_STOP_SCANNER = re.compile(r'net stop "([^"]+)" /yes')
 _STOP_SECONDS = 1800.0
 _GOOD = (0, 3010)
 
@@ -52,6 +54,8 @@ class HumanOperator:
         self._reacting: dict[Need, Handle] = {}
         self._busy: set[Need] = set()
         self._settled: set[Need] = set()
+        #: The notes for which he has run a setup.
+        self._answered: dict[Need, Entry] = {}
         self.look_soon()
 
     def look_soon(self) -> None:
@@ -60,7 +64,7 @@ class HumanOperator:
             self._looking = self._world.clock.after(0.0, self._look)
 
     def forget(self) -> None:
-        """Retry abandoned requests, because a new run has begun."""
+        """Retry abandoned requests, because a new run has begun. An old note is no reason to repeat Setup."""
         self._settled.clear()
         self.look_soon()
 
@@ -80,8 +84,9 @@ class HumanOperator:
         if self._wants("runs_setup"):
             for host in self._world.hosts.values():
                 for what, folder, key in self._asked(host) if host.up else []:
-                    if what in by_hand:
-                        needs[what, host.name, folder] = partial(by_hand[what], host, folder, key)
+                    need = (what, host.name, folder)
+                    if what in by_hand and self._answered.get(need) is not host.files.entry(f"{folder}\\{NOTE}"):
+                        needs[need] = partial(by_hand[what], host, folder, key)
         self._settled &= set(needs)
         for need in [need for need in self._reacting if need not in needs]:
             self._reacting.pop(need).cancel()
@@ -103,18 +108,21 @@ class HumanOperator:
 
     def _done(self, need: Need) -> None:
         self._busy.discard(need)
-        self._settled.add(need)
+        if need not in self._answered:
+            self._settled.add(need)
         self.look_soon()
 
     def _at_work(self, host: Host, image: str, need: Need, work: Callable[[], str]) -> None:
         """Run `work` on the host's console, as a program that ends with the host; `work` returns what went wrong."""
         process = host.spawn(image, self._account(host), "interactive")
+        # He has read the note by now, whatever becomes of it.
+        report_file = self._report_file(host)
 
         def program() -> None:
             try:
                 said = work()
-                if said:
-                    self._tell(host, said)
+                if said and report_file and self._wants("says_what_failed"):
+                    host.files.write(report_file, f"{said} \r\n".encode("ascii", "replace"))
             except (Win32Error, EstateError) as problem:
                 self._world.journal.problem(f"{host.name}: the operator could not go on: {problem}")
             host.end_process(process, 0)
@@ -122,16 +130,15 @@ class HumanOperator:
         process.on_end = lambda code: self._done(need)
         process.background = self._world.clock.spawn(program, f"{host.name}: operator")
 
-    def _tell(self, host: Host, words: str) -> None:
-        """Report a failure in the way that a note on the server describes."""
+    def _report_file(self, host: Host) -> str:
+        """Return the file that a note on the server names for a failure, or an empty text."""
         places = [
             place
             for kind in ("virtual_server", "setup", "connector", "addon", "directory")
             for folder, unused in self._notes(host, kind)
             for place in _TELLING.findall(self._note(host, folder))
         ]
-        if places and self._wants("says_what_failed"):
-            host.files.write(places[0], f"{words} \r\n".encode("ascii", "replace"))
+        return places[0] if places else ""
 
     def _account(self, host: Host) -> str:
         """Return the domain's account for setups, or the local one of a server outside a domain."""
@@ -196,6 +203,7 @@ class HumanOperator:
         return host.files.read(f"{folder}\\{NOTE}", self._logged_on(host)).decode("latin-1")
 
     def _setup(self, host: Host, folder: str, key: str) -> None:
+        self._answered["setup", host.name, folder] = host.files.entry(f"{folder}\\{NOTE}")
         self._at_work(host, "cmd.exe", ("setup", host.name, folder), lambda: self._run_setup(host, folder, key))
 
     def _connector(self, host: Host, folder: str, key: str) -> None:
@@ -229,7 +237,7 @@ class HumanOperator:
     def _run_setup(self, host: Host, folder: str, key: str) -> str:
         context = self._logged_on(host)
         package = self._world.packages.package(key)
-        stops_exchange = _STOP_EXCHANGE in " ".join(self._note(host, folder).split())
+        note = " ".join(self._note(host, folder).split())
         program = self._program(host, folder, key, "setup") or self._program(host, folder, key, "hotfix")
         if program is None:
             program = self._archive(host, folder, key)
@@ -240,15 +248,17 @@ class HumanOperator:
         if package.get("form") == "security_update":
             # An operator confirms the update's window, as this switch does. The .exe takes no other.
             quiet = ["/passive"] if program.lower().endswith(".exe") else [*quiet, "/passive"]
-        if stops_exchange:
-            self._stop_exchange(host)
+        if _STOP_EXCHANGE in note:
+            self._stop_service(host, ATTENDANT)
+        for scanner in _STOP_SCANNER.findall(note):
+            self._stop_service(host, scanner)
         return _ended(run_installer(context, program, quiet))
 
-    def _stop_exchange(self, host: Host) -> None:
-        """Stop the System Attendant with all that depends on it, and wait for that."""
-        if host.service_running(ATTENDANT):
-            host.stop_service(ATTENDANT, dependents=True, cause="operator")
-        self._world.clock.wait_until(lambda: host.services[ATTENDANT].state == "stopped", _STOP_SECONDS)
+    def _stop_service(self, host: Host, name: str) -> None:
+        """Stop a service with all that depends on it, and wait for that."""
+        if host.service_running(name):
+            host.stop_service(name, dependents=True, cause="operator")
+        self._world.clock.wait_until(lambda: host.services[name].state == "stopped", _STOP_SECONDS)
 
     def _run_connector(self, host: Host, folder: str, key: str) -> str:
         """Run the connector's own setup, from the folder that the note names or from an extracted package."""

@@ -24,7 +24,7 @@ _BY_THE_RUN = ("command", "installer")
 #: before an update (KB 328839). Microsoft Defender and endpoint detection get exclusions instead, and keep running.
 _ANTIVIRUS = ("trendserver", "ntrtscan", "mcshield", "savservice", "inort", "norton antivirus*", "symantec antivirus*")
 #: Short names of mail scanners [R], in lower case.
-_MAIL_SCANNERS = ("smsmse*", "scanmail*")
+_MAIL_SCANNERS = ("smsmse*", "scanmail*", "antigen*")
 _KEEP = "mailops_exchange_keep_services"
 
 
@@ -115,7 +115,7 @@ def running_antivirus(host: Host) -> list[str]:
         each.name
         for each in host.services.values()
         if each.state == "running"
-        and _matches(each.name, _ANTIVIRUS)
+        and is_scanner(each.name)
         and not (each.refuses or host.service_manager.running_dependents(each.name))
         and not (_matches(each.name, patterns) or _matches(each.display, patterns))
     ]
