@@ -429,6 +429,20 @@ installations:
       description: Whether an earlier run has already reported the failure. The next attempt starts from scratch.
       type: bool
       returned: always
+    attempt:
+      description:
+        - Progress of a Setup that no task has evaluated, which is V(waiting), V(running), V(succeeded) or V(failed).
+        - V(void) means that only its files are left to delete.
+      type: str
+      returned: while an attempt is open
+    attempt_file:
+      description: File to delete after a manual repair.
+      type: str
+      returned: when the open attempt has failed
+    scanners:
+      description: Mail scanners that the prompt has asked the operator to stop, with their earlier state.
+      type: dict
+      returned: when a run has to start them
   sample:
     exchange2003-sp2:
       phase: finished

@@ -49,6 +49,15 @@ options:
     elements: str
     aliases: [never_stop]
     default: []
+  until_setup:
+    description:
+      - Names of interfering services that V(stopped) only saves, such as a mail scanner. Only up to Exchange 2003.
+      - M(mailops.exchange.update_install) stops these services before its command, or when an operator begins. Its
+        prompt has their C(net stop).
+    type: list
+    elements: str
+    default: []
+    version_added: 1.9.0
   timeout:
     description:
       - Seconds to wait for each service.

@@ -15,7 +15,8 @@ description:
   - Runs Setup for an update as a background job on the host, under the account that Exchange Setup requires, or gives
     instructions to an operator at the server. The module waits for Setup to finish, and evaluates the exit code, the
     log and the installed version.
-  - After an interruption, a rerun picks up the running or finished job. Setup is never started twice.
+  - After an interruption, a rerun picks up the running or finished Setup, also that of an operator. Setup is never
+    started twice.
   - Setup is not started if another Setup is running, if the Cluster service is running on an Exchange 2000 or 2003
     node, if the package is missing or wrong, or if the update does not apply to this version of Exchange or Windows.
   - On a member of a database availability group (DAG), the Cluster service runs until the installer stops it. Put the
@@ -54,6 +55,8 @@ options:
       - V(installed) installs the update if it is missing.
       - V(cleared) removes the job and its files from the host. The installer's log, the package and the saved owners
         are kept.
+      - V(evaluated) only checks a Setup that has ended while no task was watching, and fails if that Setup has failed.
+        It never starts Setup. It leaves a job of Exchange 2013 or later to V(installed).
       - V(observed) changes nothing. It returns C(node), which you pass to O(peers) when you install on another node.
       - V(proved) changes nothing. It verifies the package and returns C(proof), which you pass to O(proof) when you
         install. Without WinRM, a host cannot compute hashes, so the whole package is read back, which takes minutes. Do
@@ -64,6 +67,7 @@ options:
       - proved
       - cleared
       - observed
+      - evaluated
     default: installed
   method:
     description:

@@ -61,7 +61,7 @@ UNUSED = {
         Unused("database_timeout", "state", ("noted", "stopped")),
     ],
     "host_restart": [Unused("settle", "only_check", (True,))],
-    "interfering_services": [Unused("extra keep", "state", ("restored",))],
+    "interfering_services": [Unused("extra keep until_setup", "state", ("restored",))],
     "mail_test": [Unused("closed timeout", "state", ("asked",))],
     "nlb_node": [Unused("found said", "method", ("nlb",)), Unused("timeout", "method", ("hook",))],
     "organization_info": [_LOCAL_SHELL],
@@ -80,7 +80,8 @@ UNUSED = {
         _LOCAL_SHELL,
     ],
     "update_install": [
-        Unused("source verify method command", "state", ("cleared", "observed")),
+        Unused("source verify method command", "state", ("cleared", "observed", "evaluated")),
+        Unused("account password pages peers proof", "state", ("evaluated",)),
         Unused(
             "account password pages peers proof timeout database_timeout", "state", ("cleared", "observed", "proved")
         ),

@@ -127,7 +127,8 @@ def read_host(
     Raises HostError if the host cannot be evaluated at all.
     """
     exchange = retry(lambda: read_exchange(session))
-    facts: HostFacts = {**no_facts(), "exchange": exchange, **read_updates(session, exchange, request.updates, None)}
+    update_progress = read_updates(session, exchange, request.updates, None, catalogue=request.catalogue)
+    facts: HostFacts = {**no_facts(), "exchange": exchange, **update_progress}
     is_modern = security.is_modern(exchange)
     saved = obsolete_state.evaluate_record(session) if is_modern else obsolete_state.EvaluatedRecord({})
     facts["maintenance"] = saved.maintenance
@@ -274,15 +275,19 @@ def _read_remaining_facts(
     # The setting may apply to all hosts, but no client connects to a computer with only the management tools.
     pool = request.pool if exchange["role"] != TOOLS else None
     lock = lock_file.read(session)
+    installations = so_far["installations"]
+    started = [key for key, job in installations.items() if job.get("attempt") in ("running", "succeeded", "failed")]
     facts: HostFacts = {
         **so_far,
         "at_work": None,
         "pending_hooks": pending_hooks.read(session),
         "other_work": other_work(services),
         "rotation": read_rotation(session, pool, request.pool_method, request.hook_state) if pool else None,
-        "interfering": read_interfering(session, request.extra_services, request.kept_services, services),
+        "interfering": read_interfering(
+            session, request.extra_services, request.kept_services, services, installations.values()
+        ),
         "backup_due": read_backup_due(session, request.catalogue),
-        "unwell": incomplete_recovery.observe(session, member=exchange["member"]),
+        "unwell": incomplete_recovery.observe(session, member=exchange["member"], installed=started),
         "gate_facts": None,
     }
     if (rotation := facts["rotation"]) and incomplete_recovery.is_kept_out(facts) and not is_in_maintenance(facts):

@@ -14,11 +14,11 @@ from ..exchange.installer import failed_setup, install, package
 from ..exchange.installer.outcome import shows_exchange_update
 from ..exchange.maintenance import interfering_services
 from ..exchange.servers.exchange_info import read_version_facts
-from ..exchange.state_files import backups_due
+from ..exchange.state_files import attempts, backups_due
 from ..formats.host import BackupDue, Connector, Exchange, Installation, Interfering, StagedPackage
 from ..formats.state_files import SavedOwners
 from ..formats.update import Update
-from ..gates.interfering import is_never_stopped
+from ..gates.interfering import is_mail_scanner, is_never_stopped
 from ..gates.interfering import services_to_stop as select_interfering
 from ..hosts.models import Event, Service
 from ..hosts.session import Session
@@ -68,6 +68,7 @@ def read_updates(
     source: str | None,
     *,
     installed: bool = False,
+    catalogue: Mapping[str, Update] | None = None,
 ) -> UpdateProgress:
     """Return the progress of these updates on the host.
 
@@ -76,7 +77,8 @@ def read_updates(
 
     Adds ``unproven_hotfixes`` to ``exchange``: hotfixes whose installation met a file in use. Only the registry shows
     them, and they have to be installed again. Therefore they are removed from ``hotfixes``.
-    Adds ``failed_setup``, too, whatever the updates are.
+    Adds ``failed_setup``, too, whatever the updates are. Both include a failure that no run has seen yet.
+    ``catalogue``: has the host's service pack, if ``updates`` lacks it.
     """
     updates = {key: update for key, update in updates.items() if may_concern(update, exchange, updates.values())}
     packages = {
@@ -87,13 +89,34 @@ def read_updates(
     installations = {key: install.observe(session, update, exchange) for key, update in updates.items()}
     legacy = legacy_for_host(session)
     state_file = legacy.read_owners(session) if legacy else None
-    unproven_updates = [updates[key] for key, installation in installations.items() if installation["unproven"]]
+    unproven_updates = [
+        updates[key]
+        for key, installation in installations.items()
+        if installation["unproven"] or (session.is_legacy and installation.get("attempt") == "failed")
+    ]
     unproven = {update["result"].get("hotfix") for update in unproven_updates}
     exchange["unproven_hotfixes"] = sorted(set(exchange["hotfixes"]) & unproven)
     exchange["hotfixes"] = [hotfix for hotfix in exchange["hotfixes"] if hotfix not in unproven]
-    if path := failed_setup.find(session, exchange):
+    if path := _find_failed_setup(session, exchange, {**(catalogue or {}), **updates}, installations):
         exchange["failed_setup"] = path
     return {"packages": packages, "installations": installations, "note": state_file}
+
+
+def _find_failed_setup(
+    session: Session, exchange: Exchange, known: Mapping[str, Update], installations: Mapping[str, Installation]
+) -> str:
+    """Return the file that marks the host's service pack as failed, or "". An open attempt is newer than any mark."""
+    mark = failed_setup.find(session, exchange)
+    for key, update in known.items():
+        if update["product"] != exchange["product"] or not failed_setup.is_own_service_pack(update, exchange):
+            continue
+        installation = installations.get(key, {})
+        if installation.get("attempt") == "succeeded":
+            return ""
+        if not installation and attempts.read(session, key):
+            installation = install.observe(session, update, exchange)
+        mark = mark or installation.get("attempt_file", "")
+    return mark
 
 
 def may_concern(update: Update, exchange: Exchange, updates: Iterable[Update]) -> bool:
@@ -121,10 +144,23 @@ def is_protected(name: str) -> bool:
 
 
 def read_interfering(
-    session: Session, extra: Sequence[str], keep: Sequence[str], services: Mapping[str, Service] | None = None
+    session: Session,
+    extra: Sequence[str],
+    keep: Sequence[str],
+    services: Mapping[str, Service] | None = None,
+    installations: Iterable[Installation] = (),
 ) -> Interfering:
-    """Return the interfering services that run, and their state file. ``services``: all services, if just read."""
-    return interfering_services.observe(session, find_interfering(extra, keep), is_protected, services)
+    """Return the interfering services that run, and their state file. ``services``: all services, if just read.
+
+    The scanners that the prompts of ``installations`` have stopped count as saved, which they are when the run starts.
+    """
+    interfering = interfering_services.observe(session, find_interfering(extra, keep), is_protected, services)
+    for installation in installations:
+        if stopped := installation.get("scanners"):
+            interfering["note"] = {**stopped, **(interfering["note"] or {})}
+    if scanners := sorted(filter(is_mail_scanner, {*interfering["running"], *(interfering["note"] or ())})):
+        interfering["mail_scanners"] = scanners
+    return interfering
 
 
 def describe_skipped_connector(host: str, connector: Connector, catalogue: Mapping[str, Update]) -> str:

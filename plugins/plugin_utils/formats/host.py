@@ -17,7 +17,7 @@ from .cluster import ClusterFacts
 from .incoming import read_as
 from .organization import Certificates
 from .state_files import SavedDatabases, SavedMember, SavedOwners, SavedService
-from .states import JobPhase, PoolState, ServerRole, ServiceState, StartType
+from .states import AttemptStatus, JobPhase, PoolState, ServerRole, ServiceState, StartType
 
 CLUSTER_SERVICE = "ClusSvc"
 
@@ -180,6 +180,12 @@ class Installation(TaskProgress, total=False):
     """Whether it has to be installed again because of ``in_use``."""
     superseded: bool
     """True if Windows has declined the update, because it has a later one."""
+    attempt: AttemptStatus
+    """Only while an attempt is open."""
+    attempt_file: str
+    """If that has failed: the file to delete after a manual repair."""
+    scanners: dict[str, SavedService]
+    """The mail scanners that its prompt may have stopped."""
 
 
 class Rotation(TypedDict, total=False):
@@ -325,6 +331,8 @@ class Interfering(TypedDict):
     """Those that cannot be stopped, with the reason."""
     needed_by: dict[str, list[str]]
     """Service -> the services that depend on it."""
+    mail_scanners: NotRequired[list[str]]
+    """Those of ``running`` and ``note`` that scan mail, if there are any."""
 
 
 class BackupDue(TypedDict, total=False):

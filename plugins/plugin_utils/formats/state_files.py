@@ -76,6 +76,8 @@ class SavedService(TypedDict):
     order: NotRequired[int]
     """Of an interfering service: the lowest is stopped first."""
     since: NotRequired[float]
+    until_setup: NotRequired[bool]
+    """True if it is only saved, and runs until Setup begins."""
     given_back: NotRequired[bool]
     """True if it did not start when its server returned to service."""
     service_pack: NotRequired[int]
@@ -115,6 +117,8 @@ class SavedHealth(TypedDict, total=False):
     """The same right after the update."""
     idle: Annotated[SavedHealth, Check.UNCHECKED]
     """That of an earlier update, or an empty one. It counts until an installer starts."""
+    called: str
+    """With ``idle``: the update for which an operator was called, whose Setup may start while no run is watching."""
     updates: Annotated[list[str], Check.UNCHECKED]
     """The keys of the updates that the server gets in this change. Releases up to 1.4.0 save nothing from here on."""
     excused: Annotated[dict[str, list[str]], Check.UNCHECKED]

@@ -13,6 +13,8 @@ from typing import Literal, get_args
 
 JobPhase = Literal["none", "prepared", "armed", "running", "finished", "interrupted"]
 """A prepared job is written, an armed one can be started, and an interrupted one has ended without an exit code."""
+AttemptStatus = Literal["waiting", "running", "succeeded", "failed", "void"]
+"""How far an installation has come whose verdict no run has saved. ``void``: only its files are left to delete."""
 JOB_PHASES: tuple[JobPhase, ...] = get_args(JobPhase)
 UNSTARTED_PHASES: tuple[JobPhase, ...] = ("none", "prepared", "armed")
 ENDED_PHASES: tuple[JobPhase, ...] = ("finished", "interrupted")

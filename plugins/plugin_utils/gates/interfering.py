@@ -30,6 +30,7 @@ class _Entry(TypedDict, total=False):
     image: str
     kind: str
     control: bool
+    mail: bool
     product: str
     advice: str
     services: list[str]
@@ -98,6 +99,11 @@ def services_left_running(
 def interferes(name: str, display: str) -> bool:
     """Return whether a service interferes with updates when it runs."""
     return not is_never_stopped(name, display) and _service_entry(name, display) is not None
+
+
+def is_mail_scanner(name: str) -> bool:
+    """Return whether a service is known to scan mail, so that mail should not flow long without it."""
+    return _matches_any(name, [entry["name"] for entry in interference_table()["services"] if entry.get("mail")])
 
 
 def is_never_stopped(name: str, display: str = "") -> bool:

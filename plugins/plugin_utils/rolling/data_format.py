@@ -49,6 +49,8 @@ class StepDetails(CommonStepDetails, total=False):
     """With ``resource``: the possible owners that limit_owners and restore_owners set."""
     by_hand: bool
     """True if an operator does it, and the run only waits for that."""
+    until_setup: list[str]
+    """The mail scanners that stop_services only saves, because they run until the operator is there."""
     again: bool
     """True if install_update installs a security update that the server has."""
     retry_by: str

@@ -127,7 +127,13 @@ def stop_services(draft: Draft, name: str) -> list[Step]:
     reason = "They lock files or restart services that the installer has to replace."
     before = {"services": dict.fromkeys(host.interfering_services, "running")}
     after = {"services": dict.fromkeys(host.interfering_services, "stopped")}
-    return [draft.add_host_step("stop_services", name, "free", reason, before, after, turn=name)]
+    details: StepDetails = {"turn": name}
+    takes_mail = PROCEDURES[host.product].legacy and not host.cluster and host.rotation is None
+    if host.mail_scanners and takes_mail and is_installed_manually(draft, installers[0], host):
+        after["services"] |= dict.fromkeys(host.mail_scanners, "running")
+        are_saved = set(host.mail_scanners) <= set(host.saved_services or ())
+        details |= {"until_setup": list(host.mail_scanners), "changed": before != after or not are_saved}
+    return [draft.add_host_step("stop_services", name, "free", reason, before, after, **details)]
 
 
 def start_services(draft: Draft, name: str) -> list[Step]:

@@ -85,6 +85,8 @@ class Host:
     """State of the server in its pool: in, out, draining, unknown, or None if the run does not control the pool."""
     interfering_services: tuple[str, ...] = ()
     """Running services that would prevent the installation of an update."""
+    mail_scanners: tuple[str, ...] = ()
+    """Those of them that scan mail, and can run while the others are stopped."""
     saved_services: Mapping[str, ServiceState] | None = None
     """Services that an earlier run has stopped -> their original state."""
     connector: str | None = None

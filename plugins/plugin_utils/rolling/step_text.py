@@ -57,6 +57,8 @@ def add_step_text(step: Step, model: Model, titles: Mapping[str, str]) -> Step:
     text = template.format_map(values) + _upgrade_text(step)
     if step["step"] == "install_update" and step.get("articles"):
         text += f": {', '.join(article_names(step['articles']))}"
+    if scanners := step.get("until_setup"):
+        text += f" ({', '.join(scanners)} only when the operator is there)"
     if step.get("again"):
         text += " again"
     if step.get("unpredictable"):

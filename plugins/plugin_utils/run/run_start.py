@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Collection
 from typing import TypedDict
 
-from ..formats.host import HostFacts
+from ..formats.host import HostFacts, Installation
 from ..formats.states import StepName
 from ..rolling.data_format import Plan, Step
 from ..updates.saved_progress import is_in_maintenance
@@ -37,6 +37,8 @@ class Start(TypedDict):
     servers outside of this run are read before any is locked."""
     leftovers: bool
     """What interrupted runs have left is deleted."""
+    attempts: list[str]
+    """The updates with a Setup that no run has evaluated. That comes before any change."""
     returns: bool
     """An earlier run has left the server out of service, and a failed health check keeps it from its update."""
     to_save: list[str]
@@ -68,6 +70,7 @@ def due_at_start(hosts: Hosts, hooks: Collection[str], *, closed: bool, rehearsa
     return {
         "locks": [] if rehearsal else _locks(hosts, window_has_ended=closed),
         "leftovers": bool(facts["leftovers"]) and may_delete_leftovers,
+        "attempts": _attempts_to_evaluate(hosts, facts) if may_delete_leftovers else [],
         "returns": not rehearsal and returns_if_held(name, hosts.fact(name, GATES)) and hosts.is_held,
         "to_save": [place for place in ("after_run", "always") if place in hooks and saves_hooks],
         "catch_up": {} if name in plan["turns"] else _hooks_to_catch_up(facts, hosts.unchecked_facts().values()),
@@ -76,6 +79,30 @@ def due_at_start(hosts: Hosts, hooks: Collection[str], *, closed: bool, rehearsa
         "savings": [step for step in plan["prepare"].get(name, ()) if step["step"] in _SAVINGS],
         "stops": not hosts.run.in_apply and _start_has_failed(hosts),
     }
+
+
+def _attempts_to_evaluate(hosts: Hosts, facts: HostFacts) -> list[str]:
+    """Return the updates with an open attempt, unless that belongs to a living run."""
+    if not (facts.get("at_work") or {}).get("over", True):
+        return []
+    return [
+        key
+        for key, installation in facts["installations"].items()
+        if "attempt" in installation and not _fails_in_first_wave(hosts, key, installation)
+    ]
+
+
+def _fails_in_first_wave(hosts: Hosts, key: str, installation: Installation) -> bool:
+    """Return whether the run only continues an interrupted wave, whose first step here evaluates this failed Setup.
+
+    The other servers of that wave, such as the members of a pool, are then finished as if no run had been interrupted.
+    """
+    turn = hosts.plan["turns"].get(hosts.name)
+    if installation["attempt"] != "failed" or not turn or turn["wave"] > 0 or hosts.own_state.failed_checks:
+        return False
+    begins_with_it = [(step["step"], step["object"]) for step in turn["steps"][:1]] == [("install_update", key)]
+    is_interrupted = all(hosts.state(host).in_progress for host in hosts.plan["waves"][0])
+    return begins_with_it and is_interrupted and "scanners" not in installation
 
 
 def _locks(hosts: Hosts, *, window_has_ended: bool) -> list[Lock]:

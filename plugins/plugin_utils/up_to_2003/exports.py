@@ -10,7 +10,7 @@ from typing import Any
 from ..hosts.session import Session
 from .actions import mail_flow
 from .cluster import joint_restart, state_reader
-from .exchange.exchange55 import optimizer, optimizer_by_hand
+from .exchange.exchange55 import addons, optimizer, optimizer_by_hand
 from .exchange.exchange55 import server as exchange55_server
 from .exchange.installer import cluster55, node_install
 from .exchange.maintenance import offline_resources
@@ -42,6 +42,7 @@ class LegacyCode:
 
     # Performance Optimizer. On a cluster, or without answers, a person has to run it.
     mark_optimizer_due = staticmethod(optimizer.mark_due)
+    addon_folder = staticmethod(addons.job_folder)
     read_manual_optimizer = staticmethod(optimizer_by_hand.observe)
     mark_manual_optimizer_due = staticmethod(optimizer_by_hand.mark)
     optimizer_task_without_answers = staticmethod(optimizer_by_hand.task_without_answers)

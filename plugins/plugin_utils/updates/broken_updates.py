@@ -42,3 +42,13 @@ def describe_failed_setup(exchange: Exchange) -> tuple[str, str]:
         "A run with this service pack repeats Setup. If you have completed Setup manually, for example with Retry, "
         f"delete {exchange['failed_setup']} on the server instead.",
     )
+
+
+def describe_unseen_failures(facts: HostFacts) -> list[str]:
+    """Return a text for each Setup that has failed while no run was watching."""
+    return [
+        f"Setup for {key} has failed while no run was watching. The next run reports the cause, and stops. If you have "
+        f"repaired the installation manually, delete {installation['attempt_file']} on the server first."
+        for key, installation in facts["installations"].items()
+        if installation and "attempt_file" in installation
+    ]

@@ -15,7 +15,7 @@ from ..formats.host import HostFacts
 from ..formats.update import Update
 from ..formats.verdict import Reason, Verdict
 from . import levels, security, windows_notices
-from .broken_updates import describe_broken_update, describe_failed_setup
+from .broken_updates import describe_broken_update, describe_failed_setup, describe_unseen_failures
 from .catalogue_age import missed_patch_tuesday
 from .chain import find_needs
 from .empty_offer import empty_offer, has_searched
@@ -150,6 +150,8 @@ def _earlier_run_reasons(facts: HostFacts) -> _Reasons:
         yield "unfinished", "Exchange Setup has broken off on it."
     if facts["exchange"].get("failed_setup"):
         yield "unfinished", " ".join(describe_failed_setup(facts["exchange"]))
+    for text in describe_unseen_failures(facts):
+        yield "unfinished", text
     for broken in facts.get("broken_updates", ()):
         yield "unfinished", " ".join(describe_broken_update(broken))
     if progress.in_maintenance:

@@ -25,9 +25,11 @@
     update: "{{ exchange_roll_todo.backup_due }}"
   when: exchange_roll_todo.backup_due is defined
 
+# While an operator is awaited, mail flows, and so its scanner runs.
 - name: Stop antivirus and backup agents
   mailops.exchange.interfering_services:
     state: stopped
+    until_setup: "{{ [] if 'install_update' in exchange_roll_step_tasks else exchange_roll_todo.stop_services.until_setup | default([]) }}"
     step: "{{ exchange_roll_todo.stop_services }}"
   when: exchange_roll_todo.stop_services is defined
 

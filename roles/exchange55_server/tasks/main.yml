@@ -31,9 +31,11 @@
     step: "{{ exchange_roll_todo.resume_optimize }}"
   when: exchange_roll_todo.resume_optimize is defined
 
+# While an operator is awaited, mail flows, and so its scanner runs.
 - name: Stop antivirus and backup agents
   mailops.exchange.interfering_services:
     state: stopped
+    until_setup: "{{ [] if 'install_update' in exchange_roll_step_tasks else exchange_roll_todo.stop_services.until_setup | default([]) }}"
     step: "{{ exchange_roll_todo.stop_services }}"
   when: exchange_roll_todo.stop_services is defined
 

@@ -408,5 +408,5 @@ def test_a_manual_installation_times_out_without_an_operator() -> None:
     session, update = start(described=changed)
     with pytest.raises(WaitTimeout) as caught:
         run(session, update, method="operator", timeout=1800)
-    assert "manually" in caught.value.remedy
+    assert "Have an operator available" in caught.value.remedy
     assert session.read_text("C:\\WINDOWS\\mailops\\exchange2003-sp2\\WAITING-FOR-OPERATOR.txt") is None

@@ -32,7 +32,7 @@ def find(session: Session, exchange: Exchange) -> str:
 
 def must_repeat(session: Session, update: Update, exchange: Exchange) -> bool:
     """Return whether the update is the host's service pack, and its Setup has failed there."""
-    return _is_own_service_pack(update, exchange) and bool(find(session, exchange))
+    return is_own_service_pack(update, exchange) and bool(find(session, exchange))
 
 
 def refuse_if_found(session: Session, exchange: Exchange) -> None:
@@ -45,7 +45,7 @@ def refuse_if_found(session: Session, exchange: Exchange) -> None:
 
 def save(session: Session, update: Update, outcome: Outcome, after: Exchange) -> Outcome:
     """Save or forget the failure of a service pack. Return the outcome, with the way on after a saved failure."""
-    if not _is_own_service_pack(update, after):
+    if not is_own_service_pack(update, after):
         return outcome
     path = _path(session, after)
     if outcome.success:
@@ -57,7 +57,8 @@ def save(session: Session, update: Update, outcome: Outcome, after: Exchange) ->
     return replace(outcome, problems=[*outcome.problems, {"what": what.rstrip("."), "remedy": remedy}])
 
 
-def _is_own_service_pack(update: Update, exchange: Exchange) -> bool:
+def is_own_service_pack(update: Update, exchange: Exchange) -> bool:
+    """Return whether the update is the service pack that the host shows."""
     return kind_of(update).is_service_pack and update["result"]["service_pack"] == exchange["service_pack"]
 
 

@@ -7,7 +7,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 
 from ...formats.update import Update
 from ...hosts import logs
@@ -69,36 +69,23 @@ def missing_log_warning(installer: Installer, *, log_was_written: bool) -> str:
     )
 
 
-class ManualInstallLogs:
-    """Logs of an installer that an operator starts, from now on.
+def read_log_positions(session: Session, installer: Installer) -> dict[str, int]:
+    """Return the logs of an installer that an operator starts, each with its number of lines.
 
     They are the catalogue's log, and for a hotfix ``%SystemRoot%\\KBn.log`` [V, KB 888791].
     """
+    paths = [installer.log] if installer.log else []
+    if installer.kind.writes_own_log and (windows_folder := _windows_folder(session)):
+        paths = list(dict.fromkeys([*paths, f"{windows_folder}\\{hotfix_number(installer.update)}.log"]))
+    return dict(zip(paths, logs.line_counts(session, paths), strict=True))
 
-    def __init__(self, session: Session, installer: Installer) -> None:
-        """Count the existing lines."""
-        self._session = session
-        self._update = installer.update
-        self._paths = [installer.log] if installer.log else []
-        if installer.kind.writes_own_log and (windows_folder := _windows_folder(session)):
-            own_log = f"{windows_folder}\\{hotfix_number(installer.update)}.log"
-            self._paths = list(dict.fromkeys([*self._paths, own_log]))
-        self._line_counts_at_start = logs.line_counts(session, self._paths)
 
-    def has_changed(self) -> bool:
-        """Return whether one of the logs has changed."""
-        return logs.line_counts(self._session, self._paths) != self._line_counts_at_start
-
-    def read_new_lines(self) -> tuple[bool, list[str]]:
-        """Return whether one of the logs was written since the start, and its lines that show the result."""
-        phrases = relevant_phrases(self._update)
-        was_written = False
-        lines: list[str] = []
-        for path, line_count in zip(self._paths, self._line_counts_at_start, strict=True):
-            has_changed, new_lines = logs.since(self._session, path, line_count, phrases)
-            was_written = was_written or has_changed
-            lines += new_lines
-        return was_written, lines
+def read_new_lines(session: Session, installer: Installer, positions: Mapping[str, int]) -> tuple[bool, list[str]]:
+    """Return whether a log was written since it had its position, and the new lines that show the result."""
+    phrases = relevant_phrases(installer.update)
+    readings = [logs.since(session, path, position, phrases) for path, position in positions.items()]
+    was_written = any(has_changed for has_changed, _lines in readings)
+    return was_written, [line for _has_changed, lines in readings for line in lines]
 
 
 def in_use_path(installer: Installer) -> str:

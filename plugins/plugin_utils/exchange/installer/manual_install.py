@@ -6,21 +6,30 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
-from typing import NamedTuple
+from collections.abc import Collection
+from contextlib import suppress
+from dataclasses import replace
 
+from ...formats.action_results import ErrorDetails
 from ...formats.host import Exchange
 from ...hosts.caller import Caller
-from ...hosts.errors import CommandFailed, Unreadable
+from ...hosts.errors import CommandFailed, HostError, Unreadable, WaitTimeout
 from ...hosts.session import Session
-from ..servers.exchange_info import read_pending_renames, read_version_facts
+from ..maintenance import incomplete_recovery
+from ..servers import service_health
+from ..servers.exchange_info import read_exchange, read_version_facts
 from ..servers.service_startup import read_after_startup
-from . import installer_processes, setup_session
+from ..state_files import attempts
+from ..state_files.attempts import Attempt
+from . import failed_setup, installer_processes, unattended_setup
+from .attempt import NO_JOB, Verdict, close, describe_start, judge, read_evidence_of_operator, read_status
+from .install_task import InstallTask
 from .installer import Installer
-from .installer_logs import ManualInstallLogs
-from .operator_call import Call, OperatorOptions, wait_for_operator
-from .outcome import Outcome, evaluate_installation, missing_key_advice
-from .setup_job import Limit
+from .installer_logs import read_log_positions, save_files_in_use
+from .mail_scanners import MailScanners
+from .operator_call import Call, OperatorOptions, forget_reports, read_failure_report, wait_for_operator, withdraw_call
+from .outcome import missing_key_advice
+from .setup_session import SetupSession
 
 # V: Microsoft's support page owa-stops-working-after-update
 _ELEVATION_STEP = (
@@ -39,89 +48,144 @@ _NEVER_IGNORE = (
 )
 # V: KB 328839
 _DO_NOT_MOVE = "Do not move the Exchange group until both nodes have the service pack."
+_STOP_SCANNER_STEP = "Stop the mail scanner right before Setup, because it holds files that Setup replaces."
+_STILL_RUNNING = (
+    "Setup is still running. Let the operator finish it. The next run waits for Setup, and checks its result."
+)
 
 
-class ManualResult(NamedTuple):
-    """The result of an installation by an operator."""
+class ManualInstall:
+    """The steps of an attempt by an operator."""
 
-    after: Exchange
-    """The host afterwards."""
-    outcome: Outcome
-    lines: list[str]
-    """The lines of the installer's log that show its result."""
-    log_was_written: bool
+    def __init__(self, task: InstallTask, options: OperatorOptions) -> None:
+        """Read what the prompt depends on."""
+        self._task = task
+        self._session = task.session
+        self._installer = task.installer
+        self._options = options
+        self._package = task.package
+        self._logon = SetupSession(task.session, task.installer, task.before)
+        self._scanners = MailScanners(task.session, task.installer)
+
+    def start(self, unanswered: Attempt | None) -> Attempt:
+        """Save and return the attempt, before the call. ``unanswered``: that of an earlier call."""
+        if self._options.call:
+            self._package = self._task.prove_package()
+            # Reports on an earlier call say nothing about this one.
+            forget_reports(self._session, self._options.terminal)
+        elif unanswered:
+            return unanswered
+        earlier_positions = unanswered.log_positions if unanswered else {}
+        positions = read_log_positions(self._session, self._installer)
+        attempt = replace(
+            describe_start(self._session, self._installer, self._task.before, "operator"),
+            terminal_services=self._logon.matters,
+            stops_exchange=_operator_stops_exchange(self._installer, self._task.before),
+            # A shorter log has been started over.
+            log_positions={log: min(count, earlier_positions.get(log, count)) for log, count in positions.items()},
+            scanners=self._scanners.start_types,
+        )
+        attempts.save(self._session, self._installer.key, attempt)
+        service_health.save_call(self._session, self._installer.key)
+        return attempt
+
+    def wait(self, attempt: Attempt) -> None:
+        """Call the operator, and wait until Setup has ended. After WaitTimeout, the attempt stays open."""
+        try:
+            self._wait_for_result(attempt)
+            installer_processes.wait_for_processes(self._session, self._installer, self._task.limit.remaining_seconds)
+        except WaitTimeout as timeout:
+            status = None
+            with suppress(HostError):
+                exchange = read_exchange(self._session)
+                status, _outcome = read_status(self._task.setup, self._installer, attempt, NO_JOB, exchange)
+            if status in ("succeeded", "failed"):
+                return
+            if status == "running":
+                timeout.remedy = _STILL_RUNNING
+                timeout.details.update(ErrorDetails(goes_on=True))
+            else:
+                withdraw_call(self._session, self._installer.folder)
+            raise
+
+    def _wait_for_result(self, attempt: Attempt) -> None:
+        """Wait until the host shows the update, or the operator reports a failure."""
+        session = self._session
+        task = self._task
+
+        def is_installed() -> bool | None:
+            if task.watch is not None:
+                task.watch()
+            self._logon.poll()
+            self._scanners.poll()
+            if attempt.was_shown and not attempts.has_log_changed(session, attempt):
+                return None
+            return True if task.installer.is_visible_on(read_version_facts(session)) else None
+
+        try:
+            wait_for_operator(
+                session,
+                _describe_call(
+                    session, task.installer, task.before, self._package, self._logon.advice, attempt.scanners
+                ),
+                task.installer.folder,
+                is_installed,
+                task.limit,
+                self._options,
+                # An installer of a modern Exchange stops WMI while it runs.
+                tolerate=(Unreadable,),
+                keeps_files=True,
+            )
+        except CommandFailed:
+            # A report belongs to the verdict. A reading that has failed says nothing about Setup.
+            if read_failure_report(session, self._options.terminal) is None:
+                raise
+
+    def finish(self, attempt: Attempt) -> Verdict:
+        """Evaluate a Setup that has ended, save the verdict, and close the attempt."""
+        session = self._session
+        installer = self._installer
+        incomplete_recovery.reset_health_baseline(session)
+        after = read_after_startup(session, self._task.database_timeout)
+        evidence = read_evidence_of_operator(session, installer, attempt, self._options.terminal)
+        evidence = replace(evidence, ran_at_console=self._logon.is_console)
+        verdict = judge(session, installer, attempt, evidence, self._task.before, after)
+        outcome = failed_setup.save(session, installer.update, verdict.outcome, after)
+        if outcome.success and outcome.restart_required and attempt.terminal_services and not evidence.ran_at_console:
+            session.progress(f"the server needs a restart after {installer.title}: {self._logon.restart_reason}")
+        save_files_in_use(session, installer, evidence.lines, outcome.success)
+        # An earlier run may have prepared an unattended Setup.
+        unattended_setup.forget(session, installer)
+        withdraw_call(session, installer.folder)
+        close(session, installer, attempt, outcome)
+        if evidence.report is not None:
+            forget_reports(session, self._options.terminal)
+        return replace(verdict, outcome=outcome)
 
 
-def install_manually(
+def _is_store_stopped(before: Exchange) -> bool:
+    store = before["services"].get("MSExchangeIS") or {}
+    return not before["clustered"] and store.get("state") == "stopped"
+
+
+def _operator_stops_exchange(installer: Installer, before: Exchange) -> bool:
+    is_service_pack_of_55 = installer.kind.is_service_pack and not installer.procedure.uses_active_directory
+    return is_service_pack_of_55 and not before["clustered"] and not _is_store_stopped(before)
+
+
+def _describe_call(
     session: Session,
     installer: Installer,
     before: Exchange,
     package: str | None,
-    limit: Limit,
-    database_timeout: float,
-    watch: Callable[[], None] | None,
-    operator_options: OperatorOptions | None,
-) -> ManualResult:
-    """Call an operator, wait until the update is there, and evaluate the result.
-
-    ``package``: path on the host, if it was copied there. ``before``: the host before the call.
-    ``database_timeout``: seconds for services that are still starting afterwards. ``watch``: called at each check.
-    """
-    log = ManualInstallLogs(session, installer)
-    is_reinstallation = installer.is_visible_on(before)
-    pending_files_before = read_pending_renames(session)
-    logon_session = setup_session.SetupSession(session, installer, before)
-    logon_session.save()
-
-    def is_installed() -> bool | None:
-        if watch is not None:
-            watch()
-        logon_session.poll()
-        # The host showed the update before, so only the log shows that it has been installed again.
-        if is_reinstallation and not log.has_changed():
-            return None
-        return True if installer.is_visible_on(read_version_facts(session)) else None
-
-    operator_problems: list[dict[str, str]] = []
-    try:
-        wait_for_operator(
-            session,
-            _describe_call(session, installer, before, package, logon_session.advice),
-            installer.folder,
-            is_installed,
-            limit,
-            operator_options,
-            # An installer of a modern Exchange stops WMI while it runs.
-            tolerate=(Unreadable,),
-        )
-    except CommandFailed as error:
-        operator_problems = [{"what": error.message, "remedy": error.remedy}]
-    installer_processes.wait_for_processes(session, installer, limit.remaining_seconds)
-    log_was_written, lines = log.read_new_lines()
-    after = read_after_startup(session, database_timeout)
-    # An installer moves old files to any folder, to be deleted later. So every new entry may be its own.
-    has_new_pending_files = bool(read_pending_renames(session) - pending_files_before)
-    outcome = evaluate_installation(
-        installer.update, None, lines, before, after, installer.log, has_new_pending_files=has_new_pending_files
-    )
-    if operator_problems:
-        outcome = Outcome(success=False, restart_required=False, problems=[*operator_problems, *outcome.problems])
-    if outcome.success and logon_session.asks_for_restart:
-        outcome = Outcome(success=True, restart_required=True)
-        session.progress(f"the server needs a restart after {installer.title}: {logon_session.restart_reason}")
-    elif not outcome.restart_required:
-        logon_session.forget()
-    return ManualResult(after, outcome, lines, log_was_written)
-
-
-def _describe_call(session: Session, installer: Installer, before: Exchange, package: str | None, advice: str) -> Call:
+    advice: str,
+    scanners: Collection[str] = (),
+) -> Call:
     """Return what the operator is asked to do. ``advice``: on the session in which to log on, or ""."""
     computer = before["computer_name"] or session.host
     location = package or installer.update["package"]["path"] or installer.update["package"]["file"]
-    store = before["services"].get("MSExchangeIS") or {}
-    store_is_stopped = not before["clustered"] and store.get("state") == "stopped"
     user_impact = ""
-    if store_is_stopped:
+    if _is_store_stopped(before):
         user_impact = f"The Exchange services are stopped: mail is unavailable on {computer} until this is done."
 
     # The role Exchange Full Administrator came with Exchange 2000 [R].
@@ -129,11 +193,12 @@ def _describe_call(session: Session, installer: Installer, before: Exchange, pac
     rights = "an administrator of Windows and of Exchange" if is_exchange_55 else installer.kind.rights
     steps = [f"Log on to {computer} as {rights}. {advice}".strip()]
     warnings = [_NEVER_IGNORE] if is_exchange_55 else []
-    if is_exchange_55 and installer.kind.is_service_pack:
-        if before["clustered"]:
-            warnings.append(_DO_NOT_MOVE)
-        elif not store_is_stopped:
-            steps += [f"{_STOP_SERVICES_STEP} {_who_starts_services(session.caller)}", "net stop MSExchangeSA /yes"]
+    if is_exchange_55 and installer.kind.is_service_pack and before["clustered"]:
+        warnings.append(_DO_NOT_MOVE)
+    if _operator_stops_exchange(installer, before):
+        steps += [f"{_STOP_SERVICES_STEP} {_who_starts_services(session.caller)}", "net stop MSExchangeSA /yes"]
+    if scanners:
+        steps += [_STOP_SCANNER_STEP, *(f'net stop "{name}" /yes' for name in scanners)]
     if installer.kind.needs_elevated_prompt:
         steps.append(_ELEVATION_STEP)
     from_location = f", from {location}" if location else ""
@@ -152,7 +217,7 @@ def _describe_call(session: Session, installer: Installer, before: Exchange, pac
         paths={"package": str(location)} if location else {},
         troubleshooting=warnings,
         reaction_to_failure=f"starts the services that {restored}, and stops",
-        remedy=f"Run Setup for {installer.title} manually on the server. {key_advice}".strip(),
+        remedy=f"Have an operator available, and try again. {key_advice}".strip(),
     )
 
 

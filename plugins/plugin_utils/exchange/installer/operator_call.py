@@ -163,12 +163,14 @@ def wait_for_operator(
     tolerate: tuple[type[Exception], ...] = (),
     absence: float | None = None,
     interval: float | None = None,
+    keeps_files: bool = False,
 ) -> T:
     """Call an operator, wait until ``find_proof`` returns the proof of the work, and return that.
 
     ``folder``: on the host, for the file with the call. ``programs``: programs that must have ended then.
     ``tolerate``: transient errors of ``find_proof``. ``absence``: seconds after which the run gives up an unreachable
     host, if the work does not restart it. ``interval``: seconds between the first checks, if not the usual ones.
+    ``keeps_files``: the caller deletes the call and the reports, which are evidence until it has saved a verdict.
 
     Raises WaitTimeout if no operator came in time, CommandFailed if one reports a failure, and OperatorCalled if
     ``operator_options`` says not to wait.
@@ -177,16 +179,12 @@ def wait_for_operator(
     call = _for_caller(call, session.caller, operator_options)
     terminal = operator_options.terminal or ProgressTerminal(session)
     waiting_file = f"{folder}\\{WAITING_FILE}"
-    failure_files = [session.run_path(name) for name in _FAILED_FILES]
-    if session.legacy_folder is not None:
-        # The operator may have been called by an earlier release, which uses that path.
-        failure_files += [rf"{ROOT}\{name}" for name in _FAILED_FILES]
-    report_files = (failure_files[0], terminal.failure_file)
+    report_files = (session.run_path(FAILED_FILE), terminal.failure_file)
     lines = call_lines(call, format_deadline(limit, session.clock.now()), report_files)
     if operator_options.call:
-        # Reports on an earlier call say nothing about this one.
-        terminal.clear()
-        _delete_files(session, failure_files)
+        if not keeps_files:
+            # Reports on an earlier call say nothing about this one.
+            forget_reports(session, terminal)
         session.make_dir(folder)
         session.write_text(waiting_file, [*_header_lines(call), "", *lines])
         terminal.show(lines, again=False)
@@ -200,7 +198,7 @@ def wait_for_operator(
         try:
             proof = find_proof()
             if proof is None:
-                _raise_if_reported_failed(session, terminal, call, failure_files)
+                _raise_if_reported_failed(session, terminal, call)
             answered_at = session.clock.now()
         except CONNECTION_ERRORS as error:
             silent_seconds = session.clock.now() - answered_at
@@ -212,7 +210,7 @@ def wait_for_operator(
                 ) from error
             raise
         except tolerate:
-            _raise_if_reported_failed(session, terminal, call, failure_files)
+            _raise_if_reported_failed(session, terminal, call)
             raise
         if proof is None and session.clock.now() - shown_at >= REMINDER_SECONDS and limit.remaining_seconds > 60:
             shown_at = session.clock.now()
@@ -233,13 +231,25 @@ def wait_for_operator(
         )
         if programs:
             _wait_for_programs(session, programs, limit)
+            _raise_if_reported_failed(session, terminal, call)
         return proof
     except WaitTimeout as error:
         error.remedy = call.remedy
         raise
     finally:
-        terminal.clear()
-        _delete_files(session, [waiting_file, *failure_files])
+        if not keeps_files:
+            terminal.clear()
+            _delete_files(session, [waiting_file, *_failure_files(session)])
+
+
+def has_call(session: Session, folder: str) -> bool:
+    """Return whether this folder of the host has a call."""
+    return session.read_text(f"{folder}\\{WAITING_FILE}") is not None
+
+
+def withdraw_call(session: Session, folder: str) -> None:
+    """Delete the call in this folder of the host. An attempt stays open, because an operator may have read it."""
+    _delete_files(session, [f"{folder}\\{WAITING_FILE}"])
 
 
 def _for_caller(call: Call, caller: Caller, options: OperatorOptions) -> Call:
@@ -309,20 +319,40 @@ def _call_data(call: Call, until: str, text: list[str], file: str) -> CallData:
     }
 
 
-def _raise_if_reported_failed(session: Session, terminal: OperatorTerminal, call: Call, files: Sequence[str]) -> None:
-    """Raise CommandFailed if an operator has reported a failure, in one of the files or at the terminal."""
-    report = terminal.read_failure_report()
-    if report is None:
-        report = next(iter(_read_trusted_files(session, files).values()), None)
-    if report is None:
-        return
+def read_failure_report(session: Session, terminal: OperatorTerminal | None) -> str | None:
+    """Return the words with which an operator has reported a failure, on the host or at the terminal, or None."""
+    report = terminal.read_failure_report() if terminal else None
+    if report is not None:
+        return report
+    return next(iter(_read_trusted_files(session, _failure_files(session)).values()), None)
+
+
+def forget_reports(session: Session, terminal: OperatorTerminal | None) -> None:
+    """Delete the reports of a failure."""
+    if terminal:
+        terminal.clear()
+    _delete_files(session, _failure_files(session))
+
+
+def reported_failure(computer: str, task: str, report: str) -> CommandFailed:
+    """Return the error for an operator's report."""
     text = " ".join(report.split())[:300]
     reason = f": {text}" if text else ", and gave no reason"
-    raise CommandFailed(
-        f"the operator at {call.computer} could not {call.task}{reason}",
-        output=text,
-        remedy="Fix the cause.",
-    )
+    return CommandFailed(f"the operator at {computer} could not {task}{reason}", output=text, remedy="Fix the cause.")
+
+
+def _raise_if_reported_failed(session: Session, terminal: OperatorTerminal, call: Call) -> None:
+    report = read_failure_report(session, terminal)
+    if report is not None:
+        raise reported_failure(call.computer, call.task, report)
+
+
+def _failure_files(session: Session) -> list[str]:
+    files = [session.run_path(name) for name in _FAILED_FILES]
+    if session.legacy_folder is not None:
+        # The operator may have been called by an earlier release, which uses that path.
+        files += [rf"{ROOT}\{name}" for name in _FAILED_FILES]
+    return files
 
 
 def _read_trusted_files(session: Session, paths: Sequence[str]) -> dict[str, str]:

@@ -11,14 +11,10 @@ cannot [V, KB 278845]. If the session of the setup is unknown, the server is res
 from __future__ import annotations
 
 from ...formats.host import Exchange
-from ...hosts.jobs import has_boot_time_changed
 from ...hosts.process_names import running
 from ...hosts.session import Session
 from .installer import Installer
 
-STATE_FILE = "by-hand.txt"
-"""State file with the start time of Windows when the operator was called, or the job started (``pending_files``). The
-restart is due until Windows starts again."""
 _TERMINAL_SERVICES = "TermService"
 _CONSOLE_SESSION = 0
 
@@ -30,11 +26,9 @@ class SetupSession:
         """Read whether the session matters. ``exchange``: as ``read_exchange``."""
         self._session = session
         self._programs = installer.programs
-        self._state_file = path(installer)
-        self._boot_time = str(exchange["boot_time"])
         self._sessions_of_setup: set[int] = set()
         self.matters = False
-        if _may_matter(installer, exchange):
+        if may_matter(installer, exchange):
             service = session.services([_TERMINAL_SERVICES]).get(_TERMINAL_SERVICES)
             self.matters = service is not None and service.state != "stopped"
         self._console_is_reachable_remotely = exchange["os"]["name"] == "server2003"
@@ -50,17 +44,6 @@ class SetupSession:
                 "requires a restart."
             )
         return "Because Terminal Services runs there, the server needs a restart after Setup."
-
-    def save(self) -> None:
-        """Save on the host that a restart may be due, in case this run is interrupted."""
-        if self.matters:
-            self._session.make_dir(self._state_file.rpartition("\\")[0])
-            self._session.write_text(self._state_file, [self._boot_time])
-
-    def forget(self) -> None:
-        """Delete the state file, because no restart is due."""
-        if self.matters:
-            self._session.delete(self._state_file)
 
     @property
     def restart_reason(self) -> str:
@@ -78,37 +61,12 @@ class SetupSession:
         self._sessions_of_setup = {number for image, number in desktops if image in names}
 
     @property
-    def asks_for_restart(self) -> bool:
-        """True if the setup was, or may have been, outside the console."""
-        return self.matters and self._sessions_of_setup != {_CONSOLE_SESSION}
+    def is_console(self) -> bool:
+        """True if the setup was seen in the console session, and in no other."""
+        return self._sessions_of_setup == {_CONSOLE_SESSION}
 
 
-def restart_due(boot_time_at_call: str | None, installer: Installer, exchange: Exchange) -> bool:
-    """Return whether an operator was called for an update that is installed now, without a restart of Windows since.
-
-    ``boot_time_at_call``: the text at ``path``, or None if there is none.
-    """
-    if not (boot_time_at_call and boot_time_at_call.strip()) or not _may_matter(installer, exchange):
-        return False
-    return not has_boot_time_changed(boot_time_at_call, str(exchange["boot_time"]))
-
-
-def forget(session: Session, installer: Installer) -> None:
-    """Delete the state file on the operator's call, at the end of the server's update."""
-    if _has_session_rule(installer):
-        session.delete(path(installer))
-
-
-def _may_matter(installer: Installer, exchange: Exchange) -> bool:
-    return _has_session_rule(installer) and not exchange["clustered"]
-
-
-def _has_session_rule(installer: Installer) -> bool:
-    """Return whether KB 328839 asks for a restart after such an update, and no other rule decides that."""
+def may_matter(installer: Installer, exchange: Exchange) -> bool:
+    """Return whether KB 328839 asks for a restart after such an update there, and no other rule decides that."""
     applies_to_kind = installer.kind.has_product_setup and installer.procedure.restarts_after_session
-    return applies_to_kind and installer.update["restart"] == "asked"
-
-
-def path(installer: Installer) -> str:
-    """Return the path of an update's state file on the host."""
-    return f"{installer.folder}\\{STATE_FILE}"
+    return applies_to_kind and installer.update["restart"] == "asked" and not exchange["clustered"]

@@ -30,6 +30,7 @@ from ...updates.catalogue_age import is_same_patch_month
 from ...wording.names import is_among
 from ..catalogue.known_services import exchange_services
 from ..catalogue.modern_exchange import MAIL
+from ..state_files import attempts
 from ..state_files.server_record import MAINTENANCE, SERVICES, UNRECOVERED, read_entry, read_record, write_entries
 from .deferred_errors import DeferredErrors
 from .service_snapshot import ServiceSnapshot
@@ -177,17 +178,24 @@ def without_expired(session: Session, recovery: IncompleteRecovery) -> Incomplet
 def reset_health_baseline(session: Session) -> None:
     """Forget the health before earlier updates, because an installer starts."""
     saved = IncompleteRecovery.read(read_entry(session, UNRECOVERED))
-    if saved.before and NO_INSTALLER_YET in saved.before:
-        before = saved.before.copy()
-        del before[NO_INSTALLER_YET]
-        if not session.read_only:
-            write_entries(session, {UNRECOVERED: replace(saved, before=before).plain()})
+    if saved.before and NO_INSTALLER_YET in saved.before and not session.read_only:
+        write_entries(session, {UNRECOVERED: replace(saved, before=_after_installer(saved.before)).plain()})
 
 
-def read_current(session: Session) -> IncompleteRecovery:
-    """Return the contents of a server's state file, with the health that counts now."""
+def _after_installer(health: SavedHealth) -> SavedHealth:
+    health = health.copy()
+    health.pop(NO_INSTALLER_YET, None)
+    health.pop("called", None)
+    return health
+
+
+def read_current(session: Session, installed: Collection[str] = ()) -> IncompleteRecovery:
+    """Return the contents of a server's state file, with the health that counts now.
+
+    ``installed``: the updates whose Setup is known to have started, even if it has written no log.
+    """
     if session.is_legacy:
-        return _read_without_maintenance(session)
+        return _read_without_maintenance(session, installed)
     entries = read_record(session)
     recovery = without_expired(session, IncompleteRecovery.read(entries.get(UNRECOVERED)))
     if recovery.before and NO_INSTALLER_YET in recovery.before and MAINTENANCE not in entries:
@@ -196,10 +204,13 @@ def read_current(session: Session) -> IncompleteRecovery:
     return recovery
 
 
-def _read_without_maintenance(session: Session) -> IncompleteRecovery:
+def _read_without_maintenance(session: Session, installed: Collection[str]) -> IncompleteRecovery:
     """Return the same up to Exchange 2003, where no run deletes the health of an update that was given up."""
     recovery = without_expired(session, IncompleteRecovery.read(read_entry(session, UNRECOVERED)))
     health = recovery.before_installer
+    saved = recovery.before or {}
+    if (called := saved.get("called")) and (called in installed or not attempts.is_unanswered(session, called)):
+        health = _after_installer(saved)
     if health and not health.get("last") and session.local_time() - (health.get("at") or 0) > EXPIRY_SECONDS:
         health = None
     return replace(recovery, before=_with_manual_services(session, health) if health else None)
@@ -225,13 +236,13 @@ def is_kept_out(facts: HostFacts) -> bool:
     return is_out and "kept_out" in health
 
 
-def observe(session: Session, *, member: bool = False) -> Unrecovered | None:
+def observe(session: Session, *, member: bool = False, installed: Collection[str] = ()) -> Unrecovered | None:
     """Return the contents of a server's state file as plain data, or None if everything has recovered.
 
     ``no_mail``: whether users have no mail because of that. The databases of a ``member`` of a DAG are
     active on other members.
     """
-    recovery = read_current(session)
+    recovery = read_current(session, installed)
     if not recovery:
         return None
     unrecovered: Unrecovered = {

@@ -98,12 +98,15 @@ def observe(
     return {"running": running, "note": read_state_file(session), "held": unstoppable, "needed_by": needed_by}
 
 
-def stop(session: Session, find: Find, is_protected: Callable[[str], bool], timeout: float) -> StoppedServices:
+def stop(
+    session: Session, find: Find, is_protected: Callable[[str], bool], timeout: float, until_setup: Collection[str] = ()
+) -> StoppedServices:
     """Save and stop the interfering services, as far as they can be stopped. Idempotent.
 
-    ``timeout``: seconds for each service.
+    ``timeout``: seconds for each service. ``until_setup``: those that are only saved, and left to ``stop_saved``.
     """
     to_stop, unstoppable = _find_services_to_stop(session, find, is_protected)
+    later = [name for name in to_stop if is_among(name, until_setup)]
     left_running: dict[str, str] = {}
     state_file = read_state_file(session)
     if state_file:
@@ -117,27 +120,46 @@ def stop(session: Session, find: Find, is_protected: Callable[[str], bool], time
         automatic = [name for name, entry in to_stop.items() if entry["start_type"] == "auto"]
         not_yet_saved = [name for name in automatic if name not in already_saved]
         saved = _extend_saved(already_saved, to_stop, delayed_services(session, not_yet_saved))
+        for name in later:
+            saved[name]["until_setup"] = True
         if saved != state_file:
             if not session.is_legacy:
                 # By this time ``obsolete_state`` decides when the entries expire.
                 since = session.host_time()
                 saved = {name: {**entry, "since": since} for name, entry in saved.items()}
             write_entries(session, {OTHER_SERVICES: saved})
-        refused = _stop_each(session, to_stop, timeout)
+        refused = _stop_each(session, {name: to_stop[name] for name in to_stop if name not in later}, timeout)
         if refused:
             left_running = _leave_running(session, refused, saved)
     if left_running:
         # The preflight checks have reported the unstoppable ones.
         session.progress(running_services_message(left_running))
     left_running = {**unstoppable, **left_running}
-    stopped = [name for name in to_stop if name not in left_running]
+    stopped = [name for name in to_stop if name not in (*left_running, *later)]
     return {
-        "changed": bool(stopped),
+        "changed": bool(stopped) or any(name not in (state_file or {}) for name in later),
         "before": dict.fromkeys([*to_stop, *left_running], "running"),
-        "after": {**dict.fromkeys(stopped, "stopped"), **dict.fromkeys(left_running, "running")},
+        "after": {**dict.fromkeys(stopped, "stopped"), **dict.fromkeys([*left_running, *later], "running")},
         "running": to_stop,
         "left": left_running,
     }
+
+
+def stop_saved(session: Session, services: Mapping[str, Service], timeout: float) -> None:
+    """Disable and stop services that ``stop`` has only saved."""
+    to_stop: dict[str, InterferingService] = {
+        name: {"start_type": service.start_type, "why": "Setup begins"} for name, service in services.items()
+    }
+    refused = _stop_each(session, to_stop, timeout)
+    if refused and (left_running := _leave_running(session, refused, read_state_file(session) or {})):
+        session.progress(running_services_message(left_running))
+
+
+def add_to_state_file(session: Session, services: SavedServices) -> None:
+    """Save services that somebody else has stopped for the update. Existing entries stay."""
+    saved = read_state_file(session) or {}
+    if services.keys() - saved.keys():
+        write_entries(session, {OTHER_SERVICES: {**services, **saved}})
 
 
 def _stop_each(session: Session, to_stop: Mapping[str, InterferingService], timeout: float) -> dict[str, HostError]:

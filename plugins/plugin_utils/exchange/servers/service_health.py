@@ -119,10 +119,28 @@ def forget_what_runs(session: Session, *, front_end: bool) -> None:
     saved = incomplete_recovery.IncompleteRecovery.read(read_entry(session, UNRECOVERED)).before or {}
     if "ran" in saved and incomplete_recovery.NO_INSTALLER_YET not in saved and not _installer_is_running(session):
         server = read_services(session, front_end=front_end)
-        rescued = after_rescue(saved, server)
-        if manual := [name for name, start in saved["ran"].items() if start == "manual" and server.runs(name)]:
-            rescued["manual"] = {"names": manual, "boot_time": session.boot_time()}
-        incomplete_recovery.save_health_baseline(session, rescued)
+        incomplete_recovery.save_health_baseline(session, _with_rescued_list(session, saved, server))
+
+
+def save_call(session: Session, key: str) -> None:
+    """Let the saved health count only once the operator who is called for this update has begun."""
+    if not session.is_legacy:
+        incomplete_recovery.reset_health_baseline(session)
+        return
+    saved = incomplete_recovery.IncompleteRecovery.read(read_entry(session, UNRECOVERED)).before
+    if not saved:
+        return
+    if incomplete_recovery.NO_INSTALLER_YET not in saved:
+        # An installer has run before this one. If nobody comes, only what that has left is restored.
+        saved = {**saved, "idle": _with_rescued_list(session, saved, read_services(session))}
+    incomplete_recovery.save_health_baseline(session, {**saved, "called": key})
+
+
+def _with_rescued_list(session: Session, saved: SavedHealth, server: ServerServices) -> SavedHealth:
+    rescued = after_rescue(saved, server)
+    if manual := [name for name, start in saved.get("ran", {}).items() if start == "manual" and server.runs(name)]:
+        rescued["manual"] = {"names": manual, "boot_time": session.boot_time()}
+    return rescued
 
 
 def start_each(session: Session, names: Iterable[str]) -> list[str]:

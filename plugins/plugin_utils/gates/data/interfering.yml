@@ -9,7 +9,8 @@
 # kinds      why each kind interferes, in the words of the report
 # services   `name`: pattern of the short name; `display`: pattern of the long name, for vendors whose short names
 #            change from version to version; `control: false`: the service control manager cannot stop it;
-#            `product`: the product, if the name does not show it; `advice`: the vendor's recommendation
+#            `product`: the product, if the name does not show it; `advice`: the vendor's recommendation;
+#            `mail: true`: it scans mail, so up to Exchange 2003 it runs while an operator is awaited
 # programs   `image`: pattern of the image name; `services`: services to which the process belongs, and with which it ends.
 #            Without one of them, a user has started the process, and has to end it. `older: true`: it does not disturb
 #            updates since Exchange 2013
@@ -121,19 +122,19 @@ services:
   - {name: "Symantec AntiVirus*", kind: antivirus, source: vendor's short name, sureness: R}
   - {name: DefWatch, kind: antivirus, source: Symantec's short name, sureness: R}
   - {name: SavRoam, kind: antivirus, source: Symantec's short name, sureness: R}
-  - {name: "SMSMSE*", kind: antivirus, source: Symantec Mail Security's short name, sureness: R}
+  - {name: "SMSMSE*", kind: antivirus, mail: true, source: Symantec Mail Security's short name, sureness: R}
   - {name: McShield, kind: antivirus, source: McAfee's short name, sureness: R}
   - {name: McTaskManager, kind: antivirus, source: McAfee's short name, sureness: R}
   - {name: McAfeeFramework, kind: antivirus, source: McAfee's short name, sureness: R}
   - {name: ntrtscan, kind: antivirus, source: Trend Micro's short name, sureness: R}
   - {name: tmlisten, kind: antivirus, source: Trend Micro's short name, sureness: R}
-  - {name: "ScanMail*", kind: antivirus, source: Trend Micro's short name, sureness: R}
+  - {name: "ScanMail*", kind: antivirus, mail: true, source: Trend Micro's short name, sureness: R}
   - {name: SAVService, kind: antivirus, source: Sophos' short name, sureness: R}
   - {name: InoRT, kind: antivirus, source: eTrust's short name, sureness: R}
   - {name: InoTask, kind: antivirus, source: eTrust's short name, sureness: R}
   - {name: AVP, kind: antivirus, source: Kaspersky's short name, sureness: R}
   - {name: "F-Secure*", kind: antivirus, source: F-Secure's short names, sureness: R}
-  - {name: Antigen*, kind: antivirus, source: Sybari Antigen's short names, sureness: R}
+  - {name: Antigen*, kind: antivirus, mail: true, source: Sybari Antigen's short names, sureness: R}
   - {name: "Trend*", kind: antivirus, source: vendor's name, sureness: R}
   - {display: "*AntiVirus*", kind: antivirus, source: the word is not translated, sureness: R}
   - {display: "*Anti-Virus*", kind: antivirus, source: the word is not translated, sureness: R}

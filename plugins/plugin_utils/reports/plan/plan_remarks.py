@@ -10,8 +10,10 @@ from collections.abc import Callable, Mapping, Sequence
 from ...formats.host import HostFacts
 from ...formats.update import Update
 from ...rolling.data_format import Plan
+from ...rolling.mail_scanners import describe_unscanned_mail
 from ...rolling.options import MOST
 from ...updates import follow_up, windows_notices
+from ...updates.broken_updates import describe_unseen_failures
 from ...updates.patch_baseline import PatchBaseline
 from ...updates.problems import NoPlan
 from ...updates.unused_packages import describe_unused, unused_packages
@@ -23,6 +25,7 @@ from ..mail import describe_address_source
 from ..rollback import planned_hosts_by_update
 from ..service_gaps import tools_only_hosts
 from .runbook import nothing_to_install
+from .schedule import is_manual
 
 _SITE_COUNT_WORDS = {1: "one", MOST: "all"}
 
@@ -108,6 +111,15 @@ def add_hook_notice(plan: Plan, hosts: Sequence[str]) -> None:
             " {state: stopped}`. Mail is then unavailable while the run waits for the operator."
         )
         plan["notices"] = [*plan["notices"], notice]
+
+
+def add_setup_notices(plan: Plan, hosts: Mapping[str, HostFacts], with_custom_setup: Sequence[str]) -> None:
+    """Add to a plan the Setups that have failed unseen, and where mail flows unscanned while the run waits."""
+    notices = [f"{host}: {text}" for host in plan["final"]["hosts"] for text in describe_unseen_failures(hosts[host])]
+    for host, turn in plan["turns"].items():
+        manual_steps = [step for step in turn["steps"] if step["step"] != "stop_exchange" and is_manual(step, plan)]
+        notices += describe_unscanned_mail(turn, hosts[host], manual_steps, custom_setup=host in with_custom_setup)
+    plan["notices"] = [*plan["notices"], *notices]
 
 
 def add_parallel_sites_notice(plan: Plan, seconds: float, seconds_with: Callable[[int | str], float]) -> None:

@@ -192,11 +192,11 @@ def _manual_step_times(plan: Plan, steps: list[Step], times: Mapping[int, Period
     return [
         {"at": times[step["index"]]["from"], "host": step.get("place", step["host"]), "index": step["index"]}
         for step in steps
-        if _is_manual(step, plan)
+        if is_manual(step, plan)
     ]
 
 
-def _is_manual(step: Step, plan: Plan) -> bool:
+def is_manual(step: Step, plan: Plan) -> bool:
     """Return whether an operator does a step."""
     if step["step"] == "install_update":
         return step.get("by_hand", step["object"] in plan["by_hand"]["updates"])

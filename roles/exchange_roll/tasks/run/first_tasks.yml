@@ -12,6 +12,13 @@
       ansible.builtin.set_fact:
         exchange_roll_state: "{{ exchange_roll_state | mailops.exchange.host_after('starts') }}"
 
+    - name: Evaluate a Setup that no run has watched
+      mailops.exchange.update_install:
+        update: "{{ item }}"
+        state: evaluated
+      loop: "{{ exchange_roll_due_at_start.attempts }}"
+      register: exchange_roll_evaluated
+
     # The preflight checks and the plan have ignored all of this.
     - name: Delete obsolete state files, ended jobs and their scheduled tasks
       mailops.exchange.stale_state:
@@ -36,6 +43,13 @@
     - name: Record what went wrong
       ansible.builtin.set_fact:
         exchange_roll_state: "{{ exchange_roll_state | mailops.exchange.host_after('problem', exchange_roll_failure) }}"
+
+    # The end of the run returns a server with Exchange 2013 or later.
+    - name: Restore what was stopped for a Setup that has failed
+      ansible.builtin.include_tasks: run/restore.yml
+      when:
+        - exchange_roll_evaluated | default({}) is failed
+        - exchange_roll_turn.role is defined and not exchange_roll_server.modern
 
 - name: End the run of your own playbook here, if it has not started
   ansible.builtin.include_tasks: final_status.yml

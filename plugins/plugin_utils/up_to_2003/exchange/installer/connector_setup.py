@@ -15,7 +15,13 @@ from functools import partial
 
 from ....exchange.catalogue.load import fill_command_line, fill_folder
 from ....exchange.installer.install_checks import CONFLICTING_PROGRAMS, expected_package
-from ....exchange.installer.operator_call import Call, OperatorOptions, stop_if_call_only, wait_for_operator
+from ....exchange.installer.operator_call import (
+    Call,
+    OperatorOptions,
+    stop_if_call_only,
+    wait_for_operator,
+    withdraw_call,
+)
 from ....exchange.installer.setup_job import DEFAULT_REMEDY, Limit, SetupJob, check_account
 from ....exchange.installer.shares import OpenedShare
 from ....exchange.state_files.json_files import read_json, remove_json, write_json
@@ -140,6 +146,7 @@ def clear(session: Session) -> bool:
         session.delete(_job_file(session, name))
     if read_json(session, STATE_FILE) is None:
         return has_job
+    withdraw_call(session, session.run_path(FOLDER))
     # The state file is deleted last, because an interrupted run is resumed only while it exists.
     remove_json(session, STATE_FILE)
     return True

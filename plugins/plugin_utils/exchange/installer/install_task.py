@@ -1,0 +1,38 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What the parts of one installation share, whoever runs its Setup."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import dataclass
+
+from ...formats.host import Exchange
+from ...hosts.session import Session
+from . import stray_files
+from .installer import Installer
+from .setup_job import Limit, SetupJob
+
+
+@dataclass(frozen=True)
+class InstallTask:
+    """One call of ``install.install``, which explains the options."""
+
+    session: Session
+    installer: Installer
+    setup: SetupJob
+    before: Exchange
+    """The host when the task began."""
+    limit: Limit
+    database_timeout: float
+    package: str | None = None
+    prove: Callable[[str], None] | None = None
+    watch: Callable[[], None] | None = None
+
+    def prove_package(self) -> str | None:
+        """Return the path from which the package may run. Raises an error if the file has been replaced."""
+        path = stray_files.isolate_package(self.session, self.installer, self.package) if self.package else None
+        if path and self.prove is not None:
+            self.prove(path)
+        return path

@@ -1,0 +1,138 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What runs make of an open attempt, and of the mail scanner while an operator is awaited."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench
+from ansible_collections.mailops.exchange.tests.lab.support import write
+from ansible_collections.mailops.exchange.tests.lab.up_to_2003.unwatched import (
+    FILE_SCANNER,
+    SCANNER,
+    SHORT_WAIT,
+    at_first_setup,
+    files_of_attempts,
+    kill_during_setup,
+    night,
+    pass_time,
+)
+
+MARK = r"C:\WINDOWS\mailops\exchange2003-sp2-failed.txt"
+ATTEMPT = r"C:\WINDOWS\mailops\exchange2003-sp2\by-hand.txt"
+RUNS = ("running", "auto")
+OFF = ("stopped", "disabled")
+
+
+def service(host: Any, name: str) -> tuple[str, str]:
+    return host.services[name].state, host.services[name].start_type
+
+
+def set_service(lab: Bench, host: Any, name: str, state: str, start_type: str) -> None:
+    with lab.world.clock.lock:
+        host.services[name].start_type = start_type
+        host.service_manager.set_at_once(name, state, "boot")
+
+
+def test_a_late_failure_stops_once_and_takes_no_repaired_node_out(tmp_path: Path) -> None:
+    with night(tmp_path, "2003 cluster", "command", "failed_step") as lab:
+        kill_during_setup(lab)
+        pass_time(lab, 30)
+        with lab.world.clock.lock:
+            lab.world.hosts["n2"].start_service("ClusSvc", cause="operator")
+        pass_time(lab, 10)
+        other_update = {"mailops_exchange_update": "exchange2003-kb912442"}
+        assert ATTEMPT in str(lab.run("verify", extra=other_update).record["verdicts"]["n2"])
+
+        stopped = lab.run()
+        assert (stopped.outcome, stopped.status) == ("stopped", 2)
+        assert ATTEMPT in str(stopped.plan["notices"])
+        assert MARK in str(stopped.record["problems"])
+        assert not {"stop_cluster_service", "move_group", "install_update"} & {step[1] for step in stopped.steps}
+        assert service(lab.world.hosts["n2"], SCANNER) == RUNS
+
+        lab.world.hosts["n2"].files.delete(MARK)
+        assert lab.run().outcome == "done"
+        assert lab.world.referee.report()["installations"] == {"n1": 1, "n2": 1}
+
+
+@pytest.mark.parametrize("topology", ["2003 front ends", "5.5 server"])
+def test_the_rescue_and_the_rerun_wait_for_an_operators_setup(tmp_path: Path, topology: str) -> None:
+    with night(tmp_path, topology, "operator", imitated=True) as lab:
+        for host in lab.world.hosts.values():
+            host.setup["minutes"] = 35
+        assert lab.run(extra={"mailops_exchange_install_timeout": 600}).outcome == "stopped"
+        for host in lab.world.hosts.values():
+            member = lab.world.balancing.member(host)
+            assert host.installing and not (member and member.in_rotation)
+            assert service(host, SCANNER) == service(host, FILE_SCANNER) == OFF
+        assert lab.run().outcome == "done"
+        assert lab.world.referee.report()["installations"] == dict.fromkeys(lab.world.hosts, 1)
+
+
+@pytest.mark.parametrize("topology", ["2003 server", "5.5 server"])
+def test_an_operator_who_starts_just_after_the_timeout_is_not_forgotten(tmp_path: Path, topology: str) -> None:
+    with night(tmp_path, topology, "operator", "restart", imitated=True, reacts_after=900) as lab:
+        host = lab.world.hosts["s1"]
+        note = rf"{host.system_root}\mailops\{lab.world.estate['updates'][0]}\WAITING-FOR-OPERATOR.txt"
+        texts = []
+        lab.world.observers.append(
+            lambda *_event: host.files.exists(note) and texts.append(host.files.entry(note).content)
+        )
+        assert lab.run(extra=SHORT_WAIT).outcome == "stopped"
+        assert files_of_attempts(host) == []
+        with lab.world.clock.lock:
+            # The operator has printed the prompt.
+            host.files.write(note, texts[-1])
+            lab.world.person.look_soon()
+        pass_time(lab, 60)
+        assert service(host, SCANNER) == ("stopped", "auto")
+
+        assert lab.run().outcome == "done"
+        assert service(host, SCANNER) == service(host, "MSExchangeIS") == RUNS
+        assert host.pending_restart is topology.startswith("5.5")
+        assert (files_of_attempts(host), lab.world.referee.report()["installations"]) == ([], {"s1": 1})
+
+
+def test_if_nobody_came_the_next_run_leaves_what_the_site_has_turned_off(tmp_path: Path) -> None:
+    with night(tmp_path, "2003 server", "operator", imitated=True, reacts_after=900) as lab:
+        host = lab.world.hosts["s1"]
+        assert service(host, "MSExchangeMGMT") == RUNS
+        assert "Have an operator available" in str(lab.run(extra=SHORT_WAIT).record["problems"])
+        for name in ("MSExchangeMGMT", SCANNER):
+            set_service(lab, host, name, *OFF)
+        assert lab.run().outcome == "done"
+        assert service(host, "MSExchangeMGMT") == service(host, SCANNER) == OFF
+
+
+@pytest.mark.parametrize("topology", ["2003 server", "2000 server", "5.5 server"])
+def test_only_the_mail_scanner_runs_until_the_operator_is_there(tmp_path: Path, topology: str) -> None:
+    with night(tmp_path, topology, "operator", imitated=True, reacts_after=900) as lab:
+        host = lab.world.hosts["s1"]
+        readings = []
+
+        def read() -> None:
+            readings.append((service(host, SCANNER), service(host, FILE_SCANNER)))
+
+        lab.world.clock.after(850, read)
+        at_first_setup(lab, lambda _host: lab.world.clock.after(300, read))
+        run = lab.run()
+        read()
+        assert readings == [(RUNS, OFF), (OFF, OFF), (RUNS, RUNS)]
+        assert (run.outcome, lab.world.referee.report()["violations"]) == ("done", [])
+        assert "unscanned" not in str(run.plan["notices"])
+
+
+def test_custom_installation_tasks_find_the_scanner_stopped(tmp_path: Path) -> None:
+    tasks = write(tmp_path, "install.yml", [{"mailops.exchange.update_install": {"update": "exchange2003-sp2"}}])
+    with night(tmp_path, "2003 server", "operator") as lab:
+        readings = []
+        at_first_setup(lab, lambda host: readings.append(service(host, SCANNER)))
+        run = lab.run(extra={"mailops_exchange_step_tasks": {"install_update": str(tasks)}})
+        assert (run.outcome, readings) == ("done", [OFF])
+        assert "unscanned" in str(run.plan["notices"])
