@@ -122,6 +122,20 @@ def add_setup_notices(plan: Plan, hosts: Mapping[str, HostFacts], with_custom_se
     plan["notices"] = [*plan["notices"], *notices]
 
 
+def add_unused_rotation_warning(plan: Plan, hosts: Sequence[str]) -> None:
+    """Warn if servers since Exchange 2013 have a way to leave a pool, but the run has no pool.
+
+    ``hosts``: those with such a setting. For earlier versions, the check ``directory`` warns.
+    """
+    servers = [host for host in hosts if host in plan["turns"] and plan["turns"][host].get("shells")]
+    if servers and not plan["load_balanced"]:
+        warning = (
+            f"WARNING: mailops_exchange_rotation is not used for {summarise_names(servers)}, so the run does not switch"
+            " your load balancer. Specify the pool, as in `mailops_exchange_load_balanced: owa`, or remove the setting."
+        )
+        plan["notices"] = [warning, *plan["notices"]]
+
+
 def add_parallel_sites_notice(plan: Plan, seconds: float, seconds_with: Callable[[int | str], float]) -> None:
     """Add to a plan how long the run takes with one site at a time and with several, if that makes a difference.
 
