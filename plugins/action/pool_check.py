@@ -11,16 +11,20 @@ from typing import Any
 from ..plugin_utils.actions import health_baseline
 from ..plugin_utils.actions.action import HostAction, Session
 from ..plugin_utils.actions.health_messages import describe_problems, remedies, web_cure
+from ..plugin_utils.actions.update_action import UpdateAction
+from ..plugin_utils.exchange.installer.operator_call import withdraw_call
 from ..plugin_utils.exchange.maintenance import incomplete_recovery
 from ..plugin_utils.exchange.maintenance.maintenance_base import identify_server
 from ..plugin_utils.exchange.servers import service_health
 from ..plugin_utils.exchange.servers.health_pages import check_pages
 from ..plugin_utils.exchange.servers.server_health import WEB, Aspect
 from ..plugin_utils.exchange.servers.service_health import NOT_RUNNING, SERVICES
+from ..plugin_utils.facts.pool_member import read_member
 from ..plugin_utils.formats.action_results import PoolResult
+from ..plugin_utils.formats.host import read_host_facts
 from ..plugin_utils.hosts.addresses import without_brackets
 from ..plugin_utils.hosts.errors import WaitTimeout
-from ..plugin_utils.run.progress import RUN
+from ..plugin_utils.run.progress import FACTS, RUN
 from ..plugin_utils.run.run_state import RunState
 
 _TIMEOUT = 900.0
@@ -33,11 +37,13 @@ _INTERVAL = 15.0
 KEPT_OUT = "is kept out of its load balancer's pool"
 
 
-class ActionModule(HostAction):
+class ActionModule(UpdateAction, HostAction):
     """Waits for the health pages that worked before the update, and saves it if the server stays out."""
 
     def perform(self, session: Session, options: dict[str, Any]) -> PoolResult:
         """Decide whether the server joins its pool."""
+        if options["updates"]:
+            return self._read_after_stop(session, options)
         if options["in_service"]:
             return self._report_pages(session, options["web_port"])
         may_join: PoolResult = {"kept_out": False, "msg": f"{session.host} may join its pool."}
@@ -75,6 +81,19 @@ class ActionModule(HostAction):
             session.run_facts.remember(refusal)
             return {**result, "failed": True, "remedy": remedy}
         return result if was_reported else {**result, "warnings": [message], "due": [f"{message} {remedy}"]}
+
+    def _read_after_stop(self, session: Session, options: dict[str, Any]) -> PoolResult:
+        """Withdraw the calls for an operator, so that no Setup begins after this reading. Then read the member."""
+        updates = self.updates_of_run(options, packaged=True)
+        for update in updates:
+            withdraw_call(session, session.run_path(update["id"]))
+        saved = incomplete_recovery.read_current(session).before or {}
+        stopped = health_baseline.services_against_pool(
+            saved, service_health.read_services(session, front_end=True), {}
+        )
+        before = read_host_facts(self._task_variables.get(FACTS), FACTS)
+        member = read_member(session, updates, before, serves_web=not stopped)
+        return {"member": member, "msg": f"{session.host} {member['unfinished'] or 'has no unfinished Setup'}."}
 
     def _refusal_for_services(self, session: Session, members: dict[str, str | None]) -> PoolResult | None:
         """Start the services of a front-end, and return a failure if one that its clients need does not run."""

@@ -24,6 +24,13 @@ DOCUMENTATION:
       type: bool
       default: false
       version_added: 1.6.0
+    updates:
+      description:
+        - The updates of a run that has stopped in a pool of Exchange 2003. With them, the task only withdraws their calls for an
+          operator, and returns as C(member) what their installers have changed.
+      type: list
+      elements: str
+      version_added: 1.9.0
     web_port:
       description:
         - TLS port for client connections. With V(0), client access is not tested.
@@ -42,6 +49,7 @@ DOCUMENTATION:
   extends_documentation_fragment:
     - mailops.exchange.attributes
     - mailops.exchange.attributes.READS
+    - mailops.exchange.update.CATALOGUE
   author:
     - the mailops.exchange contributors (@mailops-exchange)
 

@@ -66,6 +66,7 @@ facts:
       - exchange55_server/main
       - exchange_mailbox_server/main
       - steps/verify_host
+  exchange_roll_pool_member: {type: result of pool_check, set_by: [run/pool_return]}
   exchange_roll_pool_check: {type: result of pool_check, set_by: [run/pool_check]}
   # WayBack, and the steps that custom tasks have taken
   exchange_roll_way: {type: mapping, set_by: [run/way_back, run/way_back_step]}
@@ -184,7 +185,7 @@ parameters:
   # See tasks/run/way_back.yml
   exchange_roll_return:
     type: {occasion: str, tell_only: list of str, joins_pool: bool, pool_role: str, pool_tasks: str, custom_steps: bool}
-    set_by: [exchange_mailbox_server/put_back, exchange_maintenance/way_back, run/interrupted_server]
+    set_by: [exchange_mailbox_server/put_back, exchange_maintenance/way_back, run/interrupted_server, run/pool_return]
   # The caller has checked that no installer is running
   exchange_roll_installer_ended: {type: bool, set_by: [exchange55_server/put_back]}
   # The caller repeats a failed start of the agents

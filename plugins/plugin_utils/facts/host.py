@@ -52,7 +52,7 @@ from ..updates.saved_progress import is_in_maintenance, saved_progress
 from ..updates.server_state import is_stopped_by_run
 from ..updates.waiting_restart import UPDATE_RESTART_REASONS, may_wait_for_restart
 from ..updates.windows_notices import SURVIVED_RESTART
-from . import drives, unfinished_work
+from . import drives, pool_member, unfinished_work
 from .facts import (
     AUTOMATIC_UPDATES_KEY,
     RPC_KEY,
@@ -144,7 +144,7 @@ def read_host(
         _add_legacy_cluster(session, facts, request, retry)
     facts, lock, jobs = retry(partial(_read_remaining_facts, session, facts, request))
     if not is_modern:
-        facts["in_service"] = False
+        facts["in_service"] = pool_member.is_back_unchanged(facts, request.updates.values())
         facts["leftovers"] = None
         return facts, lock
     _discount_survived_marks(session, facts)

@@ -17,6 +17,7 @@ from .cluster import ClusterFacts, ServerEvent
 from .dag import DagFacts
 from .directory import DirectoryFacts
 from .host import Exchange, HostFacts, Installation, MaintenanceFacts, OtherRun, StagedPackage, UnfinishedWork
+from .pool_member import MemberState
 from .results import Result
 from .state_files import SavedOwners
 
@@ -200,6 +201,8 @@ class PoolResult(HealthResult, total=False):
 
     kept_out: bool
     """Whether the server stays out of its pool."""
+    member: MemberState
+    """Only with the option ``updates``."""
 
 
 class MailResult(Result, total=False):

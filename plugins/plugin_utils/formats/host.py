@@ -198,6 +198,8 @@ class Rotation(TypedDict, total=False):
     state: PoolState | None
     held: bool
     """With nlb: whether a run of this collection has taken the host out, and has yet to put it back."""
+    by_administrator: bool
+    """With ``held``: True if an administrator took it out, so that a run only keeps it out. Missing otherwise."""
     kept_out: bool
     """True if it stays out until clients can reach it again. Missing otherwise."""
 

@@ -10,12 +10,12 @@ from collections.abc import Iterator
 from ..formats.checks import CheckResult
 from ..formats.health import FailedHealth
 from ..formats.host import HostFacts
-from ..formats.states import OUT_OF_POOL, STARTED_PHASES, PoolState
+from ..formats.states import STARTED_PHASES, PoolState
 from ..formats.update import Update
 from ..updates import security
 from ..updates.kinds import kind_of
 from ..updates.missing_releases import release_name
-from ..updates.saved_progress import is_held_out
+from ..updates.saved_progress import is_drained_by_run
 from ..updates.server_state import ServerState, server_state
 from ..updates.service_rules import INSTALLERS
 from ..wording.lists import join_names
@@ -80,7 +80,7 @@ def _changes_for_return(view: View, finding: Finding) -> CheckResult:
     returning = [host for host in finding.members if _has_to_return(view, host)]
     if not returning:
         return {}
-    drained = [host for host in returning if _is_drained_by_run(view, host)]
+    drained = [host for host in returning if is_drained_by_run(view.hosts[host])]
     joining = [host for host in drained if not _pool_has_other_level(view, host)]
     changes: CheckResult = {"returns": returning, "joins_pool": joining}
     if staying_out := [host for host in drained if host not in joining]:
@@ -103,7 +103,7 @@ def _is_left_out(view: View, host: str) -> bool:
         return False
     facts = view.hosts[host]
     state = server_state(host, facts)
-    if state.is_left_by_run or _is_drained_by_run(view, host):
+    if state.is_left_by_run or is_drained_by_run(view.hosts[host]):
         return True
     # Outside a cluster, no state file has the services that a failed Setup has stopped.
     is_down = state in (ServerState.STOPPED, ServerState.DISABLED) and not facts["exchange"]["clustered"]
@@ -113,14 +113,6 @@ def _is_left_out(view: View, host: str) -> bool:
 def _has_run_installer(facts: HostFacts) -> bool:
     has_job = any(job.get("phase") in STARTED_PHASES for job in facts["installations"].values())
     return has_job or bool(facts["exchange"].get("failed_setup"))
-
-
-def _is_drained_by_run(view: View, host: str) -> bool:
-    """Return whether a run has taken a server out of its pool. With custom tasks, only that run's lock shows it."""
-    rotation = view.hosts[host]["rotation"] or {}
-    if rotation.get("method") == "hook":
-        return rotation["state"] in OUT_OF_POOL and bool(view.other_run(host))
-    return is_held_out(rotation)
 
 
 def _pool_of(view: View, host: str) -> dict[str, PoolState | None]:
@@ -138,7 +130,9 @@ def _pool_has_other_level(view: View, host: str) -> bool:
     """Return whether a pool of Exchange 2003 would serve two versions with this member (KB 328839: A3)."""
     if not view.procedure(host).updates_pool_at_once:
         return False
-    serving = [name for name, state in _pool_of(view, host).items() if state == "in" or _is_drained_by_run(view, name)]
+    serving = [
+        name for name, state in _pool_of(view, host).items() if state == "in" or is_drained_by_run(view.hosts[name])
+    ]
     return any(_level(view, name) != _level(view, host) or _has_begun(view, name) for name in serving)
 
 

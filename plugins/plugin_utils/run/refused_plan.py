@@ -11,6 +11,7 @@ from ..formats.host import HostFacts
 from ..rolling.data_format import Plan, Refusal
 from ..updates.saved_progress import saved_progress
 from ..updates.server_state import server_state
+from .pool_return import POOL_ROLES
 from .server_summary import must_return
 
 
@@ -21,7 +22,8 @@ def plan_restoration_only(plan: Plan, hosts: Mapping[str, HostFacts], refusal_te
     ``hosts``: the data of each server.
     """
     progress = {host: saved_progress(facts) for host, facts in hosts.items() if host in plan["final"]["hosts"]}
-    out_of_service = [host for host in progress if _is_out_of_service(host, hosts[host])]
+    can_wait = _members_of_serving_pools(plan, hosts)
+    out_of_service = [host for host in progress if _is_out_of_service(host, hosts[host]) and host not in can_wait]
     if all(must_return(host, hosts[host]) for host in out_of_service):
         return {}
     # A server that is partly updated cannot be put back, nor can a node whose cluster depends on its update.
@@ -31,10 +33,20 @@ def plan_restoration_only(plan: Plan, hosts: Mapping[str, HostFacts], refusal_te
     return {
         "id": "plan",
         "holds": held,
-        "holds_in_pool": [host for host in held if host not in front_ends],
+        "holds_in_pool": [host for host in held if host not in front_ends or host in can_wait],
         "puts_back": [host for host in out_of_service if host not in must_finish],
         "msg": f"{refusal_text} This run only brings {', '.join(out_of_service)} back into service, and runs no hooks.",
     }
+
+
+def _members_of_serving_pools(plan: Plan, hosts: Mapping[str, HostFacts]) -> set[str]:
+    """Return the members of the Exchange 2003 pools whose update would take a serving member out, as a new outage."""
+    members: set[str] = set()
+    for host, turn in plan["turns"].items():
+        leaves = any(step["step"] == "leave_rotation" and step["before"]["rotation"] == "in" for step in turn["steps"])
+        if turn["role"] in POOL_ROLES and leaves and not _is_out_of_service(host, hosts[host]):
+            members.update(turn["mates"])
+    return members
 
 
 def _is_out_of_service(host: str, facts: HostFacts) -> bool:

@@ -16,6 +16,7 @@ from ..updates.security import is_modern
 from ..updates.server_state import ServerState, describe_disabled, server_state
 from ..updates.serving import unchecked_services
 from .places import is_hook, last_hooks
+from .pool_return import is_left_out
 from .progress import FACTS, GATES, RESUMED, Hosts, Progress, progress, unique
 from .role_stop import why_role_was_missed
 from .run_start import saving_host
@@ -43,6 +44,8 @@ class End(TypedDict):
     """The server may be out of service, because a custom task has ended the play."""
     returns: bool
     """An earlier run has left the server out of service, and this one has stopped before it got there."""
+    pool_left_out: bool
+    """The update of its Exchange 2003 pool has stopped, and it is still open whether the pool returns to service."""
     dag_files: list[Step]
     """Steps that remove the state file of a finished DAG, also if the run has stopped elsewhere."""
     complete: bool
@@ -131,6 +134,8 @@ def due_at_end(
         # An operator who has been called may start Setup at any moment, as with an installer that is running.
         "restore": hosts.own_state.is_cut_short and not hosts.own_state.is_calling_operator,
         "returns": not rehearsal and _was_passed_over(hosts),
+        # A health check that holds the host has decided about its pool.
+        "pool_left_out": not rehearsal and is_left_out(hosts) and not (hosts.is_held or hosts.run.refusal),
         "dag_files": _steps_that_remove_dag_file(hosts, run_progress),
         "complete": is_complete,
         "version": _expected_version(hosts) if is_complete and not rehearsal else {},

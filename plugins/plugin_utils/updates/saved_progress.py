@@ -142,6 +142,14 @@ def is_held_out(rotation: Rotation) -> bool:
     return bool(rotation.get("held")) and rotation["state"] in OUT_OF_POOL
 
 
+def is_drained_by_run(facts: HostFacts) -> bool:
+    """Return whether a run has taken a server out of its pool. With custom tasks, only that run's lock shows it."""
+    rotation = facts["rotation"] or {}
+    if rotation.get("method") == "hook":
+        return rotation["state"] in OUT_OF_POOL and bool(facts.get("at_work"))
+    return is_held_out(rotation)
+
+
 def offline_virtual_servers(groups: Mapping[str, GroupFacts]) -> list[str]:
     """Return the virtual servers among the groups of a cluster that are completely or partly offline."""
     offline_states = ("offline", "partially_online")

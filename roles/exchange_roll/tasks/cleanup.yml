@@ -4,10 +4,11 @@
 # `meta: end_host` and `meta: end_play` in a custom task run neither `rescue` nor `always`. Only a later play can repair that.
 - name: Return a server to service whose update was cut short, in this run or in an earlier one
   ansible.builtin.include_tasks: "{{ exchange_roll_file }}"
-  loop: ["{{ 'run/restore.yml' if exchange_roll_due_at_end.restore else 'run/passed_over.yml' }}"] # As in main.yml
+  loop: >- # As in main.yml
+    {{ (['run/restore.yml'] if exchange_roll_due_at_end.restore else ['run/passed_over.yml'] if exchange_roll_due_at_end.returns else [])
+    + (['run/pool_return.yml'] if exchange_roll_due_at_end.pool_left_out else []) }}
   loop_control:
     loop_var: exchange_roll_file
-  when: exchange_roll_due_at_end.restore or exchange_roll_due_at_end.returns
 
 - name: Check the server, and run the custom tasks at the end
   block:

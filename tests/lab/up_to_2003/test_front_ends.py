@@ -100,7 +100,7 @@ def test_when_one_fails_the_others_come_to_their_end_and_nobody_serves(tmp_path:
     assert steps(run, "join_rotation") == {}
     assert "mbx1" not in steps(run, "install_update")
     held = [problem["what"] for problem in run.record["problems"] if problem["host"] == "fe1"]
-    assert "stays out of the pool web because of fe2" in held[0]
+    assert "was kept out of the pool web because of fe2" in held[0]
     assert "serve_with_updated" in held[0]
 
 

@@ -162,6 +162,7 @@ performance_optimizer:
   - settings <- optimizer
   - timeout <- optimizer_timeout
 pool_check:
+  - catalogue <- catalogue
   - web_failure <- web_failure
   - web_port <- web_port
 preflight:

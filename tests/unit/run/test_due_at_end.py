@@ -9,7 +9,13 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.run.progress import GATES, LOCK, RESUMED, VERIFIED
+from ansible_collections.mailops.exchange.plugins.plugin_utils.run.progress import (
+    GATES,
+    LOCK,
+    RESUMED,
+    ROTATION,
+    VERIFIED,
+)
 from ansible_collections.mailops.exchange.plugins.plugin_utils.run.run_end import due_at_end
 from ansible_collections.mailops.exchange.tests.unit.rolling.small_run import (
     DONE,
@@ -56,6 +62,16 @@ def node(role: str) -> dict[str, Any]:
     return {"plan": {"turns": {"ex1": active, "ex2": turn("ex2", 1, role=role)}}}
 
 
+def front_ends(
+    role: str = "exchange2003_frontend", state: str = "in", method: str = "nlb", **facts: Any
+) -> dict[str, Any]:
+    """Return a run that has failed in a pool. ``state``: how its members were found."""
+    names = ["ex1", "ex2"]
+    turns = {name: {**turn(name, 0, role=role), "set": "web", "mates": names} for name in names}
+    results = {name: {ROTATION: {"method": method, "state": state}, **facts} for name in names}
+    return {"plan": {"turns": turns}, "run": {"locked": names}, "results": results, "ex1": FAILED, "ex2": FAILED}
+
+
 CLOSED, CHECK_MODE, IDLE = {"closed": True}, {"rehearsal": True}, {"plan": NO_CHANGES}
 UPDATED, UPDATING = {**DONE, "failback": "open"}, {**READY, "status": "updating"}
 POSTPONED = {"ex2": {**READY, "status": "postponed"}, **CLOSED}
@@ -81,6 +97,18 @@ CASES: dict[str, dict[str, tuple[dict[str, Any], Any]]] = {
         "the run has stopped": ({**node("exchange55_cluster"), "ex2": FAILED}, []),
         "check mode": ({**node("exchange55_cluster"), **CHECK_MODE}, []),
         "a node of Exchange 2003": (node("exchange2003_cluster"), []),
+    },
+    "pool_left_out": {
+        "this run has drained it": (front_ends(exchange2003_frontend_left=True), True),
+        "it was found drained": (front_ends(state="out"), True),
+        "it has never left": (front_ends(), False),
+        "all are updated": (front_ends(state="out", exchange2003_frontend_updated=True), False),
+        "the rescue has decided": (front_ends(state="out", exchange_roll_pool_member=ERROR), False),
+        "the run does not switch it": (front_ends(method="none", exchange2003_frontend_left=True), False),
+        "Exchange 2000": (front_ends("exchange2000_frontend", "out"), False),
+        "the run has no lock": ({**front_ends(state="out"), "run": {"locked": []}}, False),
+        "a health check holds it": ({**front_ends(state="out"), "ex2": {**READY, "holds": ["ex1"]}}, False),
+        "check mode": ({**front_ends(state="out"), **CHECK_MODE}, False),
     },
     "reads_again": {
         "the server is updated": (RUNNING, False),

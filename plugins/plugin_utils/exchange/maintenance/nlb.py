@@ -26,6 +26,7 @@ from typing import Any, Final, TypedDict
 
 from ...formats.host import Rotation
 from ...formats.results import Result
+from ...formats.state_files import SavedRotation
 from ...formats.states import PoolState
 from ...hosts.computer import computer_name
 from ...hosts.console.commands import command
@@ -116,6 +117,8 @@ class Balancing:
     """Registry key -> mode before this collection changed it."""
     computer: str = ""
     """The host's own name. It is read once, and not again while users wait."""
+    by_administrator: bool = False
+    """True if the state file says that no run has taken the host out."""
 
     @property
     def present(self) -> bool:
@@ -129,7 +132,10 @@ class Balancing:
 
     def as_rotation(self, name: str) -> Rotation:
         """Return the host's place in its load balancer pool, as the plan takes it."""
-        return {"set": name, "method": "nlb", "state": self.rotation, "held": self.state_file is not None}
+        rotation: Rotation = {"set": name, "method": "nlb", "state": self.rotation, "held": self.state_file is not None}
+        if self.by_administrator:
+            rotation["by_administrator"] = True
+        return rotation
 
     def to_dict(self) -> BalancingFacts:
         """Return plain values for a result."""
@@ -152,7 +158,9 @@ def read(session: Session) -> Balancing:
         return Balancing((), UNKNOWN, "none", None)
     computer = computer_name(session)
     state, source = _read_state(session, computer, interfaces)
-    return Balancing(interfaces, state, source, _read_state_file(session), computer)
+    saved = read_entry(session, ROTATION)
+    modes = _saved_modes(session, saved)
+    return Balancing(interfaces, state, source, modes, computer, bool(saved and saved.get("by_administrator")))
 
 
 def check_present(session: Session, balancing: Balancing, name: str | None) -> None:
@@ -167,11 +175,13 @@ def check_present(session: Session, balancing: Balancing, name: str | None) -> N
         )
 
 
-def leave(session: Session, timeout: float) -> RotationResult:
+def leave(session: Session, timeout: float, *, by_administrator: bool = False) -> RotationResult:
     """Take the host out of the rotation, and make sure that nothing brings it back before ``join``.
 
     New connections are refused at once. Existing ones have ``timeout`` seconds to end by themselves, then they are
     closed. Raises Refused without Network Load Balancing, Unreadable for an unknown state, and WaitTimeout.
+
+    ``by_administrator``: no run asks for it. The state file keeps who was first to take the host out.
     """
     before = _require_nlb(session)
     started_at = session.clock.now()
@@ -182,8 +192,13 @@ def leave(session: Session, timeout: float) -> RotationResult:
     original_modes: dict[str, int | None] = {}
     for interface in before.interfaces:
         original_modes[interface.key] = saved_modes.get(interface.key, 0) if interface.mode == 0 else interface.mode
-    if before.state_file != original_modes:
-        write_entries(session, {ROTATION: {"interfaces": original_modes}})
+    if before.rotation != IN:
+        by_administrator = before.by_administrator or before.state_file is None
+    if before.state_file != original_modes or before.by_administrator != by_administrator:
+        saved: SavedRotation = {"interfaces": original_modes}
+        if by_administrator:
+            saved["by_administrator"] = True
+        write_entries(session, {ROTATION: saved})
         changed = True
     for interface in before.interfaces:
         if interface.mode != 0:
@@ -389,8 +404,7 @@ def _set_mode(session: Session, key: str, mode: int | None) -> None:
     session.registry_set(key, MODE_VALUE, mode)
 
 
-def _read_state_file(session: Session) -> dict[str, int | None] | None:
-    saved = read_entry(session, ROTATION)
+def _saved_modes(session: Session, saved: SavedRotation | None) -> dict[str, int | None] | None:
     if saved is None:
         return None
     try:

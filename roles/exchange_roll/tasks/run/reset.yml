@@ -40,6 +40,7 @@
     exchange_roll_identified: {}
     exchange_roll_excluded: {}
     exchange_roll_way: {}
+    exchange_roll_pool_member: {}
     exchange_roll_saved_plan: {}
     exchange_roll_shell_servers: []
     exchange_roll_gates: []

@@ -4,7 +4,7 @@
 ---
 # Internal task file.
 # Returns a server to service whose update has failed, or was cut short by a custom task. A front-end of Exchange 2000
-# or 2003 stays out of its pool.
+# or 2003 does not join its pool here: see pool_return.yml.
 
 # The failure may be due to the work of another run.
 - name: Check that this run still has the lock

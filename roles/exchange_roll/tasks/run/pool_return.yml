@@ -1,0 +1,43 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# Internal task file.
+# The update of an Exchange 2003 pool has stopped. If no member has changed, the pool returns to service (run/pool_return.py).
+# All members run these tasks together. No host fails here.
+
+- name: Start what an earlier run has stopped, if this one has not come to the update
+  ansible.builtin.include_tasks: run/restore.yml
+  when: exchange_roll_turn.mates | mailops.exchange.hosts_without(hostvars, 'exchange2003_frontend_left') | length > 0
+
+- name: Return the pool to service, if it is unchanged
+  vars:
+    exchange_roll_return: {occasion: failure, custom_steps: true}
+    exchange_roll_pool: >-
+      {{ exchange_roll_current | mailops.exchange.progress(inventory_hostname, hostvars, ansible_play_hosts_all, ansible_play_hosts, due='pool') }}
+  block:
+    - name: Check that this run still has the lock
+      ansible.builtin.import_tasks: ../lock_check.yml
+
+    - name: Withdraw the call for an operator, and read what Setup has changed
+      mailops.exchange.pool_check:
+        updates: "{{ exchange_roll_updates }}"
+      register: exchange_roll_pool_member
+      ignore_errors: true # A member that was not read counts as changed.
+      ignore_unreachable: true
+
+    - name: Report who stays out of the pool, and how to serve users now
+      ansible.builtin.debug:
+        msg: "{{ exchange_roll_pool.advice }}"
+      vars:
+        follow_up_task: true
+      when: exchange_roll_pool.advice | length > 0
+
+    - name: Put the front-end back into its pool, if clients can reach it
+      ansible.builtin.include_tasks: run/way_back_pool.yml
+      when: inventory_hostname in exchange_roll_pool.joining
+
+  rescue:
+    - name: Report that the front-end has not returned
+      ansible.builtin.debug:
+        msg: "{{ inventory_hostname }} has not returned to the pool {{ exchange_roll_turn.set }}: {{ exchange_roll_failure }}"
