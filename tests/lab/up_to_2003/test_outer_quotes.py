@@ -54,14 +54,55 @@ def test_a_quoted_program_runs_with_or_without_a_further_pair(
             assert (output.exit_code, output.stdout, output.stderr) == (7, '/x:"C:\\a b"\n', ""), line
 
 
-@pytest.mark.parametrize("line", [f'"{LINE}"', f"call {LINE}"])
-def test_a_line_that_keeps_its_quotes_is_sent_unchanged(line: str) -> None:
+@pytest.mark.parametrize("codepage", [None, 437])
+def test_a_whole_command_in_one_pair_of_quotes_runs(codepage: int | None) -> None:
+    with connected({}, codepage) as session:
+        assert session.run('"echo a b"', changes=True).stdout == "a b\n"
+        assert session.run('"echo "a b""', changes=True).stdout == '"a b"\n'
+        assert session.run(f'"{PROGRAM}" a', changes=True).stdout == "a\n"
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        f'"{PROGRAM}"',
+        r'"C:\Program Files (x86)\A & B\my tool.EXE" /q',
+        r'"C:\Program Files\tool" /q',
+        r'"%ProgramFiles%\tool.exe">nul',
+        r'"\\fs\our tools\run.cmd" now',
+        r'"C:\mailops\sp2.exe (1).exe" /x:"C:\files" /q',
+        '"net" stop "a b"',
+    ],
+)
+def test_a_quoted_program_is_sent_whole_behind_a_marker(line: str) -> None:
+    usual = command_processor.ShellSettings(autorun=False, delayed=False)
+    assert command_processor.adapt_line(line, usual, "M").endswith(f"& {line}")
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        f'"{LINE}"',
+        f"call {LINE}",
+        '"net stop x"',
+        '"net stop x" >nul',
+        '"net stop "a b" /y"',
+        '"tool /x:"a b""',
+        '"taskkill /im a.exe"',
+        r'"call C:\tools\run.cmd"',
+        r'"C:\tools\run now"',
+        r'"C:\tools\kill.exe store.exe"',
+        r'"C:\tools\run D:\next.cmd"',
+        '"%COMSPEC% /c run.cmd"',
+    ],
+)
+def test_a_line_that_cmd_reads_rightly_is_sent_unchanged(line: str) -> None:
     usual = command_processor.ShellSettings(autorun=False, delayed=False)
     assert command_processor.adapt_line(line, usual, "M") == line
 
 
 def test_the_lab_does_not_run_a_quoted_program_that_is_sent_bare(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(command_processor, "would_lose_quotes", lambda _line: False)
+    monkeypatch.setattr(command_processor, "adapt_line", lambda line, _settings, _token: line)
     with connected({}) as session:
         assert "'C:\\Program' is not recognized" in session.run(LINE, changes=True).stderr
         output = session.run(r'"C:\WINDOWS\sp2.exe" /x:"C:\WINDOWS\files" /q', changes=True)

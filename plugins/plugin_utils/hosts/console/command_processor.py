@@ -10,7 +10,8 @@ is a command that runs before each line, so its output precedes each output. Wit
 on, and a line with a ``!`` is passed to a second cmd.exe that has the switches.
 
 That cmd.exe also removes the first and the last quote of a line that begins with one [V, ``cmd /?``; for WinRM, the
-tests of WinRb/WinRM, and issue 3189 of vividus]. A marker before such a line keeps its quotes.
+tests of WinRb/WinRM, and issue 3189 of vividus]. A marker before a quoted program keeps its quotes. A whole command
+in quotes relies on that rule, and stays as it is.
 """
 
 from __future__ import annotations
@@ -24,6 +25,9 @@ MACHINE_KEY = r"HKLM\SOFTWARE\Microsoft\Command Processor"
 USER_KEY = r"HKCU\Software\Microsoft\Command Processor"
 _OUTPUT_MARKER = "here"
 _SETTINGS_MARKER = "asked"
+_QUOTED_WORD = re.compile(r'"(?P<word>[^"]*[^"\s])"(?P<rest>[\s<>&|/].*)?')
+_PATH = re.compile(r"(?:[A-Za-z]:|[\w.]*\\|%[^%]+%)[^:<>|*?]*")
+_PROGRAM_EXTENSIONS = (".exe", ".com", ".cmd", ".bat")
 
 
 @dataclass(frozen=True)
@@ -61,7 +65,7 @@ def add_marker(line: str, token: str) -> str:
 
 def _has_extra_quotes(line: str) -> bool:
     """Return whether the line's author has put it into a further pair of quotes, for cmd.exe to remove."""
-    return line.lstrip().startswith('""')
+    return line.lstrip().startswith('"') and not would_lose_quotes(line)
 
 
 def _without_extra_quotes(line: str) -> str:
@@ -74,7 +78,20 @@ def _without_extra_quotes(line: str) -> str:
 
 def would_lose_quotes(line: str) -> bool:
     """Return whether cmd.exe would remove quotes that the line needs, if nothing preceded the line."""
-    return line.lstrip().startswith('"') and not _has_extra_quotes(line)
+    match = _QUOTED_WORD.fullmatch(line.lstrip())
+    if not match:
+        return False
+    # With a further quote, cmd.exe would remove one half of each of two pairs.
+    return '"' in (match["rest"] or "") or _is_path_of_program(match["word"])
+
+
+def _is_path_of_program(text: str) -> bool:
+    """Return whether a text is one path, and not a command with its arguments."""
+    text = text.lower()
+    has_arguments = " /" in text or any(f"{extension} " in text for extension in _PROGRAM_EXTENSIONS)
+    if has_arguments or not _PATH.fullmatch(text):
+        return False
+    return text.endswith(_PROGRAM_EXTENSIONS) or " " not in text.rpartition("\\")[2]
 
 
 def split(output: bytes, token: str) -> tuple[bytes, bytes | None]:
