@@ -233,8 +233,7 @@ def test_an_operator_still_installs_another_file_or_an_unchecked_one_on_5_5(entr
         ("exchange2003-kb912442", "wrapper.exe", {}, False),
         ("exchange2003-sp2", "E3SP2DEU.EXE", {}, True),
         ("exchange2003-sp2", "E3SP2ENG.EXE", {"extract": None}, True),
-        ("exchange2003-sp2", "renamed.exe", {"answer_file": "a.ini"}, True),
-        ("exchange2003-sp2", "launch.exe", {}, False),
+        ("exchange2003-sp2", "renamed.exe", {}, True),
         ("exchange2003-sp2", "sp2.cmd", {"command": QUIET}, False),
         ("exchange2003-sp2", "run-sp2.exe", {"command": QUIET, "extract": None}, False),
         ("exchange2003-sp2", "UPDATE.EXE", {"command": QUIET}, False),
@@ -242,7 +241,16 @@ def test_an_operator_still_installs_another_file_or_an_unchecked_one_on_5_5(entr
     ],
 )
 def test_only_a_program_that_needs_no_neighbours_is_copied_to_the_protected_folder(entry, key, file, keys, is_copied):
-    assert is_self_contained(entry(key, file, **keys), file) is is_copied
+    assert is_self_contained(entry(key, file, **keys), file, 100 * 2**20) is is_copied
+
+
+@pytest.mark.parametrize("keys", [{}, {"command": QUIET}])
+def test_a_wrapper_stays_in_place_although_its_entry_has_inherited_an_extract(entry, keys):
+    assert not is_self_contained(entry("exchange2003-sp2", "run-sp2.exe", **keys), "run-sp2.exe", 2**20)
+
+
+def test_a_small_hotfix_with_an_extract_is_copied(entry):
+    assert is_self_contained(entry(KEY, "fix.exe", extract='"{package}" /x', command="update"), "fix.exe", 2**20)
 
 
 @pytest.mark.parametrize("version", ["55", "2000", "2003"])

@@ -10,8 +10,6 @@ belongs to the run and the server is already out of service. If a file cannot be
 
 from __future__ import annotations
 
-import re
-
 from ...formats.update import Update
 from ...hosts.console.commands import Raw, command, quote
 from ...hosts.errors import CommandFailed, Unreadable
@@ -26,7 +24,8 @@ _HARMLESS_EXTENSIONS = (".txt", ".log", ".tmp", ".new", ".part", ".proof")
 """Extensions of the run's own files. No program loads such a file by itself."""
 _COPY_TIMEOUT = 1800.0
 _UNPACKED_SETUPS = ("update.exe", "setup.exe")
-_NAMES_SERVICE_PACK = re.compile(r"sp[0-9]")
+_SMALLEST_SERVICE_PACK = 10 * 2**20
+"""Bytes. Each service pack of Exchange has several times as many [R]. A smaller program only runs in place."""
 _ROOM_IN_PACKAGES = 4
 """Room for a copy and for what is unpacked from it, as a multiple of the package's size. It is an estimate."""
 
@@ -47,9 +46,10 @@ def isolate_package(session: Session, installer: Installer, package: str) -> str
     package_folder, _separator, name = package.rpartition("\\")
     folder = installer.folder
     if package_folder.casefold() != folder.casefold():
-        if not is_self_contained(installer.update, name):
+        size = _size_if_readable(session, package) if _may_be_package(installer.update, name) else 0
+        if not is_self_contained(installer.update, name, size):
             return package
-        if not _has_room(session, package, f"{folder}\\{name}"):
+        if not _has_room(session, size, f"{folder}\\{name}"):
             session.delete(f"{folder}\\{name}")
             session.caller.warnings.append(
                 f"{package} runs in place on {session.host}, because there is no room for it in {folder}. It could "
@@ -71,28 +71,41 @@ def isolate_package(session: Session, installer: Installer, package: str) -> str
     return f"{folder}\\{name}"
 
 
-def _has_room(session: Session, package: str, copy: str) -> bool:
+def _size_if_readable(session: Session, package: str) -> int:
+    try:
+        return session.file_size(package) or 0
+    except CommandFailed:
+        # A CD drive has no administrative share [R].
+        return 0
+
+
+def _has_room(session: Session, size: int, copy: str) -> bool:
     """Return whether a copy leaves enough room for the installation. If that cannot be read, the copy is tried."""
     try:
         free = session.free_space(copy[:2])
     except (CommandFailed, Unreadable):
         return True
-    needed = _ROOM_IN_PACKAGES * (session.file_size(package) or 0)
+    needed = _ROOM_IN_PACKAGES * size
     return free is None or free + (session.file_size(copy) or 0) >= needed
 
 
-def is_self_contained(update: Update, name: str) -> bool:
+def _may_be_package(update: Update, name: str) -> bool:
+    name = name.casefold()
+    return not kind_of(update).is_cumulative_update and name.endswith(".exe") and name not in _UNPACKED_SETUPS
+
+
+def is_self_contained(update: Update, name: str, size: int) -> bool:
     """Return whether a program is a package as Microsoft offers it, which needs no file next to it.
 
     Another program may be the setup of an unpacked medium, or a site's wrapper. Any other file is opened by a program
     of Windows.
     """
-    name = name.casefold()
-    if kind_of(update).is_cumulative_update or not name.endswith(".exe") or name in _UNPACKED_SETUPS:
+    if not _may_be_package(update, name):
         return False
-    if name == (update["package"]["file"] or "").casefold() or is_named_as_published(update, name):
+    if name.casefold() == (update["package"]["file"] or "").casefold() or is_named_as_published(update, name):
         return True
     if "{package}" not in (update["extract"] or ""):
         return False
-    # An operator does not use ``extract``, so an entry for a wrapper or a CD's launcher may have kept the built-in one.
-    return has_command(update, clustered=False) or bool(_NAMES_SERVICE_PACK.search(name))
+    installs_unpacked_files = has_command(update, clustered=False) and "{package}" not in (update["command"] or "")
+    # Otherwise it may be a wrapper or a CD's launcher, whose entry has only inherited the service pack's ``extract``.
+    return installs_unpacked_files or size >= _SMALLEST_SERVICE_PACK
