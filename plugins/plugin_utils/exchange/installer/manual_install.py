@@ -70,6 +70,8 @@ class ManualInstall:
     def start(self, unanswered: Attempt | None) -> Attempt:
         """Save and return the attempt, before the call. ``unanswered``: that of an earlier call."""
         if self._options.call:
+            # A killed run may have left an answer file, which no operator needs.
+            unattended_setup.forget(self._session, self._installer)
             self._package = self._task.prove_package()
             # Reports on an earlier call say nothing about this one.
             forget_reports(self._session, self._options.terminal)

@@ -145,6 +145,22 @@ def test_the_answer_file_is_removed_after_a_failed_setup(site: Site) -> None:
     assert not site.host.files.exists(COPY)
 
 
+def test_the_answer_file_is_removed_although_the_entry_has_lost_its_key(site: Site) -> None:
+    site.answers.write_text("[Something else]\n")
+    site.copy()
+    site.describe(answer_file=None, command="cmd /c exit 1603")
+    assert site.install()["exit_code"] == 1603
+    assert not site.host.files.exists(COPY)
+
+
+def test_an_answer_file_that_a_kill_has_left_is_removed_when_an_operator_is_called(site: Site) -> None:
+    site.copy()
+    site.describe(answer_file=None)
+    options = {"update": SP2, "catalogue": [str(site.catalogue)], "call": "only"}
+    assert on(site.session(), update_install.ActionModule, options)["call"]
+    assert not site.host.files.exists(COPY)
+
+
 def test_only_the_planned_answers_reach_setup(site: Site) -> None:
     update = load([str(site.catalogue)])[SP2]
     update["package"]["planned"] = {str(site.answers): answer_file.fingerprint(update)}
