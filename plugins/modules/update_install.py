@@ -58,9 +58,10 @@ options:
       - V(evaluated) only checks a Setup that has ended while no task was watching, and fails if that Setup has failed.
         It never starts Setup. It leaves a job of Exchange 2013 or later to V(installed).
       - V(observed) changes nothing. It returns C(node), which you pass to O(peers) when you install on another node.
-      - V(proved) changes nothing. It verifies the package and returns C(proof), which you pass to O(proof) when you
-        install. Without WinRM, a host cannot compute hashes, so the whole package is read back, which takes minutes. Do
-        this before you stop anything for the installation.
+      - V(proved) verifies the package and returns C(proof), which you pass to O(proof) when you install. Without WinRM,
+        a host cannot compute hashes, so the whole package is read back, which takes minutes. Do this before you stop
+        anything for the installation. On such a host, a package from the host's own disk is first copied to the working
+        folder. Nothing else changes, and the task reports no change.
     type: str
     choices:
       - installed

@@ -32,6 +32,8 @@ class CheckResult(TypedDict, total=False):
     """The rule of the plan that it protects."""
     to_confirm: list[str] | None
     """Only for unconfirmed release notes: the names of the updates for the playbook ``confirm``."""
+    by_operator: list[str]
+    """Only if there are any: updates that an operator installs because of it, although they have a command."""
     leaves_out: list[str]
     """Only if there are any: servers that the run leaves out because of it."""
     holds_in_pool: list[str]

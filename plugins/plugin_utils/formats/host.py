@@ -437,6 +437,8 @@ class SourceFile(TypedDict, total=False):
     """A file of installation media on the control node that any user can change."""
     has_sections: bool
     """Of an answer file: whether it looks like an INI file."""
+    unusable: str
+    """Of an answer file: why Setup cannot use its content."""
     problem: str | None
     """Why it cannot be read."""
     remedy: str

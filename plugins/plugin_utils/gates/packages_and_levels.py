@@ -21,7 +21,7 @@ from ..updates import levels
 from ..updates.downloads import download_advice
 from ..updates.kinds import kind_of
 from ..updates.procedures import PROCEDURES, procedure_for
-from ..updates.unattended import command_problem, has_gained_command
+from ..updates.unattended import command_problem
 from ..wording.servers import short
 from .model import FAILED, INFORMATION, PASSED, WARNING, Finding, View, package_path, preflight_facts, read_data
 from .update_requirements import iis_fix_key_for, join_sentences
@@ -67,11 +67,14 @@ def package(view: View) -> Iterator[Finding]:
                 is_checked, description = _describe_package(view, host, update)
                 descriptions.append(description)
                 are_all_checked = are_all_checked and is_checked
+        by_operator = tuple(update["id"] for update in view.packages(host) if _keeps_operator(view, host, update))
         failures = [objection for objection in objections if not objection.only_warns]
         if failures:
-            yield Finding(host, FAILED, "; ".join(failure.observed for failure in failures), failures[0].remedy)
+            observed = "; ".join(failure.observed for failure in failures)
+            yield Finding(host, FAILED, observed, failures[0].remedy, by_operator=by_operator)
         elif objections:
-            yield Finding(host, WARNING, "; ".join(warning.observed for warning in objections), objections[0].remedy)
+            observed = "; ".join(warning.observed for warning in objections)
+            yield Finding(host, WARNING, observed, objections[0].remedy, by_operator=by_operator)
         elif descriptions:
             yield Finding(host, PASSED if are_all_checked else INFORMATION, "; ".join(descriptions))
 
@@ -170,6 +173,12 @@ def _connector_elsewhere(view: View) -> Iterator[Finding]:
             )
 
 
+def _keeps_operator(view: View, host: str, update: Update) -> bool:
+    """Return whether an operator runs a package instead of its default command, because it may be on a CD."""
+    staged = view.readable_hosts[host]["packages"].get(update["id"], {})
+    return view.may_keep_operator(update) and bool(staged.get("problem")) and not staged.get("needed")
+
+
 def _objection(view: View, host: str, update: Update) -> _Objection | None:
     """Return what is wrong with the package of an update, or None."""
     key = str(update["id"])
@@ -190,7 +199,7 @@ def _objection(view: View, host: str, update: Update) -> _Objection | None:
         )
     problem = staged.get("problem")
     may_be_on_cd = not (staged.get("needed") or view.is_installed_by_job(host, update) or view.is_modern(host))
-    if problem and may_be_on_cd:
+    if problem and (may_be_on_cd or _keeps_operator(view, host, update)):
         return _Objection(
             f"{path} was not checked: {problem['what']}",
             f"{problem['remedy']} An operator can run Setup from a CD without that.",
@@ -199,10 +208,7 @@ def _objection(view: View, host: str, update: Update) -> _Objection | None:
     if specified["verify"] == "sha256" and not staged.get("staged"):
         problem = problem or view.trial_result(host).get("hash_problem")
     if problem:
-        remedy = str(problem["remedy"])
-        if has_gained_command(update) and not staged.get("needed"):
-            remedy += f" Or set {key}.command to null, so that an operator runs it from a CD."
-        return _Objection(str(problem["what"]), remedy)
+        return _Objection(str(problem["what"]), str(problem["remedy"]))
     if specified["verify"] == "sha256" and not specified["sha256"]:
         return _Objection(
             f"the SHA-256 of the package of {key} is not known",
@@ -233,7 +239,8 @@ def _wrong_command(view: View, host: str, update: Update) -> _Objection | None:
     """Return why a job could not run the command lines of an update, or None."""
     is_used = update in view.chain(host) and view.is_installed_by_job(host, update)
     problem = command_problem(update) if is_used and not view.progress(host).installing else None
-    return _Objection(*problem) if problem else None
+    # Custom tasks may include the collection's step, or install in their own way.
+    return _Objection(*problem, only_warns=host in view.custom_setup_hosts) if problem else None
 
 
 def _wrong_answer_file(view: View, host: str, update: Update) -> _Objection | None:
@@ -255,6 +262,8 @@ def _wrong_answer_file(view: View, host: str, update: Update) -> _Objection | No
     copying = view.trial_result(host).get("copying") or {}
     if copying.get("problem"):
         return _Objection(f"{path} cannot be copied to {host}: {copying['problem']}", copying["remedy"])
+    if unusable := file.get("unusable"):
+        return _Objection(unusable, file["remedy"], only_warns=host in view.custom_setup_hosts)
     if file.get("has_sections") is False:
         observed = f"the answer file {path} has no [section], unlike those that Setup writes"
         return _Objection(observed, f"Check {update['id']}.answer_file in the catalogue file.", only_warns=True)

@@ -5,6 +5,9 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
+
+from ..formats.checks import CheckResult
 from ..formats.update import Update
 from .kinds import kind_of
 
@@ -34,6 +37,11 @@ def needs_preparation(update: Update, *, clustered: bool) -> bool:
 def has_gained_command(update: Update) -> bool:
     """Return whether earlier releases have called an operator for an entry that now has a default command."""
     return update.get("digest_command", "") is None
+
+
+def is_left_to_operator(update: Update, checks: Iterable[CheckResult]) -> bool:
+    """Return whether a preflight check has found that the default command of an update could not run."""
+    return any(update["id"] in check.get("by_operator", ()) for check in checks)
 
 
 def command_problem(update: Update) -> tuple[str, str] | None:

@@ -42,7 +42,7 @@ from ...updates.downloads import download_advice
 from ...updates.kinds import kind_of
 from ...updates.paid_updates import needs_contract
 from ...updates.security import is_modern
-from ...updates.unattended import has_command, uses_answer_file
+from ...updates.unattended import has_command, has_gained_command, uses_answer_file
 from ...updates.unreadable_directory import no_exchange_problem
 from ...wording.counts import format_count
 from ...wording.repeated_parts import LIBRARY
@@ -292,7 +292,8 @@ def check_package_share(session: Session, share: str | None, user: str | None, p
 def unless_operator_installs(finding: Finding, updates: Sequence[Update], facts: Exchange) -> Finding:
     """Return a failure of the setup account as a warning, if an operator installs all updates of the host."""
     by_operator = [
-        kind_of(update).has_package and not has_command(update, clustered=facts["clustered"])
+        kind_of(update).has_package
+        and (has_gained_command(update) or not has_command(update, clustered=facts["clustered"]))
         for update in updates
         if not (update.get("prerequisite") and has_update(update, facts))
     ]
@@ -313,7 +314,8 @@ def check_packages(updates: Sequence[Update], *, clustered: bool = False) -> Fin
     if problem := next(filter(None, map(missing_package_problem, updates)), ""):
         return Finding("catalogue", title, "failed", problem, MISSING_PACKAGE_REMEDY)
     with_answer_file = [update for update in updates if uses_answer_file(update, clustered=clustered)]
-    for file in answer_files_on_control_node(with_answer_file).values():
+    answer_files = answer_files_on_control_node(with_answer_file).values()
+    for file in answer_files:
         if file.get("problem"):
             return Finding("catalogue", title, "failed", str(file["problem"]), file["remedy"])
     if missing := [key for key, path in paths.items() if not path]:
@@ -325,6 +327,10 @@ def check_packages(updates: Sequence[Update], *, clustered: bool = False) -> Fin
         )
         detail = f"no package was found for {', '.join(missing)}"
         return Finding("catalogue", title, "failed" if by_job else "warning", detail, remedy)
+    for file in answer_files:
+        if "unusable" in file:
+            # Only the preflight check knows whether Setup would get the file.
+            return Finding("catalogue", title, "warning", file["unusable"], file["remedy"])
     if paid := [update["id"] for update in updates if needs_contract(update)]:
         detail = f"{', '.join(paid)} was only released with a paid contract, so runs leave it out"
         remedy = "If you have its package, save it in a folder listed in mailops_exchange_catalogue."

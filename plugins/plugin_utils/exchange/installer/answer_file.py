@@ -48,14 +48,16 @@ def read(update: Update) -> bytes:
     return content
 
 
-def _refuse_vaulted(update: Update) -> None:
-    """Raise Refused if Setup would get ciphertext. Such a file still has a fingerprint, as no server may need it."""
-    if decode(read(update)).lstrip().startswith("$ANSIBLE_VAULT"):
-        path = str(update.get("answer_file"))
-        raise Refused(
-            f"the answer file {path} is encrypted with ansible-vault, which Setup cannot read",
-            remedy=f"Decrypt it before you make the plan: ansible-vault decrypt {shlex.quote(path)}",
-        )
+def _inspect(update: Update) -> SourceFile:
+    """Return whether Setup could use the answer file. Raises Refused like ``read``."""
+    text = decode(read(update))
+    if not text.lstrip().startswith("$ANSIBLE_VAULT"):
+        return {"has_sections": bool(_SECTION.search(text))}
+    path = str(update.get("answer_file"))
+    return {
+        "unusable": f"the answer file {path} is encrypted with ansible-vault, which Setup cannot read",
+        "remedy": f"Decrypt it before you make the plan: ansible-vault decrypt {shlex.quote(path)}",
+    }
 
 
 def answer_files_on_control_node(updates: Iterable[Update]) -> dict[str, SourceFile]:
@@ -64,8 +66,7 @@ def answer_files_on_control_node(updates: Iterable[Update]) -> dict[str, SourceF
     for update in updates:
         if path := update.get("answer_file"):
             try:
-                _refuse_vaulted(update)
-                files[path.casefold()] = {"has_sections": bool(_SECTION.search(decode(read(update))))}
+                files[path.casefold()] = _inspect(update)
             except Refused as error:
                 files[path.casefold()] = {"problem": error.message, "remedy": error.remedy}
     return files
@@ -82,8 +83,11 @@ def _slow_hash(sha256: str, salt: str) -> str:
     return hashlib.pbkdf2_hmac("sha256", sha256.encode(), salt.encode(), _ROUNDS).hex()
 
 
-def copy(session: Session, installer: Installer) -> bool:
-    """Copy the answer file unless the server has the planned one, and read it back. Return whether it was copied."""
+def copy(session: Session, installer: Installer, *, is_trial: bool = False) -> bool:
+    """Copy the answer file unless the server has the planned one, and read it back. Return whether it was copied.
+
+    ``is_trial``: no Setup gets this copy, so its content does not matter.
+    """
     update = installer.update
     source = str(update.get("answer_file"))
     target = f"{installer.folder}\\{NAME}"
@@ -97,7 +101,9 @@ def copy(session: Session, installer: Installer) -> bool:
             return False
         if fingerprint(update) != expected:
             raise medium.changed_since_plan(f"the answer file {source}")
-        _refuse_vaulted(update)
+        file = _inspect(update)
+        if "unusable" in file and not is_trial:
+            raise Refused(file["unusable"], remedy=file["remedy"])
         session.make_dir(installer.folder)
         # The copy would continue a file that is there.
         session.delete(target)

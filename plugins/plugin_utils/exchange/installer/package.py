@@ -117,26 +117,11 @@ def observe(
     return status
 
 
-def prove(
-    session: Session, update: Update, source: str | None, folder: str
-) -> tuple[StagedPackage, PackageProof | None]:
-    """Return the result of ``observe`` with a hash computed now, and a proof of it for later.
-
-    If a host cannot compute hashes, the whole package is read back. That takes minutes, and should not happen while
-    mail is interrupted. The proof is None if there is nothing to keep, or if the host can quickly compute the hash
-    itself at the start.
-    """
-    status = observe(session, update, source, folder)
-    stamp = session.file_stamp(str(status["path"])) if status["staged"] and status["sha256"] else None
-    proof: PackageProof = {"path": status["path"], "sha256": status["sha256"], "stamp": stamp}
-    return status, proof if stamp else None
-
-
 def prove_again(session: Session, update: Update, folder: str, proof: PackageProof | None, path: str) -> None:
     """Raise CommandFailed if the package no longer matches the catalogue. Call this right before each start.
 
-    ``path``: of the package on the host; ``folder``: the update's own there. ``proof``: from ``prove``. It is valid as
-    long as the file is not written again.
+    ``path``: of the package on the host; ``folder``: the update's own there. ``proof``: from ``early_proof``. It is
+    valid as long as the file is not written again.
     """
     if kind_of(update).is_cumulative_update:
         medium.prove_again(session, update, path, folder)

@@ -5,14 +5,12 @@
 
 from __future__ import annotations
 
-from ...formats.update import Update
 from ...hosts.errors import Refused
 from ...hosts.session import Session
-from ...updates.unattended import command_problem, has_command, has_gained_command
+from ...updates.unattended import command_problem, has_command
 from ..catalogue.load import fill_command_line
 from . import answer_file, stray_files, unpacking
 from .installer import Installer
-from .operator_call import WAITING_FILE
 from .package import prove_again
 
 
@@ -36,13 +34,6 @@ def check(installer: Installer, package: str | None, *, clustered: bool) -> None
         )
 
 
-def keeps_operator(session: Session, update: Update) -> bool:
-    """Return whether a call is open for an update that has got its command since. The operator may start any time."""
-    if not has_gained_command(update):
-        return False
-    return session.file_size(f"{session.run_path(update['id'])}\\{WAITING_FILE}") is not None
-
-
 def prepare(session: Session, installer: Installer, package: str, *, in_run: bool) -> bool:
     """Try the unpacking and copy the answer file, for ``needs_preparation``. Return whether anything was done.
 
@@ -57,7 +48,7 @@ def prepare(session: Session, installer: Installer, package: str, *, in_run: boo
             unpacking.try_unpacking(session, installer, path)
         else:
             unpacking.find_setup(session, installer, path)
-    was_copied = not update["command"] and answer_file.copy(session, installer)
+    was_copied = not update["command"] and answer_file.copy(session, installer, is_trial=in_run)
     if in_run:
         answer_file.remove(session, installer)
     return unpacks or was_copied

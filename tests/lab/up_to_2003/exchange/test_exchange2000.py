@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer import package
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer import early_proof, package
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.install import install
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.outcome import (
     evaluate_installation,
@@ -116,7 +116,7 @@ def test_a_package_that_was_proved_is_read_again_only_where_it_was_written_since
         session.write_text(path, ["right"])
         update = load()["exchange2000-kb870540"]
         update["package"] |= {"sha256": hashlib.sha256(b"right\r\n").hexdigest(), "size": None}
-        found, proof = package.prove(session, update, path, folder)
+        found, proof = early_proof.prove(session, update, path)
         assert (found["staged"], read) == (True, [path])
         package.prove_again(session, update, folder, proof, path)
         assert read == [path]
