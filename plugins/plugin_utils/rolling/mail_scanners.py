@@ -8,7 +8,7 @@ from __future__ import annotations
 from ..formats.host import HostFacts, Interfering
 from ..updates.procedures import procedure_of
 from ..updates.security import is_modern
-from .data_format import Step, Turn
+from .data_format import Plan, Step, Turn
 
 
 def able_to_keep_running(interfering: Interfering) -> tuple[str, ...]:
@@ -20,6 +20,22 @@ def able_to_keep_running(interfering: Interfering) -> tuple[str, ...]:
         if scanners.isdisjoint(stopped_with_others):
             return tuple(sorted(scanners))
         scanners -= stopped_with_others
+
+
+def describe_exception(step: Step) -> str:
+    """Return the end of the sentence of a step that leaves scanners running, or an empty text."""
+    scanners = step.get("until_setup")
+    return f" ({', '.join(scanners)} only when the operator is there)" if scanners else ""
+
+
+def stop_with_the_others(plan: Plan, host: str) -> None:
+    """Let a server's step stop its mail scanners, too, because custom tasks stop the services or run Setup."""
+    for step in (*plan["steps"], *plan["turns"][host]["steps"]):
+        if step["host"] == host and "until_setup" in step:
+            step["words"] = step["words"].removesuffix(describe_exception(step))
+            step["after"] = {"services": dict.fromkeys(step["after"]["services"], "stopped")}
+            step["changed"] = True
+            del step["until_setup"]
 
 
 def describe_unscanned_mail(turn: Turn, facts: HostFacts, manual_steps: list[Step], *, custom_setup: bool) -> list[str]:

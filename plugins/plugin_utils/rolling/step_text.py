@@ -14,6 +14,7 @@ from collections.abc import Collection, Mapping
 from ..updates.procedures import ADDONS
 from ..updates.task_updates import article_names
 from .data_format import Step
+from .mail_scanners import describe_exception
 from .model import Model
 from .steps import step_definitions
 
@@ -57,8 +58,7 @@ def add_step_text(step: Step, model: Model, titles: Mapping[str, str]) -> Step:
     text = template.format_map(values) + _upgrade_text(step)
     if step["step"] == "install_update" and step.get("articles"):
         text += f": {', '.join(article_names(step['articles']))}"
-    if scanners := step.get("until_setup"):
-        text += f" ({', '.join(scanners)} only when the operator is there)"
+    text += describe_exception(step)
     if step.get("again"):
         text += " again"
     if step.get("unpredictable"):

@@ -100,7 +100,9 @@ def _fails_in_first_wave(hosts: Hosts, key: str, installation: Installation) -> 
     turn = hosts.plan["turns"].get(hosts.name)
     if installation["attempt"] != "failed" or not turn or turn["wave"] > 0 or hosts.own_state.failed_checks:
         return False
-    begins_with_it = [(step["step"], step["object"]) for step in turn["steps"][:1]] == [("install_update", key)]
+    is_drained = is_out_of_pool(hosts.host_facts(hosts.name)["rotation"])
+    steps = [step for step in turn["steps"] if not (is_drained and step["step"] == "stop_services")]
+    begins_with_it = [(step["step"], step["object"]) for step in steps[:1]] == [("install_update", key)]
     is_interrupted = all(hosts.state(host).in_progress for host in hosts.plan["waves"][0])
     return begins_with_it and is_interrupted and "scanners" not in installation
 

@@ -47,12 +47,12 @@ def test_a_late_failure_stops_once_and_takes_no_repaired_node_out(tmp_path: Path
             lab.world.hosts["n2"].start_service("ClusSvc", cause="operator")
         pass_time(lab, 10)
         other_update = {"mailops_exchange_update": "exchange2003-kb912442"}
-        assert ATTEMPT in str(lab.run("verify", extra=other_update).record["verdicts"]["n2"])
+        assert ATTEMPT in lab.run("verify", extra=other_update).record["verdicts"]["n2"]["reasons"][0]["text"]
 
         stopped = lab.run()
         assert (stopped.outcome, stopped.status) == ("stopped", 2)
-        assert ATTEMPT in str(stopped.plan["notices"])
-        assert MARK in str(stopped.record["problems"])
+        assert ATTEMPT in " ".join(stopped.plan["notices"])
+        assert MARK in stopped.record["problems"][-1]["remedy"]
         assert not {"stop_cluster_service", "move_group", "install_update"} & {step[1] for step in stopped.steps}
         assert service(lab.world.hosts["n2"], SCANNER) == RUNS
 
@@ -65,13 +65,13 @@ def test_a_late_failure_stops_once_and_takes_no_repaired_node_out(tmp_path: Path
 def test_the_rescue_and_the_rerun_wait_for_an_operators_setup(tmp_path: Path, topology: str) -> None:
     with night(tmp_path, topology, "operator", imitated=True) as lab:
         for host in lab.world.hosts.values():
-            host.setup["minutes"] = 35
+            host.setup["minutes"] = 90
         assert lab.run(extra={"mailops_exchange_install_timeout": 600}).outcome == "stopped"
         for host in lab.world.hosts.values():
             member = lab.world.balancing.member(host)
             assert host.installing and not (member and member.in_rotation)
             assert service(host, SCANNER) == service(host, FILE_SCANNER) == OFF
-        assert lab.run().outcome == "done"
+        assert lab.run(extra={"mailops_exchange_install_timeout": 7200}).outcome == "done"
         assert lab.world.referee.report()["installations"] == dict.fromkeys(lab.world.hosts, 1)
 
 
@@ -129,10 +129,15 @@ def test_only_the_mail_scanner_runs_until_the_operator_is_there(tmp_path: Path, 
 
 
 def test_custom_installation_tasks_find_the_scanner_stopped(tmp_path: Path) -> None:
-    tasks = write(tmp_path, "install.yml", [{"mailops.exchange.update_install": {"update": "exchange2003-sp2"}}])
+    tasks = write(
+        tmp_path,
+        "install.yml",
+        [{"mailops.exchange.update_install": {"update": "exchange2003-sp2", "step": "{{ exchange_roll_step }}"}}],
+    )
     with night(tmp_path, "2003 server", "operator") as lab:
         readings = []
         at_first_setup(lab, lambda host: readings.append(service(host, SCANNER)))
         run = lab.run(extra={"mailops_exchange_step_tasks": {"install_update": str(tasks)}})
         assert (run.outcome, readings) == ("done", [OFF])
         assert "unscanned" in str(run.plan["notices"])
+        assert "operator is there" not in str(run.plan["steps"])

@@ -43,11 +43,12 @@ class MailScanners:
         interfering_services.stop_saved(self._session, self._to_stop, _STOP_SECONDS)
         self._to_stop = {}
 
-    def poll(self) -> None:
+    def poll(self, *, setup_may_run: bool) -> None:
         """Stop the scanners if the operator has begun."""
         if not self._to_stop:
             return
-        if self._has_store_stopped() or installer_processes.running_programs(self._session, self._installer):
+        setup_runs = setup_may_run and installer_processes.running_programs(self._session, self._installer)
+        if setup_runs or self._has_store_stopped():
             self.stop()
 
     def _has_store_stopped(self) -> bool:

@@ -118,8 +118,7 @@ class ManualInstall:
         def is_installed() -> bool | None:
             if task.watch is not None:
                 task.watch()
-            self._logon.poll()
-            self._scanners.poll()
+            self._scanners.poll(setup_may_run=self._logon.poll())
             if attempt.was_shown and not attempts.has_log_changed(session, attempt):
                 return None
             return True if task.installer.is_visible_on(read_version_facts(session)) else None

@@ -52,13 +52,14 @@ class SetupSession:
             return "Setup ran in a Remote Desktop session, not in the console session"
         return "it is unknown whether Setup ran at the console or over Remote Desktop"
 
-    def poll(self) -> None:
-        """Look for the programs of the setup until they have been seen once."""
+    def poll(self) -> bool:
+        """Look for the programs of the setup until they have been seen once. Return False if surely none runs."""
         if not self.matters or self._sessions_of_setup:
-            return
+            return True
         desktops = self._session.process_sessions() or []
         names = running((image for image, _number in desktops), self._programs)
         self._sessions_of_setup = {number for image, number in desktops if image in names}
+        return bool(names) or not desktops
 
     @property
     def is_console(self) -> bool:

@@ -5,12 +5,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 
 from ...formats.host import HostFacts
 from ...formats.update import Update
 from ...rolling.data_format import Plan
-from ...rolling.mail_scanners import describe_unscanned_mail
+from ...rolling.mail_scanners import describe_unscanned_mail, stop_with_the_others
 from ...rolling.options import MOST
 from ...updates import follow_up, windows_notices
 from ...updates.broken_updates import describe_unseen_failures
@@ -113,12 +113,15 @@ def add_hook_notice(plan: Plan, hosts: Sequence[str]) -> None:
         plan["notices"] = [*plan["notices"], notice]
 
 
-def add_setup_notices(plan: Plan, hosts: Mapping[str, HostFacts], with_custom_setup: Sequence[str]) -> None:
+def add_setup_notices(plan: Plan, hosts: Mapping[str, HostFacts], custom_steps: Mapping[str, Collection[str]]) -> None:
     """Add to a plan the Setups that have failed unseen, and where mail flows unscanned while the run waits."""
     notices = [f"{host}: {text}" for host in plan["final"]["hosts"] for text in describe_unseen_failures(hosts[host])]
     for host, turn in plan["turns"].items():
+        replaced = custom_steps.get(host, ())
+        if "install_update" in replaced or "stop_services" in replaced:
+            stop_with_the_others(plan, host)
         manual_steps = [step for step in turn["steps"] if step["step"] != "stop_exchange" and is_manual(step, plan)]
-        notices += describe_unscanned_mail(turn, hosts[host], manual_steps, custom_setup=host in with_custom_setup)
+        notices += describe_unscanned_mail(turn, hosts[host], manual_steps, custom_setup="install_update" in replaced)
     plan["notices"] = [*plan["notices"], *notices]
 
 
