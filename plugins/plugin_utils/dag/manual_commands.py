@@ -65,7 +65,7 @@ def end_maintenance_commands(
             transport_commands.append(command)
         else:
             first_commands.append(command)
-    if transport_commands:
+    if transport_commands or any(component == _SERVER_WIDE and by != _REQUESTER for component, by in states):
         transport_commands.append("Restart-Service MSExchangeTransport")
     dag_commands = member_commands(server, saved_member)
     if member and not saved and any(requester == _REQUESTER for _component, requester in states):

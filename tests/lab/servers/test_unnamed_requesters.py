@@ -91,9 +91,9 @@ def test_a_dag_with_a_failed_call_router_is_finished_after_a_kill(tmp_path: Path
 )
 def test_the_checks_know_the_requests_of_others(tmp_path: Path, component: str, requester: str, check: str) -> None:
     with estate(pair(requested(component, requester)), tmp_path) as here:
-        run = here.bench.run()
-    assert run.outcome == "refused"
-    (row,) = [row for row in run.record["gates"] if (row["id"], row["result"]) == (check, "failed")]
+        run = here.bench.run("ready")
+    assert run.status == 2
+    (row,) = [row for row in run.record["gates"] if row["id"] == check and row["remedy"]]
     assert f"-Component {component} -Requester {requester}" in row["remedy"]
 
 

@@ -42,6 +42,7 @@ def test_each_playbook_names_a_patched_server_and_the_advice_returns_it(tmp_path
             screen = type_command(here.bench, playbook)
             assert (screen.run.status, list(screen.run.record["no_mail"])) == (0, ["ex2"])
             assert CURE in screen.last_lines
+            assert "Restart-Service MSExchangeTransport" in screen.last_lines
         screen = type_command(here.bench, screen.command)
         assert (screen.run.status, unavailable(here.bench)) == (0, [])
         assert CURE not in screen.last_lines
@@ -133,4 +134,4 @@ def test_a_rerun_resumes_the_setup_of_an_edge_server(tmp_path: Path) -> None:
         assert server(lab, "ex2").offline
         wait(lab, 600)
         run = lab.run()
-        assert (run.outcome, unavailable(lab)) == ("done", []), report(run)
+        assert (run.outcome, lab.world.hosts["ex2"].more.edge.takes_mail) == ("done", True), report(run)
