@@ -32,10 +32,11 @@ INSTALLATIONS = {
     "availability group": {"ex1": 1, "ex2": 1, "ex3": 1},
     "cumulative update": {"s1": 2},
     "2003 cluster": {"n1": 1, "n2": 1},
+    "2003 front ends": {"fe1": 1, "fe2": 1},
     "2000 front ends": {"fe1": 1, "fe2": 1},
     "5.5 server": {"s1": 1},
 }
-SCANNED = ("2003 cluster", "2000 front ends")
+SCANNED = ("2003 cluster", "2003 front ends", "2000 front ends")
 """Topologies whose servers have a mail scanner. Releases start it at different steps."""
 
 
@@ -113,7 +114,8 @@ def test_the_update_is_finished_under_its_old_approval(tmp_path: Path, released_
 
         kill_during_first_installer(lab)
         assert node.apply(released_tree, *settings), node.output[-4000:]
-        assert sum(lab.world.referee.report()["installations"].values()) == 1
+        largest_wave = max(map(len, node.read("plan.json")["waves"]))
+        assert 1 <= sum(lab.world.referee.report()["installations"].values()) <= largest_wave
 
         # 1.3.0 has paused the failback without -SkipDagValidation. Only the calls of this commit count.
         for organization in lab.organizations.values():

@@ -25,6 +25,8 @@ def never_starts(service: str) -> list[dict[str, Any]]:
 
 
 ROWS = {
+    "two_back_ends_have_no_directory": Row({**estate(mbx1={}, mbx2={}), "directory": {"given": False}}, commands=APPLY),
+    "two_front_ends_have_no_pool": Row(estate(fe1={"role": "front_end"}, fe2={"role": "front_end"}), commands=APPLY),
     "a_front_end_has_store_mta_and_smtp_off": Row(
         estate(fe1={**FRONT_END, "services": dict.fromkeys(["MSExchangeIS", "MSExchangeMTA", "SMTPSVC"], OFF)}),
         commands=APPLY,
