@@ -16,6 +16,14 @@ from .package import prove_again
 
 def check(installer: Installer, package: str | None, *, clustered: bool) -> None:
     """Raise Refused without a usable command line, or without its package."""
+    if problem := command_problem(installer.update):
+        what, remedy = problem
+        raise Refused(what, remedy=remedy)
+    check_presence(installer, package, clustered=clustered)
+
+
+def check_presence(installer: Installer, package: str | None, *, clustered: bool) -> None:
+    """Raise Refused without any command line, or without its package. Custom tasks may never run that line."""
     update = installer.update
     if not has_command(update, clustered=clustered):
         where = " on a cluster node" if update.get("answer_file") else ""
@@ -23,9 +31,6 @@ def check(installer: Installer, package: str | None, *, clustered: bool) -> None
             f"no command line is known for an unattended installation of {update['id']}{where}",
             remedy="Use the method operator, or set command in a catalogue file.",
         )
-    if problem := command_problem(update):
-        what, remedy = problem
-        raise Refused(what, remedy=remedy)
     needs_package = not update["command"] or "{package}" in f"{update['extract']} {update['command']}"
     if package is None and needs_package:
         raise Refused(
