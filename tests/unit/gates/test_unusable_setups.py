@@ -11,6 +11,8 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer import answer_file
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import read_hosts
+from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.model import TrialNeeds, View
 from ansible_collections.mailops.exchange.tests.unit.gates.support import estate, failing, judged, row
 
 
@@ -50,3 +52,27 @@ def test_a_vaulted_answer_file_is_refused_where_setup_would_get_it(
     assert refused_hosts(given | {"setup_method": "operator"}) == set()
     # The digest of a plan that does not use the file still covers its content.
     assert answer_file.read(update) == text.encode()
+
+
+def test_only_a_command_that_the_site_has_not_asked_for_yields_to_an_operator() -> None:
+    given = estate() | {"setup_account": "CONTOSO\\other", "setup_account_complete": False}
+    given["updates"][0]["command"] = '"{package}" /s'
+    assert row(judged(given), "setup_account", "n1")["result"] == "failed"
+    given["updates"][0]["digest_command"] = None
+    finding = row(judged(given), "setup_account", "n1")
+    assert (finding["result"], finding["by_operator"]) == ("warning", [given["updates"][0]["id"]])
+    assert row(judged(given | {"setup_method": "command"}), "setup_account", "n1")["result"] == "failed"
+
+
+def test_a_resumed_server_tries_its_account_only_if_an_operator_could_take_over() -> None:
+    given = estate()
+    given["hosts"]["mbx1"]["installations"] = {given["updates"][0]["id"]: {"phase": "armed"}}
+    given["updates"][0]["command"] = '"{package}" /s'
+
+    def needs() -> TrialNeeds | None:
+        hosts = read_hosts(given["hosts"], "hosts")
+        return View(hosts=hosts, controllers={}, directory=None, updates=given["updates"], now=0).trial_needs("mbx1")
+
+    assert needs() is None
+    given["updates"][0]["digest_command"] = None
+    assert needs() == TrialNeeds(updates=[], account=True, answer_file=False)
