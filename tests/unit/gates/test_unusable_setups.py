@@ -11,9 +11,8 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer import answer_file
-from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import read_hosts
-from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.model import TrialNeeds, View
-from ansible_collections.mailops.exchange.tests.unit.gates.support import estate, failing, judged, row
+from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.model import TrialNeeds
+from ansible_collections.mailops.exchange.tests.unit.gates.support import estate, failing, judged, row, view_of
 
 
 def refused_hosts(given: dict[str, Any]) -> set[str]:
@@ -70,8 +69,8 @@ def test_a_resumed_server_tries_its_account_only_if_an_operator_could_take_over(
     given["updates"][0]["command"] = '"{package}" /s'
 
     def needs() -> TrialNeeds | None:
-        hosts = read_hosts(given["hosts"], "hosts")
-        return View(hosts=hosts, controllers={}, directory=None, updates=given["updates"], now=0).trial_needs("mbx1")
+        view = view_of(hosts=given["hosts"], controllers={}, directory=None, updates=given["updates"], now=0)
+        return view.trial_needs("mbx1")
 
     assert needs() is None
     given["updates"][0]["digest_command"] = None
