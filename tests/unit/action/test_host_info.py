@@ -154,9 +154,15 @@ def test_an_unreadable_cluster_is_reported_with_the_other_facts(monkeypatch: pyt
 @pytest.mark.parametrize(
     ("product", "word", "seconds", "problem"),
     [
-        ("2003", "online_pending", 3000, "timed out after 15 min waiting for the cluster to settle."),
+        (
+            "2003",
+            "online_pending",
+            3000,
+            "timed out after 15 min waiting for the cluster to settle "
+            "(to wait longer, raise the task's option settle).",
+        ),
         ("2000", "online_pending", 3000, None),
-        ("2000", "online_pending", 20000, "timed out after 3 h 44 min waiting for EVS1 to come online."),
+        ("2000", "online_pending", 20000, "timed out after 3 h 45 min waiting for EVS1 to come online."),
         # An unknown keyword may be in another language. The plan says what to check.
         ("2000", "unknown", 3000, None),
     ],

@@ -21,6 +21,7 @@ from ...hosts.legacy_folder import ROOT
 from ...hosts.lost_contact import CONNECTION_ERRORS
 from ...hosts.process_names import running_on
 from ...hosts.session import Session
+from ...hosts.timeouts import at_least
 from ...wording.durations import format_wait
 from .setup_job import Limit
 
@@ -378,7 +379,7 @@ def _wait_for_programs(session: Session, programs: Sequence[str], limit: Limit) 
         return None if running_on(session, programs) else True
 
     what = f"{', '.join(programs)} to end"
-    session.wait(have_ended, what=what, timeout=max(limit.remaining_seconds, 60.0), tolerate=CONNECTION_ERRORS)
+    session.wait(have_ended, what=what, timeout=at_least(limit.remaining_seconds, 60.0), tolerate=CONNECTION_ERRORS)
 
 
 def _delete_files(session: Session, paths: Sequence[str]) -> None:
