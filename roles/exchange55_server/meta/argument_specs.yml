@@ -26,20 +26,24 @@ argument_specs:
       - >-
         C(mailops_exchange_stop_after): The end of the maintenance window.
       - >-
-        C(mailops_exchange_approved_plan): The digest of the approved plan; alias C(approved_plan).
+        C(mailops_exchange_approved_plan): The digest (fingerprint) of the approved plan, which you can also pass as
+        C(approved_plan).
       - >-
-        C(mailops_exchange_statements): Confirmations of prerequisites that no server can verify.
+        C(mailops_exchange_statements): Your confirmations of prerequisites that the run cannot check, such as a system
+        state backup.
       - >-
-        C(mailops_exchange_hooks): Custom task files that run at fixed points.
+        C(mailops_exchange_hooks): Your own task files that run at fixed points, such as before each server's update.
       - >-
         C(mailops_exchange_setup_user): The account that runs Setup.
       - >-
         C(mailops_exchange_install_timeout): Seconds allowed for an installer; if unset, 14400 for a cumulative update
         or Windows Update. Default: V(7200).
       - >-
-        C(mailops_exchange_interfering_services): Additional services to stop during the update.
+        C(mailops_exchange_interfering_services): Services to stop during the update, in addition to the known antivirus
+        and backup agents.
       - >-
-        C(mailops_exchange_keep_services): Services that are never stopped.
+        C(mailops_exchange_keep_services): Antivirus, backup or other agent services that the run must not stop for the
+        update.
       - >-
         C(mailops_exchange_setup_method): Whether Setup runs unattended (V(command)) or manually (V(operator)); V(auto)
         runs it unattended if the update has a command line. Default: V(auto).

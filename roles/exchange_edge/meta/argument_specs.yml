@@ -26,20 +26,24 @@ argument_specs:
       - >-
         C(mailops_exchange_stop_after): The end of the maintenance window.
       - >-
-        C(mailops_exchange_approved_plan): The digest of the approved plan; alias C(approved_plan).
+        C(mailops_exchange_approved_plan): The digest (fingerprint) of the approved plan, which you can also pass as
+        C(approved_plan).
       - >-
-        C(mailops_exchange_statements): Confirmations of prerequisites that no server can verify.
+        C(mailops_exchange_statements): Your confirmations of prerequisites that the run cannot check, such as a system
+        state backup.
       - >-
-        C(mailops_exchange_hooks): Custom task files that run at fixed points.
+        C(mailops_exchange_hooks): Your own task files that run at fixed points, such as before each server's update.
       - >-
         C(mailops_exchange_setup_user): The account that runs Setup.
       - >-
         C(mailops_exchange_install_timeout): Seconds allowed for an installer; if unset, 14400 for a cumulative update
         or Windows Update. Default: V(7200).
       - >-
-        C(mailops_exchange_interfering_services): Additional services to stop during the update.
+        C(mailops_exchange_interfering_services): Services to stop during the update, in addition to the known antivirus
+        and backup agents.
       - >-
-        C(mailops_exchange_keep_services): Services that are never stopped.
+        C(mailops_exchange_keep_services): Antivirus, backup or other agent services that the run must not stop for the
+        update.
       - >-
         C(mailops_exchange_windows_categories): The categories that C(windows-updates) installs; V(*) means all.
         Default: V([CriticalUpdates, SecurityUpdates, UpdateRollups]).
@@ -49,7 +53,8 @@ argument_specs:
         C(mailops_exchange_components_failure): Whether a newly inactive server component stops the run. One of V(stop),
         V(continue). Default: V(stop).
       - >-
-        C(mailops_exchange_mail_test): The address that receives a test message; alias C(mail_test).
+        C(mailops_exchange_mail_test): The address that receives a test message after each server's update; you can also
+        pass it as C(mail_test).
       - >-
         C(mailops_exchange_queue_timeout): Seconds to wait for an Edge Transport server's queues to drain. Default:
         V(600).

@@ -26,20 +26,24 @@ argument_specs:
       - >-
         C(mailops_exchange_stop_after): The end of the maintenance window.
       - >-
-        C(mailops_exchange_approved_plan): The digest of the approved plan; alias C(approved_plan).
+        C(mailops_exchange_approved_plan): The digest (fingerprint) of the approved plan, which you can also pass as
+        C(approved_plan).
       - >-
-        C(mailops_exchange_statements): Confirmations of prerequisites that no server can verify.
+        C(mailops_exchange_statements): Your confirmations of prerequisites that the run cannot check, such as a system
+        state backup.
       - >-
-        C(mailops_exchange_hooks): Custom task files that run at fixed points.
+        C(mailops_exchange_hooks): Your own task files that run at fixed points, such as before each server's update.
       - >-
         C(mailops_exchange_setup_user): The account that runs Setup.
       - >-
         C(mailops_exchange_install_timeout): Seconds allowed for an installer; if unset, 14400 for a cumulative update
         or Windows Update. Default: V(7200).
       - >-
-        C(mailops_exchange_interfering_services): Additional services to stop during the update.
+        C(mailops_exchange_interfering_services): Services to stop during the update, in addition to the known antivirus
+        and backup agents.
       - >-
-        C(mailops_exchange_keep_services): Services that are never stopped.
+        C(mailops_exchange_keep_services): Antivirus, backup or other agent services that the run must not stop for the
+        update.
       - >-
         C(mailops_exchange_windows_categories): The categories that C(windows-updates) installs; V(*) means all.
         Default: V([CriticalUpdates, SecurityUpdates, UpdateRollups]).
@@ -49,16 +53,17 @@ argument_specs:
         C(mailops_exchange_components_failure): Whether a newly inactive server component stops the run. One of V(stop),
         V(continue). Default: V(stop).
       - >-
-        C(mailops_exchange_mail_test): The address that receives a test message; alias C(mail_test).
+        C(mailops_exchange_mail_test): The address that receives a test message after each server's update; you can also
+        pass it as C(mail_test).
       - >-
         C(mailops_exchange_shell): The remote PowerShell connection for Exchange's cmdlets.
       - >-
         C(mailops_exchange_directory): The connection to Active Directory, whose key C(uri) names a domain controller.
       - >-
-        C(mailops_exchange_load_balanced): The server's load balancer pool.
+        C(mailops_exchange_load_balanced): The name of the load balancer pool to which the server belongs.
       - >-
-        C(mailops_exchange_rotation): Whether the server leaves its pool by Network Load Balancing (V(auto) or V(nlb)),
-        by your own task files (V(hook)), or not at all (V(none)). Default: V(auto).
+        C(mailops_exchange_rotation): How the server is taken out of its load balancer pool: by Windows Network Load
+        Balancing (V(auto) or V(nlb)), by your own task files (V(hook)), or not at all (V(none)). Default: V(auto).
       - >-
         C(mailops_exchange_drain_timeout): Seconds allowed for client connections to drain; for an Exchange 2003 pool
         under Network Load Balancing, the default is 60. Default: V(600).
