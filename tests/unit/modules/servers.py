@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import Any
 
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
+from ansible_collections.mailops.exchange.lab.windows.host import Host
 from ansible_collections.mailops.exchange.lab.world import World
 from ansible_collections.mailops.exchange.tests.unit.action.runner import on
 from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import CLUSTER, LabSession, world_of
@@ -33,6 +34,11 @@ def pool_session(name: str = "fe1") -> LabSession:
     """Return a session to an estate with the front-ends fe1 and fe2 in the pool web, and the back-end mbx1."""
     hosts: dict[str, Any] = {each: {"role": "front_end", "load_balanced": "web"} for each in ("fe1", "fe2")}
     return LabSession(world_of({"update": "exchange2003-sp2", "hosts": {**hosts, "mbx1": {}}}), name)
+
+
+def machine(session: LabSession) -> Host:
+    """Return the lab's machine at the other end of a session."""
+    return session.world.hosts[session.host]
 
 
 def run_task(

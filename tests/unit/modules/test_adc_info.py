@@ -14,7 +14,9 @@ from ansible_collections.mailops.exchange.tests.unit.action.small_estates import
     unchanged,
 )
 from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabSession
+from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import both_timeouts, failing, responds_late
 from ansible_collections.mailops.exchange.tests.unit.modules.servers import (
+    machine,
     run_task,
     server_session,
 )
@@ -95,3 +97,18 @@ def test_an_invalid_hash_is_refused() -> None:
 
     assert result["failed"]
     assert "not a valid map file hash" in result["msg"]
+
+
+@both_timeouts
+def test_a_host_that_is_starting_is_waited_for(timeout: int, in_time: bool) -> None:
+    server = server_with()
+    responds_late(machine(server))
+
+    assert ("connector" in adc_info(server, reach_timeout=timeout)) is in_time
+
+
+def test_a_failed_reading_is_no_server_without_the_connector() -> None:
+    with failing("reg query"):
+        result = adc_info(server_with())
+
+    assert result["failed"] and "connector" not in result

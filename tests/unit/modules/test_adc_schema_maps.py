@@ -171,3 +171,10 @@ def test_a_comparison_without_an_export_fails(options: dict[str, Any]) -> None:
 def test_without_a_directory(options: dict[str, Any]) -> None:
     result = act({**options, "directory": {}}, "exported")
     assert result["failed"] is True and "mailops_exchange_connector to leave" in result["remedy"]
+
+
+def test_a_refused_logon_exports_nothing(options: dict[str, Any]) -> None:
+    result = act(options, "exported", directory={**options["directory"], "password": "mistyped"})
+
+    assert result["failed"]
+    assert not Path(options["folder"]).exists()

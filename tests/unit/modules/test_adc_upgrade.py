@@ -9,12 +9,22 @@ from typing import Any
 
 import pytest
 
+from ansible_collections.mailops.exchange.lab.tables import table
 from ansible_collections.mailops.exchange.plugins.action.adc_upgrade import ActionModule
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.installer.connector_setup import (
     FOLDER,
 )
 from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabSession
+from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
+    LATE,
+    add_fault,
+    both_timeouts,
+    failing,
+    set_service,
+    take_short_steps,
+)
 from ansible_collections.mailops.exchange.tests.unit.modules.servers import (
+    machine,
     run_task,
     setup_account,
 )
@@ -114,4 +124,38 @@ def test_a_missing_map_is_refused_before_setup(customized: LabSession) -> None:
 
     assert result["failed"]
     assert "no file" in result["msg"]
+    assert setups(customized.world) == 0
+
+
+@pytest.mark.parametrize("command", [SETUP, None], ids=["command", "operator"])
+@both_timeouts
+def test_setup_is_waited_for(server: LabSession, command: str | None, timeout: int, in_time: bool) -> None:
+    take_short_steps(server.world)
+
+    result = adc_upgrade(server, command=command, timeout=timeout)
+
+    assert result["failed"] is not in_time, result["msg"]
+    assert setups(server.world) == int(in_time)
+
+
+@pytest.mark.parametrize("comes_up", [True, False])
+def test_the_service_has_to_run_again(server: LabSession, comes_up: bool) -> None:
+    add_fault(machine(server), "start MSADC", "fail")
+    if comes_up:
+        take_short_steps(server.world)
+        setup_seconds = 60 * table("connector")["minutes"]
+        server.world.clock.after(setup_seconds + LATE, lambda: set_service(machine(server), "MSADC", "running"))
+
+    result = adc_upgrade(server)
+
+    assert result["failed"] is not comes_up
+    assert ("is not running now" in result["msg"]) is not comes_up
+
+
+@pytest.mark.parametrize("command", ["schtasks /create", "schtasks /run", "copy local.map"])
+def test_setup_does_not_begin_after_a_failed_command(customized: LabSession, command: str) -> None:
+    with failing(command):
+        result = adc_upgrade(customized, maps={"local": OWN["local"]})
+
+    assert result["failed"]
     assert setups(customized.world) == 0

@@ -11,13 +11,8 @@ import pytest
 
 from ansible_collections.mailops.exchange.plugins.action.cluster_group import ActionModule
 from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabSession
+from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import both_timeouts, failing, store_is_late
 from ansible_collections.mailops.exchange.tests.unit.modules.servers import cluster_commands, node_session, run_task
-
-
-@pytest.fixture
-def node() -> LabSession:
-    """Return the node N1 of an Exchange 2003 cluster. It has the quorum and the virtual server EVS1."""
-    return node_session("n1")
 
 
 def cluster_group(node: LabSession, /, *, check_mode: bool = False, **options: Any) -> dict[str, Any]:
@@ -101,7 +96,7 @@ def test_the_timeout_ends_the_wait(node: LabSession) -> None:
     result = cluster_group(node, name="EVS1", node="N2", timeout=5)
 
     assert result["failed"]
-    assert "moving EVS1 from N1 to N2" in result["msg"]
+    assert "EVS1 to move from N1 to N2" in result["msg"]
 
 
 def test_event_1025_is_explained() -> None:
@@ -113,3 +108,48 @@ def test_event_1025_is_explained() -> None:
     assert result["failed"]
     assert result["trouble"]["id"] == "evicted_node"
     assert "Reinstall" in result["remedy"]
+
+
+@pytest.mark.parametrize("options", [{"node": "N2"}, {"state": "offline"}], ids=str)
+@both_timeouts
+def test_a_store_that_stops_late_is_waited_for(
+    node: LabSession, monkeypatch: pytest.MonkeyPatch, options: dict[str, str], timeout: int, in_time: bool
+) -> None:
+    store_is_late(node.world, monkeypatch, "offline")
+
+    result = cluster_group(node, name="EVS1", timeout=timeout, **options)
+
+    assert result["failed"] is not in_time, result["msg"]
+    assert (evs1(node)["state"] == options.get("state", "online")) is in_time
+
+
+@both_timeouts
+def test_a_store_that_starts_late_is_waited_for(
+    node: LabSession, monkeypatch: pytest.MonkeyPatch, timeout: int, in_time: bool
+) -> None:
+    cluster_group(node, name="EVS1", state="offline")
+    store_is_late(node.world, monkeypatch, "online")
+
+    result = cluster_group(node, name="EVS1", state="online", timeout=timeout)
+
+    assert result["failed"] is not in_time, result["msg"]
+    assert (evs1(node)["state"] == "online") is in_time
+
+
+def test_the_move_of_an_interrupted_run_is_waited_for(node: LabSession, monkeypatch: pytest.MonkeyPatch) -> None:
+    store_is_late(node.world, monkeypatch, "offline")
+    assert cluster_group(node, name="EVS1", node="N2", timeout=5)["failed"]
+
+    result = cluster_group(node, name="EVS1", node="N2")
+
+    assert result["after"] == evs1(node) == {"owner": "N2", "state": "online"}
+    assert len(cluster_commands(node)) == 1
+
+
+@pytest.mark.parametrize(("options", "switch"), [({"node": "N2"}, "/moveto"), ({"state": "offline"}, "/off")], ids=str)
+def test_a_failed_command_fails_the_task(node: LabSession, options: dict[str, str], switch: str) -> None:
+    with failing(f"cluster {switch}"):
+        result = cluster_group(node, name="EVS1", **options)
+
+    assert (result["failed"], result["exit_code"]) == (True, 5)
+    assert evs1(node) == {"owner": "N1", "state": "online"}

@@ -11,16 +11,16 @@ import pytest
 
 from ansible_collections.mailops.exchange.plugins.action.cluster_info import ActionModule
 from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabSession
+from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
+    both_timeouts,
+    cluster_responds_late,
+    failing,
+    store_is_late,
+)
 from ansible_collections.mailops.exchange.tests.unit.modules.servers import (
-    node_session,
     run_task,
     server_session,
 )
-
-
-@pytest.fixture
-def node() -> LabSession:
-    return node_session("n1")
 
 
 def cluster_info(node: LabSession, /, *, check_mode: bool = False, **options: Any) -> dict[str, Any]:
@@ -70,3 +70,31 @@ def test_a_group_that_is_not_as_expected(node: LabSession, expect: dict[str, Any
 def test_check_mode_assumes_a_move_only_to_a_node_that_exists(node: LabSession) -> None:
     assert not cluster_info(node, expect={"group": "EVS1", "owner": "N2"}, check_mode=True)["failed"]
     assert cluster_info(node, expect={"group": "EVS1", "owner": "N9"}, check_mode=True)["failed"]
+
+
+@both_timeouts
+def test_a_moving_group_is_waited_for(
+    node: LabSession, monkeypatch: pytest.MonkeyPatch, timeout: int, in_time: bool
+) -> None:
+    store_is_late(node.world, monkeypatch, "offline")
+    with node.world.clock.lock:
+        node.world.clusters["mail"].move_group("EVS1", "N2")
+
+    result = cluster_info(node, settle=timeout, expect={"group": "EVS1", "owner": "N2", "state": "online"})
+
+    assert result["failed"] is not in_time, result["msg"]
+
+
+@both_timeouts
+def test_a_cluster_that_responds_late_is_waited_for(node: LabSession, timeout: int, in_time: bool) -> None:
+    with cluster_responds_late(node.world):
+        result = cluster_info(node, reach_timeout=timeout)
+
+    assert ("cluster" in result) is in_time
+
+
+def test_a_failed_reading_is_no_empty_cluster(node: LabSession) -> None:
+    with failing("cluster"):
+        result = cluster_info(node)
+
+    assert result["failed"] and "cluster" not in result

@@ -11,17 +11,16 @@ import pytest
 
 from ansible_collections.mailops.exchange.plugins.action.cluster_owners import ActionModule
 from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabSession
+from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
+    both_timeouts,
+    cluster_responds_late,
+    failing,
+)
 from ansible_collections.mailops.exchange.tests.unit.modules.servers import (
-    node_session,
     run_task,
 )
 
 ATTENDANT = "Exchange System Attendant (EVS1)"
-
-
-@pytest.fixture
-def node() -> LabSession:
-    return node_session("n1")
 
 
 def cluster_owners(node: LabSession, /, *, check_mode: bool = False, **options: Any) -> dict[str, Any]:
@@ -75,3 +74,31 @@ def test_refused_before_any_change(node: LabSession, options: dict[str, Any], me
     assert result["failed"]
     assert message in result["msg"]
     assert node.changes == []
+
+
+def test_a_cluster_that_responds_late_is_waited_for(node: LabSession) -> None:
+    with cluster_responds_late(node.world):
+        result = cluster_owners(node, nodes=["N1"])
+
+    assert result["after"]["possible_owners"] == possible_owners(node) == ["N1"]
+
+
+@both_timeouts
+def test_a_change_that_the_cluster_accepts_late_is_repeated(node: LabSession, timeout: int, in_time: bool) -> None:
+    with cluster_responds_late(node.world, "/removeowner"):
+        result = cluster_owners(node, nodes=["N1"], timeout=timeout)
+
+    assert result["failed"] is not in_time, result["msg"]
+    assert (possible_owners(node) == ["N1"]) is in_time
+
+
+@pytest.mark.parametrize(
+    ("switch", "before", "wanted"), [("/removeowner", ["N1", "N2"], ["N1"]), ("/addowner", ["N1"], ["N1", "N2"])]
+)
+def test_a_failed_command_fails_the_task(node: LabSession, switch: str, before: list[str], wanted: list[str]) -> None:
+    cluster_owners(node, nodes=before)
+
+    with failing(f"cluster {switch}"):
+        result = cluster_owners(node, nodes=wanted)
+
+    assert (result["failed"], result["exit_code"], possible_owners(node)) == (True, 5, before)

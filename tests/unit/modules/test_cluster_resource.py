@@ -15,19 +15,14 @@ from ansible_collections.mailops.exchange.tests.unit.action.small_estates import
     unchanged,
 )
 from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabSession
+from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import both_timeouts, failing, store_is_late
 from ansible_collections.mailops.exchange.tests.unit.modules.servers import (
     cluster_commands,
-    node_session,
     run_task,
 )
 
 KEPT_TYPES = {"IP Address", "Network Name", "Physical Disk"}
 ATTENDANT = "Exchange System Attendant (EVS1)"
-
-
-@pytest.fixture
-def node() -> LabSession:
-    return node_session("n1")
 
 
 def cluster_resource(node: LabSession, /, *, check_mode: bool = False, **options: Any) -> dict[str, Any]:
@@ -138,7 +133,7 @@ def test_the_timeout_ends_the_wait(node: LabSession) -> None:
     result = cluster_resource(node, state="online", timeout=1)
 
     assert result["failed"]
-    assert "bringing EVS1 online" in result["msg"]
+    assert "EVS1 to come online" in result["msg"]
 
 
 def test_event_1025_is_explained(node: LabSession) -> None:
@@ -149,3 +144,33 @@ def test_event_1025_is_explained(node: LabSession) -> None:
 
     assert result["failed"]
     assert result["trouble"]["id"] == "evicted_node"
+
+
+@both_timeouts
+def test_a_store_that_stops_late_is_waited_for(
+    node: LabSession, monkeypatch: pytest.MonkeyPatch, timeout: int, in_time: bool
+) -> None:
+    store_is_late(node.world, monkeypatch, "offline")
+
+    result = cluster_resource(node, state="offline", timeout=timeout)
+
+    assert result["failed"] is not in_time, result["msg"]
+    assert (online_types(node) == KEPT_TYPES) is in_time
+
+
+def test_a_store_that_starts_late_is_waited_for(node: LabSession, monkeypatch: pytest.MonkeyPatch) -> None:
+    cluster_resource(node, state="offline")
+    store_is_late(node.world, monkeypatch, "online")
+
+    assert not cluster_resource(node, state="online")["failed"]
+    assert set(states(node).values()) == {"online"}
+
+
+@pytest.mark.parametrize(("before", "state", "switch"), [("online", "offline", "/off"), ("offline", "online", "/on")])
+def test_a_failed_command_fails_the_task(node: LabSession, before: str, state: str, switch: str) -> None:
+    cluster_resource(node, state=before)
+
+    with failing(f"cluster {switch}"):
+        result = cluster_resource(node, state=state)
+
+    assert (result["failed"], result["exit_code"], states(node)[ATTENDANT]) == (True, 5, before)

@@ -19,7 +19,15 @@ from ansible_collections.mailops.exchange.tests.unit.action.small_estates import
     unchanged,
 )
 from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabSession
+from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
+    add_fault,
+    both_timeouts,
+    cluster_responds_late,
+    failing,
+    is_starting,
+)
 from ansible_collections.mailops.exchange.tests.unit.modules.servers import (
+    machine,
     node_session,
     run_task,
     setup_account,
@@ -160,3 +168,41 @@ def test_check_mode_finds_a_play_without_serial(node: LabSession, tmp_path: Path
 
     assert not stop("n2")["failed"]
     assert stop("n1")["rule"] == "one-away"
+
+
+@both_timeouts
+def test_a_node_that_joins_late_is_waited_for(stopped_node: LabSession, timeout: int, in_time: bool) -> None:
+    with cluster_responds_late(stopped_node.world):
+        result = cluster_service(stopped_node, state="started", timeout=timeout)
+
+    assert result["failed"] is not in_time, result["msg"]
+
+
+@both_timeouts
+def test_a_service_that_is_starting_is_stopped_after_its_start(node: LabSession, timeout: int, in_time: bool) -> None:
+    is_starting(machine(node), "ClusSvc")
+
+    result = cluster_service(node, state="stopped", timeout=timeout)
+
+    assert result["failed"] is not in_time, result["msg"]
+    assert (service_state(node) == "stopped") is in_time
+
+
+@pytest.mark.parametrize(
+    ("before", "state", "command"), [("started", "stopped", "sc stop"), ("stopped", "started", "sc start")]
+)
+def test_a_failed_command_fails_the_task(node: LabSession, before: str, state: str, command: str) -> None:
+    cluster_service(node, state=before)
+
+    with failing(command):
+        result = cluster_service(node, state=state)
+
+    assert (result["failed"], result["exit_code"]) == (True, 5)
+
+
+def test_a_service_that_ends_after_its_start_fails_the_task(stopped_node: LabSession) -> None:
+    add_fault(machine(stopped_node), "start_cluster_service", "fail")
+
+    result = cluster_service(stopped_node, state="started")
+
+    assert result["failed"] and "stopped again" in result["msg"]

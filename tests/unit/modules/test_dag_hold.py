@@ -20,6 +20,7 @@ from ansible_collections.mailops.exchange.tests.lab.actions.three_members import
     perform,
 )
 from ansible_collections.mailops.exchange.tests.unit.action.small_estates import session_to, unchanged
+from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import failing_cmdlet
 from ansible_collections.mailops.exchange.tests.unit.modules.servers import changes
 
 pytestmark = pytest.mark.ci
@@ -27,7 +28,8 @@ pytestmark = pytest.mark.ci
 
 def test_held_and_released() -> None:
     with estate(every=60) as lab:
-        assert perform(lab, dag_hold, dag="DAG1", check=True)["changed"]
+        predicted = perform(lab, dag_hold, dag="DAG1", check=True)
+        assert (predicted["changed"], predicted["after"]["moves_home_every"]) == (True, 3600)
         assert group(lab)["moves_home_every"] == 3600
         for host in ("ex1", "ex2"):
             # The second member gets what the first one has recorded, because automatic moves are off by now.
@@ -62,3 +64,19 @@ def test_a_dag_is_not_held_by_a_member_with_the_state_file_of_another_one() -> N
             result = perform(lab, dag_hold, dag="DAG1")
     assert (result["failed"], result["changed"]) == (True, False)
     assert "belongs to DAG OLD" in result["msg"]
+
+
+def test_saving_the_layout_leaves_the_failback_on() -> None:
+    with estate(every=60) as lab:
+        assert perform(lab, dag_hold, dag="DAG1", state="saved")["changed"]
+        assert group(lab)["moves_home_every"] == 3600
+
+
+def test_a_failed_cmdlet_fails_the_task_and_the_interval_stays_saved() -> None:
+    with estate(every=60) as lab:
+        for state in ("held", "released"):
+            with failing_cmdlet(lab.world, "Set-DatabaseAvailabilityGroup"):
+                result = perform(lab, dag_hold, dag="DAG1", state=state)
+            assert result["failed"] and "Set-DatabaseAvailabilityGroup" in result["msg"]
+            assert perform(lab, dag_hold, dag="DAG1", state=state)["changed"]
+        assert group(lab)["moves_home_every"] == 3600

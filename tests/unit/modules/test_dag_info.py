@@ -16,6 +16,7 @@ from ansible_collections.mailops.exchange.tests.lab.actions.three_members import
     perform,
 )
 from ansible_collections.mailops.exchange.tests.unit.action.small_estates import unchanged
+from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import failing_cmdlet
 
 pytestmark = pytest.mark.ci
 
@@ -68,3 +69,13 @@ def test_an_unknown_dag_is_refused() -> None:
     with estate() as lab:
         result = perform(lab, dag_info, only=["DAG9"])
     assert result["failed"] and "DAG9" in result["msg"]
+
+
+@pytest.mark.parametrize(
+    "cmdlet", ["Get-DatabaseAvailabilityGroup", "Get-MailboxServer", "Get-MailboxDatabaseCopyStatus"]
+)
+def test_a_failed_cmdlet_is_no_empty_dag(cmdlet: str) -> None:
+    with estate() as lab, failing_cmdlet(lab.world, cmdlet):
+        result = perform(lab, dag_info)
+
+    assert result["failed"] and cmdlet in result["msg"]

@@ -15,6 +15,7 @@ from ansible_collections.mailops.exchange.tests.lab.actions.three_members import
     perform,
 )
 from ansible_collections.mailops.exchange.tests.unit.action.small_estates import unchanged
+from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import failing_cmdlet
 
 pytestmark = pytest.mark.ci
 
@@ -48,4 +49,11 @@ def test_unhealthy_databases_are_named_and_fail_no_task() -> None:
 def test_a_refused_logon_is_no_empty_list() -> None:
     with estate() as lab:
         result = perform(lab, database_info, password="mistyped")
+    assert result["failed"] and "copies" not in result
+
+
+def test_a_failed_cmdlet_is_no_empty_list() -> None:
+    with estate() as lab, failing_cmdlet(lab.world, "Get-MailboxDatabaseCopyStatus"):
+        result = perform(lab, database_info)
+
     assert result["failed"] and "copies" not in result

@@ -17,6 +17,7 @@ from ansible_collections.mailops.exchange.tests.lab.actions.three_members import
     perform,
 )
 from ansible_collections.mailops.exchange.tests.unit.action.small_estates import unchanged
+from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import both_timeouts, passing_fault
 from ansible_collections.mailops.exchange.tests.unit.modules.servers import changes
 
 pytestmark = pytest.mark.ci
@@ -96,3 +97,38 @@ def test_a_database_moves_to_a_healthy_copy_only(database: str, to: str, message
     assert (result["failed"], result["changed"]) == (True, False)
     assert message in result["msg"] and result["remedy"]
     assert "Move-ActiveMailboxDatabase" not in str(lab.world.journal.entries)
+
+
+@both_timeouts
+def test_a_copy_that_is_catching_up_is_waited_for(timeout: int, in_time: bool) -> None:
+    with estate() as lab:
+        passing_fault(
+            lab.world.hosts["ex2"], "answer Get-MailboxDatabaseCopyStatus CopyQueueLength", "other", value=500
+        )
+
+        result = perform(lab, database_move, moves=[{"database": "DB01", "to": "EX2"}], timeout=timeout)
+
+    assert result["failed"] is not in_time, result["msg"]
+    assert len(changes(lab.world)) == int(in_time)
+
+
+@both_timeouts
+def test_a_database_that_is_mounted_late_is_waited_for(timeout: int, in_time: bool) -> None:
+    with estate() as lab:
+        passing_fault(lab.world.hosts["ex2"], "answer Get-MailboxDatabaseCopyStatus Status", "other", value="Healthy")
+
+        result = perform(lab, database_move, moves=[{"database": "DB01", "to": "EX2"}], timeout=timeout)
+
+    assert result["failed"] is not in_time, result["msg"]
+    assert ("to be mounted on EX2" in result["msg"]) is not in_time
+
+
+def test_a_switchover_in_progress_is_waited_for() -> None:
+    with estate() as lab:
+        fault = passing_fault(
+            lab.world.hosts["ex3"], "answer Get-MailboxDatabaseCopyStatus Status", "other", value="Mounting", seconds=90
+        )
+
+        result = perform(lab, database_move, moves=[{"database": "DB01", "to": "EX2"}])
+
+    assert (result["failed"], fault.left) == (False, False)

@@ -143,3 +143,15 @@ def test_incomplete_directory_data_is_reported(
     result = read()
     assert not result["failed"] and words in result["msg"]
     assert (result["directory"]["exchange"], bool(result["directory"]["preparation"])) == (there, there)
+
+
+def test_an_account_with_a_wrong_password_is_not_accepted(read: Any) -> None:
+    result = read(account="exsetup@contoso.example", account_password="mistyped")
+
+    assert result["directory"]["account"]["accepted"] is False
+
+
+def test_a_refused_logon_is_no_empty_directory(read: Any) -> None:
+    result = read(password="mistyped")
+
+    assert result["failed"] and "directory" not in result

@@ -21,6 +21,7 @@ from ansible_collections.mailops.exchange.tests.unit.action.small_estates import
     session_to,
     unchanged,
 )
+from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import both_timeouts, failing, take_short_steps
 from ansible_collections.mailops.exchange.tests.unit.modules.servers import (
     changes,
     directory_options,
@@ -103,3 +104,30 @@ def test_hidden_numbers_do_not_count_as_prepared(lab: Lab, tmp_path: Path) -> No
 
     assert result["failed"]
     assert "preparation cannot be checked: " in result["msg"]
+
+
+@both_timeouts
+def test_setup_is_waited_for(lab: Lab, tmp_path: Path, timeout: int, in_time: bool) -> None:
+    result = directory_preparation(lab, tmp_path, method="run", timeout=timeout)
+
+    assert result["failed"] is not in_time, result["msg"]
+    assert (result.get("after") == AFTER) is in_time
+
+
+@both_timeouts
+def test_a_controller_that_replicates_late_is_waited_for(lab: Lab, tmp_path: Path, timeout: int, in_time: bool) -> None:
+    lab.world.controllers["dc2"]["replicates_after"] = 14
+    take_short_steps(lab.world)
+
+    result = directory_preparation(lab, tmp_path, method="run", replication_timeout=timeout)
+
+    assert result["failed"] is not in_time, result["msg"]
+    assert ("has not replicated" in result["msg"]) is not in_time
+
+
+def test_a_failed_setup_fails_the_task(lab: Lab, tmp_path: Path) -> None:
+    with failing("setup /PrepareAD", 1):
+        result = directory_preparation(lab, tmp_path, method="run")
+
+    assert (result["failed"], result["after"]) == (True, BEFORE)
+    assert "exit code 1" in result["msg"]

@@ -5,25 +5,33 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
 from pathlib import Path
+from typing import Any
 
 import pytest
 
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
+from ansible_collections.mailops.exchange.lab.tables import table
 from ansible_collections.mailops.exchange.plugins.action import (
     exchange_addon,
 )
 from ansible_collections.mailops.exchange.tests.unit.action.runner import run
-from ansible_collections.mailops.exchange.tests.unit.modules.servers import changes
+from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
+    both_timeouts,
+    failing,
+    starts_late,
+    stops_late,
+    take_short_steps,
+)
+from ansible_collections.mailops.exchange.tests.unit.modules.servers import changes, site_catalogue
 from ansible_collections.mailops.exchange.tests.unit.up_to_2003.exchange.support55 import (
-    FULL,
     SP4,
     account,
     down,
-    lab_of,
+    on_host,
     opened,
     staged,
+    update_of,
 )
 
 pytestmark = pytest.mark.ci
@@ -31,39 +39,82 @@ pytestmark = pytest.mark.ci
 ADDON = exchange_addon.ActionModule
 
 
-@pytest.fixture
-def lab(tmp_path: Path) -> Iterator[Lab]:
-    with lab_of(tmp_path, FULL) as running:
-        yield running
-
-
-def test_an_add_on_is_upgraded_once(lab: Lab) -> None:
-    package = staged(lab)
-    arguments = {"name": "interorg_replication", "updates": [SP4], "source": "C:\\sp4", **account(lab)}
-    check = run(ADDON, arguments, opened(lab), check=True)
+def test_an_add_on_is_upgraded_once(lab55: Lab) -> None:
+    package = staged(lab55)
+    arguments = {"name": "interorg_replication", "updates": [SP4], "source": "C:\\sp4", **account(lab55)}
+    check = run(ADDON, arguments, opened(lab55), check=True)
     assert (check["changed"], check["before"], check["after"]) == (True, {"due": True}, {"due": False})
-    assert changes(lab.world) == []
-    failed = run(ADDON, arguments, opened(lab))
+    assert changes(lab55.world) == []
+    failed = run(ADDON, arguments, opened(lab55))
     assert failed["failed"] and "there is no C:\\sp4" in failed["msg"]
-    with opened(lab) as session:
+    with opened(lab55) as session:
         session.run(f"{package} /x:C:\\sp4 /q", changes=True)
-    result = run(ADDON, arguments, opened(lab))
+    result = run(ADDON, arguments, opened(lab55))
     assert (result["changed"], result["after"], result["addon"]["version"]) == (True, {"due": False}, "5.5.2653.23")
-    assert run(ADDON, arguments, opened(lab))["changed"] is False
+    assert run(ADDON, arguments, opened(lab55))["changed"] is False
 
 
-def test_the_setup_of_an_add_on_that_fails(lab: Lab) -> None:
-    with opened(lab) as session:
-        package = staged(lab)
+def test_the_setup_of_an_add_on_that_fails(lab55: Lab) -> None:
+    with opened(lab55) as session:
+        package = staged(lab55)
         session.run(f"{package} /x:C:\\sp4 /q", changes=True)
-    arguments = {"name": "mailbox_manager", "updates": [SP4], "source": "C:\\sp4", **account(lab)}
-    result = run(ADDON, {**arguments, "command": "cmd /c exit 1603"}, opened(lab))
+    arguments = {"name": "mailbox_manager", "updates": [SP4], "source": "C:\\sp4", **account(lab55)}
+    result = run(ADDON, {**arguments, "command": "cmd /c exit 1603"}, opened(lab55))
     assert result["failed"] and result["exit_code"] == 1603 and result["method"] == "command"
-    assert result["problems"][0]["host"] == "n1" and down(lab) == []
+    assert result["problems"][0]["host"] == "n1" and down(lab55) == []
 
 
 @pytest.mark.parametrize("check", [True, False])
-def test_without_its_files_it_becomes_a_follow_up_task(lab: Lab, check: bool) -> None:
-    result = run(ADDON, {"name": "mailbox_manager", "updates": [SP4]}, opened(lab), check=check)
+def test_without_its_files_it_becomes_a_follow_up_task(lab55: Lab, check: bool) -> None:
+    result = run(ADDON, {"name": "mailbox_manager", "updates": [SP4]}, opened(lab55), check=check)
     assert (result["failed"], result["changed"], result["after"]) == (False, False, {"due": True})
     assert result["warnings"] == result["due"] and "mailops_exchange_addon_source" in result["due"][0]
+
+
+def upgrade(lab: Lab, name: str, **options: Any) -> dict[str, Any]:
+    """Unpack the service pack, and run the module for an add-on."""
+    on_host(lab, f"{staged(lab)} /x:C:\\sp4 /q")
+    return run(ADDON, {"name": name, "updates": [SP4], "source": "C:\\sp4", **account(lab), **options}, opened(lab))
+
+
+@both_timeouts
+def test_the_setup_of_an_add_on_is_waited_for(lab55: Lab, timeout: int, in_time: bool) -> None:
+    take_short_steps(lab55.world)
+
+    result = upgrade(lab55, "mailbox_manager", command=r'"{folder}\setup.exe" /unattend', timeout=timeout)
+
+    assert result["failed"] is not in_time, result["msg"]
+    assert (result.get("after") == {"due": False}) is in_time
+
+
+@pytest.mark.parametrize("delay", [stops_late, starts_late])
+@both_timeouts
+def test_the_service_of_an_add_on_is_waited_for(lab55: Lab, delay: Any, timeout: int, in_time: bool) -> None:
+    delay(lab55.world.hosts["mbx1"], table("exchange55")["addons"]["interorg_replication"]["service"]["name"])
+
+    result = upgrade(lab55, "interorg_replication", service_timeout=timeout)
+
+    assert result["failed"] is not in_time, result["msg"]
+
+
+def test_after_a_failed_copy_the_service_runs_again(lab55: Lab) -> None:
+    with failing("copy /b", 1):
+        result = upgrade(lab55, "interorg_replication")
+
+    assert result["failed"] and down(lab55) == []
+
+
+@pytest.mark.parametrize("unpacks", [True, False])
+def test_the_command_of_the_site_has_to_unpack_the_package(lab55: Lab, tmp_path: Path, unpacks: bool) -> None:
+    extract = update_of()["extract"] if unpacks else "cmd /c exit 1"
+    package = {"path": staged(lab55), "sha256": lab55.world.packages.package(SP4)["sha256"]}
+    catalogue = site_catalogue(tmp_path, SP4, package=package, extract=extract)
+
+    result = run(
+        ADDON,
+        {"name": "interorg_replication", "updates": [SP4], "catalogue": catalogue, **account(lab55)},
+        opened(lab55),
+    )
+
+    assert result["failed"] is not unpacks, result["msg"]
+    assert (result.get("after") == {"due": False}) is unpacks

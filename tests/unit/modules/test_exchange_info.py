@@ -12,17 +12,32 @@ import pytest
 
 from ansible_collections.mailops.exchange.plugins.action import cluster_state_file
 from ansible_collections.mailops.exchange.plugins.action.exchange_info import ActionModule
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.install import job_of
 from ansible_collections.mailops.exchange.tests.unit.action.runner import on
 from ansible_collections.mailops.exchange.tests.unit.action.small_estates import (
     lab_of,
+    session_to,
 )
 from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabSession
+from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
+    LATE,
+    both_timeouts,
+    failing,
+    is_starting,
+    later,
+    responds_late,
+    set_service,
+    take_short_steps,
+)
 from ansible_collections.mailops.exchange.tests.unit.modules.servers import (
     SP1,
     SP2,
+    machine,
     node_session,
     run_task,
     server_session,
+    setup_account,
     site_catalogue,
 )
 from ansible_collections.mailops.exchange.tests.unit.up_to_2003.exchange.support55 import opened
@@ -31,19 +46,8 @@ UPDATES = ["exchange2003-sp2", "exchange2003-kb912442"]
 SUITE = {"service_pack": 3, "build": 6249, "windows_service_pack": 3, "suite_service_pack": 1}
 
 
-@pytest.fixture
-def server() -> LabSession:
-    return server_session()
-
-
 def exchange_info(server: LabSession, /, *, check_mode: bool = False, **options: Any) -> dict[str, Any]:
     return run_task(server, ActionModule, options, check_mode)
-
-
-def set_service(session: LabSession, name: str, state: str) -> None:
-    """Stop or start a service at once, without a command that the journal would show."""
-    with session.world.clock.lock:
-        session.world.hosts[session.host].service_manager.set_at_once(name, state, "command")
 
 
 def test_the_version_is_read_from_the_registry_also_in_check_mode(server: LabSession) -> None:
@@ -102,8 +106,8 @@ def test_the_level_after_its_step_is_expected(server: LabSession) -> None:
 
 
 def test_a_starting_service_is_waited_for(server: LabSession) -> None:
-    set_service(server, "MSExchangeIS", "stopped")
-    server.world.clock.after(300, lambda: set_service(server, "MSExchangeIS", "running"))
+    set_service(machine(server), "MSExchangeIS", "stopped")
+    later(server.world, lambda: set_service(machine(server), "MSExchangeIS", "running"))
 
     result = exchange_info(server, expect=SP1)
 
@@ -111,7 +115,7 @@ def test_a_starting_service_is_waited_for(server: LabSession) -> None:
 
 
 def test_a_service_that_stays_stopped_is_named_after_the_timeout(server: LabSession) -> None:
-    set_service(server, "MSExchangeIS", "stopped")
+    set_service(machine(server), "MSExchangeIS", "stopped")
     began = server.clock.now()
 
     result = exchange_info(server, expect=SP1, timeout=10)
@@ -123,7 +127,7 @@ def test_a_service_that_stays_stopped_is_named_after_the_timeout(server: LabSess
 
 def test_another_service_is_expected_only_if_it_ran_before(server: LabSession) -> None:
     before = exchange_info(server)["exchange"]["services"]
-    set_service(server, "MSExchangeMTA", "stopped")
+    set_service(machine(server), "MSExchangeMTA", "stopped")
 
     result = exchange_info(server, expect=SP1, services=before, timeout=10)
 
@@ -244,3 +248,43 @@ def test_refused_before_anything_is_read(server: LabSession, options: dict[str, 
     assert result["failed"]
     assert message in result["msg"]
     assert server.lines == []
+
+
+@both_timeouts
+def test_a_host_that_is_starting_is_waited_for(server: LabSession, timeout: int, in_time: bool) -> None:
+    responds_late(machine(server))
+
+    assert ("exchange" in exchange_info(server, reach_timeout=timeout)) is in_time
+
+
+@both_timeouts
+def test_a_store_that_upgrades_its_databases_has_a_timeout_of_its_own(
+    server: LabSession, timeout: int, in_time: bool
+) -> None:
+    is_starting(machine(server), "MSExchangeIS")
+
+    result = exchange_info(server, expect=SP1, timeout=10, database_timeout=timeout)
+
+    assert result["failed"] is not in_time, result["msg"]
+
+
+@pytest.mark.ci
+@both_timeouts
+def test_the_installer_of_an_interrupted_run_is_waited_for(timeout: int, in_time: bool) -> None:
+    with lab_of(hosts={"ex1": {"product": "2019"}}) as lab:
+        with session_to(lab) as session:
+            job = job_of(session, load()["exchange2019-cu15-kb5128896"])
+            job.start([f"ping -n {LATE} 127.0.0.1 >nul"], *setup_account(lab.world).values())
+        take_short_steps(lab.world)
+
+        result = on(session_to(lab), ActionModule, {"unfinished_work": "wait", "timeout": timeout})
+
+    assert result["failed"] is not in_time, result["msg"]
+    assert bool(result["unfinished_work"]["installing"]) is not in_time
+
+
+def test_a_failed_reading_is_no_server_without_exchange(server: LabSession) -> None:
+    with failing("reg query"):
+        result = exchange_info(server)
+
+    assert result["failed"] and "exchange" not in result

@@ -5,9 +5,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from pathlib import Path
-
 import pytest
 
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
@@ -18,11 +15,17 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchan
     read_saved_services,
 )
 from ansible_collections.mailops.exchange.tests.unit.action.runner import run
+from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
+    add_fault,
+    both_timeouts,
+    ends_late,
+    set_service,
+    starts_late,
+    stops_late,
+)
 from ansible_collections.mailops.exchange.tests.unit.modules.servers import changes
 from ansible_collections.mailops.exchange.tests.unit.up_to_2003.exchange.support55 import (
-    FULL,
     down,
-    lab_of,
     opened,
 )
 
@@ -31,54 +34,101 @@ pytestmark = pytest.mark.ci
 SERVICES = exchange_services.ActionModule
 
 
-@pytest.fixture
-def lab(tmp_path: Path) -> Iterator[Lab]:
-    with lab_of(tmp_path, FULL) as running:
-        yield running
-
-
-def test_services_are_stopped_and_put_back(lab: Lab) -> None:
-    result = run(SERVICES, {"state": "stopped"}, opened(lab), diff=True)
+def test_services_are_stopped_and_put_back(lab55: Lab) -> None:
+    result = run(SERVICES, {"state": "stopped"}, opened(lab55), diff=True)
     assert result["changed"] and result["diff"]["before"]["services"]["MSExchangeSA"] == "running"
-    assert result["after"]["services"]["MSExchangeSA"] == "stopped" and "MSExchangeSA" in down(lab)
-    assert "svcctl StopService MSExchangeIMC" in changes(lab.world)
-    assert any("net stop" in call and "MSExchangeSA" in call for call in changes(lab.world))
-    assert run(SERVICES, {"state": "stopped"}, opened(lab))["changed"] is False
-    check = run(SERVICES, {"state": "restored"}, opened(lab), check=True)
+    assert result["after"]["services"]["MSExchangeSA"] == "stopped" and "MSExchangeSA" in down(lab55)
+    assert "svcctl StopService MSExchangeIMC" in changes(lab55.world)
+    assert any("net stop" in call and "MSExchangeSA" in call for call in changes(lab55.world))
+    assert run(SERVICES, {"state": "stopped"}, opened(lab55))["changed"] is False
+    check = run(SERVICES, {"state": "restored"}, opened(lab55), check=True)
     assert check["changed"] and check["before"]["services"]["MSExchangeSA"] == "stopped"
     assert check["after"]["services"]["MSExchangeSA"] == "running"
-    result = run(SERVICES, {"state": "restored"}, opened(lab))
-    assert result["changed"] and "Running again: " in result["msg"] and down(lab) == []
-    assert run(SERVICES, {"state": "restored"}, opened(lab))["msg"] == "Nothing was stopped."
+    result = run(SERVICES, {"state": "restored"}, opened(lab55))
+    assert result["changed"] and "Running again: " in result["msg"] and down(lab55) == []
+    assert run(SERVICES, {"state": "restored"}, opened(lab55))["msg"] == "Nothing was stopped."
 
 
-def test_what_runs_is_saved_before_an_installer_that_stops_it_itself(lab: Lab) -> None:
-    assert run(SERVICES, {"state": "noted"}, opened(lab), check=True)["changed"] is True
-    assert run(SERVICES, {"state": "noted"}, opened(lab))["changed"] is True
-    with opened(lab) as session:
+def test_what_runs_is_saved_before_an_installer_that_stops_it_itself(lab55: Lab) -> None:
+    assert run(SERVICES, {"state": "noted"}, opened(lab55), check=True)["changed"] is True
+    assert run(SERVICES, {"state": "noted"}, opened(lab55))["changed"] is True
+    with opened(lab55) as session:
         assert "MSExchangeKMS" in (read_saved_services(session) or {})
         session.run("net stop MSExchangeMTA /yes", changes=True)
-    assert down(lab) != []
-    assert run(SERVICES, {"state": "restored"}, opened(lab))["changed"] is True
-    assert down(lab) == []
+    assert down(lab55) != []
+    assert run(SERVICES, {"state": "restored"}, opened(lab55))["changed"] is True
+    assert down(lab55) == []
 
 
 @pytest.mark.parametrize("state", ["stopped", "noted"])
-def test_check_mode_of_services_sends_nothing(lab: Lab, state: str) -> None:
-    result = run(SERVICES, {"state": state}, opened(lab), check=True)
+def test_check_mode_of_services_sends_nothing(lab55: Lab, state: str) -> None:
+    result = run(SERVICES, {"state": state}, opened(lab55), check=True)
     assert result["changed"] and result["before"]["services"]["MSExchangeKMS"] == "running"
-    assert changes(lab.world) == []
+    assert changes(lab55.world) == []
 
 
-def test_a_planned_step_is_predicted(lab: Lab) -> None:
+def test_a_planned_step_is_predicted(lab55: Lab) -> None:
     before, after = {"services": {"MSExchangeSA": "running"}}, {"services": {"MSExchangeSA": "stopped"}}
     planned = {"step": "stop_exchange", "before": before, "after": after}
-    result = run(SERVICES, {"state": "stopped", "step": planned}, opened(lab), check=True)
+    result = run(SERVICES, {"state": "stopped", "step": planned}, opened(lab55), check=True)
     assert (result["changed"], result["before"], result["after"]) == (True, before, after)
-    assert lab.world.journal.entries == []
+    assert lab55.world.journal.entries == []
 
 
-def test_an_unknown_state_is_refused(lab: Lab) -> None:
-    result = run(SERVICES, {"state": "started"}, opened(lab))
+def test_an_unknown_state_is_refused(lab55: Lab) -> None:
+    result = run(SERVICES, {"state": "started"}, opened(lab55))
     assert result["failed"] and "restored" in result["remedy"]
-    assert lab.world.journal.entries == []
+    assert lab55.world.journal.entries == []
+
+
+@both_timeouts
+def test_a_service_that_stops_late_is_waited_for(lab55: Lab, timeout: int, in_time: bool) -> None:
+    stops_late(lab55.world.hosts["mbx1"], "MSExchangeIMC")
+
+    result = run(SERVICES, {"state": "stopped", "timeout": timeout}, opened(lab55))
+
+    assert result["failed"] is not in_time, result["msg"]
+    assert ("MSExchangeSA" in down(lab55)) is in_time
+
+
+@pytest.mark.parametrize(("service", "option"), [("MSExchangeIMC", "timeout"), ("MSExchangeIS", "database_timeout")])
+@both_timeouts
+def test_a_service_that_starts_late_is_waited_for(
+    lab55: Lab, service: str, option: str, timeout: int, in_time: bool
+) -> None:
+    run(SERVICES, {"state": "stopped"}, opened(lab55))
+    starts_late(lab55.world.hosts["mbx1"], service)
+    lab55.world.hosts["mbx1"].service_pack = 4
+
+    result = run(SERVICES, {"state": "restored", "timeout": 60, option: timeout}, opened(lab55))
+
+    assert result["failed"] is not in_time, result["msg"]
+    assert service in result["msg"]
+
+
+def test_nothing_is_started_before_the_end_of_an_installer(lab55: Lab) -> None:
+    host = lab55.world.hosts["mbx1"]
+    run(SERVICES, {"state": "noted"}, opened(lab55))
+    set_service(host, "MSExchangeKMS", "stopped")
+    installer = ends_late(host, "update.exe")
+
+    assert not run(SERVICES, {"state": "restored"}, opened(lab55))["failed"]
+    assert installer.ended and down(lab55) == []
+
+
+def test_a_service_that_refuses_to_stop_fails_the_task(lab55: Lab) -> None:
+    lab55.world.hosts["mbx1"].services["MSExchangeSA"].refuses = "denied"
+
+    result = run(SERVICES, {"state": "stopped"}, opened(lab55))
+
+    assert result["failed"] and "MSExchangeSA" in result["msg"]
+
+
+def test_a_service_that_does_not_start_fails_the_task(lab55: Lab) -> None:
+    run(SERVICES, {"state": "stopped"}, opened(lab55))
+    add_fault(lab55.world.hosts["mbx1"], "start MSExchangeIMC", "fail")
+
+    result = run(SERVICES, {"state": "restored"}, opened(lab55))
+
+    assert result["failed"] and "MSExchangeIMC" in result["msg"]
+    assert down(lab55) == ["MSExchangeIMC"]

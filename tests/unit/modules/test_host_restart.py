@@ -12,24 +12,34 @@ import pytest
 from ansible_collections.mailops.exchange.lab.protocols import wmi
 from ansible_collections.mailops.exchange.lab.windows.wmi import CLUSTER
 from ansible_collections.mailops.exchange.plugins.action.host_restart import ActionModule
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance.running_installers import (
+    IN_PROGRESS_KEY,
+)
 from ansible_collections.mailops.exchange.tests.unit.action.runner import run
 from ansible_collections.mailops.exchange.tests.unit.action.small_estates import (
+    dag,
     lab_of,
     session_to,
     unchanged,
 )
 from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabSession
+from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
+    LATE,
+    add_fault,
+    both_timeouts,
+    ends_late,
+    failing,
+    later,
+    set_service,
+    starts_late,
+    take_short_steps,
+)
 from ansible_collections.mailops.exchange.tests.unit.modules.servers import (
+    machine,
     run_task,
-    server_session,
 )
 
 pytestmark = pytest.mark.ci
-
-
-@pytest.fixture
-def server() -> LabSession:
-    return server_session()
 
 
 def host_restart(server: LabSession, /, *, check_mode: bool = False, **options: Any) -> dict[str, Any]:
@@ -167,3 +177,74 @@ def test_a_host_without_a_cluster_service_has_no_quorum_to_keep() -> None:
         session = session_to(lab)
         result = run(ActionModule, {"reason": "test", "cluster_node": "EX1", "web_port": 0}, session)
         assert (result["failed"], here.boot_time != started) == (False, True), result
+
+
+@both_timeouts
+def test_a_host_that_returns_late_is_waited_for(server: LabSession, timeout: int, in_time: bool) -> None:
+    add_fault(machine(server), "restart", "late", minutes=LATE / 60)
+
+    result = host_restart(server, timeout=timeout)
+
+    assert result["failed"] is not in_time, result["msg"]
+
+
+@pytest.mark.parametrize("settle", [True, False])
+@pytest.mark.parametrize("by_itself", [True, False])
+def test_settle_waits_for_a_service_that_starts_late(server: LabSession, settle: bool, by_itself: bool) -> None:
+    boot_time = server.boot_time()
+    starts_late(machine(server), "MSExchangeIS")
+    if by_itself:
+        with server.world.clock.lock:
+            machine(server).crash(comes_back=True)
+
+    assert not host_restart(server, boot_time=boot_time, settle=settle)["failed"]
+    assert machine(server).service_running("MSExchangeIS") is settle
+
+
+def test_the_end_of_an_installer_is_waited_for(server: LabSession) -> None:
+    host = machine(server)
+    host.registry.set(IN_PROGRESS_KEY, "", "REG_SZ", "agent.ipi")
+    set_service(host, "MSIServer", "running")
+    later(server.world, lambda: set_service(host, "MSIServer", "stopped"))
+
+    assert not host_restart(server, only_check=True)["failed"]
+    assert not host.service_running("MSIServer")
+
+
+def test_the_end_of_setup_is_waited_for_since_exchange_2013() -> None:
+    with lab_of(hosts={"ex1": {"product": "2019"}}) as lab:
+        installer = ends_late(lab.world.hosts["ex1"], "ExSetup.exe")
+
+        assert not run(ActionModule, {"reason": "test", "only_check": True}, session_to(lab))["failed"]
+        assert installer.ended
+
+
+def test_a_vote_that_returns_late_is_waited_for() -> None:
+    with lab_of(**dag(members=3)) as lab:
+        cluster = lab.world.failover["DAG1"]
+        with lab.world.clock.lock:
+            cluster.witness_fails = True
+            lab.world.hosts["ex3"].crash(comes_back=True)
+            lab.world.clock.sleep(30)
+        take_short_steps(lab.world)
+
+        result = run(ActionModule, {"reason": "test", "only_check": True, "cluster_node": "EX1"}, session_to(lab))
+
+        assert (result["failed"], cluster.state(lab.world.hosts["ex3"])) == (False, "up")
+
+
+def test_a_failed_shutdown_fails_the_task(server: LabSession) -> None:
+    with failing("shutdown"):
+        result = host_restart(server)
+
+    assert (result["failed"], result["exit_code"]) == (True, 5)
+
+
+@pytest.mark.parametrize(
+    ("step", "is_task"), [({"step": "restart_host"}, True), (None, False)], ids=["for the mark", "own task"]
+)
+def test_a_mark_that_outlasts_its_restart_is_a_follow_up_task(step: Any, is_task: bool) -> None:
+    with lab_of(hosts={"ex1": {"product": "2019", "restart_mark_stays": "servicing"}}) as lab:
+        result = run(ActionModule, {"reason": "test", "web_port": 0, "step": step}, session_to(lab))
+
+    assert (result["failed"], "due" in result) == (False, is_task)

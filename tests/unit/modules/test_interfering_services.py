@@ -10,11 +10,22 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.action.interfering_services import ActionModule
+from ansible_collections.mailops.exchange.tests.unit.action.runner import on
 from ansible_collections.mailops.exchange.tests.unit.action.small_estates import (
+    lab_of,
+    session_to,
     unchanged,
 )
 from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabSession
+from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
+    both_timeouts,
+    ends_late,
+    failing,
+    starts_late,
+    stops_late,
+)
 from ansible_collections.mailops.exchange.tests.unit.modules.servers import (
+    machine,
     run_task,
     server_session,
 )
@@ -94,3 +105,55 @@ def test_refused_before_any_change(server: LabSession, options: dict[str, Any], 
     assert result["failed"]
     assert message in result["msg"]
     assert server.changes == []
+
+
+@both_timeouts
+def test_a_service_that_stops_late_is_waited_for(server: LabSession, timeout: int, in_time: bool) -> None:
+    stops_late(machine(server), "SNMP")
+
+    result = interfering_services(server, state="stopped", timeout=timeout)
+
+    assert (machine(server).services["SNMP"].state == "stopped") is in_time
+    assert not result["failed"], "a service that is still stopping holds up no update"
+
+
+@both_timeouts
+def test_a_service_that_starts_late_is_waited_for(server: LabSession, timeout: int, in_time: bool) -> None:
+    interfering_services(server, state="stopped")
+    starts_late(machine(server), "SNMP")
+
+    result = interfering_services(server, state="restored", timeout=timeout)
+
+    assert result["failed"] is not in_time, result["msg"]
+    assert ("SNMP" in running(server)) is in_time
+
+
+def test_nothing_is_restored_before_the_end_of_setup() -> None:
+    with lab_of(hosts={"ex1": {"product": "2019", "services": {"Faxes": "running"}}}) as lab:
+        host = lab.world.hosts["ex1"]
+        assert on(session_to(lab), ActionModule, {"state": "stopped", "extra": ["Faxes"]})["changed"]
+        installer = ends_late(host, "ExSetup.exe")
+
+        assert not on(session_to(lab), ActionModule, {"state": "restored"})["failed"]
+        assert installer.ended and host.service_running("Faxes")
+
+
+@pytest.mark.parametrize("command", ["sc stop", "sc config"])
+def test_a_failed_stop_is_named(server: LabSession, command: str) -> None:
+    with failing(f"{command} SNMP", 1053):
+        result = interfering_services(server, state="stopped")
+
+    assert result["after"]["services"] == {"CqMgServ": "stopped", "SNMP": "running"}
+    assert "SNMP (error 1053) keeps running" in result["msg"]
+
+
+@pytest.mark.parametrize("command", ["sc start", "sc config"])
+def test_after_a_failed_start_the_next_run_restores_the_service(server: LabSession, command: str) -> None:
+    interfering_services(server, state="stopped")
+
+    with failing(f"{command} SNMP"):
+        result = interfering_services(server, state="restored")
+
+    assert result["failed"] and "SNMP" in result["msg"]
+    assert not interfering_services(server, state="restored")["failed"]
+    assert services(server) == AT_FIRST

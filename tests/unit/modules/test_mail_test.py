@@ -6,18 +6,27 @@
 from __future__ import annotations
 
 import socket
-from collections.abc import Iterator
+from pathlib import Path
 
 import pytest
 
 from ansible_collections.mailops.exchange.lab.faults import Faults
+from ansible_collections.mailops.exchange.lab.powershell import mail
 from ansible_collections.mailops.exchange.lab.protocols import weather
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
+from ansible_collections.mailops.exchange.lab.tables import table
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.mail_flow import servers
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.directory.controller import Directory
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import SteppedClock
 from ansible_collections.mailops.exchange.tests.unit.action.mail_runner import RECIPIENT, on
+from ansible_collections.mailops.exchange.tests.unit.action.small_estates import shell_options
 from ansible_collections.mailops.exchange.tests.unit.gates.on_the_lab import running, session_to, written
+from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
+    LATE,
+    add_fault,
+    both_timeouts,
+    failing_cmdlet,
+)
 
 pytestmark = pytest.mark.ci
 
@@ -33,12 +42,6 @@ hosts:
 clusters:
   mail: {{virtual_servers: {{EVS1: {{owner: n1}}}}}}
 """
-
-
-@pytest.fixture(scope="module")
-def lab(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Lab]:
-    with running(tmp_path_factory.mktemp("lab"), written(ESTATE)) as started:
-        yield started
 
 
 @pytest.fixture(autouse=True)
@@ -148,3 +151,45 @@ def test_the_usual_folder_of_a_server_counts_without_a_directory(lab: Lab) -> No
         assert list(found.folders) == [r"C:\Program Files\Exchsrvr\Mailroot\vsi 1\Queue"]
         assert isinstance(session.file_names(found.folders[0]), list)
         assert session.file_names(r"C:\nowhere") is None
+
+
+@both_timeouts
+def test_a_message_that_leaves_the_queue_late_is_waited_for(
+    lab: Lab, monkeypatch: pytest.MonkeyPatch, timeout: int, in_time: bool
+) -> None:
+    monkeypatch.setitem(table("mail")["seconds"], "deliver", LATE)
+
+    (row,) = on(lab, "mbx1", timeout=timeout)["mail"]
+
+    assert row["result"] == ("through" if in_time else "stuck")
+
+
+@both_timeouts
+def test_a_server_that_accepts_mail_late_is_waited_for(lab: Lab, timeout: int, in_time: bool) -> None:
+    # SMTP does not move the lab's clock, so the refusals are counted.
+    add_fault(lab.world.hosts["mbx1"], "mail", "refuse", times=20)
+
+    (row,) = on(lab, "mbx1", timeout=timeout)["mail"]
+
+    assert row["result"] == ("through" if in_time else "refused")
+
+
+@both_timeouts
+def test_a_late_delivery_is_waited_for_in_the_tracking_logs(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, timeout: int, in_time: bool
+) -> None:
+    monkeypatch.setattr(mail, "_DELIVER", LATE)
+    with running(tmp_path, written(f"{{mail_test: {RECIPIENT}, hosts: {{ex1: {{product: se}}}}}}")) as own:
+        (row,) = on(own, "ex1", shell=shell_options(own), timeout=timeout)["mail"]
+
+    assert row["result"] == ("delivered" if in_time else "stuck")
+
+
+def test_unreadable_tracking_logs_prove_no_delivery(tmp_path: Path) -> None:
+    with (
+        running(tmp_path, written(f"{{mail_test: {RECIPIENT}, hosts: {{ex1: {{product: se}}}}}}")) as own,
+        failing_cmdlet(own.world, "Get-MessageTrackingLog"),
+    ):
+        (row,) = on(own, "ex1", shell=shell_options(own))["mail"]
+
+    assert row["result"] == "taken"

@@ -9,7 +9,8 @@ import pytest
 
 from ansible_collections.mailops.exchange.plugins.action import nlb_info
 from ansible_collections.mailops.exchange.tests.unit.action.runner import FakeSession, on, run
-from ansible_collections.mailops.exchange.tests.unit.modules.servers import pool_session
+from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import both_timeouts, failing, responds_late
+from ansible_collections.mailops.exchange.tests.unit.modules.servers import machine, pool_session
 
 
 def test_a_front_end_is_read_as_the_plan_takes_it() -> None:
@@ -42,3 +43,24 @@ def test_other_methods_ask_nobody(method: str, state: str | None) -> None:
     result = run(nlb_info.ActionModule, {"set": "web", "method": method}, session)
     assert result["rotation"] == {"set": "web", "method": method, "state": state}
     assert session.sent == []
+
+
+@both_timeouts
+def test_a_host_that_is_starting_is_waited_for(timeout: int, in_time: bool) -> None:
+    session = pool_session()
+    responds_late(machine(session))
+
+    assert ("rotation" in on(session, nlb_info.ActionModule, {"set": "web", "reach_timeout": timeout})) is in_time
+
+
+@pytest.mark.parametrize("command", ["wlbs query", "wmic"])
+def test_one_of_its_two_sources_may_fail(command: str) -> None:
+    with failing(command):
+        assert on(pool_session(), nlb_info.ActionModule, {"set": "web"})["rotation"]["state"] == "in"
+
+
+def test_a_failed_query_is_no_state() -> None:
+    with failing("wlbs query"), failing("wmic"):
+        result = on(pool_session(), nlb_info.ActionModule, {"set": "web"})
+
+    assert result["rotation"]["state"] == "unknown"

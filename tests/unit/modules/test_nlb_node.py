@@ -7,8 +7,15 @@ from __future__ import annotations
 
 import pytest
 
+from ansible_collections.mailops.exchange.lab.tables import table
 from ansible_collections.mailops.exchange.plugins.action import nlb_node
 from ansible_collections.mailops.exchange.tests.unit.action.runner import FakeSession, on, run
+from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
+    LATE,
+    both_timeouts,
+    failing,
+    take_short_steps,
+)
 from ansible_collections.mailops.exchange.tests.unit.modules.servers import pool_session
 
 STEP = {
@@ -78,3 +85,42 @@ def test_the_operators_balancer_that_did_not_do_it_is_a_failure(state: str, word
 
 def test_a_hook_must_report_the_pool_state_of_the_host() -> None:
     assert "missing: found, said" in run(nlb_node.ActionModule, {"state": "out", "method": "hook"})["msg"]
+
+
+@both_timeouts
+def test_the_last_connection_is_waited_for(timeout: int, in_time: bool) -> None:
+    result = on(pool_session(), nlb_node.ActionModule, {"state": "out", "timeout": timeout})
+
+    assert (result["failed"], result["forced"]) == (False, not in_time)
+
+
+@both_timeouts
+def test_a_pool_that_converges_late_is_waited_for(monkeypatch: pytest.MonkeyPatch, timeout: int, in_time: bool) -> None:
+    session = pool_session()
+    on(session, nlb_node.ActionModule, {"state": "out"})
+    monkeypatch.setitem(table("balancing"), "converging", LATE)
+    take_short_steps(session.world)
+
+    result = on(session, nlb_node.ActionModule, {"state": "in", "timeout": timeout})
+
+    assert result["failed"] is not in_time, result["msg"]
+
+
+@pytest.mark.parametrize(
+    ("before", "state", "command"),
+    [
+        ("in", "out", "reg add"),
+        ("in", "out", "wlbs stop"),
+        ("out", "in", "reg add"),
+        ("out", "in", "wlbs resume"),
+        ("out", "in", "wlbs start"),
+    ],
+)
+def test_a_failed_command_fails_the_task(before: str, state: str, command: str) -> None:
+    session = pool_session()
+    on(session, nlb_node.ActionModule, {"state": before})
+
+    with failing(command):
+        result = on(session, nlb_node.ActionModule, {"state": state, "timeout": 60})
+
+    assert result["failed"]

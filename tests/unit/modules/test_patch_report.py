@@ -71,3 +71,9 @@ def test_a_folder_that_cannot_be_written_is_refused(hosts: dict[str, Any], tmp_p
 
     assert result["failed"]
     assert "cannot be written" in result["msg"]
+
+
+def test_the_advice_at_a_terminal_is_not_that_for_awx(hosts: dict[str, Any], tmp_path: Path) -> None:
+    servers = str(patch_report(tmp_path, hosts=hosts)["servers"])
+
+    assert "Put the update into your package folder." in servers

@@ -6,8 +6,8 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Iterator
 from pathlib import Path
+from typing import Any
 
 import pytest
 
@@ -23,13 +23,18 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchan
     read_optimizer_state,
 )
 from ansible_collections.mailops.exchange.tests.unit.action.runner import run
+from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
+    LATE,
+    both_timeouts,
+    failing,
+    starts_late,
+    take_short_steps,
+)
 from ansible_collections.mailops.exchange.tests.unit.modules.servers import changes
 from ansible_collections.mailops.exchange.tests.unit.up_to_2003.exchange.support55 import (
-    FULL,
     SP4,
     account,
     down,
-    lab_of,
     opened,
 )
 
@@ -38,112 +43,167 @@ pytestmark = pytest.mark.ci
 OPTIMIZER = performance_optimizer.ActionModule
 
 
-@pytest.fixture
-def lab(tmp_path: Path) -> Iterator[Lab]:
-    with lab_of(tmp_path, FULL) as running:
-        yield running
-
-
-def test_values_are_saved_once_beside_the_record(lab: Lab, tmp_path: Path) -> None:
+def test_values_are_saved_once_beside_the_record(lab55: Lab, tmp_path: Path) -> None:
     folder = tmp_path / "record"
     arguments = {"state": "saved", "folder": str(folder)}
-    check = run(OPTIMIZER, arguments, opened(lab), check=True)
+    check = run(OPTIMIZER, arguments, opened(lab55), check=True)
     assert (check["changed"], check["before"], check["after"]) == (True, {"saved": False}, {"saved": True})
-    assert not folder.exists() and changes(lab.world) == []
-    result = run(OPTIMIZER, arguments, opened(lab))
+    assert not folder.exists() and changes(lab55.world) == []
+    result = run(OPTIMIZER, arguments, opened(lab55))
     assert (result["changed"], result["after"]) == (True, {"saved": True})
     told = json.loads((folder / "tuning-n1.json").read_text())
     key = r"SYSTEM\CurrentControlSet\Services\MSExchangeIS\ParametersSystem"
     assert told["values"][key]["Background Threads"] == ["REG_DWORD", 96] and told["custom"] == "unknown"
     text = (folder / "tuning-n1.reg").read_text()
     assert text.startswith("REGEDIT4\n") and '"Background Threads"=dword:00000060' in text
-    assert run(OPTIMIZER, arguments, opened(lab))["changed"] is False
+    assert run(OPTIMIZER, arguments, opened(lab55))["changed"] is False
     # Other users may be able to write there, and an administrator may import the file.
     (folder / "tuning-n1.reg").write_text("REGEDIT4 of somebody else")
-    assert run(OPTIMIZER, arguments, opened(lab))["changed"] is True
+    assert run(OPTIMIZER, arguments, opened(lab55))["changed"] is True
     assert '"Background Threads"=dword:00000060' in (folder / "tuning-n1.reg").read_text()
     # On another control node or in another folder, the values saved first still count, though they have changed since.
-    with lab.world.clock.lock:
-        lab.world.hosts["mbx1"].registry.set("HKLM\\" + key, "Background Threads", "REG_DWORD", 25)
+    with lab55.world.clock.lock:
+        lab55.world.hosts["mbx1"].registry.set("HKLM\\" + key, "Background Threads", "REG_DWORD", 25)
     other = tmp_path / "other"
-    assert run(OPTIMIZER, {"state": "saved", "folder": str(other)}, opened(lab))["changed"] is True
+    assert run(OPTIMIZER, {"state": "saved", "folder": str(other)}, opened(lab55))["changed"] is True
     assert '"Background Threads"=dword:00000060' in (other / "tuning-n1.reg").read_text()
 
 
-def test_the_defaults_of_one_task_are_those_of_the_next(lab: Lab) -> None:
-    assert run(OPTIMIZER, {"state": "restored"}, opened(lab))["changed"] is False
+def test_the_defaults_of_one_task_are_those_of_the_next(lab55: Lab) -> None:
+    assert run(OPTIMIZER, {"state": "restored"}, opened(lab55))["changed"] is False
     assert OPTIMIZER.spec["settings"]["default"] == {}
 
 
-def test_files_of_an_earlier_service_pack_are_kept(lab: Lab, tmp_path: Path) -> None:
+def test_files_of_an_earlier_service_pack_are_kept(lab55: Lab, tmp_path: Path) -> None:
     (tmp_path / "tuning-n1.reg").write_text("REGEDIT4 of an earlier time")
-    assert run(OPTIMIZER, {"state": "saved", "folder": str(tmp_path)}, opened(lab))["changed"] is True
+    assert run(OPTIMIZER, {"state": "saved", "folder": str(tmp_path)}, opened(lab55))["changed"] is True
     kept = list(tmp_path.glob("tuning-n1-*.reg"))
     assert [path.read_text() for path in kept] == ["REGEDIT4 of an earlier time"]
     assert "dword" in (tmp_path / "tuning-n1.reg").read_text()
 
 
-def test_a_folder_that_cannot_be_written_is_told_before_anything_changes(lab: Lab, tmp_path: Path) -> None:
+def test_a_folder_that_cannot_be_written_is_told_before_anything_changes(lab55: Lab, tmp_path: Path) -> None:
     (tmp_path / "file").write_text("")
-    result = run(OPTIMIZER, {"state": "saved", "folder": str(tmp_path / "file")}, opened(lab))
+    result = run(OPTIMIZER, {"state": "saved", "folder": str(tmp_path / "file")}, opened(lab55))
     assert result["failed"] and "cannot be written" in result["msg"] and not result["changed"]
-    with opened(lab) as session:
+    with opened(lab55) as session:
         assert read_optimizer_state(session) is None
 
 
 @pytest.mark.parametrize("changed", [False, True])
-def test_it_is_due_it_runs_and_tells_what_it_has_changed(lab: Lab, tmp_path: Path, changed: bool) -> None:
-    run(OPTIMIZER, {"state": "saved", "folder": str(tmp_path)}, opened(lab))
-    assert run(OPTIMIZER, {"state": "due", "update": SP4}, opened(lab))["changed"] is True
-    assert run(OPTIMIZER, {"state": "due", "update": SP4}, opened(lab))["changed"] is False
+def test_it_is_due_it_runs_and_tells_what_it_has_changed(lab55: Lab, tmp_path: Path, changed: bool) -> None:
+    run(OPTIMIZER, {"state": "saved", "folder": str(tmp_path)}, opened(lab55))
+    assert run(OPTIMIZER, {"state": "due", "update": SP4}, opened(lab55))["changed"] is True
+    assert run(OPTIMIZER, {"state": "due", "update": SP4}, opened(lab55))["changed"] is False
     arguments = {
         "state": "run",
         "settings": {"users": 2, "server_type": ["private"]},
         "folder": str(tmp_path),
-        **account(lab),
+        **account(lab55),
     }
     if changed:
         (tmp_path / "tuning-n1.reg").write_text("REGEDIT4 of somebody else")
-    check = run(OPTIMIZER, arguments, opened(lab), check=True)
+    check = run(OPTIMIZER, arguments, opened(lab55), check=True)
     assert (check["changed"], check["before"], check["after"]) == (True, {"optimized": False}, {"optimized": True})
-    result = run(OPTIMIZER, arguments, opened(lab))
+    result = run(OPTIMIZER, arguments, opened(lab55))
     assert (result["changed"], result["after"], result["exit_code"]) == (True, {"optimized": True}, 0)
     assert len(result["due"]) == 1 and "Background Threads 96 -> 25" in result["due"][0]
     assert ("Do not import" in result["due"][0]) is changed
-    assert account(lab)["password"] not in json.dumps(result)
-    again = run(OPTIMIZER, arguments, opened(lab))
+    assert account(lab55)["password"] not in json.dumps(result)
+    again = run(OPTIMIZER, arguments, opened(lab55))
     assert (again["changed"], again["msg"]) == (False, "It is not due.") and "due" not in again
-    assert down(lab) == []
+    assert down(lab55) == []
 
 
-def test_a_mistake_in_its_settings_is_told_in_check_mode_too(lab: Lab) -> None:
+def test_a_mistake_in_its_settings_is_told_in_check_mode_too(lab55: Lab) -> None:
     planned = {"step": "optimize", "before": {"optimized": False}, "after": {"optimized": True}}
     arguments = {"state": "run", "settings": {"users": 9}, "step": planned}
-    result = run(OPTIMIZER, arguments, opened(lab), check=True)
+    result = run(OPTIMIZER, arguments, opened(lab55), check=True)
     assert result["failed"] and "users is 9" in result["msg"] and "mailops_exchange_optimizer" in result["remedy"]
 
 
-def test_what_it_has_left_stopped_is_put_back(lab: Lab) -> None:
-    assert run(OPTIMIZER, {"state": "restored"}, opened(lab))["changed"] is False
-    with opened(lab) as session:
+def test_what_it_has_left_stopped_is_put_back(lab55: Lab) -> None:
+    assert run(OPTIMIZER, {"state": "restored"}, opened(lab55))["changed"] is False
+    with opened(lab55) as session:
         optimizer.mark_due(session, SP4)
         note = read_optimizer_state(session) or {}
         ran = services55.services_to_stop(session)
         optimizer.write_json(session, optimizer.OPTIMIZER_FILE, {**note, "optimizer": "begun", "stopped": ran})
         session.stop_service("MSExchangeKMS", 300)
-    assert down(lab) == ["MSExchangeKMS"]
-    result = run(OPTIMIZER, {"state": "restored"}, opened(lab))
+    assert down(lab55) == ["MSExchangeKMS"]
+    result = run(OPTIMIZER, {"state": "restored"}, opened(lab55))
     assert result["changed"] and result["before"]["services"]["MSExchangeKMS"] == "stopped"
-    assert down(lab) == []
+    assert down(lab55) == []
 
 
-def test_without_answers_it_becomes_a_follow_up_task(lab: Lab, tmp_path: Path) -> None:
-    run(OPTIMIZER, {"state": "due", "update": SP4}, opened(lab))
+def test_without_answers_it_becomes_a_follow_up_task(lab55: Lab, tmp_path: Path) -> None:
+    run(OPTIMIZER, {"state": "due", "update": SP4}, opened(lab55))
     arguments = {"state": "run", "settings": {"users": 2}, "folder": str(tmp_path)}
     left = {"optimized": False, "left_to_operator": True}
-    assert run(OPTIMIZER, arguments, opened(lab), check=True)["after"] == left
+    assert run(OPTIMIZER, arguments, opened(lab55), check=True)["after"] == left
     for changed in (True, False):
-        result = run(OPTIMIZER, arguments, opened(lab))
+        result = run(OPTIMIZER, arguments, opened(lab55))
         assert (result["failed"], result["changed"], result["after"]) == (False, changed, left)
         assert result["warnings"] == result["due"] and "users and server_type" in result["due"][0]
-    assert not lab.world.hosts["mbx1"].files.exists(r"C:\WINNT\System32\perfopt.log")
+    assert not lab55.world.hosts["mbx1"].files.exists(r"C:\WINNT\System32\perfopt.log")
+
+
+def optimize(lab: Lab, folder: Path, **options: Any) -> dict[str, Any]:
+    """Make the Optimizer due, and run it."""
+    run(OPTIMIZER, {"state": "due", "update": SP4}, opened(lab))
+    task = {"state": "run", "settings": {"users": 2, "server_type": ["private"]}, "folder": str(folder)}
+    return run(OPTIMIZER, task | account(lab) | options, opened(lab))
+
+
+@both_timeouts
+def test_its_end_is_waited_for(lab55: Lab, tmp_path: Path, timeout: int, in_time: bool) -> None:
+    take_short_steps(lab55.world)
+
+    result = optimize(lab55, tmp_path, timeout=timeout)
+
+    assert result["failed"] is not in_time, result["msg"]
+    assert (result.get("after") == {"optimized": True}) is in_time
+
+
+@both_timeouts
+def test_a_service_that_starts_late_is_waited_for(lab55: Lab, tmp_path: Path, timeout: int, in_time: bool) -> None:
+    starts_late(lab55.world.hosts["mbx1"], "MSExchangeKMS")
+
+    result = optimize(lab55, tmp_path, service_timeout=timeout)
+
+    assert (result["failed"] or "MSExchangeKMS" in str(result.get("warnings"))) is not in_time
+    assert (down(lab55) == []) is in_time
+
+
+def test_an_optimizer_that_fails_leaves_no_service_stopped(lab55: Lab, tmp_path: Path) -> None:
+    with failing("perfwiz"):
+        result = optimize(lab55, tmp_path)
+
+    assert (result["failed"], result["exit_code"], result["after"]) == (True, 5, {"optimized": False})
+    assert down(lab55) == []
+
+
+def test_an_optimizer_that_a_crash_interrupts_fails_the_task(lab55: Lab, tmp_path: Path) -> None:
+    def crash_soon(event: str, facts: dict[str, Any]) -> None:
+        if event == "optimizer_started":
+            lab55.world.clock.after(30, facts["host"].crash)
+
+    lab55.world.observers.append(crash_soon)
+
+    result = optimize(lab55, tmp_path)
+
+    assert (result["failed"], result["after"]) == (True, {"optimized": False})
+
+
+def test_a_program_that_outlives_its_job_is_waited_for(lab55: Lab, tmp_path: Path) -> None:
+    programs = []
+
+    def leave_program(event: str, facts: dict[str, Any]) -> None:
+        if event == "optimizer_started":
+            programs.append(facts["host"].spawn("perfwiz.exe", "SYSTEM", duration=4 * LATE))
+
+    lab55.world.observers.append(leave_program)
+    take_short_steps(lab55.world)
+
+    assert not optimize(lab55, tmp_path)["failed"]
+    assert [program.ended for program in programs] == [True]

@@ -6,7 +6,6 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
@@ -21,9 +20,16 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.sessi
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.session import WindowsSession
 from ansible_collections.mailops.exchange.tests.unit.action.mail_runner import Link
 from ansible_collections.mailops.exchange.tests.unit.action.runner import make
-from ansible_collections.mailops.exchange.tests.unit.action.small_estates import unchanged
+from ansible_collections.mailops.exchange.tests.unit.action.small_estates import dag, lab_of, unchanged
 from ansible_collections.mailops.exchange.tests.unit.gates.on_the_lab import running, written
 from ansible_collections.mailops.exchange.tests.unit.lab.world_builder import install
+from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
+    both_timeouts,
+    failing,
+    failing_cmdlet,
+    later,
+    set_service,
+)
 
 pytestmark = pytest.mark.ci
 
@@ -39,12 +45,6 @@ hosts:
   old: {product: "2003", event_errors: [MSExchangeIS 9518]}
 databases: {DB01: {host: ex1}, OLD: {host: ex1, mounted: false}}
 """
-
-
-@pytest.fixture(scope="module")
-def lab(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Lab]:
-    with running(tmp_path_factory.mktemp("lab"), written(ESTATE)) as started:
-        yield started
 
 
 def session_to(lab: Lab, name: str = "ex1") -> WindowsSession:
@@ -270,3 +270,51 @@ def test_a_mounted_store_that_will_not_mount_again_gets_a_warning(lab: Lab, moun
         action._connection = Link(session)
         result = action.run(task_vars={"inventory_hostname": "old", "exchange_roll_directory_info": directory})
     assert ("will not mount again by itself" in str(result.get("warnings"))) is not mount_at_startup
+
+
+@both_timeouts
+def test_a_page_that_recovers_late_is_waited_for(tmp_path: Path, timeout: int, in_time: bool) -> None:
+    estate = "{update: exchange-2026-10-su, hosts: {ex1: {product: '2019', protocols: {owa: 503}}}}"
+    with running(tmp_path, written(estate)) as own:
+        before = on(own)["look"]
+        updated(own, "ex1")
+        later(own.world, own.world.estate["hosts"]["ex1"]["protocols"].clear)
+
+        result = on(own, before=before, settle_timeout=timeout)
+
+    assert result["failed"] is not in_time, result["msg"]
+    assert [*result["look"]["since"]] == ([] if in_time else ["web"])
+
+
+def test_a_failed_cmdlet_leaves_its_aspect_unknown(lab: Lab) -> None:
+    with failing_cmdlet(lab.world, "Get-ServerComponentState"):
+        result = on(lab, web_port=0)
+
+    assert (result["failed"], [*result["look"]["unknown"]]) == (False, ["components"])
+
+
+def test_a_service_that_does_not_start_again_fails_the_check(tmp_path: Path) -> None:
+    with running(tmp_path, written(ESTATE)) as own:
+        before = on(own, "old", remember=True, own_installer=True)["look"]
+        set_service(own.world.hosts["old"], "SMTPSVC", "stopped")
+        with failing("sc start"):
+            result = on(own, "old", before=before, remember=True, stop_on=["services"], settle_timeout=1)
+
+    assert result["failed"] and [*result["look"]["since"]["services"]] == ["SMTPSVC"]
+
+
+@pytest.mark.release
+def test_a_partner_that_covers_late_is_waited_for() -> None:
+    servers = [
+        {"host": host, "name": host.upper(), "dag": "DAG1", "front_end": True, "mailbox": True, "in_run": True}
+        for host in ("ex1", "ex2")
+    ]
+    with lab_of(**dag()) as own:
+        (organization,) = own.organizations.values()
+        partner = organization.find("ex1")
+        partner.ask("MapiProxy", "HealthAPI", "Inactive")
+        later(own.world, lambda: partner.ask("MapiProxy", "HealthAPI", "Active"))
+
+        result = on(own, "ex2", web_port=0, cover={"servers": servers, "wave": ["ex2"]})
+
+    assert (result["failed"], result["look"]["uncovered"], partner.state("MapiProxy")) == (False, [], "Active")

@@ -5,6 +5,8 @@
 
 from __future__ import annotations
 
+from contextlib import nullcontext
+
 import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
@@ -12,9 +14,27 @@ from ansible_collections.mailops.exchange.lab.powershell import cmdlets
 from ansible_collections.mailops.exchange.lab.powershell.cmdlets import CMDLETS
 from ansible_collections.mailops.exchange.lab.powershell.organization import Queue
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
+from ansible_collections.mailops.exchange.plugins.action import server_maintenance
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.cmdlets import order_shell_servers
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.restarts import remember_restart
+from ansible_collections.mailops.exchange.tests.lab.actions import three_members
 from ansible_collections.mailops.exchange.tests.lab.actions.single_server import asked, estate, perform, server
 from ansible_collections.mailops.exchange.tests.lab.driven.winrm_messages import handed_over
+from ansible_collections.mailops.exchange.tests.unit.action import small_estates
+from ansible_collections.mailops.exchange.tests.unit.action.small_estates import dag, lab_of
+from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
+    LATE,
+    add_fault,
+    both_timeouts,
+    ends_late,
+    failing,
+    failing_cmdlet,
+    is_starting,
+    later,
+    passing_fault,
+    set_service,
+    take_short_steps,
+)
 
 pytestmark = pytest.mark.ci
 
@@ -169,3 +189,154 @@ def test_without_any_iis_the_snap_in_returns_the_only_server_of_an_organisation(
         told = perform(lab, "left", cmdlets="local", snap_in=True)["msg"]
         assert server(lab).offline == bool(others)
         assert ("EX1 is not the only server" if others else "EX1 is back in service, but not everything") in told
+
+
+@both_timeouts
+def test_queues_that_drain_late_are_waited_for(timeout: int, in_time: bool) -> None:
+    with estate() as lab:
+        passing_fault(lab.world.hosts["ex1"], "answer Get-Queue MessageCount", "other", value=1)
+
+        result = perform(lab, "entered", hand_to=["ex2.contoso.example"], timeout=timeout)
+
+    assert (result["failed"], result["messages_left"] == 0) == (False, in_time)
+
+
+@both_timeouts
+def test_the_queues_of_an_edge_server_are_waited_for(timeout: int, in_time: bool) -> None:
+    with lab_of(hosts={"ex1": {"product": "se", "role": "edge", "queue_minutes": LATE / 60}}) as lab:
+        result = small_estates.perform(lab, server_maintenance, state="entered", queue_timeout=timeout)
+
+    assert (result["failed"], result["messages_left"] == 0) == (False, in_time)
+
+
+def test_a_service_that_starts_late_is_waited_for() -> None:
+    with estate() as lab:
+        host = lab.world.hosts["ex1"]
+        perform(lab, "entered", hand_to=["ex2.contoso.example"])
+        set_service(host, "MSExchangeDelivery", "stopped")
+        add_fault(host, "start MSExchangeDelivery", "late", minutes=2 * LATE / 60, times=1)
+
+        assert not perform(lab, "left")["failed"]
+        assert host.service_running("MSExchangeDelivery")
+
+
+@pytest.mark.release
+def test_the_end_of_setup_is_waited_for() -> None:
+    with estate() as lab:
+        perform(lab, "entered", hand_to=["ex2.contoso.example"])
+        installer = ends_late(lab.world.hosts["ex1"], "ExSetup.exe")
+
+        assert not perform(lab, "left")["failed"]
+        assert installer.ended and not server(lab).offline
+
+
+@pytest.mark.release
+def test_cmdlets_that_respond_late_are_waited_for() -> None:
+    with estate() as lab:
+        perform(lab, "entered", hand_to=["ex2.contoso.example"])
+        is_starting(lab.world.hosts["ex2"], "W3SVC")
+
+        result = perform(lab, "left")
+
+        assert not result["failed"] and not server(lab).offline
+
+
+@pytest.mark.release
+@pytest.mark.parametrize("mounts", [True, False])
+def test_a_database_has_to_be_mounted_again(mounts: bool) -> None:
+    with estate(databases={"DB01": {"host": "ex1"}}) as lab:
+        perform(lab, "entered", hand_to=["ex2.contoso.example"])
+        fault = passing_fault(lab.world.hosts["ex1"], "answer Get-MailboxDatabase Mounted", "other", value=False)
+
+        with nullcontext() if mounts else failing_cmdlet(lab.world, "Mount-Database"):
+            result = perform(lab, "left")
+
+        assert (result["failed"], fault.left, server(lab).offline) == (not mounts, not mounts, False)
+
+
+@both_timeouts
+@pytest.mark.release
+def test_copies_that_catch_up_late_are_waited_for(timeout: int, in_time: bool) -> None:
+    with lab_of(**dag()) as lab:
+        assert not small_estates.perform(lab, server_maintenance, state="entered")["failed"]
+        passing_fault(
+            lab.world.hosts["ex1"], "answer Get-MailboxDatabaseCopyStatus CopyQueueLength", "other", value=500
+        )
+
+        result = small_estates.perform(lab, server_maintenance, state="left", copies_timeout=timeout)
+
+        assert result["failed"] is not in_time, result["msg"]
+        assert not server(lab).offline
+
+
+@pytest.mark.release
+def test_a_member_that_joins_its_cluster_late_is_waited_for() -> None:
+    with lab_of(**dag()) as lab:
+        assert not small_estates.perform(lab, server_maintenance, state="entered")["failed"]
+        member = lab.world.failover["DAG1"].members["ex1"]
+        member.joined = False
+        later(lab.world, lambda: setattr(member, "joined", True))
+
+        result = small_estates.perform(lab, server_maintenance, state="left")
+
+        assert not result["failed"] and lab.world.failover["DAG1"].state(lab.world.hosts["ex1"]) == "up"
+
+
+@pytest.mark.parametrize("cmdlet", ["Set-ServerComponentState", "Set-MailboxServer", "Move-ActiveMailboxDatabase"])
+def test_a_member_does_not_go_offline_after_a_failed_cmdlet(cmdlet: str) -> None:
+    with lab_of(**dag()) as lab, failing_cmdlet(lab.world, cmdlet):
+        result = small_estates.perform(lab, server_maintenance, state="entered")
+
+        assert result["failed"] and cmdlet in result["msg"]
+        assert not server(lab).offline
+
+
+@pytest.mark.release
+def test_a_transport_service_that_does_not_start_is_told_to_the_record() -> None:
+    with estate() as lab:
+        perform(lab, "entered", hand_to=["ex2.contoso.example"])
+        with failing("sc start MSExchangeTransport"):
+            result = perform(lab, "left", timeout=30)
+
+    assert result["failed"] and "MSExchangeTransport" in result["msg"]
+    assert result["details"]["serving"] and result["details"]["lacks_mail_service"]
+
+
+@pytest.mark.release
+def test_a_core_group_that_moves_late_is_waited_for() -> None:
+    pair = dag()
+    pair["dags"]["DAG1"]["core_seconds"] = 100
+    with lab_of(**pair) as lab:
+        take_short_steps(lab.world)
+
+        assert not small_estates.perform(lab, server_maintenance, state="entered")["failed"]
+        assert three_members.group(lab)["manager"] == "EX2"
+
+
+@pytest.mark.release
+def test_a_partner_that_restarts_once_more_is_waited_for() -> None:
+    with lab_of(**dag()) as lab:
+        remember_restart("ex2", "2026-12-01T00:00:00+00:00")
+        take_short_steps(lab.world)
+        with lab.world.clock.lock:
+            lab.world.hosts["ex2"].crash(comes_back=True)
+            lab.world.clock.sleep(30)
+
+        result = small_estates.perform(
+            lab, server_maintenance, state="entered", servers=[lab.world.hosts["ex1"].address]
+        )
+
+        assert not result["failed"], result["msg"]
+        assert three_members.active(lab) == {"DB01": "EX2"}
+
+
+@pytest.mark.release
+def test_a_database_on_its_way_to_a_partner_is_waited_for() -> None:
+    with lab_of(**dag()) as lab:
+        fault = passing_fault(
+            lab.world.hosts["ex2"], "answer Get-MailboxDatabaseCopyStatus Status", "other", value="Mounting", seconds=90
+        )
+
+        result = small_estates.perform(lab, server_maintenance, state="entered")
+
+    assert (result["failed"], fault.left) == (False, False), result["msg"]

@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
 from typing import Any
 
 import pytest
@@ -15,13 +14,10 @@ from ansible_collections.mailops.exchange.plugins.action.setup_log_info import A
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.setup_log import LOG_PATH
 from ansible_collections.mailops.exchange.tests.unit.action.runner import FakeConnection, make
 from ansible_collections.mailops.exchange.tests.unit.exchange.setup_logs import DISABLED, HEAD, INSTALLING, log
-from ansible_collections.mailops.exchange.tests.unit.gates.on_the_lab import running, session_to, written
+from ansible_collections.mailops.exchange.tests.unit.gates.on_the_lab import session_to
+from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import failing
 
-
-@pytest.fixture(scope="module")
-def lab(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Lab]:
-    with running(tmp_path_factory.mktemp("lab"), written("hosts: {ex1: {product: se}, ex2: {product: se}}")) as started:
-        yield started
+ESTATE = "hosts: {ex1: {product: se}, ex2: {product: se}}"
 
 
 def ask(lab: Lab, name: str, **options: Any) -> dict[str, Any]:
@@ -48,6 +44,7 @@ def test_the_cause_of_a_failed_setup_is_reported(lab: Lab, encoding: str) -> Non
     assert [each["id"] for each in found["troubles"]] == ["services_disabled"]
     assert found["msg"].startswith("Setup for Exchange Server 2019 15.2.1748.10 (upgrade, started 12/13/2026 22:00:0")
     assert "resumes where it failed" in found["msg"]
+    assert "resumes where it failed" in found["way_on"]
 
 
 def test_a_setup_that_has_warned_and_not_ended(lab: Lab) -> None:
@@ -57,8 +54,20 @@ def test_a_setup_that_has_warned_and_not_ended(lab: Lab) -> None:
         lab.world.hosts["ex2"].files.write(path, "".join(log(HEAD, INSTALLING, "[WARNING] It drips.")).encode())
     found = ask(lab, "ex2", path=path)
     assert found["troubles"] == [] and "Its last warning: It drips. If ExSetup.exe" in found["msg"]
+    assert "Current step: " in found["msg"]
 
 
 def test_a_server_without_such_a_log(lab: Lab) -> None:
     found = ask(lab, "ex2")
     assert (found["setup"], found["troubles"], found["msg"]) == (None, [], f"{LOG_PATH} does not exist.")
+
+
+def test_a_failed_search_is_no_log_without_a_setup(lab: Lab) -> None:
+    path = r"C:\ExchangeSetup.log"
+    with lab.world.clock.lock:
+        lab.world.hosts["ex2"].files.write(path, "".join(log(HEAD, INSTALLING, DISABLED)).encode())
+
+    with failing("findstr", 1):
+        found = ask(lab, "ex2", path=path)
+
+    assert found["setup"]["result"] == "broken_off"

@@ -11,22 +11,40 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.action import exchange_info
+from ansible_collections.mailops.exchange.plugins.action import exchange_info, server_maintenance
 from ansible_collections.mailops.exchange.plugins.action.update_install import ActionModule
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.update_progress import SERVICING_KEY
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files import backups_due
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files.server_record import write_entries
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.exchange55 import optimizer_by_hand
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.exchange55.server import (
     read_optimizer_state,
 )
 from ansible_collections.mailops.exchange.tests.lab.driven.topologies import NT4
+from ansible_collections.mailops.exchange.tests.unit.action import small_estates
 from ansible_collections.mailops.exchange.tests.unit.action.runner import make, on
 from ansible_collections.mailops.exchange.tests.unit.action.small_estates import (
     lab_of,
+    session_to,
 )
 from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabSession
+from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
+    LATE,
+    after_installer,
+    both_timeouts,
+    cluster_responds_late,
+    ends_late,
+    failing,
+    intercepted,
+    is_starting,
+    later,
+    starts_late,
+    take_short_steps,
+)
 from ansible_collections.mailops.exchange.tests.unit.modules.servers import (
     SP1,
     SP2,
+    machine,
     node_session,
     run_task,
     server_session,
@@ -248,3 +266,126 @@ def test_a_node_whose_cluster_service_runs_is_refused() -> None:
     assert result["failed"]
     assert "mailops.exchange.cluster_service" in result["remedy"]
     assert node.changes == []
+
+
+@pytest.mark.ci
+@both_timeouts
+def test_an_installer_that_ends_late_is_waited_for(server: LabSession, timeout: int, in_time: bool) -> None:
+    machine(server).setup["minutes"] = LATE / 60
+    take_short_steps(server.world)
+
+    result = install_hotfix(server, timeout=timeout)
+
+    assert result["failed"] is not in_time, result["msg"]
+    assert has_hotfix(server) is in_time
+
+
+@pytest.mark.ci
+@both_timeouts
+def test_an_operator_is_waited_for(timeout: int, in_time: bool) -> None:
+    server = server_session(setup={"minutes": LATE / 60})
+    take_short_steps(server.world)
+
+    result = update_install(server, update=SERVICE_PACK, timeout=timeout)
+
+    assert result["failed"] is not in_time, result["msg"]
+    assert (machine(server).service_pack == 2) is in_time
+
+
+@pytest.mark.ci
+@both_timeouts
+def test_a_store_that_starts_after_the_installer_has_a_timeout_of_its_own(
+    server: LabSession, timeout: int, in_time: bool
+) -> None:
+    after_installer(server.world, lambda: is_starting(machine(server), "MSExchangeIS"))
+
+    result = install_hotfix(server, database_timeout=timeout)
+
+    assert result["failed"] is not in_time, result["msg"]
+    assert machine(server).service_running("MSExchangeIS") is in_time
+
+
+@pytest.mark.ci
+@pytest.mark.parametrize("method", ["command", "operator"])
+def test_a_program_that_outlives_the_installer_is_waited_for(server: LabSession, method: str) -> None:
+    programs = []
+    after_installer(server.world, lambda: programs.append(ends_late(machine(server), "update.exe")))
+
+    assert not install_hotfix(server, method=method)["failed"]
+    assert [program.ended for program in programs] == [True]
+
+
+@pytest.mark.ci
+@pytest.mark.parametrize("command", ["schtasks /create", "schtasks /run"])
+def test_a_failed_task_scheduler_fails_the_task(server: LabSession, command: str) -> None:
+    with failing(command):
+        result = install_hotfix(server)
+
+    assert result["failed"] and not has_hotfix(server)
+
+
+@pytest.mark.ci
+@both_timeouts
+def test_windows_is_waited_for_after_an_interrupted_run(timeout: int, in_time: bool) -> None:
+    with lab_of(hosts={"ex1": {"product": "2019"}}) as lab:
+        registry = lab.world.hosts["ex1"].registry
+        with session_to(lab) as session:
+            write_entries(session, {"tasks": {"windows-updates": {"state": "begun", "at": session.host_time()}}})
+        registry.set(SERVICING_KEY, "ServicingInProgress", "REG_DWORD", 2)
+        later(lab.world, lambda: registry.set(SERVICING_KEY, "ServicingInProgress", "REG_DWORD", 0))
+
+        result = on(session_to(lab), ActionModule, {"update": "windows-updates", "timeout": timeout})
+
+    assert result["failed"] is not in_time, result["msg"]
+    assert "Windows" in result["msg"]
+
+
+@pytest.mark.release
+def test_a_restart_by_the_installer_is_waited_for() -> None:
+    update = "exchange2019-cu15-kb5128896"
+    with lab_of(update=update, hosts={"ex1": {"product": "2019", "setup": {"minutes": 1, "exit_code": 1641}}}) as lab:
+        host = lab.world.hosts["ex1"]
+        boot_time = host.boot_time
+        lab.world.packages.place(host.files.volumes["C:"])
+        source = "C:\\" + lab.world.packages.package(update)["file"]
+        small_estates.perform(lab, server_maintenance, state="entered")
+        after_installer(lab.world, lambda: later(lab.world, lambda: host.shutdown(restart=True), seconds=120))
+        task = {"update": update, "source": source, "verify": "size", **setup_account(lab.world)}
+
+        result = on(session_to(lab), ActionModule, task)
+
+        assert (result["failed"], result["restart_required"]) == (False, False)
+        assert host.boot_time != boot_time
+
+
+@pytest.mark.release
+def test_a_cluster_with_exchange_55_is_waited_for_before_and_after_setup() -> None:
+    hosts = {name: {**NT4, "cluster": "mail", "setup": {"minutes": 1}} for name in ("n1", "n2")}
+    clusters = {"mail": {"virtual_servers": {"Exchange": {"owner": "n1"}}}}
+    with lab_of(update="exchange55-sp4", hosts=hosts, clusters=clusters) as lab:
+        peer = on(opened(lab, "n2"), ActionModule, {"update": "exchange55-sp4", "state": "observed"})["node"]
+        starts_late(lab.world.hosts["n1"], "MSExchangeIS")
+
+        with cluster_responds_late(lab.world):
+            result = on(opened(lab, "n1"), ActionModule, {"update": "exchange55-sp4", "peers": [peer]})
+
+        assert (result["failed"], lab.world.clusters["mail"].groups["Exchange"].state) == (False, "online")
+
+
+@pytest.mark.ci
+def test_a_restart_right_after_the_installer_is_waited_for(server: LabSession) -> None:
+    host = machine(server)
+    boot_time = host.boot_time
+
+    def restart_once(call: Any) -> int | None:
+        if not has_hotfix(server) or host.boot_time != boot_time:
+            return None
+        host.crash(comes_back=True)
+        return 1
+
+    with intercepted("schtasks /delete", restart_once):
+        result = install_hotfix(server)
+
+    assert (result["failed"], result.get("after")) == (False, FIXED), result["msg"]
+    assert host.boot_time != boot_time
+    assert "mailops" not in server.run("schtasks /query", changes=False).stdout, "the task has a password"

@@ -9,6 +9,7 @@ import hashlib
 import json
 from pathlib import Path
 from typing import Any
+from unittest.mock import patch
 
 import pytest
 
@@ -20,9 +21,9 @@ from ansible_collections.mailops.exchange.tests.unit.action.small_estates import
     unchanged,
 )
 from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabSession
+from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import failing, slow
 from ansible_collections.mailops.exchange.tests.unit.modules.servers import (
     run_task,
-    server_session,
     site_catalogue,
 )
 
@@ -31,11 +32,6 @@ pytestmark = pytest.mark.ci
 UPDATE = "exchange2003-sp2"
 ON_SHARE = r"\\dc1\updates\E3SP2ENG.EXE"
 ON_SERVER = r"C:\WINDOWS\mailops\exchange2003-sp2\E3SP2ENG.EXE"
-
-
-@pytest.fixture
-def server() -> LabSession:
-    return server_session()
 
 
 @pytest.fixture
@@ -122,3 +118,33 @@ def test_refused_before_any_change(server: LabSession, options: dict[str, Any], 
     assert result["failed"]
     assert message in result["msg"]
     assert server.changes == []
+
+
+@pytest.mark.parametrize("command", ["net use", "copy E3SP2ENG", "move E3SP2ENG", "certutil"])
+def test_a_failed_command_leaves_no_package(server: LabSession, task: dict[str, Any], command: str) -> None:
+    with failing(command):
+        result = update_package(server, **task)
+
+    assert result["failed"] and not has_package(server)
+
+
+def test_a_slow_copy_gets_the_time_of_the_task(server: LabSession, task: dict[str, Any]) -> None:
+    """A connection ends a command only after real seconds, so this reads the limit that it was given."""
+    with slow("copy E3SP2ENG"), patch.object(LabSession, "_send", autospec=True, side_effect=LabSession._send) as send:
+        result = update_package(server, **task, timeout=900)
+
+    assert not result["failed"] and has_package(server)
+    assert [call.args[1].timeout for call in send.call_args_list if "copy /z" in call.args[1].line] == [900]
+
+
+def test_a_package_that_does_not_unpack_for_its_answer_file_fails_the_task(
+    server: LabSession, task: dict[str, Any], tmp_path: Path
+) -> None:
+    package = {"path": ON_SHARE, "sha256": server.world.packages.package(UPDATE)["sha256"]}
+    (tmp_path / "sp2.ini").write_text("[Version]\r\n[Global Properties]\r\n", encoding="ascii")
+    task["catalogue"] = site_catalogue(tmp_path, UPDATE, package=package, answer_file="sp2.ini")
+
+    with failing("E3SP2ENG", 1):
+        result = update_package(server, **task)
+
+    assert result["failed"] and "unpack" in result["msg"]

@@ -20,6 +20,14 @@ from ansible_collections.mailops.exchange.tests.unit.action.small_estates import
     unchanged,
 )
 from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import CLUSTER, LabSession
+from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
+    both_timeouts,
+    failing,
+    passing_fault,
+    slow,
+    store_is_late,
+    take_short_steps,
+)
 from ansible_collections.mailops.exchange.tests.unit.modules.servers import (
     changes,
     cluster_commands,
@@ -195,3 +203,68 @@ def test_only_a_step_of_a_plan_waits_long_for_the_directory(node: LabSession, ta
     result = virtual_server(node, task, step=step)
 
     assert result["failed"] == (step is None)
+
+
+@pytest.mark.ci
+def test_an_operator_who_comes_late_is_waited_for(node: LabSession, task: dict[str, Any]) -> None:
+    take_short_steps(node.world)
+
+    assert virtual_server(node, task)["after"] == NEW
+
+
+@pytest.mark.ci
+@both_timeouts
+def test_a_slow_command_is_waited_for(node: LabSession, task: dict[str, Any], timeout: int, in_time: bool) -> None:
+    with slow("UpgradeVirtualServer"):
+        result = virtual_server(node, task, command=TOOL, timeout=timeout)
+
+    assert result["failed"] is not in_time, result["msg"]
+    assert (service_pack_in_directory(node) == 2) is in_time
+
+
+@pytest.mark.ci
+@both_timeouts
+def test_a_store_that_starts_late_is_waited_for(
+    node: LabSession, monkeypatch: pytest.MonkeyPatch, task: dict[str, Any], timeout: int, in_time: bool
+) -> None:
+    store_is_late(node.world, monkeypatch, "online")
+
+    result = virtual_server(node, task, state="serving", fallback_node="N2", timeout=timeout)
+
+    assert result["failed"] is not in_time, result["msg"]
+    assert (evs1(node).state == "online") is in_time
+
+
+@pytest.mark.ci
+@pytest.mark.parametrize("state", ["upgraded", "verified"])
+@both_timeouts
+def test_a_directory_that_shows_the_upgrade_late_is_waited_for(
+    node: LabSession, task: dict[str, Any], state: str, timeout: int, in_time: bool
+) -> None:
+    old_version = WorldDirectory(node).servers()["EVS1"]["serial_number"]
+    if state == "verified":
+        virtual_server(node, task, command=TOOL)
+        virtual_server(node, task, state="serving")
+    passing_fault(node.world.machines["dc1"], "answer ldap serialNumber", "other", value=old_version)
+
+    result = virtual_server(node, task, state=state, command=TOOL, timeout=timeout)
+
+    assert result["failed"] is not in_time, result["msg"]
+
+
+@pytest.mark.ci
+@pytest.mark.parametrize(
+    ("command", "options"),
+    [
+        ("UpgradeVirtualServer", {"command": TOOL}),
+        ("cluster /moveto", {"state": "serving", "fallback_node": "N2"}),
+        ("cluster /on", {"state": "serving", "fallback_node": "N2"}),
+    ],
+)
+def test_a_failed_command_fails_the_task(
+    node: LabSession, task: dict[str, Any], command: str, options: dict[str, str]
+) -> None:
+    with failing(command):
+        result = virtual_server(node, task, **options)
+
+    assert (result["failed"], result["exit_code"]) == (True, 5)

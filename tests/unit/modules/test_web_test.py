@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from pathlib import Path
 from typing import Any
 
 import pytest
@@ -18,6 +18,7 @@ from ansible_collections.mailops.exchange.tests.unit.action.mail_runner import L
 from ansible_collections.mailops.exchange.tests.unit.action.runner import make
 from ansible_collections.mailops.exchange.tests.unit.gates.on_the_lab import running, session_to, written
 from ansible_collections.mailops.exchange.tests.unit.lab.world_builder import install
+from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import both_timeouts, later
 
 pytestmark = pytest.mark.ci
 
@@ -26,12 +27,6 @@ update: exchange-2026-10-su
 hosts: {ex1: {product: "2019", protocols: {owa: 500}}}
 """
 WELL = dict.fromkeys(PAGES, "")
-
-
-@pytest.fixture(scope="module")
-def lab(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Lab]:
-    with running(tmp_path_factory.mktemp("lab"), written(ESTATE)) as started:
-        yield started
 
 
 def on(lab: Lab, *, check: bool = False, **arguments: Any) -> dict[str, Any]:
@@ -66,3 +61,15 @@ def test_a_port_that_is_not_reached_stops_nothing(lab: Lab) -> None:
     silent = on(lab, port=lab.web_port + 1)
     assert not silent["failed"] and all(why.startswith("no answer") for why in silent["pages"].values())
     assert not on(lab, before=silent["pages"])["failed"]
+
+
+@both_timeouts
+def test_a_page_that_recovers_late_is_waited_for(tmp_path: Path, timeout: int, in_time: bool) -> None:
+    with running(tmp_path, written(ESTATE)) as own:
+        with own.world.clock.lock:
+            install(own.world, "ex1", "exchange2019-cu15-kb5128896")
+        later(own.world, own.world.estate["hosts"]["ex1"]["protocols"].clear)
+
+        result = on(own, before={"owa": ""}, timeout=timeout)
+
+    assert result["failed"] is not in_time, result["msg"]

@@ -1,0 +1,51 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The servers on which the tests of several modules begin. A file that needs another one overrides the fixture."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+import pytest
+
+# pytest may load this file before the collection can be imported. So each fixture imports what it needs.
+if TYPE_CHECKING:
+    from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
+    from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabSession
+
+
+@pytest.fixture
+def server() -> LabSession:
+    """Return the standalone server mbx1, with Exchange 2003 SP1."""
+    from ansible_collections.mailops.exchange.tests.unit.modules.servers import server_session
+
+    return server_session()
+
+
+@pytest.fixture
+def node() -> LabSession:
+    """Return the node N1 of an Exchange 2003 cluster. It has the quorum and the virtual server EVS1."""
+    from ansible_collections.mailops.exchange.tests.unit.modules.servers import node_session
+
+    return node_session("n1")
+
+
+@pytest.fixture
+def lab55(tmp_path: Path) -> Iterator[Lab]:
+    """Yield a lab whose server mbx1 has Exchange 5.5, with connectors, add-ons and custom tuning."""
+    from ansible_collections.mailops.exchange.tests.unit.up_to_2003.exchange.support55 import FULL, lab_of
+
+    with lab_of(tmp_path, FULL) as started:
+        yield started
+
+
+@pytest.fixture(scope="module")
+def lab(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Lab]:
+    """Yield one lab for all tests of a file, which describes it in ``ESTATE``."""
+    from ansible_collections.mailops.exchange.tests.unit.gates.on_the_lab import running, written
+
+    with running(tmp_path_factory.mktemp("lab"), written(request.module.ESTATE)) as started:
+        yield started
