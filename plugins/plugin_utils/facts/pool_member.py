@@ -75,7 +75,7 @@ def describe_unfinished(
 def is_back_unchanged(facts: HostFacts, updates: Collection[Update]) -> bool:
     """Return whether a front-end is in its pool again, and has only got Windows' prerequisites of its update. Pure."""
     rotation = facts["rotation"] or {}
-    if rotation.get("state") != "in" or rotation["method"] == "none" or facts["interfering"].get("note"):
+    if rotation.get("state") != "in" or rotation["method"] == "none" or facts["interfering"]["note"]:
         return False
     of_windows = [update["id"] for update in updates if not kind_of(update).is_for_exchange]
     jobs = {

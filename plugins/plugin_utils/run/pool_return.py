@@ -89,11 +89,11 @@ def decide(
         return {"joining": [name for name in out if name not in staying], "advice": advice if staying else ""}
     reason = f"{', '.join(out)}: stays out of the pool {pool}, because {'; '.join(changes)}."
     if serving := [*(name for name in members if name not in out), *updated_earlier]:
-        advice = f"Let only {', '.join(serving)} serve users until a rerun has finished the pool."
+        advice = f"Let only {', '.join(serving)} serve users until all members are updated."
     elif usable := _usable_members(members):
         advice = f"To serve users now with one version, {_how_to_join(usable, by_nlb=by_nlb)}"
     else:
-        advice = "No member is fit to serve users now. Fix the cause and rerun, which returns the pool."
+        advice = "No member is fit to serve users now. The pool returns when its update is finished."
     return {"joining": [], "advice": f"{reason} {advice}"}
 
 

@@ -93,6 +93,14 @@ def test_a_pool_stops_the_run_before_the_cluster(tmp_path: Path) -> None:
         assert_ended_once(lab, run, "fe2")
 
 
+def test_an_unchanged_pool_returns_to_service_and_fails_the_role(tmp_path: Path) -> None:
+    own = guarded(tmp_path, "exchange2003_frontend", say("page"), serial=BATCHES)
+    with lab_of(tmp_path, POOL, setup_fails("fe1"), setup_fails("fe2")) as lab:
+        run = lab.run(own)
+        assert (run.status, printed(run, "did")[2:4]) == (FAILED, ["page fe1", "page fe2"])
+        assert all(member.in_rotation for member in lab.world.balancing.sets["web"].members)
+
+
 @pytest.mark.explore(release=["m2"])
 @pytest.mark.parametrize("failing", ["m2", "m2 s2"])
 def test_with_strategy_free_no_server_of_the_batch_is_cut_off(tmp_path: Path, failing: str) -> None:
