@@ -106,17 +106,25 @@ def _find_failed_setup(
     session: Session, exchange: Exchange, known: Mapping[str, Update], installations: Mapping[str, Installation]
 ) -> str:
     """Return the file that marks the host's service pack as failed, or "". An open attempt is newer than any mark."""
-    mark = failed_setup.find(session, exchange)
-    for key, update in known.items():
-        if update["product"] != exchange["product"] or not failed_setup.is_own_service_pack(update, exchange):
-            continue
-        installation = installations.get(key, {})
-        if installation.get("attempt") == "succeeded":
-            return ""
-        if not installation and attempts.read(session, key):
-            installation = install.observe(session, update, exchange)
-        mark = mark or installation.get("attempt_file", "")
-    return mark
+    if not session.is_legacy or not exchange["service_pack"]:
+        return ""
+    own_packs = [
+        key
+        for key, update in known.items()
+        if update["product"] == exchange["product"] and failed_setup.is_own_service_pack(update, exchange)
+    ]
+    states = [installations[key] for key in own_packs if key in installations]
+    unread = [key for key in own_packs if key not in installations]
+    mark = failed_setup.path_of(session, exchange)
+    mark_text, *attempt_texts = session.read_texts([mark, *(attempts.path(session, key) for key in unread)])
+    if any(state.get("attempt") == "succeeded" for state in states):
+        return ""
+    if mark_text is not None:
+        return mark
+    states += [
+        install.observe(session, known[key], exchange) for key, text in zip(unread, attempt_texts, strict=True) if text
+    ]
+    return next((state["attempt_file"] for state in states if "attempt_file" in state), "")
 
 
 def may_concern(update: Update, exchange: Exchange, updates: Iterable[Update]) -> bool:

@@ -65,13 +65,14 @@ def test_a_late_failure_stops_once_and_takes_no_repaired_node_out(tmp_path: Path
 def test_the_rescue_and_the_rerun_wait_for_an_operators_setup(tmp_path: Path, topology: str) -> None:
     with night(tmp_path, topology, "operator", imitated=True) as lab:
         for host in lab.world.hosts.values():
-            host.setup["minutes"] = 90
+            # The lab's clock may leap by an hour while a run waits.
+            host.setup["minutes"] = 360
         assert lab.run(extra={"mailops_exchange_install_timeout": 600}).outcome == "stopped"
         for host in lab.world.hosts.values():
             member = lab.world.balancing.member(host)
             assert host.installing and not (member and member.in_rotation)
             assert service(host, SCANNER) == service(host, FILE_SCANNER) == OFF
-        assert lab.run(extra={"mailops_exchange_install_timeout": 7200}).outcome == "done"
+        assert lab.run(extra={"mailops_exchange_install_timeout": 30000}).outcome == "done"
         assert lab.world.referee.report()["installations"] == dict.fromkeys(lab.world.hosts, 1)
 
 
@@ -97,6 +98,16 @@ def test_an_operator_who_starts_just_after_the_timeout_is_not_forgotten(tmp_path
         assert service(host, SCANNER) == service(host, "MSExchangeIS") == RUNS
         assert host.pending_restart is topology.startswith("5.5")
         assert (files_of_attempts(host), lab.world.referee.report()["installations"]) == ([], {"s1": 1})
+
+
+def test_the_passive_node_of_exchange_55_rejoins_after_an_unwatched_setup(tmp_path: Path) -> None:
+    with night(tmp_path, "5.5 cluster", "operator", imitated=True) as lab:
+        kill_during_setup(lab)
+        # The rerun waits for the active node's Setup, and is killed during that of the passive node.
+        kill_during_setup(lab)
+        pass_time(lab, 30)
+        assert lab.run().outcome == "done"
+        assert lab.world.referee.report()["installations"] == {"n1": 1, "n2": 1}
 
 
 def test_if_nobody_came_the_next_run_leaves_what_the_site_has_turned_off(tmp_path: Path) -> None:

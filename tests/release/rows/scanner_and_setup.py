@@ -33,7 +33,21 @@ def click_retry_and_follow_the_message(lab: Bench) -> None:
         lab.world.hosts["s1"].files.delete(state_file)
 
 
+def kill_during_a_good_setup(lab: Bench) -> None:
+    world = lab.world
+    kills = []
+
+    def kill_once(kind: str, unused_facts: Any) -> None:
+        if kind == "installer_started" and not kills:
+            kills.append(world.clock.after(30, lambda: world.kill_controller("run")))
+
+    world.observers.append(kill_once)
+    assert lab.run().killed
+    lab.settle()
+
+
 ROWS = {
+    "a_good_setup_has_ended_after_a_kill": Row(ESTATES["2003 server"], kill_during_a_good_setup, APPLY_AND_VERIFY),
     "a_scanner_needs_the_store": Row(
         changed("2003 cluster", "n2", services={"SMSMSE": {"needs_store": True}}),
         commands=APPLY,

@@ -26,7 +26,7 @@ def find(session: Session, exchange: Exchange) -> str:
     """Return the path of the state file if Setup of the host's service pack has failed, or else an empty text."""
     if not session.is_legacy or not exchange["service_pack"]:
         return ""
-    path = _path(session, exchange)
+    path = path_of(session, exchange)
     return "" if session.read_text(path) is None else path
 
 
@@ -47,7 +47,7 @@ def save(session: Session, update: Update, outcome: Outcome, after: Exchange) ->
     """Save or forget the failure of a service pack. Return the outcome, with the way on after a saved failure."""
     if not is_own_service_pack(update, after):
         return outcome
-    path = _path(session, after)
+    path = path_of(session, after)
     if outcome.success:
         if find(session, after):
             session.delete(path)
@@ -62,6 +62,7 @@ def is_own_service_pack(update: Update, exchange: Exchange) -> bool:
     return kind_of(update).is_service_pack and update["result"]["service_pack"] == exchange["service_pack"]
 
 
-def _path(session: Session, exchange: Exchange) -> str:
+def path_of(session: Session, exchange: Exchange) -> str:
+    """Return the path of the state file for the host's service pack."""
     product = str(exchange["product"]).replace(".", "")
     return session.run_path(f"exchange{product}-sp{exchange['service_pack']}-failed.txt")

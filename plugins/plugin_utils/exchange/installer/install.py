@@ -17,7 +17,7 @@ from ...cmdlets.local_shell import end_local_shells, list_shells_command
 from ...formats.action_results import StopTime
 from ...formats.cluster import ServerEvent
 from ...formats.cluster_node import NodeReport
-from ...formats.host import Exchange, Installation
+from ...formats.host import CLUSTER_SERVICE, Exchange, Installation
 from ...formats.results import SetupOutcome
 from ...formats.states import ENDED_PHASES, UNSTARTED_PHASES, AttemptStatus
 from ...formats.update import Update
@@ -199,8 +199,12 @@ def _describe_open_attempt(
         }
     elif outcome:
         changes |= {"unproven": False, "in_use": []}
-        if outcome.restart_required:
-            changes |= {"phase": "finished", "restart_pending": True}
+        # A server that is back in service, and needs no restart, has nothing that a run must finish.
+        is_stopped_node = (
+            exchange["clustered"] and exchange["services"].get(CLUSTER_SERVICE, {}).get("state") == "stopped"
+        )
+        if outcome.restart_required or is_stopped_node:
+            changes |= {"phase": "finished", "restart_pending": outcome.restart_required}
     if scanners := mail_scanners.stopped_by_prompt(session, attempt, setup_runs=status == "running"):
         changes["scanners"] = scanners
     return changes

@@ -10,6 +10,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Mapping
 from contextlib import suppress
+from dataclasses import replace
 from typing import Final
 
 from ...formats.host import CLUSTER_SERVICE, ServiceFacts
@@ -24,7 +25,7 @@ from ...wording.names import is_among
 from ..catalogue.known_services import exchange_services
 from ..maintenance import incomplete_recovery
 from ..maintenance.restore_services import SERVICE_ERRORS
-from ..state_files.server_record import OTHER_SERVICES, UNRECOVERED, read_entry
+from ..state_files.server_record import OTHER_SERVICES, UNRECOVERED, read_entry, write_entries
 
 SERVICES: Final = "services"
 """The aspect of a server's health with the services that mail needs."""
@@ -127,13 +128,14 @@ def save_call(session: Session, key: str) -> None:
     if not session.is_legacy:
         incomplete_recovery.reset_health_baseline(session)
         return
-    saved = incomplete_recovery.IncompleteRecovery.read(read_entry(session, UNRECOVERED)).before
+    recovery = incomplete_recovery.IncompleteRecovery.read(read_entry(session, UNRECOVERED))
+    saved = recovery.before
     if not saved:
         return
     if incomplete_recovery.NO_INSTALLER_YET not in saved:
         # An installer has run before this one. If nobody comes, only what that has left is restored.
         saved = {**saved, "idle": _with_rescued_list(session, saved, read_services(session))}
-    incomplete_recovery.save_health_baseline(session, {**saved, "called": key})
+    write_entries(session, {UNRECOVERED: replace(recovery, before={**saved, "called": key}).plain()})
 
 
 def _with_rescued_list(session: Session, saved: SavedHealth, server: ServerServices) -> SavedHealth:
