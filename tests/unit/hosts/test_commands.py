@@ -120,7 +120,12 @@ def test_a_password_arrives_whole(value: str) -> None:
     assert cmd_model.arguments(f"prog /rp {secret(value)} end", ENVIRONMENT) == ["prog", "/rp", value, "end"]
 
 
-@given(st.text(alphabet='ab%^&|<>()"!:=~ x\\', max_size=30).map(lambda text: f"{text}!"))
+@given(
+    st.text(alphabet='ab%^&|<>()"!:=~ x\\', max_size=30)
+    .map(lambda text: f"{text}!")
+    .filter(lambda line: not line.lstrip().startswith('"'))
+)
+@example('"C:\\a b\\x.exe" "Wow!"')
 @example('>"C:\\x.txt" (echo 100^%^ Wow^!& echo ^^^^ %^PATH%)')
 @example("%PATH%!")
 def test_a_line_reaches_the_second_cmd_as_it_stands(line: str) -> None:
@@ -132,6 +137,10 @@ def test_a_line_reaches_the_second_cmd_as_it_stands(line: str) -> None:
     )
     assert (program, bool(switches)) == (environment["COMSPEC"], True)
     assert handed == f'"{line}"'
+
+
+def test_a_whole_command_in_quotes_loses_them_with_a_second_cmd_too() -> None:
+    assert protect_exclamation_marks('"echo Wow!"') == protect_exclamation_marks("echo Wow!")
 
 
 def test_a_line_without_exclamation_marks_needs_no_second_cmd() -> None:
