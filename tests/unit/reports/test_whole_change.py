@@ -299,3 +299,11 @@ def test_a_rollout_is_closed_when_all_its_stages_are_done(plan, outcome, expecte
     rest = stage(plan, second, 100, pilot)
     assert (rest["outcome"], rest["problems"], earlier_starts(rest)) == ("done", [], [0])
     assert earlier_starts(stage(plan, first, DAY, rest, pilot)) == expected
+
+
+@pytest.mark.parametrize("is_read_again", [True, False])
+def test_the_advice_for_an_offline_server_ends_with_a_later_reading(plan, is_read_again):
+    (first,), (second,) = plan["waves"]
+    task = f"{second if is_read_again else 'other'}: Setup has taken it offline. Bring it online."
+    pilot = stage(plan, first, 0) | {"due": [task]}
+    assert (task in stage(plan, second, DAY, pilot)["due"]) != is_read_again

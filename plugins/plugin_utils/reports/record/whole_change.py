@@ -241,7 +241,7 @@ def _join_follow_up_tasks(runs: Sequence[ChangeRecord], mail: Mapping[str, MailT
 
 def _without_outdated_advice(tasks: list[str], later_run: ChangeRecord) -> list[str]:
     """Drop the advice for offline servers that a later run has read again."""
-    return [task for task in tasks if server_offline_by_setup(task) not in later_run.get("server_states", {})]
+    return [task for task in tasks if server_offline_by_setup(task) not in later_run["server_states"]]
 
 
 def _tasks_without_mail_tests(run: ChangeRecord) -> list[str]:
