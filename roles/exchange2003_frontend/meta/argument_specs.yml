@@ -62,8 +62,9 @@ argument_specs:
         C(mailops_exchange_drain_timeout): Seconds allowed for client connections to drain; for an Exchange 2003 pool
         under Network Load Balancing, the default is 60. Default: V(600).
       - >-
-        C(mailops_exchange_set_failure): Whether the updated members of a pool stay out of it (V(hold)) or serve clients
-        (V(serve_with_updated)) if another member's update fails. Default: V(hold).
+        C(mailops_exchange_set_failure): If one member of a pool fails to update, the members that are already updated
+        either wait outside the pool (V(hold)), or rejoin it and serve clients (V(serve_with_updated)). Default:
+        V(hold).
     examples: |
       ---
       - name: Check, plan, lock and prepare
