@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import pytest
 import yaml
 
 from ansible_collections.mailops.exchange.tests.lab.guards.situations import SERVER, SU
@@ -73,10 +74,13 @@ def test_each_refusal_and_the_due_backup_of_a_cluster_are_told_once(tmp_path, mo
     assert "Remove --limit" in limited.output and "--limit n2" not in limited.output
 
 
-def test_a_refusal_that_a_user_rescues_is_shown(tmp_path, monkeypatch):
+@pytest.mark.parametrize(
+    "keyword", [{"rescue": [{"ansible.builtin.debug": {}}]}, {"ignore_errors": True}], ids=["rescued", "ignored"]
+)
+def test_a_refusal_that_does_not_end_the_play_of_a_user_is_shown(keyword, tmp_path, monkeypatch):
     monkeypatch.setenv("ANSIBLE_STDOUT_CALLBACK", "mailops.exchange.terminal")
     role = {"ansible.builtin.include_role": {"name": "mailops.exchange.preflight"}}
-    tasks = [{"block": [role], "rescue": [{"ansible.builtin.debug": {}}]}]
+    tasks = [{"block": [role], **keyword}]
     playbook = tmp_path / "own.yml"
     playbook.write_text(yaml.safe_dump([{"hosts": "exchange_servers", "gather_facts": False, "tasks": tasks}]))
     estate = {"update": SU, "speed": 0, "hosts": {"ex1": SERVER}, "operator": {"read_release_notes": False}}
