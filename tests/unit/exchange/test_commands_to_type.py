@@ -35,7 +35,8 @@ def test_a_member_without_its_state_file_gets_the_same_commands() -> None:
         *("Set-ServerComponentState", "Set-ServerComponentState", "Resume-ClusterNode", "Set-MailboxServer"),
         *("Set-ServerComponentState", "Restart-Service"),
     ]
-    assert [line for line in end_maintenance_commands("M1", member=True) if "MoveNow" not in line] == lines
+    lines.insert(4, "Set-MailboxServer M1 -DatabaseCopyActivationDisabledAndMoveNow $false")
+    assert end_maintenance_commands("M1", member=True) == lines
     assert end_maintenance_commands("M1", requests=[(name, "Maintenance") for name in names], member=True) == lines
 
 
