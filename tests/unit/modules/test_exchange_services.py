@@ -5,11 +5,14 @@
 
 from __future__ import annotations
 
+from pathlib import Path
+
 import pytest
 
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.action import (
     exchange_services,
+    interfering_services,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.exchange55.server import (
     read_saved_services,
@@ -26,6 +29,7 @@ from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
 from ansible_collections.mailops.exchange.tests.unit.modules.servers import changes
 from ansible_collections.mailops.exchange.tests.unit.up_to_2003.exchange.support55 import (
     down,
+    lab_of,
     opened,
 )
 
@@ -132,3 +136,20 @@ def test_a_service_that_does_not_start_fails_the_task(lab55: Lab) -> None:
 
     assert result["failed"] and "MSExchangeIMC" in result["msg"]
     assert down(lab55) == ["MSExchangeIMC"]
+
+
+@pytest.mark.parametrize("disabled_by", ["run", "site"])
+def test_a_disabled_scanner_is_a_warning_only_if_the_run_will_not_restore_it(tmp_path: Path, disabled_by: str) -> None:
+    with lab_of(tmp_path, "    services: {SMSMSE: running}\n") as lab:
+        host = lab.world.hosts["mbx1"]
+        host.services["SMSMSE"].after = ["MSExchangeIS"]
+        if disabled_by == "run":
+            run(interfering_services.ActionModule, {"state": "stopped", "until_setup": ["SMSMSE"]}, opened(lab))
+        run(SERVICES, {"state": "stopped"}, opened(lab))
+        host.services["SMSMSE"].start_type = "disabled"
+
+        result = run(SERVICES, {"state": "restored"}, opened(lab))
+        run(interfering_services.ActionModule, {"state": "restored"}, opened(lab))
+
+        assert ("SMSMSE is not started" in str(result.get("warnings"))) is (disabled_by == "site")
+        assert host.service_running("SMSMSE") is (disabled_by == "run")

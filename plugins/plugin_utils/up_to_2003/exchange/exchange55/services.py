@@ -22,6 +22,7 @@ from ....exchange.maintenance.restore_services import SERVICE_ERRORS, restore_af
 from ....exchange.servers.exchange_info import read_version_facts
 from ....exchange.servers.service_startup import DATABASE_TIMEOUT, STORE, database_upgrade
 from ....exchange.state_files.json_files import path_of, remove_json, write_json
+from ....exchange.state_files.server_record import OTHER_SERVICES, read_entry
 from ....formats.host import CLUSTER_SERVICE
 from ....formats.results import RestoredServices, ServiceChanges
 from ....formats.state_files import SavedService
@@ -181,6 +182,9 @@ def start_again(
         start_type = services[name].start_type
         # Without a saved start type, only Disabled shows that the site has turned the service off.
         if is_turned_off(saved[name]["start_type"] or "manual", start_type) and not _is_needed(name):
+            if is_among(name, read_entry(session, OTHER_SERVICES) or ()):
+                # The run has disabled this mail scanner, and starts it with the antivirus and backup agents.
+                return
             # If Setup has done that, the list of what ran restores it.
             session.caller.warnings.append(f"{session.host}: {name} is not started, because it is {start_type} now.")
             return
