@@ -35,7 +35,7 @@
 - name: Stop antivirus and backup agents
   mailops.exchange.interfering_services:
     state: stopped
-    until_setup: "{{ [] if 'install_update' in exchange_roll_step_tasks else exchange_roll_todo.stop_services.until_setup | default([]) }}"
+    until_setup: "{{ omit if 'install_update' in exchange_roll_step_tasks else exchange_roll_todo.stop_services.until_setup | default(omit) }}"
     step: "{{ exchange_roll_todo.stop_services }}"
   when: exchange_roll_todo.stop_services is defined
 
