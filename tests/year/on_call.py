@@ -16,7 +16,7 @@ REMEDIES = {
     "download again": r"(KB\d+)\S* is incomplete, or was changed after it was signed",
     "extract": r"cabextract (\S+\.cab)",
     "start": r"Unless that is intended, type on (\w+): (Start-Service [\w ;-]*)",
-    "type": r"(?:in maintenance mode by mistake: |if nobody is, [a-z ]+\()([A-Z]\w+-\w+ (\w+)[\w ;-]*)",
+    "type": r"(?:in maintenance mode by mistake: |if nobody is, [a-z ]+\()([A-Z]\w+-\w+ (\w+)[\w ;$-]*)",
 }
 #: Remedies that need no more than a look, or patience.
 _UNDERSTOOD = (
@@ -68,6 +68,6 @@ def read(mail: Mail) -> Advice:
 def _hints(mail: Mail) -> list[str]:
     """Return the remedies of the preflight checks, and all those of ``ready``."""
     hints = re.findall(r"^ *do: (.*(?:\n {4}(?!why:|do:).*)*)", mail.output, re.MULTILINE)
-    if mail.playbook == "ready":
+    if mail.playbook == "ready" or "The last lines say what has failed" in " ".join(mail.output.split()):
         hints += re.findall(r"^What to do: (.*)", mail.body, re.MULTILINE)
     return [" ".join(hint.split()) for hint in hints]

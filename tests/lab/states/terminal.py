@@ -87,7 +87,7 @@ def do_handwork(lab: Bench, screen: Screen) -> None:
     elif "Wait until the other run" in screen.heading:
         wait(lab, 5 * 3600)
     elif named := re.search(r"Ask who is working on (\w+)", screen.heading):
-        commands = re.search(rf"Set-ServerComponentState {named[1].upper()}[\w ;-]*", screen.last_lines)[0]
+        commands = re.search(rf"Set-ServerComponentState {named[1].upper()}[\w ;$-]*", screen.last_lines)[0]
         type_commands(lab, named[1], commands.split("; "))
         wait(lab, 600)
     elif named := re.search(r"Unless (\w+) is stopped on purpose, type on \w+: (.*?)\. ", screen.heading):

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import pytest
 
+from ansible_collections.mailops.exchange.plugins.plugin_utils.dag import manual_commands
 from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.backup import _BACK_UP_SYSTEM_STATE_MODERN
 from ansible_collections.mailops.exchange.tests.year import on_call, rules
 from ansible_collections.mailops.exchange.tests.year.control_node import Mail
@@ -100,3 +101,18 @@ def test_the_operator_takes_the_commands_from_the_mail():
 def test_a_failure_without_a_remedy_that_the_operator_can_follow_is_a_fault(body, output):
     with pytest.raises(on_call.CannotFollow):
         on_call.read(Mail("ready", "exit-code", "Action needed", body, output))
+
+
+def test_the_operator_types_all_commands_that_end_a_manual_maintenance() -> None:
+    commands = manual_commands.end_maintenance_commands("EX1", member=True)
+    remedy = manual_commands.manual_maintenance_remedy(commands, member=True)
+    body = f"What to do: {remedy}\nsystemctl start --no-block exchange@ready"
+    assert on_call.read(Mail("ready", "exit-code", "Action needed", body)).steps == [
+        ("type", "; ".join(commands), "EX1")
+    ]
+
+
+def test_the_operator_reads_the_remedies_that_apply_leaves_to_its_last_lines() -> None:
+    body = "What to do: Think hard.\nsystemctl start --no-block exchange@apply"
+    with pytest.raises(on_call.CannotFollow, match="Think hard"):
+        on_call.read(Mail("apply", "exit-code", "Action needed", body, "The last lines say\nwhat has failed."))
