@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 from ..hosts.timeouts import Timeout
@@ -13,7 +13,7 @@ from ..settings.spec import PREFIX
 from ..settings.values import is_blank
 from .delegation import SettingSource
 from .setting_defaults import is_set, read_setting
-from .specification import default_settings, site_defaults
+from .specification import SiteDefault
 
 _OF_GROUP = ("group_timeout", "database_timeout")
 _PASSED_BY_ROLES: Mapping[str, Mapping[str, tuple[str, ...]]] = {
@@ -31,13 +31,20 @@ The value shows which one it is."""
 
 
 def named_timeouts(
-    module: str, options: Mapping[str, Any], written: Mapping[str, Any], source: SettingSource, *, is_ours: bool
+    module: str,
+    options: Mapping[str, Any],
+    written: Mapping[str, Any],
+    source: SettingSource,
+    *,
+    default_settings: Mapping[str, str],
+    site_defaults: Sequence[SiteDefault],
+    is_ours: bool,
 ) -> dict[str, Timeout]:
     """Return the options that are time limits which an operator can raise.
 
     ``written``: the task's own arguments. ``is_ours``: whether the task is one of the collection.
     """
-    documented = _documented_settings(module, options)
+    documented = _documented_settings(default_settings, site_defaults, options)
     candidates = {option: (setting,) for option, setting in documented.items()} | {**_PASSED_BY_ROLES.get(module, {})}
     timeouts = {}
     for option, settings in candidates.items():
@@ -46,7 +53,7 @@ def named_timeouts(
             continue
         if is_blank(written.get(option)):
             # A setting that counts only "if that is set" does not reach the collection's own tasks.
-            if setting := (default_settings(module) if is_ours else documented).get(option):
+            if setting := (default_settings if is_ours else documented).get(option):
                 timeouts[option] = Timeout.of(seconds, PREFIX + setting, is_default=not is_set(setting, *source))
         elif not is_ours:
             timeouts[option] = Timeout.of(seconds, f"the task's option {option}")
@@ -55,10 +62,12 @@ def named_timeouts(
     return timeouts
 
 
-def _documented_settings(module: str, options: Mapping[str, Any]) -> dict[str, str]:
+def _documented_settings(
+    default_settings: Mapping[str, str], site_defaults: Sequence[SiteDefault], options: Mapping[str, Any]
+) -> dict[str, str]:
     """Return option -> the timeout setting that is its default in a task with these options."""
-    settings = dict(default_settings(module))
-    for option, setting, if_option, has_value in site_defaults(module):
+    settings = dict(default_settings)
+    for option, setting, if_option, has_value in site_defaults:
         if not if_option or options[if_option] == has_value:
             settings[option] = setting
     return {option: setting for option, setting in settings.items() if setting.endswith("_timeout")}
