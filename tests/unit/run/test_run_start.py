@@ -27,6 +27,7 @@ UNCHANGED = {"prepare_directory": [], "stage_package": []}
 OWN_PLAYBOOK = {"run": {"in_apply": False}}
 RETURNS = {"results": {"ex1": {"exchange_roll_gates": [{"returns": ["ex1"]}]}}}
 HELD = {"ex2": {**READY, "holds": ["ex1"]}}
+FAILED_SETUP = {"installations": {"su": {"attempt": "failed"}}}
 #: Key -> case -> the arguments of ``due``, and the value of that key.
 CASES: dict[str, dict[str, tuple[dict[str, Any], Any]]] = {
     "locks": {
@@ -46,6 +47,12 @@ CASES: dict[str, dict[str, tuple[dict[str, Any], Any]]] = {
         "check mode": ({**LEFTOVERS, **CHECK_MODE}, False),
         "after the window": ({**LEFTOVERS, **CLOSED, "run": {"locked": []}}, False),
         "after the window, with locks": ({**LEFTOVERS, **CLOSED}, True),
+    },
+    "attempts": {
+        "none is open": ({}, []),
+        "a Setup has ended unwatched": ({"facts": {"ex1": FAILED_SETUP}}, ["su"]),
+        "check mode": ({"facts": {"ex1": FAILED_SETUP}, **CHECK_MODE}, []),
+        "the first step evaluates it": ({"facts": {"ex1": FAILED_SETUP}, "ex1": {**READY, "in_progress": True}}, []),
     },
     "returns": {
         "another server has not recovered": (RETURNS | HELD, True),
