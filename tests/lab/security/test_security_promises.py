@@ -187,10 +187,8 @@ def test_a_password_on_the_command_line_of_net_use_is_reported(tmp_path: Path) -
 def test_the_page_has_the_limits_of_responses() -> None:
     assert sockets._MAX_RESPONSE_BYTES == winrm_session._MAX_OUTPUT_BYTES and sockets._TIMEOUT_FACTOR == 10
     assert (
-        f"{sockets._MAX_RESPONSE_BYTES >> 20} MB per response ({ldap_connection._MAX_SEARCH_BYTES >> 20} MB for an "
-        "Active Directory "
-        "search), "
-        f"{requests._MAX_OBJECTS:,} WMI objects, and ten times the timeout"
+        f"{sockets._MAX_RESPONSE_BYTES >> 20} MB ({ldap_connection._MAX_SEARCH_BYTES >> 20} MB for an Active "
+        f"Directory search) and {requests._MAX_OBJECTS:,} WMI objects, and must finish within ten times"
     ) in PAGE
 
 
