@@ -8,4 +8,4 @@ bugfixes:
   - A DAG member whose ``ServerWideOffline`` is inactive is no longer called paused, and the advice names its requester.
     ``server_maintenance`` no longer counts the database copies of such a member.
   - An Edge Transport server that a person or Setup has taken offline is refused like a paused one, unless the run resumes that
-    Setup. The message has the cmdlets for the server's own shell.
+    Setup. The message has the cmdlets for the server's own shell. An override of ``in_service`` lets the run continue.

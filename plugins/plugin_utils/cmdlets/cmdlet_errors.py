@@ -88,7 +88,8 @@ def advises_local_shell(error: HostError) -> bool:
 def may_be_temporary(error: HostError) -> bool:
     """Return whether the same cmdlet may work later, without a change of the account, its roles or the settings.
 
-    The errors of a directory that is away have many types, so every error without a known lasting cause counts.
+    The errors of a directory that is away have many types, so every error without a known lasting cause counts. So does
+    an unknown realm: Kerberos reports a failed DNS query with the same number [V, krb5: locate_kdc.c].
     """
     if _NO_ROLE in error.message or _NO_DIRECTORY_RIGHT in error.message:
         return False
