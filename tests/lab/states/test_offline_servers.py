@@ -11,8 +11,10 @@ from typing import Any
 
 import pytest
 
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance import configuration_backup
 from ansible_collections.mailops.exchange.tests.lab.driven.administrator import (
     after,
+    maintain,
     server,
     type_commands,
     unavailable,
@@ -114,7 +116,10 @@ def test_an_offline_edge_server_is_refused_with_its_cmdlet(tmp_path: Path, reque
         assert unavailable(here.bench) == []
 
 
-def test_an_edge_server_that_its_installer_leaves_offline_is_not_done(tmp_path: Path) -> None:
+def test_an_edge_server_that_its_installer_leaves_offline_is_not_done(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(configuration_backup, "find_settings_lost_in_setup", lambda session: ["A setting is lost."])
     with estate(EDGE, tmp_path) as here:
         lab = here.bench
         after(
@@ -123,6 +128,34 @@ def test_an_edge_server_that_its_installer_leaves_offline_is_not_done(tmp_path: 
         screen = type_command(lab, "apply")
     assert (screen.run.status, screen.run.record["server_states"]) == (2, {"ex2": "offline_by_setup"})
     assert CURE in screen.last_lines
+    assert "A setting is lost." in screen.last_lines
+
+
+@pytest.mark.parametrize("requester", ["Maintenance", "Functional"])
+def test_hooks_may_take_an_edge_server_offline_and_back(tmp_path: Path, requester: str) -> None:
+    hooks = {}
+    for hook, state in (("before_turn", "Inactive"), ("after_turn", "Active")):
+        hooks[hook] = str(tmp_path / f"{hook}.yml")
+        Path(hooks[hook]).write_text(f"- ansible.builtin.debug: {{msg: Request {state}}}\n", encoding="utf-8")
+
+    def make_request(_kill: object) -> None:
+        if states := re.findall(r"Request (Inactive|Active)", str(here.bench.said)):
+            server(here.bench, "ex2").ask("ServerWideOffline", requester, states[-1])
+
+    with estate(EDGE, tmp_path) as here:
+        run = here.bench.run(extra={"mailops_exchange_hooks": hooks}, between=make_request)
+        assert (run.outcome, here.bench.world.hosts["ex2"].more.edge.takes_mail) == ("done", True), report(run)
+    assert f"still offline by request of {requester}" in str(run.record["due"])
+
+
+def test_an_override_lets_an_edge_server_stay_offline(tmp_path: Path) -> None:
+    offline = {**EDGE["hosts"]["ex2"], "components": {"ServerWideOffline": {"Maintenance": "Inactive"}}}
+    override = {"mailops_exchange_overrides": [{"gate": "in_service", "hosts": ["ex2"], "reason": "It is a spare."}]}
+    with estate(servers(ex2=offline), tmp_path) as here:
+        run = here.bench.run(extra=override)
+        assert run.outcome == "done", report(run)
+        assert maintain(here.bench, "ex2", "left", **override).status == 0
+    assert "still offline by request of Maintenance" in str(run.record["due"])
 
 
 def test_a_rerun_resumes_the_setup_of_an_edge_server(tmp_path: Path) -> None:

@@ -81,6 +81,12 @@ class EdgeMaintenance:
     queue_timeout: float
     transport_timeout: float | None = None
     """Seconds for transport to pause, and to run again; ``timeout`` by default."""
+    planned: bool = False
+    """True if the task is a step of a plan."""
+    has_later_hooks: bool = False
+    """True if the site has hooks that run after the maintenance."""
+    may_stay_offline: bool = False
+    """True if the site overrides the check ``in_service`` for this server."""
 
     def serving(self) -> bool:
         """Return whether the server accepts mail."""
@@ -105,7 +111,6 @@ class EdgeMaintenance:
         if state_file is None:
             if state == PAUSED:
                 raise self._paused_by_others_error()
-            self._refuse_if_offline(may_resume_setup=True)
             services_before = service_snapshot.take_snapshot(self.session)
             if not was_in_service:
                 # Taking the snapshot may have started the service, if an older state file said that it ran. Then it has
@@ -162,27 +167,35 @@ class EdgeMaintenance:
         deferred.raise_if_any(
             f"{self.name} is back in service, but not everything was restored", no_mail=unrecovered.stops_mail
         )
-        self._refuse_if_offline()
-        if state_file is None:
-            return {"changed": has_started_services, "served": state == RUNNING, "lifted": []}
-        result: MaintenanceResult = {"changed": True, "served": state == RUNNING, "lifted": []}
-        if follow_ups := configuration_backup.find_settings_lost_in_setup(self.session) + deferred.warnings:
-            result["due"] = follow_ups
-        return result
+        result: MaintenanceResult = {"changed": has_started_services, "served": state == RUNNING, "lifted": []}
+        if state_file is not None:
+            result["changed"] = True
+            if follow_ups := configuration_backup.find_settings_lost_in_setup(self.session) + deferred.warnings:
+                result["due"] = follow_ups
+        return self._report_if_offline(result, is_own_maintenance=self.planned or state_file is not None)
 
-    def _refuse_if_offline(self, *, may_resume_setup: bool = False) -> None:
-        """Raise Refused if a person or Setup has made ``ServerWideOffline`` inactive."""
+    def _report_if_offline(self, result: MaintenanceResult, *, is_own_maintenance: bool) -> MaintenanceResult:
+        """Return the result, as a failure if ``ServerWideOffline`` is inactive.
+
+        The site's own tasks may set that state around a maintenance. A failure would skip the ones that clear it, so
+        a request that may be theirs only gets a follow-up task.
+        """
         registry = read_registry(self.session) or {}
         requesters = offline_requesters(registry)
-        by_setup = offline_by_setup.read(self.session, registry)
-        has_broken_off = by_setup is not None and by_setup["setup"] == "broken_off"
-        if not requesters or (may_resume_setup and has_broken_off and requesters == [SETUP_REQUESTER]):
-            return
-        raise Refused(
-            f"{self.name} is offline by request of {' and '.join(requesters)}, and no run can change that on an Edge "
-            "Transport server",
-            remedy=how_to_bring_online(self.name, registry, by_setup),
-        )
+        if not requesters:
+            return result
+        offline = f"offline by request of {' and '.join(requesters)}"
+        message = f"{self.name} is {offline}, and no run can change that on an Edge Transport server."
+        remedy = how_to_bring_online(self.name, registry, offline_by_setup.read(self.session, registry))
+        may_be_cleared_later = is_own_maintenance and (self.has_later_hooks or SETUP_REQUESTER not in requesters)
+        if self.may_stay_offline or may_be_cleared_later:
+            task = (
+                f"{self.session.host}: It was still {offline} when its maintenance ended. "
+                f"Ignore this if your own tasks have brought it online since. {remedy}"
+            )
+            return {**result, "msg": message, "due": [*result.get("due", ()), task]}
+        remedy += " To let it stay offline, override the check in_service."
+        return {**result, "failed": True, "msg": message, "remedy": remedy, "after": {"serving": False}}
 
     def _paused_by_others_error(self) -> Refused:
         return Refused(
