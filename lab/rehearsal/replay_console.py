@@ -19,6 +19,7 @@ _HABITS = re.compile(r"Command Processor\"? /v AutoRun", re.IGNORECASE)
 _EARLIER = re.compile(r'if exist "?[a-z]:\\mailops\\"? echo \S+', re.IGNORECASE)
 _OWN_FOLDER = re.compile(r'if exist "?%SystemRoot%\\mailops\\"? \(echo (\w+)& dir .*\)', re.IGNORECASE | re.DOTALL)
 _PAGE = re.compile(r"Nls\\CodePage\"? /v OEMCP", re.IGNORECASE)
+_COMPONENTS = re.compile(r'reg query "(.*\\ServerComponentStates)" /s', re.IGNORECASE)
 
 
 def run(book: Book, server: str, line: str) -> tuple[int, str, str, str]:
@@ -65,6 +66,10 @@ def _answer(book: Book, server: str, line: str) -> tuple[int, str, str]:
         # Every session requests this. If the folder existed, the next request concerned its permissions.
         return 0, f"{own[1]}\n" if book.knows_rights_of_runs(server) else "", ""
     book.miss(server, line)
+    components = _COMPONENTS.fullmatch(line)
+    if components and (offline := book.program(server, rf'reg query "{components[1]}\ServerWideOffline"')):
+        # Releases up to 1.8.0 requested only this key of the tree. It shows a manual maintenance.
+        return offline
     absent = replay_defaults.answer(line)
     if absent is not None:
         return *absent, ""

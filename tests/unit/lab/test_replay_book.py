@@ -112,3 +112,12 @@ def test_a_capture_that_was_saved_on_windows_is_read(tmp_path, encoding):
     file = tmp_path / "site.capture"
     file.write_text("capture: 1\r\nanswers:\r\n- {server: ex1, program: ver, output: [1\u00a0024 Größe]}\r\n", encoding)
     assert said(read(file), "ver") == "1\u00a0024 Größe"
+
+
+def test_a_capture_of_one_component_still_shows_a_manual_maintenance() -> None:
+    tree = r"SOFTWARE\Microsoft\ExchangeServer\v15\ServerComponentStates"
+    output = [rf"HKEY_LOCAL_MACHINE\{tree}\ServerWideOffline", "    Maintenance    REG_SZ    1:0:639000000000000000"]
+    found = book({"program": rf'reg query "HKLM\{tree}\ServerWideOffline"', "output": output})
+    line = rf'reg query "HKLM\{tree}" /s'
+    assert replay_console.run(found, "ex1", line)[:2] == (0, "\n".join(output))
+    assert replay_console.run(book({"program": "ver"}), "ex1", line)[:2] == (1, "")
