@@ -13,6 +13,8 @@ import yaml
 
 from ansible_collections.mailops.exchange.plugins.action.server_check import _pages_still_broken
 from ansible_collections.mailops.exchange.plugins.plugin_utils.dag.manual_commands import end_maintenance_commands
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.setup_log import SetupRun
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.setup_troubles import explain
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers.server_health import compare_health
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.kerberos_errors import cause
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings import kerberos_file
@@ -55,3 +57,11 @@ def test_only_the_end_of_a_foreign_maintenance_clears_move_now(situation: dict, 
 def test_a_page_that_stays_broken_is_a_follow_up_task_but_not_a_closed_one(answer: str, tasks: int) -> None:
     health = {"web": {"owa": answer}}
     assert len(_pages_still_broken("ex1", "EX1", compare_health(health, health))) == tasks
+
+
+def test_an_object_that_already_exists_is_not_only_blamed_on_permissions() -> None:
+    error = "Active Directory operation failed on dc1. The object 'CN=Default Policy,DC=example' already exists."
+    (trouble,) = explain(SetupRun(result="broken_off", errors=[error], text=error))
+    assert trouble["evidence"] == error
+    assert "same name" in trouble["explanation"]
+    assert "rename it" in trouble["remedy"] and "permissions" in trouble["remedy"]

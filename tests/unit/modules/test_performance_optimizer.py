@@ -175,6 +175,15 @@ def test_a_service_that_starts_late_is_waited_for(lab55: Lab, tmp_path: Path, ti
     assert (down(lab55) == []) is in_time
 
 
+def test_a_hung_store_gets_no_time_to_upgrade_its_databases(lab55: Lab, tmp_path: Path) -> None:
+    lab55.world.hosts["mbx1"].services["MSExchangeIS"].start_seconds = 3 * 3600
+
+    result = optimize(lab55, tmp_path)
+
+    assert result["failed"]
+    assert "10 min waiting for service MSExchangeIS to start" in result["msg"]
+
+
 def test_an_optimizer_that_fails_leaves_no_service_stopped(lab55: Lab, tmp_path: Path) -> None:
     with failing("perfwiz"):
         result = optimize(lab55, tmp_path)
