@@ -16,6 +16,8 @@ class Timeout(float):
     """What raises them: the name of a setting, or a phrase for a task's option."""
     is_default = False
     """True if neither the site nor the task has chosen them."""
+    whole: float | None = None
+    """The limit of which they are the remainder."""
 
     @classmethod
     def of(cls, seconds: float, setting: str, *, is_default: bool = False) -> Timeout:
@@ -43,9 +45,22 @@ def at_least(timeout: float, seconds: float) -> float:
 
 def remainder(timeout: float, elapsed: float) -> float:
     """Return what is left of a limit, at least 0."""
-    return with_seconds(timeout, max(timeout - elapsed, 0.0))
+    left = with_seconds(timeout, max(timeout - elapsed, 0.0))
+    if isinstance(left, Timeout):
+        left.whole = whole_limit(timeout)
+    return left
+
+
+def whole_limit(timeout: float) -> float:
+    """Return the limit as the operator has set it, even if only its remainder is given."""
+    return (timeout.whole or timeout) if isinstance(timeout, Timeout) else timeout
 
 
 def how_to_raise(timeout: float) -> str:
     """Return the end of the message for a limit that was reached, or "" if nothing raises it."""
     return f" (to wait longer, raise {timeout.setting})" if isinstance(timeout, Timeout) else ""
+
+
+def if_only_slow(setting: str) -> str:
+    """Return the end of the remedy for a host that has not responded in time. ``setting``: without its prefix."""
+    return f"; if the host is only slow, raise mailops_exchange_{setting}"

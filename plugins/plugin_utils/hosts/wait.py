@@ -13,7 +13,7 @@ from ..formats.action_results import ErrorDetails
 from ..wording.durations import format_limit, format_wait
 from .clock import Clock
 from .errors import WaitTimeout
-from .timeouts import how_to_raise
+from .timeouts import how_to_raise, whole_limit
 
 T = TypeVar("T")
 Progress = Callable[[str], None]
@@ -109,8 +109,9 @@ def wait_for(
         now = clock.now()
         if now >= deadline and checks > 1 and time.monotonic() - real_start >= clock.min_real_seconds:
             detail = f" (last response: {last_error})" if last_error is not None else ""
+            limit = format_limit(whole_limit(timeout))
             raise WaitTimeout(
-                f"timed out after {format_limit(timeout)} waiting for {what}{detail}{how_to_raise(timeout)}",
+                f"timed out after {limit} waiting for {what}{detail}{how_to_raise(timeout)}",
                 waited=round(now - start),
                 **ErrorDetails(timed_out=True),
             )

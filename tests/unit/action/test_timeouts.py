@@ -10,12 +10,17 @@ from typing import Any
 from unittest.mock import Mock
 
 import pytest
+import requests
 
 from ansible.parsing.dataloader import DataLoader
 from ansible.template import Templar
 from ansible_collections.mailops.exchange.plugins.action import cluster_group, windows_update_calls
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.playbook_starts import PLAYBOOKS
-from ansible_collections.mailops.exchange.plugins.plugin_utils.cmdlets.cmdlet_errors import CmdletFailed, NoAnswer
+from ansible_collections.mailops.exchange.plugins.plugin_utils.cmdlets.cmdlet_errors import (
+    CmdletFailed,
+    NoAnswer,
+    from_connection_error,
+)
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.install_timeouts import setup_timeout
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance.cmdlet_wait import CmdletWait
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files import lock_file
@@ -34,7 +39,10 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.timeouts im
     how_to_raise,
     remainder,
 )
+from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.transport import Endpoint
+from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.winrm_errors import translate
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.spec import PREFIX
+from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.rpc import library, smb
 from ansible_collections.mailops.exchange.tests.unit.action.runner import FakeSession, make, run
 from ansible_collections.mailops.exchange.tests.unit.action.specifications import PLUGINS
 from ansible_collections.mailops.exchange.tests.unit.modules.servers import node_session, run_task
@@ -84,6 +92,31 @@ def test_a_part_of_a_limit_keeps_its_name() -> None:
 def test_a_move_that_takes_too_long_names_its_limit() -> None:
     result = run_task(node_session("n1"), cluster_group.ActionModule, {**MOVE, "timeout": 5})
     assert "raise the task's option timeout" in result["msg"]
+
+
+def test_a_limit_that_is_used_up_is_reported_as_it_was_set() -> None:
+    timeout = remainder(remainder(Timeout.of(5, "the setting"), 3), 3)
+    with pytest.raises(WaitTimeout, match="timed out after 5 s"):
+        FakeSession().wait(lambda: None, what="nothing", timeout=timeout)
+
+
+@pytest.mark.parametrize(
+    ("error", "setting"), [(requests.ConnectTimeout(), "connection_timeout"), (requests.ReadTimeout(), "read_timeout")]
+)
+def test_winrm_names_its_limits_but_not_for_cmdlets_whose_limits_are_fixed(error: Exception, setting: str) -> None:
+    endpoint = Endpoint("ex1.invalid")
+    assert PREFIX + setting in translate(error, endpoint, "ex1", may_have_run=True).remedy
+    assert setting not in from_connection_error(error, endpoint, "ex1", may_have_run=True).remedy
+
+
+def test_smb_names_its_limits(monkeypatch: pytest.MonkeyPatch) -> None:
+    library.require()
+    silent = Mock(recv_packet=Mock(side_effect=library.nmb.NetBIOSTimeout()))
+    monkeypatch.setattr(smb.Wire, "_connect", Mock(side_effect=[TimeoutError(), silent]))
+    for setting in ("connection_timeout", "read_timeout"):
+        with pytest.raises(HostError) as caught:
+            smb.Wire(smb.Endpoint(address="mbx1.invalid", user="admin", password="", port=445), "mbx1")
+        assert PREFIX + setting in caught.value.message + caught.value.remedy
 
 
 @pytest.mark.parametrize(

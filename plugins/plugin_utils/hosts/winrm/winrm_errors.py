@@ -25,6 +25,7 @@ from ..errors import (
     Unreachable,
 )
 from ..kerberos_packages import kerberos_install_remedy, missing_library
+from ..timeouts import if_only_slow
 from . import kerberos_errors, wsman_faults
 
 with contextlib.suppress(ImportError):  # require() reports it, when a session is opened
@@ -166,7 +167,8 @@ def translate(error: Exception, endpoint: Endpoint, host: str, *, may_have_run: 
     if isinstance(error, requests.exceptions.ConnectTimeout):
         return Unreachable(
             f"{where} did not respond within {endpoint.connection_timeout} s",
-            remedy="check that the host is up, that ansible_host is its address, and that no firewall blocks the port",
+            remedy="check that the host is up, that ansible_host is its address, and that no firewall blocks the port"
+            + if_only_slow("connection_timeout"),
         )
     if isinstance(error, requests.exceptions.RequestException):
         return _network_error(error, endpoint, host, may_have_run)
@@ -331,10 +333,12 @@ def _network_error(error: Exception, endpoint: Endpoint, host: str, may_have_run
         return Unreachable(f"{where} {what}", remedy=remedy)
     if isinstance(error, requests.exceptions.Timeout):
         what = f"did not respond within {endpoint.read_timeout} s"
+        if_slow = if_only_slow("read_timeout")
     else:
         what = "dropped the connection"
+        if_slow = ""
     if may_have_run:
-        return ConnectionLost(f"{where} {what}", remedy=_MAY_BE_DONE)
+        return ConnectionLost(f"{where} {what}", remedy=_MAY_BE_DONE + if_slow)
     if endpoint.scheme == "http" and tls_probe.speaks_tls(endpoint.address, endpoint.port):
         message = f"{where} uses TLS on this port, but plain http was sent"
         return Unreachable(
@@ -342,7 +346,7 @@ def _network_error(error: Exception, endpoint: Endpoint, host: str, may_have_run
         )
     if endpoint.scheme == "https" and tls_probe.speaks_http(endpoint.address, endpoint.port):
         return _plain_http_error(where)
-    return Unreachable(f"{where} {what}", remedy="check whether the host is up")
+    return Unreachable(f"{where} {what}", remedy=f"check whether the host is up{if_slow}")
 
 
 def _plain_http_error(where: str) -> Unreachable:
