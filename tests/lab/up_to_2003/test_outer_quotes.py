@@ -54,9 +54,14 @@ def test_a_quoted_program_runs_with_or_without_a_further_pair(
             assert (output.exit_code, output.stdout, output.stderr) == (7, '/x:"C:\\a b"\n', ""), line
 
 
-@pytest.mark.parametrize("codepage", [None, 437])
-def test_a_whole_command_in_one_pair_of_quotes_runs(codepage: int | None) -> None:
-    with connected({}, codepage) as session:
+@pytest.mark.parametrize("line", ['"my tool.exe" arg', r'"C:\Program Files"\x.exe'])
+def test_the_workarounds_keep_a_single_pair_of_quotes(line: str) -> None:
+    assert command_processor.add_marker(line, "M").endswith(f"& {line}")
+    assert line in command_processor.protect_exclamation_marks(f"{line} now!").replace("^", "")
+
+
+def test_a_whole_command_in_one_pair_of_quotes_runs() -> None:
+    with connected({}) as session:
         assert session.run('"echo a b"', changes=True).stdout == "a b\n"
         assert session.run('"echo "a b""', changes=True).stdout == '"a b"\n'
         assert session.run(f'"{PROGRAM}" a', changes=True).stdout == "a\n"

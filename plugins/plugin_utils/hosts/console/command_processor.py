@@ -65,7 +65,7 @@ def add_marker(line: str, token: str) -> str:
 
 def _has_extra_quotes(line: str) -> bool:
     """Return whether the line's author has put it into a further pair of quotes, for cmd.exe to remove."""
-    return line.lstrip().startswith('"') and not would_lose_quotes(line)
+    return line.lstrip().startswith('""')
 
 
 def _without_extra_quotes(line: str) -> str:
