@@ -221,6 +221,7 @@ class HumanOperator:
         def work() -> str:
             return _ended(run_installer(context, program.strip('"'), arguments))
 
+        self._answered["directory", host.name, folder] = host.files.entry(f"{folder}\\{NOTE}")
         self._at_work(host, "cmd.exe", ("directory", host.name, folder), work)
 
     def _addon(self, host: Host, folder: str, key: str) -> None:

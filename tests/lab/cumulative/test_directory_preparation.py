@@ -57,3 +57,29 @@ def test_the_schema_master_is_in_another_site(tmp_path: Path) -> None:
         assert (refused.outcome, gate(refused)["result"]) == ("refused", "failed")
         assert "/PrepareAD /IAcceptExchangeServerLicenseTerms_DiagnosticDataOFF" in gate(refused)["remedy"]
         assert "contoso.example, Milan" in gate(refused)["remedy"]
+
+
+def test_the_call_of_a_killed_run_does_not_stay(tmp_path: Path) -> None:
+    note = r"C:\Windows\mailops\directory\WAITING-FOR-OPERATOR.txt"
+    written = {
+        "speed": 0,
+        "update": "exchange2019-cu15",
+        "directory": {"prepared_for": "exchange2019-cu14"},
+        "hosts": {"ex1": {"product": "2019", "build": "15.2.1544.25"}},
+    }
+    with bench(complete(written), tmp_path, extra=PERSON) as lab:
+        files = lab.world.hosts["ex1"].files
+        kills = ["run"]
+        lab.world.observers.append(
+            lambda *_event: files.exists(note) and kills and lab.world.kill_controller(kills.pop())
+        )
+        assert lab.run().killed
+        with lab.world.clock.lock:
+            lab.world.clock.sleep(7200)
+        assert (preparations(lab), files.exists(note)) == (1, True)
+        notes_at_setup = []
+        lab.world.observers.append(
+            lambda kind, _facts: kind == "installer_started" and notes_at_setup.append(files.exists(note))
+        )
+        run = lab.run()
+        assert (run.outcome, notes_at_setup) == ("done", [False]), str(run.record["problems"])

@@ -152,3 +152,14 @@ def test_the_restart_stays_due_when_the_run_is_killed_before_it(tmp_path: Path) 
         assert steps["restart_host"] is True and "install_update" not in steps
         assert lab.world.referee.report()["violations"] == []
         assert lab.run(check=True).steps == []
+
+
+def test_a_command_closes_the_attempt_of_an_operator_who_never_came(tmp_path: Path) -> None:
+    written = {"update": "exchange-2026-10-su", "speed": 0, "operator": None, "hosts": {"ex1": {"product": "se"}}}
+    by_operator = {"mailops_exchange_setup_method": "operator", "mailops_exchange_install_timeout": 120}
+    with bench(complete(written), tmp_path) as lab:
+        assert lab.run(extra=by_operator).outcome == "stopped"
+        folders = lab.world.hosts["ex1"].files.find(r"C:\Windows\mailops").children.values()
+        (folder,) = [folder for folder in folders if "by-hand.txt" in folder.children]
+        assert lab.run().outcome == "done"
+        assert "by-hand.txt" not in folder.children

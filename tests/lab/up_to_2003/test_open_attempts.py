@@ -152,3 +152,15 @@ def test_custom_installation_tasks_find_the_scanner_stopped(tmp_path: Path) -> N
         assert (run.outcome, readings) == ("done", [OFF])
         assert "unscanned" in str(run.plan["notices"])
         assert "operator is there" not in str(run.plan["steps"])
+
+
+def test_the_rerun_reads_a_report_on_the_control_node(tmp_path: Path) -> None:
+    with night(tmp_path, "2003 server", "operator", imitated=True) as lab:
+        kill_during_setup(lab)
+        pass_time(lab, 30)
+        report = tmp_path / "failed-s1.txt"
+        report.write_text("a component is missing")
+        run = lab.run()
+        assert (run.outcome, report.exists()) == ("stopped", False)
+        assert "a component is missing" in str(run.record["problems"])
+        assert service(lab.world.hosts["s1"], SCANNER) == RUNS

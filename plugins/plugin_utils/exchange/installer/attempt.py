@@ -23,7 +23,7 @@ from ..state_files.attempts import Attempt
 from . import failed_setup, installer_processes, operator_call, setup_session
 from .installer import Installer
 from .installer_logs import read_files_in_use, read_new_lines
-from .outcome import Outcome, evaluate_installation, log_problems, restarts_for_pending_files
+from .outcome import Outcome, evaluate_installation, log_problems, restart_follows, restarts_for_pending_files
 from .setup_job import SetupJob
 from .verdict import evaluate_job, phrases
 
@@ -98,17 +98,20 @@ def judge(
         )
         if attempt.terminal_services and not evidence.ran_at_console and outcome.success:
             outcome = replace(outcome, restart_required=True)
-        has_restarted = not attempt.has_same_boot(str(before["boot_time"]))
+        if not attempt.has_same_boot(str(before["boot_time"])):
+            # That restart may have come before Setup. Only files of Windows or Exchange that still wait show this.
+            has_waiting_files = outcome.success and bool(after["pending_restart"])
+            is_due = has_waiting_files and restart_follows(installer.update, installer_asks=True)
+            outcome = replace(outcome, restart_required=is_due)
     else:
         outcome = evaluate_job(installer, evidence.job, evidence.lines, before, after, has_new_files)
         if store_problems := installer_processes.store_problems(installer.update, after):
             outcome = replace(outcome, success=False, problems=[*outcome.problems, *store_problems])
-        has_restarted = evidence.job.restart_since
+        if evidence.job.restart_since:
+            outcome = replace(outcome, restart_required=False)
     if evidence.report is not None:
         problem = _reported_problem(after["computer_name"] or session.host, installer, evidence.report, after)
         outcome = Outcome(success=False, restart_required=False, problems=[problem, *outcome.problems])
-    if has_restarted:
-        outcome = replace(outcome, restart_required=False)
     return Verdict(outcome, evidence, before, after)
 
 
@@ -188,7 +191,11 @@ def read_status(
     exchange = read_exchange(session)
     outcome = judge(session, installer, attempt, evidence, exchange, exchange).outcome
     contradicts_server = not outcome.success or attempt.was_shown
-    if contradicts_server and installer.is_visible_on(exchange) and _has_lost_log(session, installer, attempt):
+    if (
+        contradicts_server
+        and installer.is_visible_on(exchange)
+        and _has_lost_log(session, installer, attempt, evidence)
+    ):
         return "void", None
     return "succeeded" if outcome.success else "failed", outcome
 
@@ -215,9 +222,10 @@ def _has_later_level(installer: Installer, attempt: Attempt, exchange: Exchange)
     return (exchange["service_pack"] or 0) > max(attempt.service_pack, result.get("service_pack") or 0)
 
 
-def _has_lost_log(session: Session, installer: Installer, attempt: Attempt) -> bool:
-    """Return whether a log is gone. A hotfix may never have written one."""
+def _has_lost_log(session: Session, installer: Installer, attempt: Attempt, evidence: Evidence) -> bool:
+    """Return whether a log that was there before Setup is gone. An installer may never have written one."""
     known_logs = [log for log, position in attempt.log_positions.items() if position]
-    if installer.kind.has_product_setup and installer.log:
+    if installer.kind.has_product_setup and installer.log and evidence.log_was_written:
+        # Its number of lines has changed, so it was there if it is empty now.
         known_logs = [installer.log]
     return bool(known_logs) and not any(logs.line_counts(session, known_logs))

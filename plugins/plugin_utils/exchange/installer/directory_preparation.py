@@ -32,7 +32,7 @@ from ...updates.directory_requirements import (
 from ..directory.ldap_errors import DirectoryError
 from . import medium
 from .cumulative_progress import SetupProgress
-from .operator_call import Call, OperatorOptions, stop_if_call_only, wait_for_operator
+from .operator_call import Call, OperatorOptions, stop_if_call_only, wait_for_operator, withdraw_call
 from .setup_job import Limit, SetupJob
 from .setup_log import LOG_PATH, read_setup_log
 from .setup_troubles import explain, next_attempt_advice, phrases
@@ -112,7 +112,8 @@ def prepare(
 
 
 def clear(session: Session) -> bool:
-    """Forget the job, and return whether there was one. Its results stay."""
+    """Forget the job and the call of a killed run, and return whether there was a job. Its results stay."""
+    withdraw_call(session, session.run_path(FOLDER))
     setup = _setup_job(session)
     if setup.job.observe().phase == "none":
         return False

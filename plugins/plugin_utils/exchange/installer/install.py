@@ -37,6 +37,7 @@ from ..state_files.attempts import Attempt
 from ..state_files.json_files import put_legacy_folder_away
 from . import (
     broken_jobs,
+    directory_preparation,
     edge_setup,
     installer_backup,
     installer_processes,
@@ -258,7 +259,7 @@ def install(
     options = operator_options or OperatorOptions()
     credentials = _job_account(task, (account, password), connection_account)
     state = _job_to_continue(task, again=again)
-    attempt, status = _find_attempt(task, state, method)
+    attempt, status = _find_attempt(task, state)
     if status in ("running", "succeeded", "failed") and attempt:
         stop_if_call_only(options)
         manual = ManualInstall(task, replace(options, call=False))
@@ -284,7 +285,9 @@ def install(
     return _result(installer, job.finish(job.wait(state)))
 
 
-def evaluate(session: Session, update: Update, *, timeout: float, database_timeout: float) -> InstallOutcome | None:
+def evaluate(
+    session: Session, update: Update, operator_options: OperatorOptions, *, timeout: float, database_timeout: float
+) -> InstallOutcome | None:
     """Save the verdict on a Setup that has ended while no run was watching. Return None if there is none.
 
     No Setup is started or awaited.
@@ -307,7 +310,7 @@ def evaluate(session: Session, update: Update, *, timeout: float, database_timeo
         return None
     session.progress(f"Setup for {installer.title} has ended while no run was watching; checking its result")
     if attempt.stage == "operator":
-        return _result(installer, ManualInstall(task, OperatorOptions()).finish(attempt))
+        return _result(installer, ManualInstall(task, operator_options).finish(attempt))
     incomplete_recovery.reset_health_baseline(session)
     job = JobInstall(task, attempt)
     return _result(installer, job.finish(job.wait(state)))
@@ -354,11 +357,10 @@ def _job_to_continue(task: InstallTask, *, again: bool) -> JobState:
     return state
 
 
-def _find_attempt(task: InstallTask, job: JobState, method: str) -> tuple[Attempt | None, AttemptStatus | None]:
+def _find_attempt(task: InstallTask, job: JobState) -> tuple[Attempt | None, AttemptStatus | None]:
     """Return the last attempt unless it is void, with its status if an operator was called for it."""
     session = task.session
-    may_exist = session.is_legacy or method == "operator" or task.installer.is_installed_on(task.before)
-    attempt = attempts.read(session, task.installer.key) if may_exist else None
+    attempt = attempts.read(session, task.installer.key)
     if attempt is None or attempt.stage != "operator":
         return attempt, None
     status, _outcome = read_status(task.setup, task.installer, attempt, job, task.before)
@@ -398,6 +400,9 @@ def _check_and_prepare(
         check_account(*job_account, "to run the installer", installer.kind.rights)
     if check_outage and installer.kind.stops_services:
         check_outage(task.before)
+    if installer.kind.prepares_directory:
+        # A killed run may have left its call for that earlier step.
+        withdraw_call(session, session.run_path(directory_preparation.FOLDER))
     installer_backup.prefetch(session, installer, lines=[list_shells_command(session)], services=SERVICES)
     end_local_shells(session)
     check_may_install(session, installer, peers)

@@ -89,6 +89,10 @@ class JobInstall:
             MailScanners(session, installer).stop()
             self._attempt = describe_start(session, installer, task.before, "command")
             attempts.save(session, installer.key, self._attempt)
+        elif self._attempt and self._attempt.is_open:
+            # The job takes the place of an operator who never came.
+            attempts.forget(session, installer.key)
+            self._attempt = None
         # Proving a package can take minutes, during which no installer is running.
         self._progress = InstallerProgress(session, installer.minutes, task.limit.remaining_seconds)
         if self._again:

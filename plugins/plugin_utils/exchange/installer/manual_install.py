@@ -158,7 +158,8 @@ class ManualInstall:
         # An earlier run may have prepared an unattended Setup.
         unattended_setup.forget(session, installer)
         withdraw_call(session, installer.folder)
-        close(session, installer, attempt, outcome)
+        # The server may have restarted between the call and Setup.
+        close(session, installer, replace(attempt, boot_time=str(self._task.before["boot_time"])), outcome)
         if evidence.report is not None:
             forget_reports(session, self._options.terminal)
         return replace(verdict, outcome=outcome)

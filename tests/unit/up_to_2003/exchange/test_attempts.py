@@ -112,6 +112,7 @@ def test_a_late_failure_is_reported_once_with_the_file_to_delete(method: str) ->
 @pytest.mark.parametrize("event", ["later service pack", "deleted log", "deleted attempt"])
 def test_a_failed_attempt_does_not_stay_open_for_ever(method: str, event: str) -> None:
     server = Server(fails=True)
+    server.host.files.write(LOG, b"The first installation\r\n")
     server.leave_alone(method)
     server.host.files.write(REPORT, b"it has failed")
     if event == "later service pack":
@@ -121,6 +122,31 @@ def test_a_failed_attempt_does_not_stay_open_for_ever(method: str, event: str) -
     server.host.files.delete(LOG if event == "deleted log" else STATE_FILE)
     assert not server.evaluate().get("failed")
     assert "attempt" not in server.observe()
+
+
+def test_a_report_counts_although_setup_has_never_had_a_log() -> None:
+    server = Server(setup={"minutes": 5, "log": "none"})
+    server.call()
+    server.host.files.write(REPORT, b"a step has failed")
+    assert server.observe()["attempt"] == "failed"
+    assert server.evaluate()["failed"]
+
+
+@pytest.mark.parametrize("is_due", [True, False], ids=["before Setup", "after Setup"])
+def test_only_a_restart_after_setup_counts(is_due: bool) -> None:
+    server = Server(setup={"minutes": 5, "exit_code": 3010})
+    server.call(0 if is_due else 30)
+    note = server.host.files.read(CALL)
+    server.host.files.delete(CALL)
+    server.host.shutdown()
+    server.session.clock.sleep(1800)
+    if is_due:
+        server.host.files.write(CALL, note)
+        server.session.world.person.look_soon()
+        server.session.clock.sleep(1800)
+    assert server.observe()["restart_pending"] is is_due
+    assert server.evaluate()["restart_required"] is is_due
+    assert server.observe()["restart_pending"] is is_due
 
 
 def test_a_hotfix_whose_operator_has_reported_a_failure_counts_as_missing() -> None:
