@@ -63,7 +63,7 @@ def test_a_late_failure_stops_once_and_takes_no_repaired_node_out(tmp_path: Path
 
 @pytest.mark.parametrize("topology", ["2003 front ends", "5.5 server"])
 def test_the_rescue_and_the_rerun_wait_for_an_operators_setup(tmp_path: Path, topology: str) -> None:
-    with night(tmp_path, topology, "operator", imitated=True) as lab:
+    with night(tmp_path, topology, "operator") as lab:
         for host in lab.world.hosts.values():
             # The lab's clock may leap by an hour while a run waits.
             host.setup["minutes"] = 360
@@ -78,7 +78,7 @@ def test_the_rescue_and_the_rerun_wait_for_an_operators_setup(tmp_path: Path, to
 
 @pytest.mark.parametrize("topology", ["2003 server", "5.5 server"])
 def test_an_operator_who_starts_just_after_the_timeout_is_not_forgotten(tmp_path: Path, topology: str) -> None:
-    with night(tmp_path, topology, "operator", "restart", imitated=True, reacts_after=900) as lab:
+    with night(tmp_path, topology, "operator", "restart", reacts_after=900) as lab:
         host = lab.world.hosts["s1"]
         note = rf"{host.system_root}\mailops\{lab.world.estate['updates'][0]}\WAITING-FOR-OPERATOR.txt"
         texts = []
@@ -101,7 +101,7 @@ def test_an_operator_who_starts_just_after_the_timeout_is_not_forgotten(tmp_path
 
 
 def test_the_passive_node_of_exchange_55_rejoins_after_an_unwatched_setup(tmp_path: Path) -> None:
-    with night(tmp_path, "5.5 cluster", "operator", imitated=True) as lab:
+    with night(tmp_path, "5.5 cluster", "operator") as lab:
         kill_during_setup(lab)
         # The rerun waits for the active node's Setup, and is killed during that of the passive node.
         kill_during_setup(lab)
@@ -111,7 +111,7 @@ def test_the_passive_node_of_exchange_55_rejoins_after_an_unwatched_setup(tmp_pa
 
 
 def test_if_nobody_came_the_next_run_leaves_what_the_site_has_turned_off(tmp_path: Path) -> None:
-    with night(tmp_path, "2003 server", "operator", imitated=True, reacts_after=900) as lab:
+    with night(tmp_path, "2003 server", "operator", reacts_after=900) as lab:
         host = lab.world.hosts["s1"]
         assert service(host, "MSExchangeMGMT") == RUNS
         assert "Have an operator available" in str(lab.run(extra=SHORT_WAIT).record["problems"])
@@ -123,7 +123,7 @@ def test_if_nobody_came_the_next_run_leaves_what_the_site_has_turned_off(tmp_pat
 
 @pytest.mark.parametrize("topology", ["2003 server", "2000 server", "5.5 server"])
 def test_only_the_mail_scanner_runs_until_the_operator_is_there(tmp_path: Path, topology: str) -> None:
-    with night(tmp_path, topology, "operator", imitated=True, reacts_after=900) as lab:
+    with night(tmp_path, topology, "operator", reacts_after=900) as lab:
         host = lab.world.hosts["s1"]
         readings = []
 
@@ -155,7 +155,7 @@ def test_custom_installation_tasks_find_the_scanner_stopped(tmp_path: Path) -> N
 
 
 def test_the_rerun_reads_a_report_on_the_control_node(tmp_path: Path) -> None:
-    with night(tmp_path, "2003 server", "operator", imitated=True) as lab:
+    with night(tmp_path, "2003 server", "operator") as lab:
         kill_during_setup(lab)
         pass_time(lab, 30)
         report = tmp_path / "failed-s1.txt"

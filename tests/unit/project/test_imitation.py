@@ -185,6 +185,9 @@ def test_only_sweeps_use_it() -> None:
         "test_weather",
         "test_missing_fields",
         "faulty_estates",
+        # Every line of an inventory, and every end of a Setup
+        "test_missing_lines",
+        "test_unwatched_setup",
         # Random estates and months, and random orders of two runs
         "test_properties",
         "test_windows_updates_sweep",
