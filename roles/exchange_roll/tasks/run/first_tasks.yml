@@ -17,6 +17,8 @@
         update: "{{ item }}"
         state: evaluated
       loop: "{{ exchange_roll_due_at_start.attempts }}"
+      loop_control:
+        break_when: exchange_roll_evaluated is failed
       register: exchange_roll_evaluated
 
     # The preflight checks and the plan have ignored all of this.
