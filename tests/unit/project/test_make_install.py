@@ -18,7 +18,7 @@ import pytest
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts import kerberos_packages
 
 ROOT = Path(__file__).resolve().parents[3]
-TOOLS = ("bash", "cat", "cut", "dirname", "env", "head", "sort")
+TOOLS = ("bash", "cat", "cut", "dirname", "env", "head", "sed", "sort")
 
 
 def install(folder: Path, python: str) -> tuple[int, str]:
