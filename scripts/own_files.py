@@ -53,6 +53,7 @@ EXAMPLE_FILES = {
     "README.md",
     "ansible.cfg",
     "inventory.yml",
+    "krb5.conf",
     "site.yml",
     "site-updates.yml",
     "prerequisites_check.yml",
