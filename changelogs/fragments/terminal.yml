@@ -1,5 +1,6 @@
 minor_changes:
-  - terminal - a refusal and a due backup are printed once, in the last lines. The failed task keeps its message, and ``-v`` shows why each failed check matters.
+  - terminal - a refusal and a due backup are printed once, in the last lines.
+    The failed task keeps its message, and ``-v`` shows why each failed check matters.
   - The line ``Plan DIGEST``, and the name of a rule such as ``one-away``, are followed by words that explain them.
   - Without an estate, ``make rehearse`` skips the waits of the lab.
 bugfixes:
