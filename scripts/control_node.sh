@@ -88,16 +88,18 @@ check_folder() {
 # PyPI has the libraries for Kerberos only as sources. conda-forge has compiled ones. They come with a Python that is not used,
 # because they work with any Python of the same version. They contain their own path, so they stay outside of the environment.
 from_conda_forge() {
-  local version prefix
+  local version prefix path_file
   version=$("$1/$NEW/bin/python" -c 'import sys; print("%d.%d" % sys.version_info[:2])')
   prefix=$1/.kerberos-$version
-  echo "$prefix/lib/python$version/site-packages" >"$1/$NEW/lib/python$version/site-packages/kerberos.pth"
+  path_file=$1/$NEW/lib/python$version/site-packages/kerberos.pth
+  echo "$prefix/lib/python$version/site-packages" >"$path_file"
   ! has_kerberos "$1/$NEW" || return 0
   say "Getting the libraries for Kerberos from conda-forge ..."
   rm -rf "$prefix"
   if ! "$conda" create --yes --quiet --prefix "$prefix" --channel conda-forge --override-channels \
     "python=$version" python-gssapi pykrb5 >/dev/null; then
     say "conda-forge does not have them for Python $version, or cannot be reached. They have to be compiled."
+    rm "$path_file" # Python 3.15 would warn of the missing folder at each start.
     return 1
   fi
   has_kerberos "$1/$NEW"
