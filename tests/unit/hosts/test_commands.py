@@ -139,8 +139,8 @@ def test_a_line_reaches_the_second_cmd_as_it_stands(line: str) -> None:
     assert handed == f'"{line}"'
 
 
-def test_a_whole_command_in_quotes_loses_them_with_a_second_cmd_too() -> None:
-    assert protect_exclamation_marks('"echo Wow!"') == protect_exclamation_marks("echo Wow!")
+def test_doubled_outer_quotes_lose_one_pair_with_a_second_cmd_too() -> None:
+    assert protect_exclamation_marks('""a b.exe" Wow!"') == protect_exclamation_marks('"a b.exe" Wow!')
 
 
 def test_a_line_without_exclamation_marks_needs_no_second_cmd() -> None:
