@@ -47,19 +47,19 @@ _WAITS = {
 
 _MEANINGS = {
     "last-copy": "each database keeps enough healthy copies",
-    "one-away": "its partners must be in service",
+    "one-away": "a server's partners must be in service",
     "whole-set": "a pool is updated as a whole",
     "newer-node": "a virtual server must not be newer than its node",
     "stays-on-node": "the group must not move during the update",
-    "lanes": "limits parallel updates",
+    "lanes": "parallel updates are limited",
     "offline-alone": "offline servers return first",
 }
 """For the rules whose names do not explain themselves."""
 
 
-def describe_rule(rule: str) -> str:
-    """Return the name of a rule, followed by its meaning if the name does not tell it."""
-    return f"{rule}, the rule that {_MEANINGS[rule]}" if rule in _MEANINGS else rule
+def with_meaning(text: str, rule: str) -> str:
+    """Return the text of a problem, followed by the meaning of its rule if the name does not tell it."""
+    return f"{text} (The rule: {_MEANINGS[rule]}.)" if rule in _MEANINGS else text
 
 
 def describe_wait(rule: str, *, named: bool) -> str:

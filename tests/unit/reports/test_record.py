@@ -290,10 +290,12 @@ def test_the_rule_that_holds_a_server_is_named() -> None:
     found = ended(record)
     assert [each["rule"] for each in found["problems"]] == ["one-away", "quorum"]
     told = summary(found, "record.json")
-    assert "  - DAG1 (one-away, the rule that its partners must be in service): EX3 is out of service." in told
+    meaning = "(The rule: a server's partners must be in service.)"
+    assert f"  - DAG1 (one-away): EX3 is out of service. {meaning}" in told
     assert "<code>quorum</code>" in render(found)
     lines = failure_lines("DAG1", "Make the plan", {"msg": "No plan can be made.", "problems": [problem]})
-    assert "  - one-away, the rule that its partners must be in service: EX3 is out of service." in lines
+    assert f"  - one-away: EX3 is out of service. {meaning}" in lines
+    assert f"  one-away: Stay. {meaning}" in failure_lines("ex2", "Leave", {"msg": "Stay.", "rule": "one-away"})
     assert "quorum: EX2" in " ".join(failure_lines("ex2", "Leave", {"msg": "EX2 must stay.", "rule": "quorum"}))
 
 

@@ -16,7 +16,7 @@ from typing import Any
 
 from ...ansible_internals import delegated_host, is_internal_key
 from ...files import atomic_files
-from ...formats.rules import describe_rule
+from ...formats.rules import with_meaning
 from ...wording.repeated_parts import REMEDY_LABEL, without_check, without_first_problem
 from ..scrub import scrub_strictly
 
@@ -102,8 +102,9 @@ def failure_lines(host: str, task: str, result: Mapping[str, Any]) -> list[str]:
     text = failure_message(result)
     problems = [item for item in result.get("problems") or [] if isinstance(item, Mapping) and item.get("what")]
     if not problems:
-        rule = f"{describe_rule(result['rule'])}: " if result.get("rule") else ""
-        return [heading, *_indent(f"{rule}{text}"), *_remedy_lines(result.get("remedy"))]
+        if rule := result.get("rule"):
+            text = f"{rule}: {with_meaning(text, str(rule))}"
+        return [heading, *_indent(text), *_remedy_lines(result.get("remedy"))]
     lines = [heading]
     only_repeats_problems = all(_normalise(problem["what"]) in _normalise(text) for problem in problems)
     if not only_repeats_problems:
@@ -128,13 +129,13 @@ def _describe_problem(problem: Mapping[str, str], named_host: str) -> str:
     if problem.get("rule") == "seen":
         # A server was not read. The sentence says why, and the ids of the rule and of its check would only obscure it.
         problem = {**problem, "rule": "", "what": without_check("channel", problem["what"])}
-    return f"{problem_prefix(problem, named_host)}{problem['what']}"
+    return with_meaning(f"{problem_prefix(problem, named_host)}{problem['what']}", problem.get("rule") or "")
 
 
 def problem_prefix(problem: Mapping[str, str], named_host: str = "") -> str:
     """Return what precedes the sentence of a problem: its host, unless that is ``named_host``, and its rule."""
     host = problem.get("host") or ""
-    rule = describe_rule(problem.get("rule") or "")
+    rule = problem.get("rule") or ""
     if host == named_host:
         host = ""
     if host and rule:
