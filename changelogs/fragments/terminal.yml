@@ -1,7 +1,7 @@
 minor_changes:
   - terminal - a refusal and a due backup are printed once, in the last lines.
     The failed task keeps its message, and ``-v`` shows why each failed check matters.
-  - The line ``Plan DIGEST``, and the name of a rule such as ``one-away``, are followed by words that explain them.
+  - A new line below ``Plan DIGEST`` explains the digest. A problem with a rule such as ``one-away`` ends with the rule's meaning.
   - Without an estate, ``make rehearse`` skips the waits of the lab.
 bugfixes:
   - The playbook that a role prints when it runs without a plan works when it is pasted.

@@ -31,6 +31,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.appr
     _list_articles,
     request_approval,
 )
+from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.runbook import runbook
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.saved_plans import (
     approving_digests,
     describe_if_already_shown,
@@ -307,7 +308,8 @@ def test_a_plan_that_was_read_a_moment_ago_is_one_line(tmp_path: Path, write: An
     assert describe_if_already_shown(tmp_path, plan, schedule, "rossi", to_timestamp(datetime.now(UTC))) == ""
     write(plan)
     line = said()
-    assert line.startswith(f"Plan {plan['digest']} (its digest, for an approval)\n") and "plan.html" in line
+    assert line.startswith(f"Plan {plan['digest']}\n") and "plan.html" in line
+    assert f"\nPlan {plan['digest']}\n  That is the plan's digest" in runbook(plan), "users paste the whole line"
     assert f"{len(plan['steps'])} steps" in line
     # Another user, day or digest, or a single new word.
     assert said(user="bianchi") == said(user="") == said(hours=5) == said(hours=-1) == ""

@@ -67,7 +67,8 @@ def runbook_sections(
     """Return the same text in pieces, each with its host. Without ``steps``, only a server's updates are listed."""
     if plan["changes"]:
         keys = ", ".join(headline_updates(plan["update"], planned_hosts_by_update(plan)))
-        lines = _without_host([f"{plan['title']} ({keys})" if keys else plan["title"], digest_line(plan)])
+        explained_digest = f"{digest_line(plan)}\n  That is the plan's digest, for an approval."
+        lines = _without_host([f"{plan['title']} ({keys})" if keys else plan["title"], explained_digest])
         lines += _PlanText(plan, schedule or make_schedule(plan, {}), detailed=steps).lines()
     else:
         lines = _without_host([plan["title"], digest_line(plan), "", nothing_to_install(plan)])
@@ -81,8 +82,8 @@ def runbook_sections(
 
 
 def digest_line(plan: Plan) -> str:
-    """Return the line with the digest. Scripts read its first two words."""
-    return f"Plan {plan['digest']} (its digest, for an approval)"
+    """Return the line with the digest. Nothing may follow it, because the whole line is valid as an approval."""
+    return f"Plan {plan['digest']}"
 
 
 def brief_runbook(plan: Plan, schedule: Schedule, known_notes: Collection[str]) -> list[str]:
