@@ -9,3 +9,5 @@ bugfixes:
     ``server_maintenance`` no longer counts the database copies of such a member.
   - An Edge Transport server that a person or Setup has taken offline is refused like a paused one, unless the run resumes that
     Setup. The message has the cmdlets for the server's own shell. An override of ``in_service`` lets the run continue.
+  - An Edge Transport server that is still offline when its maintenance ends is no longer reported as in service. The run fails,
+    or lists a follow-up task if your own tasks may bring the server online. An override of ``in_service`` prevents the failure.

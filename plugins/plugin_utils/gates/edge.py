@@ -57,7 +57,10 @@ def _offline_finding(view: View, host: str, requesters: list[str]) -> Finding:
     if requesters == [SETUP_REQUESTER] and facts["exchange"]["unfinished_setup"] and runs_setup:
         return Finding(host, INFORMATION, "a Setup that has broken off left it offline; the run resumes that Setup")
     observed = f"it was taken offline outside this collection, by request of {' and '.join(requesters)}"
-    remedy = how_to_bring_online(view.computer_name(host), facts["component_requests"], facts.get("offline_by_setup"))
+    by_setup = facts.get("offline_by_setup")
+    remedy = how_to_bring_online(view.computer_name(host), facts["component_requests"], by_setup)
+    if not by_setup or by_setup["setup"] == "ended":
+        remedy += " To update it while it stays offline, override the check in_service (mailops_exchange_overrides)."
     return Finding(host, FAILED, observed, remedy)
 
 

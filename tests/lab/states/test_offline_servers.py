@@ -110,6 +110,7 @@ def test_an_offline_edge_server_is_refused_with_its_cmdlet(tmp_path: Path, reque
         screen = type_command(here.bench, "apply")
         assert (screen.run.outcome, screen.run.record["server_states"]["ex2"]) == ("refused", state)
         assert "continue MSExchangeTransport" not in screen.last_lines
+        assert "override the check in_service" in " ".join(screen.last_lines.split())
         assert "maintenance" not in screen.command
         assert type_command(here.bench, "maintenance --limit ex2 -e maintenance=left").run.status == 2
         type_commands(here.bench, "ex2", re.findall(r"Set-ServerComponentState[\w -]*", screen.last_lines))
