@@ -14,7 +14,7 @@ from .session import Session
 
 @contextmanager
 def longer_once(session: Session, what: str, *, usual: float, longer: float) -> Iterator[float]:
-    """Yield the ``longer`` timeout, or the ``usual`` one if this run has already waited for ``what`` in vain."""
+    """Yield the ``longer`` timeout, or the ``usual`` one if a wait for ``what`` has timed out in this run."""
     fact = f"{what} on {session.host} has timed out"
     try:
         yield usual if session.run_facts.knows(fact) else longer

@@ -181,7 +181,7 @@ class JobInstall:
             raise
 
     def _report_failure(self, outcome: Outcome, state: JobState, lines: Sequence[str], after: Exchange) -> Outcome:
-        """Start the old version if it can run, and save that the job may start again. Return the whole outcome."""
+        """Start the old version if it can run, and save that the job may be repeated. Return the whole outcome."""
         session = self._session
         installer = self._installer
         setup = self._task.setup

@@ -52,7 +52,7 @@ def starting_services(services: Mapping[str, ServiceFacts]) -> list[str]:
 def database_upgrade(session: Session, *, usual: float, longer: float) -> Iterator[float]:
     """Yield the seconds for a store that may upgrade its databases, and give a timeout its remedy.
 
-    ``usual`` counts instead of ``longer`` after this run has waited for that store in vain.
+    ``usual`` counts instead of ``longer`` after a wait for that store has timed out in this run.
     """
     try:
         with longer_once(session, "the start of the store", usual=usual, longer=longer) as seconds:
