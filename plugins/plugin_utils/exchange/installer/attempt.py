@@ -130,8 +130,9 @@ def _has_new_pending_files(
         return is_restart_due(attempt, installer, job, after)
     if attempt.stage == "command" and not restarts_for_pending_files(installer.update):
         return False
+    earlier_files = attempt.pending_files if attempt.has_same_boot(str(after["boot_time"])) else 0
     # An installer moves old files to any folder, to be deleted later. So every new entry may be its own.
-    return len(read_pending_renames(session)) > attempt.pending_files
+    return len(read_pending_renames(session)) > earlier_files
 
 
 def is_restart_due(attempt: Attempt | None, installer: Installer, job: JobState, exchange: Exchange) -> bool:
@@ -181,7 +182,9 @@ def read_status(
         # The programs come first, because Setup may log a failure and end between the two readings.
         has_programs = bool(installer_processes.running_programs(session, installer))
         evidence = read_evidence_of_operator(session, installer, attempt)
-        is_shown = installer.is_visible_on(exchange) and (evidence.log_was_written or not attempt.was_shown)
+        # A pending restart may be another installer's, so it does not prove that the operator has come.
+        is_listed = installer.is_visible_on({**exchange, "pending_restart": False})
+        is_shown = is_listed and (evidence.log_was_written or not attempt.was_shown)
         # Weeks after a call that nobody has answered, a setup.exe may be anybody's.
         if has_programs and (is_shown or evidence.log_was_written or operator_call.has_call(session, installer.folder)):
             return "running", None

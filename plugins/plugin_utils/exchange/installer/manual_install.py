@@ -75,7 +75,7 @@ class ManualInstall:
             self._package = self._task.prove_package()
             # Reports on an earlier call say nothing about this one.
             forget_reports(self._session, self._options.terminal)
-        elif unanswered:
+        elif unanswered and unanswered.has_same_boot(str(self._task.before["boot_time"])):
             return unanswered
         earlier_positions = unanswered.log_positions if unanswered else {}
         positions = read_log_positions(self._session, self._installer)
