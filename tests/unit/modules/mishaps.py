@@ -14,6 +14,7 @@ from unittest.mock import patch
 
 import pytest
 
+from ansible_collections.mailops.exchange.lab.errors import Win32Error
 from ansible_collections.mailops.exchange.lab.shell import program_answer_faults
 from ansible_collections.mailops.exchange.lab.shell.call import Call, Program
 from ansible_collections.mailops.exchange.lab.shell.commands import BUILTINS
@@ -168,3 +169,24 @@ def failing_cmdlet(world: World, cmdlet: str) -> Iterator[None]:
         for fault in faults:
             world.faults.faults.remove(fault)
     assert any(fault.struck for fault in faults), f"{cmdlet} was not run"
+
+
+@contextmanager
+def takes_effect_late(world: World, owner: object, name: str, seconds: float = LATE) -> Iterator[None]:
+    """Let a function of the lab return at once and do its work late. Check that it was called only once."""
+    work = getattr(owner, name)
+
+    def postpone(*arguments: Any, **options: Any) -> None:
+        later(world, lambda: work(*arguments, **options), seconds)
+
+    with patch.object(owner, name, side_effect=postpone) as request:
+        yield
+    request.assert_called_once()
+
+
+@contextmanager
+def denied(owner: object, name: str) -> Iterator[None]:
+    """Let a function of the lab deny access, whichever program or protocol calls it. Check that it was called."""
+    with patch.object(owner, name, side_effect=Win32Error(program_answer_faults.ACCESS_DENIED, name)) as request:
+        yield
+    request.assert_called()

@@ -159,3 +159,18 @@ def test_setup_does_not_begin_after_a_failed_command(customized: LabSession, com
 
     assert result["failed"]
     assert setups(customized.world) == 0
+
+
+def test_an_operators_setup_that_stays_open_is_waited_for(server: LabSession) -> None:
+    programs = []
+
+    def stay_open(event: str, facts: dict[str, Any]) -> None:
+        if event == "service" and not programs:
+            seconds = 60 * table("connector")["minutes"] + LATE
+            programs.append(machine(server).spawn("setup.exe", "SYSTEM", duration=seconds))
+
+    server.world.observers.append(stay_open)
+    take_short_steps(server.world)
+
+    assert not adc_upgrade(server, command=None)["failed"]
+    assert [program.ended for program in programs] == [True]

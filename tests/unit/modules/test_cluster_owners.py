@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 from typing import Any
+from unittest.mock import patch
 
 import pytest
 
@@ -15,6 +16,7 @@ from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     both_timeouts,
     cluster_responds_late,
     failing,
+    set_service,
 )
 from ansible_collections.mailops.exchange.tests.unit.modules.servers import (
     run_task,
@@ -102,3 +104,17 @@ def test_a_failed_command_fails_the_task(node: LabSession, switch: str, before: 
         result = cluster_owners(node, nodes=wanted)
 
     assert (result["failed"], result["exit_code"], possible_owners(node)) == (True, 5, before)
+
+
+def test_check_mode_refuses_a_cluster_that_stops_between_its_readings(node: LabSession) -> None:
+    """Check mode reads the cluster a second time, to report the owners."""
+    preview = ActionModule.preview
+
+    def stop_first(*arguments: Any) -> Any:
+        set_service(node.world.hosts["n1"], "ClusSvc", "stopped")
+        return preview(*arguments)
+
+    with patch.object(ActionModule, "preview", stop_first):
+        result = cluster_owners(node, nodes=["N1"], check_mode=True)
+
+    assert result["failed"] and f"no resource {ATTENDANT}" in result["msg"]

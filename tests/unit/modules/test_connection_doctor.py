@@ -19,6 +19,7 @@ from ansible.errors import AnsibleError
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.lab.rehearsal.inventory import catalogue, cmdlets
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
+from ansible_collections.mailops.exchange.lab.windows import tasks
 from ansible_collections.mailops.exchange.plugins.action import connection_doctor
 from ansible_collections.mailops.exchange.plugins.action.connection_doctor import ActionModule
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.account_options import Account
@@ -43,6 +44,13 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.sessi
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.session import WindowsSession
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.scrub import scrub
 from ansible_collections.mailops.exchange.tests.unit.action.runner import FakeSession, make
+from ansible_collections.mailops.exchange.tests.unit.action.small_estates import lab_of
+from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
+    LATE,
+    failing,
+    failing_cmdlet,
+    takes_effect_late,
+)
 
 pytestmark = pytest.mark.ci
 
@@ -527,3 +535,47 @@ def test_silence_and_addresses() -> None:
         for each in waiting:
             each.close()
     assert found.result == "failed" and "does not respond" in found.seen
+
+
+def examine_with_setup_account(lab: Lab) -> dict[str, dict[str, Any]]:
+    """Return the checks of mbx2, which include a logon of the setup account."""
+    account = {"setup_account": "CONTOSO\\exsetup", "setup_password": lab.password("exsetup")}
+    return examine(endpoint(lab), account)[0]
+
+
+@pytest.mark.parametrize(("seconds", "verdict"), [(40, "ok"), (LATE, "failed")])
+def test_a_late_logon_of_the_setup_account_is_waited_for(seconds: int, verdict: str) -> None:
+    with lab_of(hosts={"mbx2": {}}) as lab, takes_effect_late(lab.world, tasks, "run", seconds):
+        checks = examine_with_setup_account(lab)
+
+        assert checks["setup_account"]["result"] == verdict, checks["setup_account"]
+        assert lab.world.hosts["mbx2"].tasks == {}, "the task has a password"
+
+
+@pytest.mark.release
+@pytest.mark.parametrize(
+    ("command", "check"),
+    [("schtasks /create", "setup_account"), ("schtasks /run", "setup_account"), ("reg query exchange", "exchange")],
+)
+def test_a_failed_command_fails_its_check(command: str, check: str) -> None:
+    with lab_of(hosts={"mbx2": {}}) as lab, failing(command):
+        checks = examine_with_setup_account(lab)
+
+        assert checks[check]["result"] == "failed", checks[check]
+        assert lab.world.hosts["mbx2"].tasks == {}
+
+
+@pytest.mark.release
+@pytest.mark.parametrize(
+    ("cmdlet", "check"),
+    [
+        ("Set-ServerComponentState", "remote_shell"),
+        ("Get-ExchangeServer", "exchange_readings"),
+        ("Get-ServerComponentState", "exchange_readings"),
+    ],
+)
+def test_a_failed_cmdlet_is_named_by_its_check(cmdlet: str, check: str) -> None:
+    with lab_of(hosts={"mbx2": {"product": "se"}}) as lab, failing_cmdlet(lab.world, cmdlet):
+        checks = examine(endpoint(lab), {"shell": cmdlets(lab)["mailops_exchange_shell"]}, kind=WindowsSession)[0]
+
+    assert checks[check]["result"] == "failed" and cmdlet in checks[check]["seen"], checks[check]

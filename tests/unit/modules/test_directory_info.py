@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
@@ -17,6 +18,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.directory
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.incoming import read_as
 from ansible_collections.mailops.exchange.tests.unit.action.runner import run
 from ansible_collections.mailops.exchange.tests.unit.action.small_estates import unchanged
+from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabClock
+from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import LATE, both_timeouts, take_short_steps
 from ansible_collections.mailops.exchange.tests.unit.modules.servers import directory_options
 
 pytestmark = pytest.mark.ci
@@ -45,30 +48,36 @@ def test_an_expected_version_passes_also_in_check_mode(read: Any) -> None:
 
 
 @pytest.mark.parametrize("expect", [{"mbx1": 2}, {"mbx9": 1}])
-def test_a_missing_expected_version_is_reported(
-    read: Any, monkeypatch: pytest.MonkeyPatch, expect: dict[str, int]
-) -> None:
-    monkeypatch.setattr(directory_info, "PAUSE", 0.01)
+def test_a_missing_expected_version_is_reported(read: Any, expect: dict[str, int]) -> None:
     result = read(expect=expect, expect_timeout=0)
     assert result["failed"] and next(iter(expect)) in result["msg"]
     assert "replication" in result["remedy"]
 
 
-def test_replication_takes_its_time(read: Any, monkeypatch: pytest.MonkeyPatch) -> None:
-    """The new version appears after the first read."""
-    looks: list[int] = []
-    real = directory_info.Forest.servers
+@both_timeouts
+def test_a_version_that_replicates_late_is_waited_for(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, timeout: int, in_time: bool
+) -> None:
+    with Lab(complete({"speed": 0, "hosts": {"mbx1": {"service_pack": 2}}})) as lab:
+        clock = LabClock(lab.world)
+        # The module has no session, whose clock would be the lab's.
+        monkeypatch.setattr(directory_info, "time", SimpleNamespace(monotonic=clock.now, sleep=clock.sleep))
+        take_short_steps(lab.world)
+        started = clock.now()
+        read_servers = directory_info.Forest.servers
 
-    def servers(self: Any) -> Any:
-        looks.append(1)
-        found = real(self)
-        found["MBX1"]["service_pack"] = 1 if len(looks) == 1 else 2
-        return found
+        def lag_behind(forest: Any) -> Any:
+            servers = read_servers(forest)
+            if clock.now() < started + LATE:
+                servers["MBX1"]["service_pack"] = 1
+            return servers
 
-    monkeypatch.setattr(directory_info, "PAUSE", 0.01)
-    monkeypatch.setattr(directory_info.Forest, "servers", servers)
-    assert not read(expect={"MBX1": 2}, expect_timeout=60)["failed"]
-    assert len(looks) == 2
+        monkeypatch.setattr(directory_info.Forest, "servers", lag_behind)
+        task = {**directory_options(lab, tmp_path), "expect": {"MBX1": 2}, "expect_timeout": timeout}
+
+        result = run(directory_info.ActionModule, task)
+
+        assert result["failed"] is not in_time, result["msg"]
 
 
 def test_directory_preparation_is_not_read_without_exchange_2013_or_later(read: Any) -> None:
@@ -87,9 +96,8 @@ TODAY = {"ex1": {"product": "2019", "build": "15.2.1258.28"}}
 
 @pytest.mark.parametrize("read", [TODAY], indirect=True)
 @pytest.mark.parametrize("wanted", ["CU13", "15.2.1258.12"])
-def test_a_cumulative_update_is_expected(read: Any, monkeypatch: pytest.MonkeyPatch, wanted: str) -> None:
+def test_a_cumulative_update_is_expected(read: Any, wanted: str) -> None:
     assert not read(expect={"ex1": wanted})["failed"]
-    monkeypatch.setattr(directory_info, "PAUSE", 0.01)
     result = read(expect={"ex1": "CU15"}, expect_timeout=0)
     assert result["failed"] and "ex1 with Version 15.2 (Build 31258.12)" in result["msg"]
 

@@ -248,3 +248,11 @@ def test_a_mark_that_outlasts_its_restart_is_a_follow_up_task(step: Any, is_task
         result = run(ActionModule, {"reason": "test", "web_port": 0, "step": step}, session_to(lab))
 
     assert (result["failed"], "due" in result) == (False, is_task)
+
+
+def test_a_scheduled_restart_that_cannot_be_cancelled_fails_the_task(server: LabSession) -> None:
+    already_scheduled = 1190
+    with failing("shutdown -r", already_scheduled), failing("shutdown -a"):
+        result = host_restart(server)
+
+    assert result["failed"] and "shutdown /a" in result["remedy"]

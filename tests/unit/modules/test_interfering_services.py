@@ -21,6 +21,7 @@ from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     both_timeouts,
     ends_late,
     failing,
+    is_starting,
     starts_late,
     stops_late,
 )
@@ -156,4 +157,20 @@ def test_after_a_failed_start_the_next_run_restores_the_service(server: LabSessi
 
     assert result["failed"] and "SNMP" in result["msg"]
     assert not interfering_services(server, state="restored")["failed"]
+    assert services(server) == AT_FIRST
+
+
+def test_a_service_that_is_starting_is_stopped_once_it_runs(server: LabSession) -> None:
+    is_starting(machine(server), "SNMP")
+
+    assert not interfering_services(server, state="stopped", timeout=900)["failed"]
+    assert machine(server).services["SNMP"].state == "stopped"
+
+
+def test_a_service_that_is_still_stopping_is_started_afterwards(server: LabSession) -> None:
+    stops_late(machine(server), "SNMP")
+    interfering_services(server, state="stopped", timeout=30)
+    assert machine(server).services["SNMP"].state == "stop_pending"
+
+    assert not interfering_services(server, state="restored", timeout=900)["failed"]
     assert services(server) == AT_FIRST

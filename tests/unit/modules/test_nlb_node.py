@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import pytest
 
+from ansible_collections.mailops.exchange.lab.programs.nlb import CONTROL
 from ansible_collections.mailops.exchange.lab.tables import table
 from ansible_collections.mailops.exchange.plugins.action import nlb_node
 from ansible_collections.mailops.exchange.tests.unit.action.runner import FakeSession, on, run
@@ -14,7 +15,9 @@ from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     LATE,
     both_timeouts,
     failing,
+    intercepted,
     take_short_steps,
+    takes_effect_late,
 )
 from ansible_collections.mailops.exchange.tests.unit.modules.servers import pool_session
 
@@ -124,3 +127,30 @@ def test_a_failed_command_fails_the_task(before: str, state: str, command: str) 
         result = on(session, nlb_node.ActionModule, {"state": state, "timeout": 60})
 
     assert result["failed"]
+
+
+@pytest.mark.parametrize(("command", "forced"), [("wlbs drainstop", True), ("wlbs suspend", False)])
+def test_a_server_leaves_the_rotation_without_one_of_its_commands(command: str, forced: bool) -> None:
+    session = pool_session()
+
+    with failing(command):
+        result = on(session, nlb_node.ActionModule, {"state": "out", "timeout": 900})
+
+    assert (result["failed"], result["forced"]) == (False, forced)
+    assert not session.world.balancing.nlb(session.world.hosts["fe1"]).in_rotation
+
+
+def test_a_forced_stop_that_takes_effect_late_is_waited_for(monkeypatch: pytest.MonkeyPatch) -> None:
+    session = pool_session()
+    balancing = session.world.balancing
+    member = balancing.nlb(session.world.hosts["fe1"])
+    states = []
+    monkeypatch.setitem(CONTROL, "stop", lambda pool, *arguments: pool.stop(*arguments))
+
+    with (
+        takes_effect_late(session.world, balancing, "stop", seconds=20),
+        intercepted("wlbs suspend", lambda call: states.append(member.state)),
+    ):
+        result = on(session, nlb_node.ActionModule, {"state": "out", "timeout": 10})
+
+    assert (result["failed"], result["forced"], states) == (False, True, ["stopped"])

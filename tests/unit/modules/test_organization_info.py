@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from typing import Any
@@ -18,11 +19,14 @@ from ansible_collections.mailops.exchange.lab.powershell.copies import Database
 from ansible_collections.mailops.exchange.lab.powershell.organization import Organization, Queue, Server
 from ansible_collections.mailops.exchange.plugins.action import organization_info
 from ansible_collections.mailops.exchange.plugins.plugin_utils.cmdlets import runspace_pool
+from ansible_collections.mailops.exchange.plugins.plugin_utils.cmdlets.remote_shell import RemoteShell
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers.organization import product_and_cu
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.incoming import read_as
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.organization import OrganizationFacts
 from ansible_collections.mailops.exchange.tests.benchmarks import sizes
-from ansible_collections.mailops.exchange.tests.unit.action.runner import run
+from ansible_collections.mailops.exchange.tests.unit.action.runner import make, run
+from ansible_collections.mailops.exchange.tests.unit.action.small_estates import lab_of, shell_options
+from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabClock
 from ansible_collections.mailops.exchange.tests.unit.lab.exchange_site import (
     ADMIN,
     PASSWORD,
@@ -31,6 +35,7 @@ from ansible_collections.mailops.exchange.tests.unit.lab.exchange_site import (
     contoso,
     served,
 )
+from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import LATE, failing_cmdlet, later
 
 pytestmark = pytest.mark.ci
 
@@ -249,3 +254,54 @@ def test_tls_with_the_sites_own_authority(site: Site, tmp_path: Path) -> None:
 )
 def test_levels(version: str | None, known: tuple[str | None, str | None]) -> None:
     assert product_and_cu(version) == known
+
+
+def test_warnings_of_exchange_are_passed_on_once(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
+    assert "warnings" not in read(site, aspects=[])
+    # No cmdlet of the lab warns.
+    run_cmdlet = RemoteShell.run
+    warnings = ["The object EX3 has been corrupted."]
+    monkeypatch.setattr(RemoteShell, "run", lambda *arguments: replace(run_cmdlet(*arguments), warnings=warnings))
+
+    assert read(site, aspects=[])["warnings"] == warnings
+
+
+@pytest.mark.parametrize(("seconds", "in_time"), [(30, True), (LATE, False)])
+def test_a_free_shell_is_waited_for(monkeypatch: pytest.MonkeyPatch, seconds: int, in_time: bool) -> None:
+    with lab_of(hosts={"ex1": {"product": "se"}}) as lab:
+        monkeypatch.setattr(shells, "MAX_SHELLS", 0)
+        later(lab.world, lambda: monkeypatch.setattr(shells, "MAX_SHELLS", 1), seconds)
+        action = make(organization_info.ActionModule, {**shell_options(lab), "aspects": []})
+        action._connection.make_clock = lambda: LabClock(lab.world)
+
+        result = action.run(task_vars={"inventory_hostname": "ex1"})
+
+    assert (result["failed"], "organization" in result) == (not in_time, in_time), result["msg"]
+
+
+@pytest.mark.release
+@pytest.mark.parametrize(
+    ("aspect", "cmdlet"),
+    [
+        ("components", "Get-ServerComponentState"),
+        ("services", "Test-ServiceHealth"),
+        ("health", "Get-HealthReport"),
+        ("queues", "Get-Queue"),
+        ("certificates", "Get-ExchangeCertificate"),
+        ("databases", "Get-MailboxDatabase"),
+    ],
+)
+def test_a_failed_cmdlet_is_a_problem(aspect: str, cmdlet: str) -> None:
+    with lab_of(hosts={"ex1": {"product": "se"}}) as lab, failing_cmdlet(lab.world, cmdlet):
+        result = run(organization_info.ActionModule, {**shell_options(lab), "aspects": [aspect]})
+
+    assert not result["failed"], result["msg"]
+    assert any(f"cannot be read: {cmdlet}" in problem["what"] for problem in result["problems"]), result["problems"]
+
+
+def test_overrides_that_cannot_be_read_are_unknown(site: Site) -> None:
+    site.organization.roles[READER] = {"Get-ExchangeServer", "Get-MailboxServer"}
+
+    result = read(site, user=READER, aspects=["overrides"])
+
+    assert (result["organization"]["overrides"], result["problems"]) == (None, [])

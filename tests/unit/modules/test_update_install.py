@@ -6,11 +6,17 @@
 from __future__ import annotations
 
 import json
+from collections.abc import Iterator
+from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
 import pytest
 
+from ansible_collections.mailops.exchange.lab.faults import BUSY
+from ansible_collections.mailops.exchange.lab.rehearsal import inventory
+from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
+from ansible_collections.mailops.exchange.lab.windows import tasks
 from ansible_collections.mailops.exchange.plugins.action import exchange_info, server_maintenance
 from ansible_collections.mailops.exchange.plugins.action.update_install import ActionModule
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.update_progress import SERVICING_KEY
@@ -30,6 +36,7 @@ from ansible_collections.mailops.exchange.tests.unit.action.small_estates import
 from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabSession
 from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     LATE,
+    add_fault,
     after_installer,
     both_timeouts,
     cluster_responds_late,
@@ -40,6 +47,7 @@ from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     later,
     starts_late,
     take_short_steps,
+    takes_effect_late,
 )
 from ansible_collections.mailops.exchange.tests.unit.modules.servers import (
     SP1,
@@ -57,6 +65,11 @@ SERVICE_PACK = "exchange2003-sp2"
 HOTFIX = "exchange2003-kb912442"
 PACKAGE = r"C:\Exchange2003-KB912442-x86-ENU.exe"
 FIXED = {**SP2, "hotfixes": ["KB831464", "KB912442"]}
+CLUSTER_55: dict[str, Any] = {
+    "update": "exchange55-sp4",
+    "hosts": {name: {**NT4, "cluster": "mail", "setup": {"minutes": 1}} for name in ("n1", "n2")},
+    "clusters": {"mail": {"virtual_servers": {"Exchange": {"owner": "n1"}}}},
+}
 
 
 @pytest.fixture
@@ -360,9 +373,7 @@ def test_a_restart_by_the_installer_is_waited_for() -> None:
 
 @pytest.mark.release
 def test_a_cluster_with_exchange_55_is_waited_for_before_and_after_setup() -> None:
-    hosts = {name: {**NT4, "cluster": "mail", "setup": {"minutes": 1}} for name in ("n1", "n2")}
-    clusters = {"mail": {"virtual_servers": {"Exchange": {"owner": "n1"}}}}
-    with lab_of(update="exchange55-sp4", hosts=hosts, clusters=clusters) as lab:
+    with lab_of(**CLUSTER_55) as lab:
         peer = on(opened(lab, "n2"), ActionModule, {"update": "exchange55-sp4", "state": "observed"})["node"]
         starts_late(lab.world.hosts["n1"], "MSExchangeIS")
 
@@ -389,3 +400,110 @@ def test_a_restart_right_after_the_installer_is_waited_for(server: LabSession) -
     assert (result["failed"], result.get("after")) == (False, FIXED), result["msg"]
     assert host.boot_time != boot_time
     assert "mailops" not in server.run("schtasks /query", changes=False).stdout, "the task has a password"
+
+
+@pytest.mark.ci
+def test_a_job_that_starts_late_is_started_only_once(server: LabSession) -> None:
+    with takes_effect_late(server.world, tasks, "run", seconds=40):
+        result = install_hotfix(server)
+
+    assert not result["failed"] and has_hotfix(server)
+
+
+@pytest.mark.ci
+@pytest.mark.parametrize("is_installed", [True, False])
+def test_check_mode_expects_a_package_only_for_a_missing_update(server: LabSession, is_installed: bool) -> None:
+    if is_installed:
+        machine(server).hotfixes.append("KB912442")
+
+    result = install_hotfix(server, source=r"\\dc1\updates\Exchange2003-KB912442-x86-ENU.exe", check_mode=True)
+
+    assert (result["failed"], result["changed"]) == (False, not is_installed), result["msg"]
+    assert ("update_package" in str(result.get("expects"))) is not is_installed
+
+
+@pytest.mark.ci
+def test_a_host_that_restarts_before_the_verdict_is_waited_for(server: LabSession) -> None:
+    host = machine(server)
+    boot_time = host.boot_time
+    take_short_steps(server.world)
+
+    def restart_once(call: Any) -> int | None:
+        if not has_hotfix(server) or host.boot_time != boot_time:
+            return None
+        host.crash(comes_back=True)
+        return 1
+
+    with intercepted("reg query exchange", restart_once):
+        result = install_hotfix(server)
+
+    assert (result["failed"], result.get("after")) == (False, FIXED), result["msg"]
+    assert host.boot_time != boot_time
+
+
+@contextmanager
+def in_maintenance() -> Iterator[tuple[Lab, dict[str, Any]]]:
+    """Yield a lab whose server ex1 is ready for a security update, and the options that install it."""
+    update = "exchange2019-cu15-kb5128896"
+    with lab_of(update=update, hosts={"ex1": {"product": "2019", "setup": {"minutes": 10}}}) as lab:
+        lab.world.packages.place(lab.world.hosts["ex1"].files.volumes["C:"])
+        source = "C:\\" + lab.world.packages.package(update)["file"]
+        small_estates.perform(lab, server_maintenance, state="entered")
+        yield lab, {"update": update, "source": source, "verify": "size", **setup_account(lab.world)}
+
+
+@pytest.mark.release
+def test_a_rerun_waits_for_the_installer_that_has_stopped_wmi() -> None:
+    with in_maintenance() as (lab, task):
+        host = lab.world.hosts["ex1"]
+        take_short_steps(lab.world)
+        assert on(session_to(lab), ActionModule, {**task, "timeout": LATE})["failed"]
+        assert host.installing and not host.service_running("Winmgmt")
+
+        result = on(session_to(lab), ActionModule, task)
+
+        assert not result["failed"], result["msg"]
+        assert not host.installing and host.service_running("Winmgmt")
+
+
+@pytest.mark.release
+def test_an_installer_that_another_one_has_blocked_is_started_again() -> None:
+    with in_maintenance() as (lab, task):
+        fault = add_fault(lab.world.hosts["ex1"], "install", "exit", code=BUSY, times=1)
+
+        result = on(session_to(lab), ActionModule, task)
+
+    assert fault.struck and not result["failed"], result["msg"]
+
+
+@pytest.mark.release
+def test_a_group_of_exchange_55_that_is_online_late_after_setup_is_waited_for() -> None:
+    with lab_of(**CLUSTER_55) as lab:
+        peer = on(opened(lab, "n2"), ActionModule, {"update": "exchange55-sp4", "state": "observed"})["node"]
+        group = lab.world.clusters["mail"].groups["Exchange"]
+        resource = group.resources[-1]
+
+        def stay_pending() -> None:
+            resource.state = "online_pending"
+            later(lab.world, lambda: setattr(resource, "state", "online"), 2 * LATE)
+
+        after_installer(lab.world, stay_pending)
+
+        result = on(opened(lab, "n1"), ActionModule, {"update": "exchange55-sp4", "peers": [peer]})
+
+        assert (result["failed"], group.state) == (False, "online"), result["msg"]
+        assert [event["event"] for event in result["events"]] == ["offline", "online"]
+
+
+@pytest.mark.release
+def test_a_cumulative_update_does_not_begin_without_a_copy_of_the_configuration(tmp_path: Path) -> None:
+    update = "exchange2019-cu15"
+    with lab_of(update=update, hosts={"ex1": {"product": "2019", "build": "15.2.1544.25"}}) as lab:
+        small_estates.perform(lab, server_maintenance, state="entered")
+        catalogue = site_catalogue(tmp_path, update, **inventory.catalogue(lab)[update])
+
+        with failing("xcopy"):
+            result = on(session_to(lab), ActionModule, {"update": update, "catalogue": catalogue, "method": "operator"})
+
+        assert result["failed"] and "cannot be backed up" in result["msg"]
+        assert lab.world.hosts["ex1"].exchange_build == "15.2.1544.25"

@@ -9,19 +9,20 @@ import hashlib
 import json
 from pathlib import Path
 from typing import Any
-from unittest.mock import patch
 
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.action.update_package import ActionModule
+from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm import session as winrm
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.rpc.session import open_files
-from ansible_collections.mailops.exchange.tests.unit.action.runner import make
+from ansible_collections.mailops.exchange.tests.unit.action.runner import make, on
 from ansible_collections.mailops.exchange.tests.unit.action.small_estates import (
     lab_of,
+    session_to,
     unchanged,
 )
 from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabSession
-from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import failing, slow
+from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import both_timeouts, failing, slow
 from ansible_collections.mailops.exchange.tests.unit.modules.servers import (
     run_task,
     site_catalogue,
@@ -128,13 +129,19 @@ def test_a_failed_command_leaves_no_package(server: LabSession, task: dict[str, 
     assert result["failed"] and not has_package(server)
 
 
-def test_a_slow_copy_gets_the_time_of_the_task(server: LabSession, task: dict[str, Any]) -> None:
-    """A connection ends a command only after real seconds, so this reads the limit that it was given."""
-    with slow("copy E3SP2ENG"), patch.object(LabSession, "_send", autospec=True, side_effect=LabSession._send) as send:
-        result = update_package(server, **task, timeout=900)
+@both_timeouts
+def test_a_slow_copy_is_waited_for(monkeypatch: pytest.MonkeyPatch, timeout: int, in_time: bool) -> None:
+    monkeypatch.setattr(winrm, "_REAL_GRACE_SECONDS", 0.0)
+    with lab_of(update=UPDATE, hosts={"mbx1": {}}) as lab, slow("copy E3SP2ENG"):
+        share = {"source": ON_SHARE, "share_user": r"CONTOSO\updshare", "share_password": lab.password("updshare")}
 
-    assert not result["failed"] and has_package(server)
-    assert [call.args[1].timeout for call in send.call_args_list if "copy /z" in call.args[1].line] == [900]
+        result = on(
+            session_to(lab, "mbx1"), ActionModule, {"update": UPDATE, "verify": "size", "timeout": timeout, **share}
+        )
+
+        assert result["failed"] is not in_time, result["msg"]
+        assert ("did not finish within 30 s" in result["msg"]) is not in_time
+        assert lab.world.hosts["mbx1"].files.exists(ON_SERVER) is in_time
 
 
 def test_a_package_that_does_not_unpack_for_its_answer_file_fails_the_task(
