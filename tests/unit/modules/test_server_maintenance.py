@@ -6,17 +6,28 @@
 from __future__ import annotations
 
 from contextlib import nullcontext
+from typing import Any
+from unittest.mock import patch
 
 import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.lab.powershell import cmdlets
+from ansible_collections.mailops.exchange.lab.powershell.active_manager import carry_out
 from ansible_collections.mailops.exchange.lab.powershell.cmdlets import CMDLETS
 from ansible_collections.mailops.exchange.lab.powershell.organization import Queue
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
+from ansible_collections.mailops.exchange.lab.windows import tasks
 from ansible_collections.mailops.exchange.plugins.action import server_maintenance
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.cmdlets import order_shell_servers
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.restarts import remember_restart
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance.service_snapshot import (
+    take_snapshot,
+)
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files.server_record import (
+    SERVICES,
+    write_entries,
+)
 from ansible_collections.mailops.exchange.tests.lab.actions import three_members
 from ansible_collections.mailops.exchange.tests.lab.actions.single_server import asked, estate, perform, server
 from ansible_collections.mailops.exchange.tests.lab.driven.winrm_messages import handed_over
@@ -26,6 +37,7 @@ from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     LATE,
     add_fault,
     both_timeouts,
+    denied,
     ends_late,
     failing,
     failing_cmdlet,
@@ -34,9 +46,12 @@ from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     passing_fault,
     set_service,
     take_short_steps,
+    takes_effect_late,
 )
 
 pytestmark = pytest.mark.ci
+
+EDGE = {"ex1": {"product": "se", "role": "edge"}}
 
 
 def test_out_of_service_and_back() -> None:
@@ -340,3 +355,118 @@ def test_a_database_on_its_way_to_a_partner_is_waited_for() -> None:
         result = small_estates.perform(lab, server_maintenance, state="entered")
 
     assert (result["failed"], fault.left) == (False, False), result["msg"]
+
+
+@both_timeouts
+@pytest.mark.release
+def test_an_edge_server_that_pauses_late_is_waited_for(timeout: int, in_time: bool) -> None:
+    with lab_of(hosts=EDGE) as lab:
+        host = lab.world.hosts["ex1"]
+
+        with takes_effect_late(lab.world, host.service_manager, "pause"):
+            result = small_estates.perform(lab, server_maintenance, state="entered", timeout=timeout)
+
+        assert result["failed"] is not in_time, result["msg"]
+        assert (host.services["MSExchangeTransport"].state == "paused") is in_time
+
+
+@pytest.mark.release
+def test_an_edge_server_that_continues_late_is_waited_for() -> None:
+    with lab_of(hosts=EDGE) as lab:
+        host = lab.world.hosts["ex1"]
+        small_estates.perform(lab, server_maintenance, state="entered")
+
+        with takes_effect_late(lab.world, host.service_manager, "resume"):
+            result = small_estates.perform(lab, server_maintenance, state="left")
+
+        assert (result["failed"], host.services["MSExchangeTransport"].state) == (False, "running")
+
+
+@pytest.mark.release
+@pytest.mark.parametrize(("before", "state", "verb"), [("left", "entered", "pause"), ("entered", "left", "continue")])
+def test_a_failed_command_on_an_edge_server_fails_the_task(before: str, state: str, verb: str) -> None:
+    with lab_of(hosts=EDGE) as lab:
+        small_estates.perform(lab, server_maintenance, state=before)
+
+        with failing(f"sc {verb}"):
+            result = small_estates.perform(lab, server_maintenance, state=state)
+
+    assert result["failed"] and f"did not {verb}: error 5" in result["msg"]
+
+
+@both_timeouts
+@pytest.mark.release
+@pytest.mark.parametrize("role", ["tools", "edge"])
+def test_a_late_service_is_waited_for_on_a_host_without_mailboxes(role: str, timeout: int, in_time: bool) -> None:
+    with lab_of(hosts={"ex1": {"product": "2019", "role": role}}) as lab:
+        host = lab.world.hosts["ex1"]
+        with small_estates.session_to(lab) as session:
+            write_entries(session, {SERVICES: take_snapshot(session)})
+        set_service(host, "mpssvc", "stopped")
+        passing_fault(host, "start mpssvc", "fail")
+
+        result = small_estates.perform(lab, server_maintenance, state="left", timeout=timeout)
+
+        assert result["failed"] is not in_time, result["msg"]
+        assert host.service_running("mpssvc") is in_time
+
+
+@pytest.mark.release
+@pytest.mark.parametrize(("seconds", "in_time"), [(90, True), (900, False)])
+def test_a_database_that_leaves_late_is_waited_for(seconds: int, in_time: bool) -> None:
+    with lab_of(**dag()) as lab:
+        (organization,) = lab.organizations.values()
+        group = organization.dags["DAG1"]
+        moving = group.moving
+
+        def move_later(*arguments: Any) -> list[float]:
+            later(lab.world, lambda: carry_out(lab.world, moving(*arguments)), seconds)
+            return []
+
+        with patch.object(group, "moving", move_later):
+            result = small_estates.perform(lab, server_maintenance, state="entered")
+
+        assert (result["failed"], server(lab).offline) == (not in_time, in_time), result["msg"]
+        assert ("DB01 did not switch over" in result["msg"]) is not in_time
+
+
+@pytest.mark.release
+@pytest.mark.parametrize(("seconds", "in_time"), [(10, True), (LATE, False)])
+def test_a_local_shell_gets_some_time_to_end_by_itself(seconds: int, in_time: bool) -> None:
+    with estate() as lab:
+        host = lab.world.hosts["ex1"]
+        delete = tasks.delete
+
+        def delete_slowly(on_host: Any, name: str) -> None:
+            """Hold up the script, which deletes its own task at its end."""
+            if name in host.tasks and not end.called:
+                lab.world.clock.sleep(seconds)
+            delete(on_host, name)
+
+        with patch.object(tasks, "delete", delete_slowly), patch.object(tasks, "end", wraps=tasks.end) as end:
+            result = perform(lab, "entered", cmdlets="local", check=True)
+
+        assert (result["failed"], end.called, host.tasks) == (False, not in_time, {}), result["msg"]
+
+
+@pytest.mark.release
+@pytest.mark.parametrize("method", ["pause", "move_core"])
+def test_a_member_does_not_go_offline_if_its_cluster_refuses(method: str) -> None:
+    with lab_of(**dag()) as lab, denied(lab.world.failover["DAG1"], method):
+        result = small_estates.perform(lab, server_maintenance, state="entered")
+
+        assert result["failed"] and not server(lab).offline, result["msg"]
+
+
+@pytest.mark.release
+def test_a_node_that_stays_paused_fails_the_task_but_transports_mail() -> None:
+    with lab_of(**dag()) as lab:
+        small_estates.perform(lab, server_maintenance, state="entered")
+
+        with denied(lab.world.failover["DAG1"], "resume"):
+            result = small_estates.perform(lab, server_maintenance, state="left")
+
+        assert (lab.world.hosts["ex1"].service_running("MSExchangeTransport"), asked(lab)) == (True, {})
+        assert result["failed"] and "cluster" in result["msg"]
+        assert not small_estates.perform(lab, server_maintenance, state="left")["failed"]
+        assert lab.world.failover["DAG1"].paused == []

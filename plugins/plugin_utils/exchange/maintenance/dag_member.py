@@ -39,7 +39,7 @@ from ...formats.dag import DagFacts, MemberFacts
 from ...formats.host import CLUSTER_SERVICE
 from ...formats.state_files import SavedMember
 from ...hosts.caller import Expected
-from ...hosts.errors import CommandFailed, HostError, Refused, Unreadable, WaitTimeout
+from ...hosts.errors import CommandFailed, HostError, Refused, Unreachable, Unreadable, WaitTimeout
 from ...hosts.failover import DOWN, PAUSED, UP, FailoverCluster
 from ...hosts.restart import RESTART_SECONDS
 from ...hosts.session import Session
@@ -430,6 +430,11 @@ class Membership:
                 resume_node, what=what, timeout=seconds, tolerate=(Unreadable, Refused), interval=5
             )
         except (WaitTimeout, CommandFailed) as error:
+            self.session.progress(error.message)
+        except Unreachable as error:
+            if "fault" not in error.details:
+                raise
+            # The server has responded, and has refused only this request.
             self.session.progress(error.message)
         try:
             # An unknown state of the cluster is no reason to leave the node paused.
