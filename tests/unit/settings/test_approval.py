@@ -7,7 +7,10 @@ from __future__ import annotations
 
 import pytest
 
+from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.runbook import digest_line
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.misspelled_approval import approves_by_mistake
+from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.spec import PREFIX, settings
+from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.values import read
 
 DIGEST = "3f9c" * 16
 
@@ -39,3 +42,12 @@ def test_meant_as_an_approval(name: str, value: str) -> None:
 )
 def test_an_approval_that_counts_and_what_is_none(name: str, value: str) -> None:
     assert not approves_by_mistake(name, value)
+
+
+def test_the_whole_line_of_the_plan_can_be_pasted() -> None:
+    setting = settings()[f"{PREFIX}approved_plan"]
+    line = digest_line({"digest": DIGEST})
+    assert line.split()[:2] == ["Plan", DIGEST]
+    for pasted in (line, line.removeprefix("Plan ")):
+        assert read(setting, pasted) == (DIGEST, [])
+        assert approves_by_mistake("plan", pasted)

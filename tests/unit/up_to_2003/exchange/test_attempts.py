@@ -124,6 +124,17 @@ def test_a_failed_attempt_does_not_stay_open_for_ever(method: str, event: str) -
     assert "attempt" not in server.observe()
 
 
+def test_an_old_job_and_an_old_report_fail_no_server_without_an_attempt() -> None:
+    server = Server()
+    assert server.by_command()["success"]
+    server.host.files.write(REPORT, b"an old one")
+    assert server.by_command()["success"]
+    server.host.files.append(LOG, FAILED_STEP)
+    assert "attempt" not in server.observe()
+    assert not server.evaluate().get("failed")
+    assert server.session.world.referee.report()["installations"] == {"mbx1": 1}
+
+
 def test_a_report_counts_although_setup_has_never_had_a_log() -> None:
     server = Server(setup={"minutes": 5, "log": "none"})
     server.call()
