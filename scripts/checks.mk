@@ -60,6 +60,9 @@ RELEASE := $(PYTEST) --durations=10 --command release
 lab-%: .venv/dev.ready
 	@$(RELEASE) tests/lab/$* $(ARGS) || [ $$? -eq 5 ]
 
+slow-units: .venv/dev.ready
+	@$(RELEASE) tests/unit $(ARGS)
+
 exchange55: WORDS := 55
 exchange2000: WORDS := 2000 and not 55
 rpc: WORDS := rpc and not (55 or 2000)

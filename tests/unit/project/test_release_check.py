@@ -58,6 +58,13 @@ def test_each_part_is_a_target_and_each_file_of_lab_tests_has_a_part() -> None:
     assert list(ROOT.glob("tests/lab/test_*.py")) == []
 
 
+def test_each_folder_of_tests_has_a_target_for_the_marker_release() -> None:
+    """Leave out the benchmarks and the conformance tests, whose targets do not choose by that marker."""
+    folders = {file.relative_to(ROOT).parts[1] for file in ROOT.glob("tests/*/**/test_*.py")}
+    chosen = re.findall(r"\$\(RELEASE\).* tests/(\w+)", (ROOT / "scripts/checks.mk").read_text())
+    assert set(chosen) == folders - {"benchmarks", "conformance"}
+
+
 def test_after_a_late_repair_ci_has_to_pass_again(clone: Path) -> None:
     first = git(clone, "rev-parse", "--short", "HEAD")
     assert check(clone).stdout.splitlines()[-1] == f"{first} {WHOLE}."
