@@ -27,7 +27,6 @@ def front_ends(first: dict[str, Any], second: dict[str, Any]) -> dict[str, Any]:
     return {"update": "exchange2003-sp2", "speed": 0, "hosts": {"fe1": MEMBER | first, "fe2": MEMBER | second}}
 
 
-@pytest.mark.ci
 def test_antivirus_of_the_second_front_end_is_stopped_before_its_installer(tmp_path: Path) -> None:
     run = rehearse(tmp_path, front_ends({}, {"services": {"TrendServer": "running"}}))
     assert (run.status, run.record["outcome"], run.referee["violations"]) == (0, "done", []), run.output[-3000:]

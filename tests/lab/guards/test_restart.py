@@ -36,7 +36,7 @@ from ansible_collections.mailops.exchange.tests.lab.support import write
 @pytest.mark.parametrize(
     ("components", "extra"),
     [
-        pytest.param(["ServerWideOffline"], NOT_APPROVED, marks=pytest.mark.ci, id="refused run"),
+        pytest.param(["ServerWideOffline"], NOT_APPROVED, id="refused run"),
         pytest.param(["ServerWideOffline"], WINDOW_ENDED, id="after the window"),
         pytest.param([], NOT_APPROVED, id="only a database"),
     ],

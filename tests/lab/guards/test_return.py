@@ -65,7 +65,7 @@ def return_by_hand(here: Any, forgotten: str = "") -> None:
     assert not is_out(here.bench)
 
 
-@pytest.mark.parametrize("state", [pytest.param("left", marks=pytest.mark.ci), "restarted"])
+@pytest.mark.parametrize("state", ["left", "restarted"])
 def test_maintenance_does_not_return_half_a_cumulative_update(tmp_path: Path, state: str) -> None:
     with estate(BEFORE_CU, tmp_path, SETUP_FAILS) as here:
         lab = here.bench

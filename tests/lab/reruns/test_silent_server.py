@@ -90,7 +90,6 @@ def assert_only_oslo_is_open(lab: Bench, run: Ended) -> None:
     assert run.record["out_of_service"] == {}
 
 
-@pytest.mark.ci
 def test_a_rerun_restores_another_member_of_its_dag(tmp_path: Path) -> None:
     with interrupted(tmp_path, "its DAG", first=False) as lab:
         assert_only_oslo_is_open(lab, lab.run())

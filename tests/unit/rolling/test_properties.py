@@ -207,6 +207,7 @@ def test_order_is_the_best_there_is(product: str, data: st.DataObject) -> None:
     assert total >= len(groups) + extra if alone else total == len(groups) + extra
 
 
+@pytest.mark.release(ci=["2000"])
 @PRODUCTS
 @settings(max_examples=40, deadline=None)
 @given(limit=st.integers(1, 6), data=st.data())
