@@ -170,6 +170,7 @@ def slips(spec: dict[str, Any], above: Place = ()) -> Iterator[tuple[Place, Any]
         yield (*above, "pasword"), SECRET
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize("name", NAMES)
 def test_no_action_shows_a_secret_with_a_slip(name: str) -> None:
     spec = specification(name)

@@ -58,6 +58,7 @@ def through(gateway: Gateway, site: Site) -> ExchangeShell:
     return ExchangeShell(RemoteShell([replace(endpoint(site), address="127.0.0.1", port=gateway.port)]))
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize(
     ("status", "page"), [(500, "empty"), (502, "xml"), (503, "html"), (503, "xml"), (504, "empty"), (504, "html")]
 )

@@ -169,6 +169,7 @@ def test_encoding_and_pieces_do_not_matter(encoding):
         assert parse_document(data[at : at + size] for at in range(0, len(data), size)) == parse_document([whole])
 
 
+@pytest.mark.ci
 def test_a_damaged_document_is_refused_or_gives_a_file_that_can_be_read(tmp_path):
     dice = random.Random(1)
     for number in range(150):

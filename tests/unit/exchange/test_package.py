@@ -146,6 +146,7 @@ def test_a_damaged_file_is_replaced() -> None:
     assert bring(session, update, folder)["after"]["staged"] is True
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize("do", ["drop", "refuse"])
 @pytest.mark.parametrize("call", range(1, 12))
 def test_started_again_after_a_lost_connection(do: str, call: int) -> None:

@@ -19,6 +19,7 @@ from ..lab.wire_clients import make
 from .lab_support import opened
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize("product", ["2003", "2019"])
 @pytest.mark.parametrize("instead", [soap.timed_out(), Reset(), soap.profile_unloaded(), soap.invalid_xml()])
 @pytest.mark.parametrize("times", [1, 2])

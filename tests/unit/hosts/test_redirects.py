@@ -87,6 +87,7 @@ def test_no_logon_to_a_host_goes_elsewhere(lab: Lab, status: int, passing: int) 
     assert "ansible_host" in error.remedy
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize("passing", [0, 1, 4, 6])
 @pytest.mark.parametrize("status", STATUSES)
 def test_no_logon_to_exchange_goes_elsewhere(site: Site, status: int, passing: int) -> None:

@@ -45,6 +45,7 @@ def test_number_and_sentence(error: Exception, number: int, sentence: str) -> No
     assert parse_wmi_error(error) == (None if number in NOT_EXECUTED else (number, f"error {number}, {sentence}"))
 
 
+@pytest.mark.ci
 def test_a_limit_of_current_windows_is_explained(tmp_path: Path) -> None:
     lab = begin(tmp_path, system=TODAY)
     sessions = [opened(lab, WinrmSession) for _each in range(31)]

@@ -64,6 +64,7 @@ def test_the_record_includes_the_plays_between_the_start_and_the_finish(command:
     assert (record["outcome"], len(record["steps"]), record["problems"]) == ("done", len(PLAN["steps"]), [])
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize(("failed", "outcome"), [((), "done"), (("n1",), "stopped")])
 def test_a_failure_in_the_last_play_counts_unless_it_was_rescued(
     command: Command, failed: tuple[str, ...], outcome: str

@@ -78,6 +78,7 @@ def test_a_database_does_not_end_on_a_standby_copy_that_it_prefers() -> None:
     assert targets(world_of(dag).plan(standby_copies=True)) == ["EX2", "EX1"]
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize("seed", range(40))
 def test_a_healthy_dag_has_a_plan_whatever_keeps_exchange_from_choosing_its_copies(seed: int) -> None:
     dice = random.Random(seed)

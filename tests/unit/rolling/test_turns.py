@@ -186,6 +186,7 @@ def test_held_from_a_node_that_is_done_where_the_owner_is_not() -> None:
     assert make_plan(world.estate(), [SP2, FOR_SP2], {})["changes"] is False
 
 
+@pytest.mark.ci
 def test_held_by_an_older_service_pack_until_the_next_one() -> None:
     """A run with service pack 1 has ended after one of four nodes. Only that node can carry its virtual server."""
     world = four_nodes(service_pack=0)
@@ -264,6 +265,7 @@ def test_services_of_a_run_that_was_killed_are_started_again() -> None:
     assert make_plan(world.estate(), [SP2], {})["changes"] is False
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize("steps", range(30))
 def test_services_are_back_after_any_run_that_was_cut_off(steps: int) -> None:
     world = two_nodes()

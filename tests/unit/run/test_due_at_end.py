@@ -312,6 +312,7 @@ def due(
     return due_at_end(hosts, hooks, closed=closed, rehearsal=rehearsal, alone=alone, impossible_steps=steps)
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize(("key", "case"), [(key, case) for key, cases in CASES.items() for case in cases])
 def test_what_is_due_at_the_end(key: str, case: str) -> None:
     arguments, expected = CASES[key][case]

@@ -157,6 +157,7 @@ def test_only_a_date_can_have_a_time_that_exists_twice(written, expected):
     assert window.is_ambiguous(written) is expected
 
 
+@pytest.mark.ci
 def test_every_name_of_windows_is_a_time_zone():
     for name, zone in win_tz.items():
         if zone in available_timezones():

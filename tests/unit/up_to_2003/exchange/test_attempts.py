@@ -96,6 +96,7 @@ class Server:
         interfering_services.stop(self.session, find_interfering([], []), is_protected, 600, until_setup)
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize("method", ["command", "operator"])
 def test_a_late_failure_is_reported_once_with_the_file_to_delete(method: str) -> None:
     server = Server(fails=True)
@@ -108,6 +109,7 @@ def test_a_late_failure_is_reported_once_with_the_file_to_delete(method: str) ->
     assert not (again.get("failed") or again["changed"] or server.host.files.exists(CALL))
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize("method", ["command", "operator"])
 @pytest.mark.parametrize("event", ["later service pack", "deleted log", "deleted attempt"])
 def test_a_failed_attempt_does_not_stay_open_for_ever(method: str, event: str) -> None:
@@ -170,6 +172,7 @@ def test_a_hotfix_whose_operator_has_reported_a_failure_counts_as_missing() -> N
     assert "install the update again manually" in server.evaluate()["remedy"]
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize(
     ("terminal_services", "pending_before", "exit_code", "restart"),
     [

@@ -248,6 +248,7 @@ def test_the_group_ends_on_the_expected_node_after_a_hotfix(home: str, preferred
     assert plan_of(world, home=home)["changes"] is False
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize("owner", ["N1", "N2"])
 @pytest.mark.parametrize("home", ["preferred", "as_found"])
 def test_every_moment_of_a_hotfix(owner: str, home: str) -> None:

@@ -46,6 +46,7 @@ def carried_out(world: World, *updates: dict[str, Any]) -> None:
     assert world.clusters["mail"]["groups"]["EVS1"]["owner"] == "N1"
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize("update", [SP3_2000, ROLLUP], ids=["service_pack", "hotfix"])
 def test_from_every_moment_to_the_same_end(update: dict[str, Any]) -> None:
     start = two_nodes("2000", 2 if update is SP3_2000 else 3)
