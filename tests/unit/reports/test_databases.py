@@ -80,7 +80,7 @@ def test_a_group_is_not_called_updated_when_a_limit_leaves_members_out() -> None
     del world.hosts["ex2"], world.hosts["ex3"]
     partial = {**world.plan(copies_left=0), "left_out": ["ex2", "ex3"]}
     text = runbook(partial)
-    assert text.splitlines()[2] == "Excluded by --limit, and not updated: ex2, ex3"
+    assert text.splitlines()[3] == "Excluded by --limit, and not updated: ex2, ex3"
     assert "part of DAG1\n" in text
     assert "DAG1 is updated, except for EX2, EX3: its databases fail back" in text
     pages = render_plan_files(partial, make_schedule(partial, {}), [])
