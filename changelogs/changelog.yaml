@@ -1221,3 +1221,187 @@ releases:
       - summary.yml
       - unattended-service-packs.yml
     release_date: '2026-12-31'
+  1.9.0:
+    changes:
+      bugfixes:
+        - A DAG member whose ``ServerWideOffline`` is inactive is no longer called
+          paused, and the advice names its requester. ``server_maintenance`` no longer
+          counts the database copies of such a member.
+        - A requester whose name was typed with a trailing blank no longer stops an
+          update.
+        - A server that Exchange Setup has left offline no longer counts as in service.
+          ``verify``, ``ready`` and ``apply`` name it, with the state ``offline_by_setup``
+          and the cmdlets that bring it online. Other requesters, and draining transport,
+          get a follow-up task.
+        - After ``--limit`` has left out a node of a cluster, the advised command
+          has every node.
+        - An Edge Transport server that a person or Setup has taken offline is refused
+          like a paused one, unless the run resumes that Setup. The message has the
+          cmdlets for the server's own shell. An override of ``in_service`` lets the
+          run continue.
+        - An Edge Transport server that is still offline when its maintenance ends
+          is no longer reported as in service. The run fails, or lists a follow-up
+          task if your own tasks may bring the server online. An override of ``in_service``
+          prevents the failure.
+        - Exchange 2000 and 2003 - the check ``directory`` warns if the run cannot
+          tell front-ends from back-ends, or if several front-ends have no pool. The
+          warning has the inventory line to add.
+        - Exchange 2003 - a pool returns to service if its update stops before any
+          member has changed. For a half-updated pool, the last lines say how to serve
+          users now.
+        - Exchange 2003 - a run whose content is not the approved one no longer takes
+          the serving members of a pool out to finish its update.
+        - Exchange 2013 can be updated, and so can a newer server that is managed
+          through its shell. That shell does not name the requesters of component
+          states, so the run reads them from the server's registry.
+        - If the inventory has no domain controller, the preflight check ``backup_controllers``
+          advises adding one, or a confirmation.
+        - The DAG example turns off Kerberos' reverse DNS lookup, and the advice for
+          an unknown server name mentions that lookup.
+        - The commands that end somebody else's maintenance of a DAG member also clear
+          ``DatabaseCopyActivationDisabledAndMoveNow``.
+        - The playbook that a role prints when it runs without a plan works when it
+          is pasted.
+        - apply - Setup of a cumulative update and an installation by Windows Update
+          get four hours instead of two, so that a slow server does not stay in maintenance
+          mode. One that hangs is reported two hours later. To keep the old limit,
+          set ``mailops_exchange_install_timeout`` to 7200.
+        - apply - a Setup that ends after a kill or a timeout is evaluated by the
+          next run. A failed Setup no longer ends as ``done``, and the restart after
+          an operator's Setup is no longer lost.
+        - apply - if no operator came, the next run no longer enables Exchange services
+          that the site has disabled since.
+        - apply - up to Exchange 2003, a run that times out no longer starts antivirus
+          beside an operator's running Setup.
+        - apply - up to Exchange 2003, a single server's mail scanner runs until the
+          operator is there. The plan says where mail still flows unscanned while
+          the run waits.
+        - catalogue - "failed, returning error code" no longer fails a service pack
+          whose ``log.failure`` lacks that phrase, unless your own ``log.final`` has
+          it.
+        - catalogue - a list of hashes is searched for the file name in ``package.path``
+          first. The output of ``certutil`` is also read in a legacy code page, and
+          with several files in it.
+        - exchange_services - after a service pack, the store of Exchange 5.5 gets
+          ``mailops_exchange_database_timeout`` (the new option ``database_timeout``)
+          to upgrade its databases, instead of ten minutes.
+        - manual - ``stated`` takes the ten checks that can be confirmed, not any
+          check. ``mailops_exchange_failover_test`` takes ``all``, ``one`` or ``none``,
+          not a number.
+        - preflight - the check ``package`` refuses an answer file that is encrypted
+          with ``ansible-vault``, and a ``command`` or ``extract`` that begins with
+          a switch, where a server would use them. These used to fail only when the
+          server was out of service.
+        - server_maintenance - ``state=left`` waits up to 30 minutes for remote PowerShell
+          or a domain controller that is late, instead of leaving the server in maintenance
+          mode.
+        - server_maintenance - a DAG member transports mail again even if WMI denies
+          the request to resume its cluster node. The task used to end there, with
+          the transport service stopped.
+        - setup_log_info - the advice for an Active Directory object that already
+          exists also covers a name that is taken.
+        - terminal - the warnings of a task are also shown if the task fails.
+        - update_install - ``update.exe`` and ``setup.exe`` on a server always run
+          beside their files, also if ``package.file`` names them.
+        - update_install - a restart by the installer no longer fails the task if
+          it begins while the scheduled task is being deleted.
+        - update_install - an operator's ``FAILED.txt`` also counts if the registry
+          shows the update.
+        - verify - up to Exchange 2003, the report says that other hotfixes were not
+          checked, instead of that nothing is missing.
+        - winrm - a command line that begins with a quoted program keeps its quotes.
+          Windows removes the first and the last one, which broke the unpacking of
+          an unattended service pack, and ``raw`` tasks with a quoted program.
+      minor_changes:
+        - A message about a timeout names the setting that raises it, if there is
+          one.
+        - A new line below ``Plan DIGEST`` explains the digest. A problem with a rule
+          such as ``one-away`` ends with the rule's meaning.
+        - Exchange 2013 and later - the plan warns if ``mailops_exchange_rotation``
+          is set without any pool, and says if sites are updated at once although
+          none is marked as internet-facing.
+        - Exchange 5.5 - the plan says where the hook ``before_installation`` finds
+          Exchange running, and names the task that stops it.
+        - Python 3.15 is supported, with ansible-core 2.22. ``make install`` takes
+          it only if the control node has no Python 3.11 to 3.14, or if ``PYTHON``
+          names it.
+        - Without an estate, ``make rehearse`` skips the waits of the lab.
+        - apply - a client protocol that answers HTTP 500 before and after an update
+          is listed as a follow-up task.
+        - catalogue - a short entry for a hotfix of Exchange 5.5 now runs unattended,
+          as the setup account, if its file's name begins like ``Q123456`` or ``Exchange5.5-KB123456``.
+          Approved digests stay valid, and a run still waits for an operator whose
+          prompt is open. An operator also still installs it if the setup account
+          is unusable, or if the package cannot be read, as on a CD. Set ``command``
+          to null to keep the operator in every case.
+        - catalogue - the message for an unknown hotfix up to Exchange 2003 prints
+          the entry to add, and no longer suggests another hotfix.
+        - catalogue - the name of a new update may be written in any letter case.
+        - examples - ``exchange2003-unattended`` installs Service Pack 2 on two load-balanced
+          front-ends and a back-end, with an answer file.
+        - interfering_services - ``until_setup`` names services that are only saved,
+          and that ``update_install`` stops when Setup begins.
+        - manual - "Your first service pack" (``docs/exchange-2003/README.md``) walks
+          through KB 328839 and three other jobs. Server requirements, accounts and
+          the inventory have moved to ``reference.md`` in that folder.
+        - manual - the files that install the prerequisites of a cumulative update
+          are in ``examples/cu-prerequisites``.
+        - manual - the new page "How a run works" has the phases of a run, its guarantees
+          and its terms.
+        - manual - the reference lists the choices of every setting, has an example
+          for the keys of a catalogue file, and separates what fails a preflight check
+          from what only warns.
+        - server_maintenance - the new option ``service_timeout`` gives transport
+          more time to stop and start. Its default is ``mailops_exchange_service_timeout``,
+          and it never shortens a wait.
+        - terminal - a refusal and a due backup are printed once, in the last lines.
+          The failed task keeps its message, and ``-v`` shows why each failed check
+          matters.
+        - update_install - ``state=evaluated`` checks a Setup that has ended while
+          no task was watching, and never starts one.
+      release_summary: 'What a run has not seen no longer counts as good. The next
+        run evaluates a Setup that has ended after a kill or a timeout, and a
+
+        server that Setup has left offline no longer counts as in service. Exchange
+        2013 can be updated, slow servers get more time, and
+
+        Python 3.15 is supported.
+
+
+        This release has no breaking changes. It finishes an update that 1.8.0 has
+        begun, and approved plans stay approved. Some runs that
+
+        would have harmed users, or have reported a false result, now stop: the entries
+        below list them.
+
+        **If you take Edge Transport servers offline before a run, see** ``docs/upgrading.md``.
+
+
+        It has not yet updated a real Windows or Exchange server.
+
+        '
+      security_fixes:
+        - catalogue - the text of an answer file that is pasted into ``answer_file``
+          no longer appears in the output and the change record.
+        - update_install - a site's own hotfix, and a renamed or translated service
+          pack with an ``extract``, no longer run from their folder on the server,
+          where other users may have put files. They are copied to the working folder
+          first. If there is no room, the run warns.
+    fragments:
+      - component-requesters.yml
+      - denied-resume.yml
+      - first-service-pack.yml
+      - hook-before-5.5.yml
+      - missing-inventory-lines.yml
+      - packages-and-their-files.yml
+      - python-3.15.yml
+      - restart-after-installer.yml
+      - slow-servers.yml
+      - summary.yml
+      - terminal.yml
+      - unchanged-pool.yml
+      - unchecked-hotfixes.yml
+      - unknown-front-ends.yml
+      - unwatched-setup.yml
+      - whole-sentences.yml
+    release_date: '2027-01-01'
