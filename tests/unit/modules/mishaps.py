@@ -33,9 +33,9 @@ _EVERY_TIME = 9999
 both_timeouts = pytest.mark.parametrize(("timeout", "in_time"), [(900, True), (30, False)], ids=["in time", "too late"])
 
 
-def take_short_steps(world: World) -> None:
+def take_short_steps(world: World, seconds: float = _STEP) -> None:
     """Keep the clock from leaping to the awaited state, which a module would then find without waiting."""
-    world.clock.after(_STEP, lambda: take_short_steps(world))
+    world.clock.after(seconds, lambda: take_short_steps(world, seconds))
 
 
 def later(world: World, action: Callable[[], object], seconds: float = LATE) -> None:
@@ -177,7 +177,8 @@ def takes_effect_late(world: World, owner: object, name: str, seconds: float = L
     work = getattr(owner, name)
 
     def postpone(*arguments: Any, **options: Any) -> None:
-        later(world, lambda: work(*arguments, **options), seconds)
+        take_short_steps(world, seconds / 8)
+        world.clock.after(seconds, lambda: work(*arguments, **options))
 
     with patch.object(owner, name, side_effect=postpone) as request:
         yield

@@ -98,3 +98,10 @@ def test_a_failed_reading_is_no_empty_cluster(node: LabSession) -> None:
         result = cluster_info(node)
 
     assert result["failed"] and "cluster" not in result
+
+
+@pytest.mark.parametrize(("build", "is_reached"), [(7225, True), (7226, True), (7227, False)])
+def test_the_owner_needs_the_expected_build_or_a_later_one(node: LabSession, build: int, is_reached: bool) -> None:
+    result = cluster_info(node, expect={"group": "EVS1", "version": {"service_pack": 1, "build": build}})
+
+    assert result["failed"] is not is_reached, result["msg"]

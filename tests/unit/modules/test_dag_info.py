@@ -15,8 +15,10 @@ from ansible_collections.mailops.exchange.tests.lab.actions.three_members import
     group,
     perform,
 )
-from ansible_collections.mailops.exchange.tests.unit.action.small_estates import unchanged
-from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import failing_cmdlet
+from ansible_collections.mailops.exchange.tests.unit.action.runner import make
+from ansible_collections.mailops.exchange.tests.unit.action.small_estates import dag, lab_of, shell_options, unchanged
+from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabClock
+from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import failing_cmdlet, passing_fault
 
 pytestmark = pytest.mark.ci
 
@@ -79,3 +81,18 @@ def test_a_failed_cmdlet_is_no_empty_dag(cmdlet: str) -> None:
         result = perform(lab, dag_info)
 
     assert result["failed"] and cmdlet in result["msg"]
+
+
+@pytest.mark.release
+@pytest.mark.parametrize(("seconds", "queue"), [(60, 0), (900, 500)])
+def test_a_copy_is_behind_only_if_it_does_not_catch_up(seconds: int, queue: int) -> None:
+    with lab_of(**dag()) as lab:
+        passing_fault(
+            lab.world.hosts["ex2"], "answer Get-MailboxDatabaseCopyStatus CopyQueueLength", "other", seconds, value=500
+        )
+        action = make(dag_info.ActionModule, shell_options(lab))
+        action._connection.make_clock = lambda: LabClock(lab.world)
+
+        result = action.run(task_vars={"inventory_hostname": "ex1"})
+
+    assert result["dags"]["DAG1"]["databases"]["DB01"]["copies"]["EX2"]["copy_queue"] == queue

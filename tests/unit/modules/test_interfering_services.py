@@ -18,6 +18,7 @@ from ansible_collections.mailops.exchange.tests.unit.action.small_estates import
 )
 from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabSession
 from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
+    add_fault,
     both_timeouts,
     ends_late,
     failing,
@@ -174,3 +175,11 @@ def test_a_service_that_is_still_stopping_is_started_afterwards(server: LabSessi
 
     assert not interfering_services(server, state="restored", timeout=900)["failed"]
     assert services(server) == AT_FIRST
+
+
+def test_a_service_that_fails_at_first_is_started_again(server: LabSession) -> None:
+    interfering_services(server, state="stopped")
+    fault = add_fault(machine(server), "start SNMP", "fail", times=1)
+
+    assert not interfering_services(server, state="restored")["failed"]
+    assert fault.struck and services(server) == AT_FIRST

@@ -318,3 +318,19 @@ def test_a_partner_that_covers_late_is_waited_for() -> None:
         result = on(own, "ex2", web_port=0, cover={"servers": servers, "wave": ["ex2"]})
 
     assert (result["failed"], result["look"]["uncovered"], partner.state("MapiProxy")) == (False, [], "Active")
+
+
+@pytest.mark.release
+@pytest.mark.parametrize(("stop_on", "still_worse"), [("web", []), ("databases", ["web"])])
+def test_only_what_stops_the_run_is_waited_for_beyond_five_minutes(
+    tmp_path: Path, stop_on: str, still_worse: list[str]
+) -> None:
+    estate = "{update: exchange-2026-10-su, hosts: {ex1: {product: '2019', protocols: {owa: 503}}}}"
+    with running(tmp_path, written(estate)) as own:
+        before = on(own)["look"]
+        updated(own, "ex1")
+        later(own.world, own.world.estate["hosts"]["ex1"]["protocols"].clear, seconds=600)
+
+        result = on(own, before=before, settle_timeout=900, stop_on=[stop_on])
+
+    assert (result["failed"], [*result["look"]["since"]]) == (False, still_worse)

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 from contextlib import nullcontext
+from datetime import datetime
 from typing import Any
 from unittest.mock import patch
 
@@ -18,7 +19,7 @@ from ansible_collections.mailops.exchange.lab.powershell.cmdlets import CMDLETS
 from ansible_collections.mailops.exchange.lab.powershell.organization import Queue
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.lab.windows import tasks
-from ansible_collections.mailops.exchange.plugins.action import server_maintenance
+from ansible_collections.mailops.exchange.plugins.action import dag_hold, server_maintenance
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.cmdlets import order_shell_servers
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.restarts import remember_restart
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance.service_snapshot import (
@@ -470,3 +471,23 @@ def test_a_node_that_stays_paused_fails_the_task_but_transports_mail() -> None:
         assert result["failed"] and "cluster" in result["msg"]
         assert not small_estates.perform(lab, server_maintenance, state="left")["failed"]
         assert lab.world.failover["DAG1"].paused == []
+
+
+@pytest.mark.release
+def test_replication_is_restarted_only_when_all_controllers_can_know_the_interval() -> None:
+    """Domain controllers notify each other after 15 seconds."""
+    with three_members.estate(every=60) as lab:
+        three_members.perform(lab, dag_hold, dag="DAG1")
+        three_members.perform(lab, server_maintenance, state="entered")
+        lab.world.hosts["ex1"].services["MSExchangeRepl"].stop_seconds = 0
+        earlier_calls = len(lab.world.journal.entries)
+
+        assert not three_members.perform(lab, server_maintenance, state="left", databases=False)["failed"]
+
+    def time_of(*words: str) -> datetime:
+        entries = lab.world.journal.entries[earlier_calls:]
+        return datetime.fromisoformat(
+            next(entry["time"] for entry in entries if all(word in entry["call"] for word in words))
+        )
+
+    assert (time_of("sc start", "MSExchangeRepl") - time_of("-PreferenceMoveFrequency")).total_seconds() > 15

@@ -507,3 +507,17 @@ def test_a_cumulative_update_does_not_begin_without_a_copy_of_the_configuration(
 
         assert result["failed"] and "cannot be backed up" in result["msg"]
         assert lab.world.hosts["ex1"].exchange_build == "15.2.1544.25"
+
+
+@pytest.mark.release
+def test_wmi_stays_stopped_under_an_installer_that_hangs() -> None:
+    with in_maintenance() as (lab, task):
+        host = lab.world.hosts["ex1"]
+        add_fault(host, "install", "hang")
+        on(session_to(lab), ActionModule, {**task, "timeout": LATE})
+
+        result = on(session_to(lab), ActionModule, task)
+
+        assert result["failed"] and result["details"]["goes_on"]
+        assert "waiting for the installation of" in result["msg"]
+        assert host.installing and not host.service_running("Winmgmt")

@@ -155,3 +155,12 @@ def test_a_package_that_does_not_unpack_for_its_answer_file_fails_the_task(
         result = update_package(server, **task)
 
     assert result["failed"] and "unpack" in result["msg"]
+
+
+def test_a_failed_copy_is_reported_with_its_exit_code(server: LabSession, task: dict[str, Any]) -> None:
+    disk_full = 112
+    with failing("copy E3SP2ENG", disk_full):
+        result = update_package(server, **task)
+
+    assert (result["failed"], result.get("exit_code")) == (True, disk_full)
+    assert ON_SHARE in result["msg"]
