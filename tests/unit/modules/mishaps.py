@@ -23,6 +23,8 @@ from ansible_collections.mailops.exchange.lab.windows.cluster import NOT_RUNNING
 from ansible_collections.mailops.exchange.lab.windows.host import Host
 from ansible_collections.mailops.exchange.lab.world import World
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.reachability import remember_change
+from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import SteppedClock
+from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabClock
 
 #: Seconds after which a late state comes.
 LATE = 240
@@ -117,7 +119,8 @@ def intercepted(command: str, before: Callable[[Call], int | None]) -> Iterator[
     calls = []
 
     def failure(call: Call) -> int | None:
-        if not all(part in call.raw.lower() for part in parts):
+        # The argument start= of "sc config" is not "sc start".
+        if not all(part in call.raw.lower().replace("start=", "") for part in parts):
             return None
         calls.append(call)
         if exit_code := before(call):
@@ -191,3 +194,35 @@ def denied(owner: object, name: str) -> Iterator[None]:
     with patch.object(owner, name, side_effect=Win32Error(program_answer_faults.ACCESS_DENIED, name)) as request:
         yield
     request.assert_called()
+
+
+@contextmanager
+def misreporting(name: str, exit_code: int, *, works: bool) -> Iterator[None]:
+    """Let a program end with an exit code, whether or not it has done its work. Check that it was run."""
+    run = program_answer_faults.run
+    calls = []
+
+    def run_program(program: Program, call: Call) -> int:
+        if PureWindowsPath(call.name.strip('"')).stem.lower() != name:
+            return run(program, call)
+        calls.append(call)
+        if works:
+            run(program, call)
+        return exit_code
+
+    with patch.object(program_answer_faults, "run", run_program):
+        yield
+    assert calls, f"{name} was not run"
+
+
+@contextmanager
+def pauses() -> Iterator[list[float]]:
+    """Collect the seconds of each pause that a module makes on the lab's clock."""
+    made: list[float] = []
+
+    def watched(kind: type[Any]) -> AbstractContextManager[Any]:
+        sleep = kind.sleep
+        return patch.object(kind, "sleep", lambda clock, seconds: made.append(seconds) or sleep(clock, seconds))
+
+    with watched(LabClock), watched(SteppedClock):
+        yield made

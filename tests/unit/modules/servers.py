@@ -6,12 +6,15 @@
 from __future__ import annotations
 
 import json
+from contextlib import AbstractContextManager
 from pathlib import Path
 from typing import Any
+from unittest.mock import patch
 
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.lab.windows.host import Host
 from ansible_collections.mailops.exchange.lab.world import World
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import action as base_action
 from ansible_collections.mailops.exchange.tests.unit.action.runner import on
 from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import CLUSTER, LabSession, world_of
 
@@ -83,3 +86,8 @@ def site_catalogue(folder: Path, update: str, **entry: Any) -> list[str]:
     path = folder / "updates.yml"
     path.write_text(json.dumps({update: entry}), encoding="utf-8")
     return [str(path)]
+
+
+def in_our_role() -> AbstractContextManager[Any]:
+    """Let each task count as one of the collection's roles, instead of a user's."""
+    return patch.multiple(base_action, is_our_task=lambda task: True, is_custom_task=lambda task: False)

@@ -90,6 +90,7 @@ def test_a_connector_that_is_left_old_is_a_follow_up_task() -> None:
     (task,) = adc_info(server_with(), leave=True)["due"]
 
     assert "mbx1" in task and "Connector" in task
+    assert "due" not in adc_info(server_with(service_pack=2), leave=True)
 
 
 def test_an_invalid_hash_is_refused() -> None:

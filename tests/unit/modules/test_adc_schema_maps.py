@@ -77,6 +77,10 @@ def test_exported_and_unchanged(options: dict[str, Any], policy: dict[str, Any])
     assert act(options, "exported")["changed"] is False
     compared = act(options, "compared")
     assert (compared["failed"], compared["differences"], "due" in compared) == (False, [], False)
+    assert (result["before"], result["after"], "due" in result) == ({"exported": False}, {"exported": True}, False)
+    assert not compared["changed"] and act(options, "compared", step=STEP)["changed"]
+    back.unlink()
+    assert act(options, "exported")["changed"] and back.exists()
 
 
 def test_an_export_that_notepad_has_saved_again(options: dict[str, Any], policy: dict[str, Any]) -> None:
@@ -178,3 +182,9 @@ def test_a_refused_logon_exports_nothing(options: dict[str, Any]) -> None:
 
     assert result["failed"]
     assert not Path(options["folder"]).exists()
+
+
+def test_a_folder_that_cannot_be_written_is_refused(options: dict[str, Any]) -> None:
+    Path(options["folder"]).touch()
+    result = act(options, "exported")
+    assert result["failed"] and "cannot be written" in result["msg"]

@@ -19,6 +19,7 @@ from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     LATE,
     add_fault,
     both_timeouts,
+    ends_late,
     failing,
     set_service,
     take_short_steps,
@@ -64,6 +65,7 @@ def test_the_command_upgrades_it(server: LabSession) -> None:
     assert server.world.hosts["mbx1"].service_running("MSADC")
     assert (result["changed"], result["problems"], result["exit_code"]) == (True, [], 0)
     assert result["connector"]["version"] == "6.5.7638.0"
+    assert (result["before"], result["restart_required"], "due" in result) == ({"due": True}, False, False)
 
 
 def test_an_operator_upgrades_it(server: LabSession, capsys: pytest.CaptureFixture[str]) -> None:
@@ -99,6 +101,7 @@ def test_after_a_failed_setup_the_next_run_tries_again(server: LabSession) -> No
 
     assert (result["failed"], result["exit_code"]) == (True, 1603)
     assert "1603" in result["msg"]
+    assert result["after"] == {"due": True}
     assert not adc_upgrade(server)["failed"]
     assert setups(server.world) == 1
 
@@ -174,3 +177,44 @@ def test_an_operators_setup_that_stays_open_is_waited_for(server: LabSession) ->
 
     assert not adc_upgrade(server, command=None)["failed"]
     assert [program.ended for program in programs] == [True]
+
+
+def test_unknown_maps_need_a_statement(server: LabSession) -> None:
+    assert adc_upgrade(server, shipped_maps=[])["failed"]
+    assert adc_upgrade(server, shipped_maps=[], maps_stated=True)["after"] == {"due": False}
+
+
+@pytest.mark.parametrize(
+    ("command", "fails", "restart"),
+    [
+        ("cmd /c exit 0", True, False),
+        (f"{SETUP} & cmd /c exit 1603", True, False),
+        (f"{SETUP} & cmd /c exit 3010", False, True),
+    ],
+    ids=["old version", "1603", "3010"],
+)
+def test_both_the_exit_code_and_the_version_count(server: LabSession, command: str, fails: bool, restart: bool) -> None:
+    result = adc_upgrade(server, command=command)
+    assert (result["failed"], result["restart_required"], "due" in result) == (fails, restart, restart)
+
+
+def test_setup_needs_its_source_and_no_other_installer(server: LabSession) -> None:
+    assert r"there is no C:\nowhere" in adc_upgrade(server, source=r"C:\nowhere")["msg"]
+    ends_late(machine(server), "update.exe")
+    assert "update.exe is running" in adc_upgrade(server)["msg"]
+    assert setups(server.world) == 0
+
+
+def test_maps_are_staged_without_setup_and_are_there_for_the_operator(customized: LabSession) -> None:
+    assert not adc_upgrade(customized, state="staged")["changed"]
+    assert adc_upgrade(customized, state="staged", maps=OWN, check_mode=True)["after"] == {"staged": True}
+    assert adc_upgrade(customized, state="staged", maps=OWN)["changed"]
+    assert setups(customized.world) == 0
+    assert adc_upgrade(customized, method="operator", maps=OWN)["method"] == "operator"
+    assert machine(customized).files.read(r"C:\Program Files\MSADC\remote.map").startswith(b"Own-Rule")
+
+
+def test_a_service_that_was_stopped_may_stay_so(server: LabSession) -> None:
+    set_service(machine(server), "MSADC", "stopped")
+    add_fault(machine(server), "start MSADC", "fail")
+    assert not adc_upgrade(server)["failed"]

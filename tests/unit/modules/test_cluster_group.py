@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import re
 from typing import Any
 
 import pytest
@@ -33,6 +34,7 @@ def test_move(node: LabSession) -> None:
     assert result["before"] == {"owner": "N1", "state": "online"}
     assert result["after"] == evs1(node) == {"owner": "N2", "state": "online"}
     assert result["msg"] == "EVS1 is on N2 and online."
+    assert [event["event"] for event in result["events"]] == ["offline", "moved", "online"]
 
 
 def test_offline_includes_the_address_and_the_disk(node: LabSession) -> None:
@@ -153,3 +155,52 @@ def test_a_failed_command_fails_the_task(node: LabSession, options: dict[str, st
 
     assert (result["failed"], result["exit_code"]) == (True, 5)
     assert evs1(node) == {"owner": "N1", "state": "online"}
+    assert result["events"][-1]["event"] == ("online" if "node" in options else "offline")
+
+
+@pytest.mark.ci
+@pytest.mark.parametrize(
+    ("command", "message"),
+    [
+        ("cluster node N2 /pause", "the node is paused"),
+        ('cluster res "Exchange System Attendant (EVS1)" /removeowner:N2', "not a possible owner"),
+    ],
+)
+def test_no_move_to_a_node_that_cannot_take_the_group(node: LabSession, command: str, message: str) -> None:
+    node.run(command, changes=True)
+    result = cluster_group(node, name="EVS1", node="N2")
+    assert result["failed"] and message in result["msg"]
+    assert "/moveto" not in str(node.lines)
+
+
+@pytest.mark.release
+def test_only_a_virtual_server_in_service_has_an_outage(node: LabSession) -> None:
+    assert cluster_group(node, name="File Share", node="N1")["events"] == []
+    cluster_group(node, name="EVS1", state="offline")
+    result = cluster_group(node, name="EVS1", node="N2")
+    assert result["after"] == {"owner": "N2", "state": "offline"}
+    assert [event["event"] for event in result["events"]] == ["moved"]
+
+
+@pytest.mark.ci
+def test_the_timeout_ends_the_wait_for_an_earlier_move(node: LabSession, monkeypatch: pytest.MonkeyPatch) -> None:
+    store_is_late(node.world, monkeypatch, "offline")
+    cluster_group(node, name="EVS1", node="N2", timeout=5)
+    assert "EVS1 to settle" in cluster_group(node, name="EVS1", node="N2", timeout=30)["msg"]
+
+
+@pytest.mark.release
+@pytest.mark.parametrize("options", [{"node": "N2"}, {"state": "offline"}, {"state": "online"}], ids=str)
+def test_a_command_that_returns_early_is_followed_to_its_end(
+    node: LabSession, monkeypatch: pytest.MonkeyPatch, options: dict[str, str]
+) -> None:
+    state = options.get("state", "online")
+    if options == {"state": "online"}:
+        cluster_group(node, name="EVS1", state="offline")
+    store_is_late(node.world, monkeypatch, state)
+    run = LabSession.run
+    monkeypatch.setattr(
+        LabSession, "run", lambda session, line, **more: run(session, re.sub(r"/wait:\d+", "/wait:1", line), **more)
+    )
+    result = cluster_group(node, name="EVS1", timeout=3600, **options)
+    assert (result["failed"], evs1(node)["state"]) == (False, state), result["msg"]

@@ -57,6 +57,7 @@ def test_a_group_that_is_as_expected(node: LabSession) -> None:
         ({"group": "EVS9"}, "no group EVS9"),
         ({"group": "EVS1", "owner": "N2", "state": "offline"}, "owner is N1, not N2, state is online, not offline"),
         ({"group": "EVS1", "version": {"service_pack": 2}}, "service pack 1, not 2"),
+        ({"group": "EVS1", "version": {"service_pack": 0}}, "service pack 1, not 0"),
         ({"group": "File Share", "version": {"service_pack": 1}}, "only be read on its owner N2"),
     ],
 )
@@ -105,3 +106,19 @@ def test_the_owner_needs_the_expected_build_or_a_later_one(node: LabSession, bui
     result = cluster_info(node, expect={"group": "EVS1", "version": {"service_pack": 1, "build": build}})
 
     assert result["failed"] is not is_reached, result["msg"]
+
+
+@pytest.mark.ci
+@pytest.mark.parametrize(
+    ("expect", "fails"),
+    [
+        ({"state": "offline"}, False),
+        ({"version": {"service_pack": 2}}, False),
+        ({"version": {"service_pack": 0}}, True),
+    ],
+    ids=str,
+)
+def test_check_mode_assumes_what_an_earlier_task_can_bring(
+    node: LabSession, expect: dict[str, Any], fails: bool
+) -> None:
+    assert cluster_info(node, expect={"group": "EVS1", **expect}, check_mode=True)["failed"] is fails

@@ -39,6 +39,7 @@ def test_a_node_is_removed_once_and_added_again(node: LabSession) -> None:
 
     assert result["changed"]
     assert result["after"]["possible_owners"] == possible_owners(node) == ["N1"]
+    assert result["before"] == {"possible_owners": ["N1", "N2"]}
     assert result["msg"] == f"{ATTENDANT} can be owned by N1."
     assert not cluster_owners(node, nodes=["N1"])["changed"]
 
@@ -67,7 +68,8 @@ def test_check_mode_compares_the_task_with_its_step(node: LabSession) -> None:
     [
         ({"nodes": ["N1"], "resource": "Printer"}, "no resource Printer"),
         ({"nodes": ["N1", "N9"]}, "no node N9"),
-        ({"nodes": ["N2"]}, "N1"),
+        ({"nodes": ["N2"]}, "is on N1, which would no longer"),
+        ({"nodes": []}, "no possible owner"),
     ],
 )
 def test_refused_before_any_change(node: LabSession, options: dict[str, Any], message: str) -> None:
@@ -118,3 +120,10 @@ def test_check_mode_refuses_a_cluster_that_stops_between_its_readings(node: LabS
         result = cluster_owners(node, nodes=["N1"], check_mode=True)
 
     assert result["failed"] and f"no resource {ATTENDANT}" in result["msg"]
+
+
+@pytest.mark.ci
+def test_the_timeout_ends_the_wait_for_the_cluster(node: LabSession) -> None:
+    with cluster_responds_late(node.world):
+        result = cluster_owners(node, nodes=["N1"], timeout=30)
+    assert (result["failed"], node.changes) == (True, [])

@@ -88,6 +88,8 @@ def test_what_the_state_file_lists_as_offline_stays_so(node: LabSession) -> None
     result = cluster_resource(node, state="online")
 
     assert (result["failed"], result["changed"], states(node)[smtp]) == (False, False, "offline")
+    cluster_resource(node, state="offline")
+    assert cluster_resource(node, state="online", check_mode=True)["after"]["resources"][smtp] == "offline"
 
 
 @pytest.mark.parametrize("state", ["offline", "online"])
@@ -99,6 +101,7 @@ def test_a_second_run_changes_nothing(node: LabSession, state: str) -> None:
 
     assert not result["failed"]
     assert not result["changed"]
+    assert result["events"] == []
 
 
 @pytest.mark.parametrize("keep_types", [["Physical Disk"], []], ids=str)

@@ -25,8 +25,11 @@ from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     cluster_responds_late,
     failing,
     is_starting,
+    later,
+    set_service,
 )
 from ansible_collections.mailops.exchange.tests.unit.modules.servers import (
+    in_our_role,
     machine,
     node_session,
     run_task,
@@ -206,3 +209,46 @@ def test_a_service_that_ends_after_its_start_fails_the_task(stopped_node: LabSes
     result = cluster_service(stopped_node, state="started")
 
     assert result["failed"] and "stopped again" in result["msg"]
+
+
+@pytest.mark.ci
+@pytest.mark.parametrize("state", ["started", "stopped"])
+def test_a_standalone_server_is_refused(server: LabSession, state: str) -> None:
+    result = cluster_service(server, state=state)
+    assert result["failed"] and "is not installed" in result["msg"]
+
+
+@pytest.mark.ci
+def test_only_one_node_is_down_at_a_time(node: LabSession) -> None:
+    node.world.clusters["mail"].node("N1").state = "joining"
+    result = cluster_service(node, state="stopped")
+    assert result["failed"] and "only one node" in result["msg"]
+    assert node.changes == []
+
+
+@pytest.mark.ci
+def test_a_paused_node_stops_a_run_and_warns_a_users_task(node: LabSession) -> None:
+    node.run("cluster node N2 /pause", changes=True)
+    result = cluster_service(node, state="started")
+    assert not result["failed"] and "still paused" in result["warnings"][0]
+    with in_our_role():
+        assert "stays paused" in cluster_service(node, state="started")["msg"]
+
+
+@pytest.mark.ci
+@both_timeouts
+def test_a_service_that_stops_late_is_waited_for(node: LabSession, timeout: int, in_time: bool) -> None:
+    set_service(machine(node), "ClusSvc", "stop_pending")
+    later(node.world, lambda: set_service(machine(node), "ClusSvc", "stopped"))
+    result = cluster_service(node, state="stopped", timeout=timeout)
+    assert (result["failed"], service_state(node) == "stopped") == (not in_time, in_time)
+
+
+@pytest.mark.release
+@both_timeouts
+def test_a_node_that_is_joining_is_not_up_yet(node: LabSession, timeout: int, in_time: bool) -> None:
+    member = node.world.clusters["mail"].node("N2")
+    member.state = "joining"
+    later(node.world, lambda: setattr(member, "state", "up"))
+    result = cluster_service(node, state="started", timeout=timeout)
+    assert (result["failed"], member.state == "up") == (not in_time, in_time)

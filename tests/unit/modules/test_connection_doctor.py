@@ -44,7 +44,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.sessi
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.session import WindowsSession
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.scrub import scrub
 from ansible_collections.mailops.exchange.tests.unit.action.runner import FakeSession, make
-from ansible_collections.mailops.exchange.tests.unit.action.small_estates import lab_of
+from ansible_collections.mailops.exchange.tests.unit.action.small_estates import lab_of, unchanged
 from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     LATE,
     failing,
@@ -579,3 +579,21 @@ def test_a_failed_cmdlet_is_named_by_its_check(cmdlet: str, check: str) -> None:
         checks = examine(endpoint(lab), {"shell": cmdlets(lab)["mailops_exchange_shell"]}, kind=WindowsSession)[0]
 
     assert checks[check]["result"] == "failed" and cmdlet in checks[check]["seen"], checks[check]
+
+
+@pytest.mark.release
+@pytest.mark.parametrize(("check", "trial", "reason"), [(True, True, "check mode"), (False, False, "turned off")])
+def test_the_logon_test_can_be_left_out(lab: Lab, check: bool, trial: bool, reason: str) -> None:
+    setup = {"setup_account": "CONTOSO\\exsetup", "setup_password": lab.password("exsetup"), "setup_trial": trial}
+    with unchanged(lab.world):
+        checks, _result = examine(endpoint(lab), setup, check=check)
+    assert reason in checks["setup_account"]["seen"]
+
+
+@pytest.mark.release
+def test_the_site_sets_the_disk_space_and_the_web_port() -> None:
+    with lab_of(hosts={"mbx2": {"product": "se"}}) as lab:
+        options = {"disk_space": 10**8, "web_port": lab.web_port, "shell": cmdlets(lab)["mailops_exchange_shell"]}
+        with mock.patch.object(ActionModule, "_address", lab.world.hosts["mbx2"].address):
+            checks, _result = examine(endpoint(lab), options, kind=WindowsSession)
+    assert results(checks, "disk", "web_pages") == ["failed", "ok"]

@@ -21,7 +21,7 @@ from ansible_collections.mailops.exchange.tests.lab.actions.three_members import
 )
 from ansible_collections.mailops.exchange.tests.unit.action.small_estates import session_to, unchanged
 from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import failing_cmdlet
-from ansible_collections.mailops.exchange.tests.unit.modules.servers import changes
+from ansible_collections.mailops.exchange.tests.unit.modules.servers import changes, in_our_role
 
 pytestmark = pytest.mark.ci
 
@@ -44,6 +44,7 @@ def test_held_and_released() -> None:
 
         kept = perform(lab, dag_hold, dag="DAG1", state="released", keep_note=True)
         assert kept["after"]["dag"] == "DAG1" and group(lab)["moves_home_every"] == 3600
+        assert kept["changed"]
         for host in ("ex1", "ex2"):
             assert perform(lab, dag_hold, dag="DAG1", host=host, state="released")["after"] == {"databases": None}
         assert group(lab)["moves_home_every"] == 3600
@@ -80,3 +81,33 @@ def test_a_failed_cmdlet_fails_the_task_and_the_interval_stays_saved() -> None:
             assert result["failed"] and "Set-DatabaseAvailabilityGroup" in result["msg"]
             assert perform(lab, dag_hold, dag="DAG1", state=state)["changed"]
         assert group(lab)["moves_home_every"] == 3600
+
+
+@pytest.mark.release
+@pytest.mark.parametrize("state", ["saved", "held"])
+def test_the_first_layout_and_interval_of_the_task_are_kept(state: str) -> None:
+    given = {"dag": "DAG1", "databases": {"DB01": "EX3"}, "moves_home_every": 1800}
+    with estate() as lab:
+        assert perform(lab, dag_hold, state=state, check=True, **given)["after"] == given
+        assert perform(lab, dag_hold, state=state, **given)["after"] == given
+        second = perform(lab, dag_hold, state=state, dag="DAG1")
+        assert (second["changed"], second["after"]) == (False, given)
+        assert perform(lab, dag_hold, state="released", dag="DAG1", check=True)["after"]["databases"] is None
+        assert [perform(lab, dag_hold, state="released", dag="DAG1")["changed"] for _run in range(2)] == [True, False]
+        assert group(lab)["moves_home_every"] == 1800
+        assert "dag is empty" in perform(lab, dag_hold, state=state, dag="")["msg"]
+
+
+@pytest.mark.release
+def test_the_interval_of_the_dag_wins_over_a_saved_one() -> None:
+    with estate(every=60) as lab:
+        perform(lab, dag_hold, dag="DAG1", state="saved", moves_home_every=1800)
+        assert not perform(lab, dag_hold, dag="DAG1", state="released", keep_note=True)["changed"]
+        assert perform(lab, dag_hold, dag="DAG1")["after"]["moves_home_every"] == 3600
+
+
+@pytest.mark.release
+def test_a_run_goes_on_if_the_failback_cannot_be_paused() -> None:
+    with estate(every=60) as lab, in_our_role(), failing_cmdlet(lab.world, "Set-DatabaseAvailabilityGroup"):
+        result = perform(lab, dag_hold, dag="DAG1")
+    assert not result["failed"] and "was not paused" in result["warnings"][0]

@@ -96,3 +96,14 @@ def test_a_copy_is_behind_only_if_it_does_not_catch_up(seconds: int, queue: int)
         result = action.run(task_vars={"inventory_hostname": "ex1"})
 
     assert result["dags"]["DAG1"]["databases"]["DB01"]["copies"]["EX2"]["copy_queue"] == queue
+
+
+@pytest.mark.release
+@pytest.mark.parametrize("only", [[], ["DAG1"]], ids=str)
+def test_a_member_can_be_declared_dead(only: list[str]) -> None:
+    with estate() as lab:
+        with lab.world.clock.lock:
+            lab.world.hosts["ex3"].crash(comes_back=False)
+            lab.world.clock.sleep(60)
+        members = perform(lab, dag_info, only=only, dead_members=["EX3"])["dags"]["DAG1"]["members"]
+    assert [(each["up"], each["dead"]) for each in members.values()] == [(True, False), (True, False), (False, True)]

@@ -5,19 +5,28 @@
 
 from __future__ import annotations
 
+from typing import Any
+
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.action import (
+    dag_hold,
     database_move,
 )
 from ansible_collections.mailops.exchange.tests.lab.actions.three_members import (
     DATABASES,
     active,
     estate,
+    group,
     perform,
 )
 from ansible_collections.mailops.exchange.tests.unit.action.small_estates import unchanged
-from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import both_timeouts, passing_fault
+from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
+    add_fault,
+    both_timeouts,
+    passing_fault,
+    pauses,
+)
 from ansible_collections.mailops.exchange.tests.unit.modules.servers import changes
 
 pytestmark = pytest.mark.ci
@@ -31,11 +40,14 @@ def test_databases_move_where_they_are_named() -> None:
         done = perform(lab, database_move, moves=wanted)
         assert (done["failed"], done["msg"]) == (False, "2 databases switched over."), done
         assert [row["changed"] for row in done["steps"]] == [True, False, True]
+        assert (done["changed"], done["before"]["DB02"], done["after"]["DB02"]) == (True, "EX1", "EX3")
+        assert would["after"] == done["after"]
         assert active(lab) == {"DB01": "EX2", "DB02": "EX3", "DB03": "EX2", "DB04": "EX3"}
         assert not perform(lab, database_move, moves=wanted)["changed"]
         first, second = changes(lab.world)
         assert first.startswith("Move-ActiveMailboxDatabase") and "-ActivateOnServer EX2" in first
         assert "DB02" in second and "-ActivateOnServer EX3" in second
+        assert "-Skip" not in first
 
 
 def test_a_database_dismounted_after_planning_is_not_switched_over() -> None:
@@ -132,3 +144,51 @@ def test_a_switchover_in_progress_is_waited_for() -> None:
         result = perform(lab, database_move, moves=[{"database": "DB01", "to": "EX2"}])
 
     assert (result["failed"], fault.left) == (False, False)
+
+
+def planned_move(**details: Any) -> list[dict[str, Any]]:
+    """Return the option ``steps`` for the switchover of DB01 to EX2."""
+    change = {"before": {"active": "EX1"}, "after": {"active": "EX2"}}
+    return [{"step": "move_database", "object": "DB01", "node": "EX2", "host": "ex1", **change, **details}]
+
+
+@pytest.mark.release
+def test_a_step_blocks_its_member_and_may_exceed_the_preferred_limit() -> None:
+    steps = planned_move(blocks="EX1", exceeds_preferred=True, before={"active": "EX3"})
+    with estate() as lab:
+        assert perform(lab, database_move, steps=steps, check=True)["changed"]
+        assert lab.world.journal.entries == []
+        perform(lab, dag_hold, dag="DAG1")
+        (row,) = perform(lab, database_move, steps=steps)["steps"]
+        assert row["before"] == {"active": "EX1", "planned": "EX3"}
+        assert "-SkipMaximumActiveDatabasesChecks" in changes(lab.world)[-1]
+        assert group(lab)["members"]["EX1"]["policy"] == "Blocked"
+
+
+@pytest.mark.release
+@pytest.mark.parametrize(("step", "fails"), [("move_database", True), ("move_database_home", False)])
+def test_only_a_suppressed_failback_is_postponed(step: str, fails: bool) -> None:
+    with estate([{"dag": "DAG1", "on": "move DB01", "do": "suppressed", "times": 1}]) as lab:
+        perform(lab, dag_hold, dag="DAG1")
+        result = perform(lab, database_move, steps=planned_move(step=step, blocks="EX1" if fails else None))
+        assert (result["failed"], bool(result["due"]), result["after"]) == (fails, not fails, {"DB01": "EX1"})
+        assert group(lab)["members"]["EX1"]["policy"] == "Unrestricted"
+
+
+@pytest.mark.release
+def test_a_failed_switchover_is_repeated_after_a_minute() -> None:
+    with estate([{"dag": "DAG1", "on": "move DB01", "do": "fail", "times": 1}]) as lab, pauses() as seconds:
+        assert not perform(lab, database_move, steps=planned_move())["failed"]
+    assert 60 in seconds
+
+
+@pytest.mark.release
+@pytest.mark.parametrize(
+    ("field", "value", "reason"),
+    [("ReplayQueueLength", 5000, "replay queue"), ("ContentIndexState", "Failed", "content index")],
+)
+def test_no_switchover_to_a_copy_that_is_not_ready(field: str, value: Any, reason: str) -> None:
+    with estate(product="2016") as lab, unchanged(lab.world):
+        add_fault(lab.world.hosts["ex2"], f"answer Get-MailboxDatabaseCopyStatus {field}", "other", value=value)
+        result = perform(lab, database_move, steps=planned_move(), timeout=10)
+    assert result["failed"] and reason in result["msg"]

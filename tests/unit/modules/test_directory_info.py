@@ -17,7 +17,7 @@ from ansible_collections.mailops.exchange.plugins.action import directory_info
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.directory import DirectoryFacts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.incoming import read_as
 from ansible_collections.mailops.exchange.tests.unit.action.runner import run
-from ansible_collections.mailops.exchange.tests.unit.action.small_estates import unchanged
+from ansible_collections.mailops.exchange.tests.unit.action.small_estates import lab_of, unchanged
 from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabClock
 from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import LATE, both_timeouts, take_short_steps
 from ansible_collections.mailops.exchange.tests.unit.modules.servers import directory_options
@@ -163,3 +163,46 @@ def test_a_refused_logon_is_no_empty_directory(read: Any) -> None:
     result = read(password="mistyped")
 
     assert result["failed"] and "directory" not in result
+
+
+def test_check_mode_assumes_an_update_only_of_a_server_that_exists(read: Any) -> None:
+    assert not read(expect={"mbx1": 2}, expect_timeout=0, check=True)["failed"]
+    assert read(expect={"mbx9": 2}, expect_timeout=0, check=True)["failed"]
+
+
+def test_an_unknown_authority_is_accepted_only_on_request(read: Any) -> None:
+    assert read(ca_file=None)["failed"]
+    assert not read(ca_file=None, validate_certs=False)["failed"]
+
+
+def test_no_logon_is_tried_if_it_is_turned_off_or_local(read: Any) -> None:
+    assert (
+        "account" not in read(account=r"CONTOSO\exsetup", account_password="mistyped", try_account=False)["directory"]
+    )
+    logon = read(account=r".\setup", account_password="mistyped")["directory"]["account"]
+    assert (logon["accepted"], logon["problem"]) == (None, "it is a local account")
+
+
+def test_stores_and_queues_are_read_and_connectors_only_for_a_service_pack(read: Any) -> None:
+    found = read(updates=["exchange2003-sp2"])["directory"]
+    assert found["servers"]["MBX1"]["databases"] and found["servers"]["MBX1"]["queues"]
+    assert "connectors" in found and "connectors" not in read(updates=["exchange2003-kb912442"])["directory"]
+
+
+@pytest.mark.release
+@pytest.mark.parametrize(("controllers", "count"), [([], 2), (["dc1"], 1)], ids=str)
+def test_a_cumulative_update_needs_the_controllers_and_the_groups(
+    tmp_path: Path, controllers: list[str], count: int
+) -> None:
+    with lab_of(hosts=TODAY, controllers={"dc1": {}, "dc2": {}}) as lab:
+        task = {
+            "updates": ["exchange2019-cu15"],
+            "controllers": controllers,
+            "addresses": {name: host.address for name, host in lab.world.controller_hosts.items()},
+            "account": "exsetup@contoso.example",
+            "account_password": lab.password("exsetup"),
+        }
+        found = run(directory_info.ActionModule, directory_options(lab, tmp_path) | task)["directory"]
+    assert len(found["preparation"]["controllers"]) == count
+    assert (found["account"]["accepted"], found["account"]["organization_management"]) == (True, True)
+    assert found["lost_mailboxes"] == {"names": [], "problem": None}

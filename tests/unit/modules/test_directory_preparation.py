@@ -21,7 +21,13 @@ from ansible_collections.mailops.exchange.tests.unit.action.small_estates import
     session_to,
     unchanged,
 )
-from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import both_timeouts, failing, take_short_steps
+from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
+    both_timeouts,
+    ends_late,
+    failing,
+    misreporting,
+    take_short_steps,
+)
 from ansible_collections.mailops.exchange.tests.unit.modules.servers import (
     changes,
     directory_options,
@@ -69,6 +75,7 @@ def test_it_is_prepared_once(lab: Lab, tmp_path: Path, method: str) -> None:
     assert (result["changed"], result["before"], result["after"], result["problems"]) == (True, BEFORE, AFTER, [])
     assert (second["changed"], second["before"], second["after"], second["problems"]) == (False, AFTER, AFTER, [])
     assert any("/PrepareAD" in call for call in changes(lab.world)), "in the job, or in the note for the operator"
+    assert ("mailops-directory" in str(changes(lab.world))) is (method == "run")
     assert lab.world.hosts["ex1"].files.read(r"C:\ExchangeSetupLogs\ExchangeSetup.log").count(b"Name='preparead'") == 1
     with session_to(lab) as session:
         assert clear(session) is False, "nothing of the job is left"
@@ -131,3 +138,45 @@ def test_a_failed_setup_fails_the_task(lab: Lab, tmp_path: Path) -> None:
 
     assert (result["failed"], result["after"]) == (True, BEFORE)
     assert "exit code 1" in result["msg"]
+    assert result["problems"][0]["host"] == "ex1"
+
+
+@pytest.mark.release
+def test_a_rerun_waits_for_the_same_setup(lab: Lab, tmp_path: Path) -> None:
+    take_short_steps(lab.world)
+    assert directory_preparation(lab, tmp_path, method="run", timeout=30)["failed"]
+    result = directory_preparation(lab, tmp_path, method="run")
+    assert (result["failed"], result["changed"], result["after"]) == (False, True, AFTER)
+    assert lab.world.hosts["ex1"].files.read(r"C:\ExchangeSetupLogs\ExchangeSetup.log").count(b"Name='preparead'") == 1
+
+
+@pytest.mark.release
+@pytest.mark.parametrize(("timeout", "in_time"), [(7200, True), (30, False)])
+def test_an_operator_is_waited_for(lab: Lab, tmp_path: Path, timeout: int, in_time: bool) -> None:
+    take_short_steps(lab.world)
+    result = directory_preparation(
+        lab, tmp_path, method="person", timeout=timeout, controllers=["dc1"], replication_timeout=30
+    )
+    assert result["failed"] is not in_time, result["msg"]
+
+
+@pytest.mark.release
+def test_only_the_named_controllers_are_waited_for(lab: Lab, tmp_path: Path) -> None:
+    lab.world.controllers["dc2"]["replicates_after"] = 600
+    assert not directory_preparation(lab, tmp_path, method="run", controllers=["dc1"], replication_timeout=30)["failed"]
+
+
+@pytest.mark.release
+def test_setup_needs_its_source_and_no_other_setup(lab: Lab, tmp_path: Path) -> None:
+    result = directory_preparation(lab, tmp_path, method="run", source=r"C:\nowhere\Setup.exe")
+    assert result["failed"] and "nowhere" in result["msg"]
+    ends_late(lab.world.hosts["ex1"], "ExSetup.exe")
+    assert "ExSetup.exe is running" in directory_preparation(lab, tmp_path, method="run")["msg"]
+
+
+@pytest.mark.release
+@pytest.mark.parametrize(("exit_code", "works"), [(1, True), (0, False)])
+def test_both_the_exit_code_and_the_log_count(lab: Lab, tmp_path: Path, exit_code: int, works: bool) -> None:
+    with misreporting("setup", exit_code, works=works):
+        result = directory_preparation(lab, tmp_path, method="run", replication_timeout=30)
+    assert result["failed"] and result["problems"]

@@ -18,6 +18,7 @@ from ansible_collections.mailops.exchange.plugins.action import (
 from ansible_collections.mailops.exchange.tests.unit.action.runner import run
 from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     both_timeouts,
+    ends_late,
     failing,
     starts_late,
     stops_late,
@@ -52,6 +53,7 @@ def test_an_add_on_is_upgraded_once(lab55: Lab) -> None:
     result = run(ADDON, arguments, opened(lab55))
     assert (result["changed"], result["after"], result["addon"]["version"]) == (True, {"due": False}, "5.5.2653.23")
     assert run(ADDON, arguments, opened(lab55))["changed"] is False
+    assert (result["before"], down(lab55)) == ({"due": True}, [])
 
 
 def test_the_setup_of_an_add_on_that_fails(lab55: Lab) -> None:
@@ -62,6 +64,7 @@ def test_the_setup_of_an_add_on_that_fails(lab55: Lab) -> None:
     result = run(ADDON, {**arguments, "command": "cmd /c exit 1603"}, opened(lab55))
     assert result["failed"] and result["exit_code"] == 1603 and result["method"] == "command"
     assert result["problems"][0]["host"] == "n1" and down(lab55) == []
+    assert "1603" in result["msg"] and result["after"] == {"due": True}
 
 
 @pytest.mark.parametrize("check", [True, False])
@@ -102,6 +105,7 @@ def test_after_a_failed_copy_the_service_runs_again(lab55: Lab) -> None:
         result = upgrade(lab55, "interorg_replication")
 
     assert result["failed"] and down(lab55) == []
+    assert result["exit_code"] == 1
 
 
 @pytest.mark.parametrize("unpacks", [True, False])
@@ -118,3 +122,31 @@ def test_the_command_of_the_site_has_to_unpack_the_package(lab55: Lab, tmp_path:
 
     assert result["failed"] is not unpacks, result["msg"]
     assert (result.get("after") == {"due": False}) is unpacks
+
+
+@pytest.mark.release
+@pytest.mark.parametrize(("timeout", "in_time"), [(3600, True), (30, False)])
+def test_an_operator_is_waited_for(lab55: Lab, timeout: int, in_time: bool) -> None:
+    take_short_steps(lab55.world)
+    result = upgrade(lab55, "mailbox_manager", method="operator", command="cmd /c exit 1", timeout=timeout)
+    assert result["failed"] is not in_time, result["msg"]
+
+
+@pytest.mark.release
+def test_a_setup_that_leaves_the_old_version_fails_and_is_repeated(lab55: Lab) -> None:
+    result = upgrade(lab55, "mailbox_manager", command="cmd /c exit 0")
+    assert result["failed"] and "contains a later one" in result["msg"]
+    assert not upgrade(lab55, "mailbox_manager", command=r'"{folder}\setup.exe" /unattend')["failed"]
+
+
+def test_setup_needs_a_service_pack_and_no_other_installer(lab55: Lab) -> None:
+    assert "no Exchange 5.5 service pack" in upgrade(lab55, "mailbox_manager", updates=["exchange55-kb894689"])["msg"]
+    ends_late(lab55.world.hosts["mbx1"], "update.exe")
+    assert "update.exe is running" in upgrade(lab55, "mailbox_manager")["msg"]
+
+
+@pytest.mark.parametrize("source", [None, "C:\\sp4"])
+def test_check_mode_predicts_a_step_only_with_its_files(source: str | None) -> None:
+    step = {"step": "upgrade_addon", "before": {"due": True}, "after": {"due": False}}
+    result = run(ADDON, {"name": "mailbox_manager", "updates": [SP4], "source": source, "step": step}, check=True)
+    assert (result["changed"], result["after"]) == (bool(source), {"due": not source})

@@ -288,3 +288,16 @@ def test_a_failed_reading_is_no_server_without_exchange(server: LabSession) -> N
         result = exchange_info(server)
 
     assert result["failed"] and "exchange" not in result
+
+
+@pytest.mark.release
+def test_the_build_and_the_services_of_exchange_2019_are_expected() -> None:
+    with lab_of(hosts={"ex1": {"product": "2019", "build": "15.2.1544.25"}}) as lab:
+
+        def fails(build: str, *, check: bool = False) -> bool:
+            return on(session_to(lab), ActionModule, {"expect": {"build": build}, "timeout": 10}, check=check)["failed"]
+
+        assert [fails(f"15.2.1544.{revision}") for revision in (9, 25, 26)] == [False, False, True]
+        assert not fails("15.2.1544.26", check=True)
+        set_service(lab.world.hosts["ex1"], "MSExchangeIS", "stopped")
+        assert fails("15.2.1544.25") and not fails("15.2.1544.25", check=True)

@@ -18,6 +18,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchan
     read_saved_services,
 )
 from ansible_collections.mailops.exchange.tests.unit.action.runner import run
+from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabSession
 from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     add_fault,
     both_timeouts,
@@ -25,8 +26,9 @@ from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     set_service,
     starts_late,
     stops_late,
+    take_short_steps,
 )
-from ansible_collections.mailops.exchange.tests.unit.modules.servers import changes
+from ansible_collections.mailops.exchange.tests.unit.modules.servers import changes, run_task
 from ansible_collections.mailops.exchange.tests.unit.up_to_2003.exchange.support55 import (
     down,
     lab_of,
@@ -60,6 +62,7 @@ def test_what_runs_is_saved_before_an_installer_that_stops_it_itself(lab55: Lab)
         assert "MSExchangeKMS" in (read_saved_services(session) or {})
         session.run("net stop MSExchangeMTA /yes", changes=True)
     assert down(lab55) != []
+    assert run(SERVICES, {"state": "noted"}, opened(lab55))["changed"] is False
     assert run(SERVICES, {"state": "restored"}, opened(lab55))["changed"] is True
     assert down(lab55) == []
 
@@ -69,6 +72,7 @@ def test_check_mode_of_services_sends_nothing(lab55: Lab, state: str) -> None:
     result = run(SERVICES, {"state": state}, opened(lab55), check=True)
     assert result["changed"] and result["before"]["services"]["MSExchangeKMS"] == "running"
     assert changes(lab55.world) == []
+    assert result["after"]["services"]["MSExchangeKMS"] == ("running" if state == "noted" else "stopped")
 
 
 def test_a_planned_step_is_predicted(lab55: Lab) -> None:
@@ -126,6 +130,7 @@ def test_a_service_that_refuses_to_stop_fails_the_task(lab55: Lab) -> None:
     result = run(SERVICES, {"state": "stopped"}, opened(lab55))
 
     assert result["failed"] and "MSExchangeSA" in result["msg"]
+    assert down(lab55) == []
 
 
 def test_a_service_that_does_not_start_fails_the_task(lab55: Lab) -> None:
@@ -153,3 +158,37 @@ def test_a_disabled_scanner_is_a_warning_only_if_the_run_will_not_restore_it(tmp
 
         assert ("SMSMSE is not started" in str(result.get("warnings"))) is (disabled_by == "site")
         assert host.service_running("SMSMSE") is (disabled_by == "run")
+
+
+@pytest.mark.parametrize("state", ["stopped", "noted"])
+def test_a_cluster_node_is_refused(node: LabSession, state: str) -> None:
+    result = run_task(node, SERVICES, {"state": state})
+    assert result["failed"] and "is a cluster node" in result["msg"]
+    assert node.changes == []
+
+
+@pytest.mark.release
+def test_a_directory_that_stops_late_gets_more_than_the_timeout(lab55: Lab) -> None:
+    host = lab55.world.hosts["mbx1"]
+    take_short_steps(lab55.world)
+    host.services["MSExchangeDS"].stop_seconds = 800
+    assert not run(SERVICES, {"state": "stopped", "timeout": 60}, opened(lab55))["failed"]
+    assert {host.services[name].state for name in ("MSExchangeDS", "MSExchangeSA")} == {"stopped"}
+
+
+@pytest.mark.release
+def test_without_a_service_pack_the_store_gets_no_more_time(lab55: Lab) -> None:
+    run(SERVICES, {"state": "stopped"}, opened(lab55))
+    starts_late(lab55.world.hosts["mbx1"], "MSExchangeIS")
+    assert run(SERVICES, {"state": "restored", "timeout": 60}, opened(lab55))["failed"]
+    assert run(SERVICES, {"state": "restored"}, opened(lab55))["changed"]
+    assert down(lab55) == []
+
+
+@pytest.mark.release
+def test_an_optional_manual_service_may_stay_stopped(lab55: Lab) -> None:
+    lab55.world.hosts["mbx1"].services["MSExchangeKMS"].start_type = "manual"
+    run(SERVICES, {"state": "stopped"}, opened(lab55))
+    add_fault(lab55.world.hosts["mbx1"], "start MSExchangeKMS", "fail")
+    result = run(SERVICES, {"state": "restored"}, opened(lab55))
+    assert (result["failed"], result["after"]["services"]["MSExchangeKMS"]) == (False, "stopped")

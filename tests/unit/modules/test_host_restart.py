@@ -11,6 +11,7 @@ import pytest
 
 from ansible_collections.mailops.exchange.lab.protocols import wmi
 from ansible_collections.mailops.exchange.lab.windows.wmi import CLUSTER
+from ansible_collections.mailops.exchange.plugins.action import exchange_info
 from ansible_collections.mailops.exchange.plugins.action.host_restart import ActionModule
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance.running_installers import (
     IN_PROGRESS_KEY,
@@ -29,12 +30,15 @@ from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     both_timeouts,
     ends_late,
     failing,
+    intercepted,
     later,
+    responds_late,
     set_service,
     starts_late,
     take_short_steps,
 )
 from ansible_collections.mailops.exchange.tests.unit.modules.servers import (
+    in_our_role,
     machine,
     run_task,
 )
@@ -58,6 +62,7 @@ def test_restart(server: LabSession) -> None:
     assert result["before"]["boot_time"] == boot_time
     assert result["after"]["boot_time"] == server.boot_time() != boot_time
     assert result["seconds"] > 0
+    assert "due" not in result
 
 
 def test_a_second_run_with_the_same_boot_time_changes_nothing(server: LabSession) -> None:
@@ -256,3 +261,59 @@ def test_a_scheduled_restart_that_cannot_be_cancelled_fails_the_task(server: Lab
         result = host_restart(server)
 
     assert result["failed"] and "shutdown /a" in result["remedy"]
+
+
+def test_a_scheduled_restart_is_cancelled_and_reported(server: LabSession) -> None:
+    exit_codes = iter([1190, None])
+    with intercepted("shutdown -r", lambda call: next(exit_codes)):
+        result = host_restart(server)
+    assert not result["failed"] and "was cancelled" in result["due"][0]
+
+
+@pytest.mark.parametrize("goes_down", [True, False])
+def test_a_shutdown_that_is_under_way_has_to_end_in_a_restart(server: LabSession, goes_down: bool) -> None:
+    began = server.clock.now()
+    if goes_down:
+        later(server.world, lambda: machine(server).shutdown(restart=True))
+    with failing("shutdown -r", 1115):
+        result = host_restart(server)
+    assert (result["failed"], "did not shut down" in result["msg"]) == (not goes_down, not goes_down)
+    assert server.clock.now() - began > (LATE if goes_down else 1800)
+
+
+def test_a_service_that_keeps_starting_fails_no_restart(server: LabSession) -> None:
+    machine(server).services["MSExchangeIS"].start_seconds = 3000
+    take_short_steps(server.world)
+    assert not host_restart(server)["failed"]
+    assert not machine(server).service_running("MSExchangeIS")
+
+
+def test_the_timeout_ends_the_wait_for_a_host_that_is_starting(server: LabSession) -> None:
+    boot_time = server.boot_time()
+    responds_late(machine(server))
+    assert "after" not in host_restart(server, boot_time=boot_time, timeout=30)
+    assert machine(server).booting
+
+
+@pytest.mark.parametrize("by_itself", [True, False])
+def test_the_next_task_waits_for_a_further_restart_and_its_services(server: LabSession, by_itself: bool) -> None:
+    host = machine(server)
+    boot_time = server.boot_time()
+    if by_itself:
+        with server.world.clock.lock:
+            host.crash(comes_back=True)
+    host_restart(server, boot_time=boot_time)
+    starts_late(host, "MSExchangeIS")
+    add_fault(host, "restart", "late", minutes=20)
+    with server.world.clock.lock:
+        host.shutdown(restart=True)
+        server.world.clock.sleep(60)
+    result = run_task(server, exchange_info.ActionModule, {"reach_timeout": 10})
+    assert result["exchange"]["services"]["MSExchangeIS"]["state"] == "running"
+
+
+def test_a_run_restarts_no_server_that_has_users() -> None:
+    ex1 = {"product": "2019", "components": {"ServerWideOffline": {"Maintenance": "Active"}}}
+    with in_our_role(), lab_of(hosts={"ex1": ex1}) as lab:
+        result = run(ActionModule, {"reason": "test", "only_check": True}, session_to(lab))
+        assert result["failed"] and "ServerWideOffline is Active" in result["msg"]

@@ -23,6 +23,7 @@ from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     ends_late,
     failing,
     is_starting,
+    pauses,
     starts_late,
     stops_late,
 )
@@ -69,6 +70,8 @@ def test_stopped_and_restored(server: LabSession) -> None:
 
     assert 'sc stop "SNMP"' in server.changes
     assert running(server) == ["Faxes"]
+    assert services(server)["SNMP"] == ("stopped", "disabled")
+    assert result["before"] == {"services": {"SNMP": "running", "CqMgServ": "running"}}
     assert result["changed"]
     assert result["after"] == {"services": {"SNMP": "stopped", "CqMgServ": "stopped"}}
 
@@ -91,6 +94,7 @@ def test_check_mode_predicts_each_change_and_a_second_run_makes_none(server: Lab
             second = interfering_services(server, state=state)
 
         assert (predicted["changed"], predicted["after"]) == (True, result["after"])
+        assert predicted["before"] == result["before"]
         assert (second["failed"], second["changed"]) == (False, False)
 
 
@@ -147,6 +151,7 @@ def test_a_failed_stop_is_named(server: LabSession, command: str) -> None:
 
     assert result["after"]["services"] == {"CqMgServ": "stopped", "SNMP": "running"}
     assert "SNMP (error 1053) keeps running" in result["msg"]
+    assert services(server)["SNMP"] == AT_FIRST["SNMP"]
 
 
 @pytest.mark.parametrize("command", ["sc start", "sc config"])
@@ -183,3 +188,53 @@ def test_a_service_that_fails_at_first_is_started_again(server: LabSession) -> N
 
     assert not interfering_services(server, state="restored")["failed"]
     assert fault.struck and services(server) == AT_FIRST
+
+
+def test_a_scanner_runs_until_setup(server: LabSession) -> None:
+    task = {"state": "stopped", "extra": ["Faxes"], "keep": ["SNMP", "CqMgServ"], "until_setup": ["Faxes"]}
+    for check_mode, changed in [(True, True), (False, True), (False, False)]:
+        result = interfering_services(server, **task, check_mode=check_mode)
+        assert (result["changed"], result["after"]) == (changed, {"services": {"Faxes": "running"}})
+    assert services(server) == AT_FIRST
+
+
+def test_until_setup_is_refused_since_exchange_2013() -> None:
+    with lab_of(hosts={"ex1": {"product": "2019"}}) as lab:
+        result = on(session_to(lab), ActionModule, {"state": "stopped", "until_setup": ["Faxes"]})
+    assert result["failed"] and "only for Exchange 2003" in result["msg"]
+
+
+@pytest.mark.parametrize(("dependent", "left"), [("Faxes", []), ("MSExchangeIS", ["SNMP", "Faxes"])])
+def test_a_dependent_service_is_stopped_first_unless_it_is_exchanges(
+    server: LabSession, dependent: str, left: list[str]
+) -> None:
+    machine(server).services[dependent].after = ["SNMP"]
+    interfering_services(server, state="stopped")
+    assert running(server) == left
+    assert not interfering_services(server, state="restored")["failed"]
+    assert services(server) == AT_FIRST
+
+
+def test_a_disabled_service_that_ran_is_restored_as_it_was(server: LabSession) -> None:
+    machine(server).services["SNMP"].start_type = "disabled"
+    for state, expected in [("stopped", "stopped"), ("restored", "running")]:
+        interfering_services(server, state=state)
+        assert services(server)["SNMP"] == (expected, "disabled")
+
+
+def test_a_rerun_waits_for_a_service_that_is_still_stopping(server: LabSession) -> None:
+    stops_late(machine(server), "SNMP")
+    for timeout, state in [(30, "stop_pending"), (30, "stop_pending"), (900, "stopped")]:
+        interfering_services(server, state="stopped", timeout=timeout)
+        assert machine(server).services["SNMP"].state == state
+
+
+@pytest.mark.parametrize(("exit_code", "is_repeated"), [(1053, True), (5, False)])
+def test_a_start_is_repeated_after_a_pause_unless_it_is_denied(
+    server: LabSession, exit_code: int, is_repeated: bool
+) -> None:
+    interfering_services(server, state="stopped")
+    with failing("sc start SNMP", exit_code), pauses() as seconds:
+        result = interfering_services(server, state="restored")
+    assert f"error {exit_code}" in result["msg"]
+    assert (30 in seconds) is is_repeated

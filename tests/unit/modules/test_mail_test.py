@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import socket
 from pathlib import Path
+from typing import Any
 
 import pytest
 
@@ -17,6 +18,7 @@ from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.lab.tables import table
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.mail_flow import servers
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.directory.controller import Directory
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance import incomplete_recovery
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import SteppedClock
 from ansible_collections.mailops.exchange.tests.unit.action.mail_runner import RECIPIENT, on
 from ansible_collections.mailops.exchange.tests.unit.action.small_estates import shell_options
@@ -26,6 +28,7 @@ from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     add_fault,
     both_timeouts,
     failing_cmdlet,
+    pauses,
 )
 
 pytestmark = pytest.mark.ci
@@ -85,6 +88,7 @@ def test_exchange_55_takes_no_mail_without_its_internet_mail_service(lab: Lab) -
     found = on(lab, "old1")
     assert not found["failed"]
     assert [(row["result"], row["why"]) for row in found["mail"]] == [("untested", "it has no Internet Mail Service")]
+    assert on(lab, "old1", state="asked")["mail"] == found["mail"]
 
 
 def test_a_message_that_is_refused_for_the_moment_is_sent_again(lab: Lab) -> None:
@@ -193,3 +197,34 @@ def test_unreadable_tracking_logs_prove_no_delivery(tmp_path: Path) -> None:
         (row,) = on(own, "ex1", shell=shell_options(own))["mail"]
 
     assert row["result"] == "taken"
+
+
+@pytest.mark.release
+def test_a_failure_that_stops_the_run_is_saved_until_mail_flows(lab: Lab) -> None:
+    def saved() -> Any:
+        with session_to(lab, "mbx1") as session:
+            return incomplete_recovery.read_current(session).mail
+
+    refused = {"recipient": "somebody@elsewhere.example"}
+    on(lab, "mbx1", **refused)
+    assert saved() is None
+    on(lab, "mbx1", **refused, updates=["first"], failure="continue")
+    assert saved() is None
+    on(lab, "mbx1", **refused, updates=["first"])
+    assert on(lab, "mbx1", **refused, updates=["second"], closed=["mbx1"])["failed"]
+    assert (saved()["servers"], saved()["updates"]) == (["mbx1"], ["first", "second"])
+    on(lab, "mbx1", updates=[])
+    assert saved() is None
+
+
+def test_a_lasting_or_known_refusal_is_not_waited_for(lab: Lab) -> None:
+    with pauses() as seconds:
+        assert on(lab, "mbx1", recipient="somebody@elsewhere.example")["failed"]
+        add_fault(lab.world.hosts["mbx1"], "mail", "refuse")
+        assert on(lab, "mbx1", closed=["mbx1"])["mail"][0]["result"] == "untested"
+    assert sum(seconds) < 30
+
+
+def test_an_unreadable_queue_of_the_directory_proves_nothing_and_is_no_failure(lab: Lab) -> None:
+    result = on(lab, "mbx1", queues={"MBX1": [r"C:\nowhere"]})
+    assert (result["failed"], result["mail"][0]["result"]) == (False, "taken")

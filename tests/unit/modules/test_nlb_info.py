@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.action import nlb_info
+from ansible_collections.mailops.exchange.plugins.action import nlb_info, nlb_node
 from ansible_collections.mailops.exchange.tests.unit.action.runner import FakeSession, on, run
 from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import both_timeouts, failing, responds_late
 from ansible_collections.mailops.exchange.tests.unit.modules.servers import machine, pool_session
@@ -29,6 +29,7 @@ def test_check_mode_sends_only_the_query() -> None:
 def test_without_a_set_nothing_is_said_about_one() -> None:
     result = on(pool_session("mbx1"), nlb_info.ActionModule, {})
     assert (result["rotation"], result["balancing"], result["failed"]) == (None, None, False)
+    assert on(pool_session("mbx1"), nlb_info.ActionModule, {"method": "nlb"})["failed"]
 
 
 @pytest.mark.parametrize("method", ["auto", "nlb"])
@@ -43,6 +44,7 @@ def test_other_methods_ask_nobody(method: str, state: str | None) -> None:
     result = run(nlb_info.ActionModule, {"set": "web", "method": method}, session)
     assert result["rotation"] == {"set": "web", "method": method, "state": state}
     assert session.sent == []
+    assert run(nlb_info.ActionModule, {"method": method}, session)["rotation"] is None
 
 
 @both_timeouts
@@ -64,3 +66,12 @@ def test_a_failed_query_is_no_state() -> None:
         result = on(pool_session(), nlb_info.ActionModule, {"set": "web"})
 
     assert result["rotation"]["state"] == "unknown"
+
+
+@pytest.mark.ci
+def test_a_server_that_a_task_has_taken_out_is_held() -> None:
+    session = pool_session()
+    on(session, nlb_node.ActionModule, {"state": "out"})
+    result = on(session, nlb_info.ActionModule, {"set": "web"})
+    assert result["rotation"] == {"set": "web", "method": "nlb", "state": "out", "held": True, "by_administrator": True}
+    assert (result["balancing"]["held"], result["balancing"]["clusters"][0]["starts_with_windows"]) == (True, False)

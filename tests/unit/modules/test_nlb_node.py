@@ -5,12 +5,15 @@
 
 from __future__ import annotations
 
+from contextlib import nullcontext
+
 import pytest
 
 from ansible_collections.mailops.exchange.lab.programs.nlb import CONTROL
 from ansible_collections.mailops.exchange.lab.tables import table
-from ansible_collections.mailops.exchange.plugins.action import nlb_node
+from ansible_collections.mailops.exchange.plugins.action import nlb_info, nlb_node
 from ansible_collections.mailops.exchange.tests.unit.action.runner import FakeSession, on, run
+from ansible_collections.mailops.exchange.tests.unit.action.small_estates import unchanged
 from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     LATE,
     both_timeouts,
@@ -19,7 +22,7 @@ from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     take_short_steps,
     takes_effect_late,
 )
-from ansible_collections.mailops.exchange.tests.unit.modules.servers import pool_session
+from ansible_collections.mailops.exchange.tests.unit.modules.servers import in_our_role, pool_session
 
 STEP = {
     "index": 3,
@@ -48,6 +51,8 @@ def test_out_and_in_again() -> None:
         "wlbs resume",
         "wlbs start",
     ]
+    assert (joined["before"], joined["after"]) == ({"rotation": "out"}, {"rotation": "in"})
+    assert not on(session, nlb_node.ActionModule, {"state": "in"})["changed"]
 
 
 def test_the_message_says_when_connections_were_ended() -> None:
@@ -154,3 +159,30 @@ def test_a_forced_stop_that_takes_effect_late_is_waited_for(monkeypatch: pytest.
         result = on(session, nlb_node.ActionModule, {"state": "out", "timeout": 10})
 
     assert (result["failed"], result["forced"], states) == (False, True, ["stopped"])
+
+
+@pytest.mark.ci
+@pytest.mark.parametrize(
+    ("is_run", "was_out", "by_administrator"), [(True, False, False), (True, True, True), (False, False, True)]
+)
+def test_who_took_it_out_is_saved_until_it_is_as_before(is_run: bool, was_out: bool, by_administrator: bool) -> None:
+    session = pool_session()
+    before = on(session, nlb_info.ActionModule, {})["balancing"]
+    if was_out:
+        session.run("wlbs stop", changes=True)
+    with in_our_role() if is_run else nullcontext():
+        assert on(session, nlb_node.ActionModule, {"state": "out"})["changed"]
+    out = on(session, nlb_info.ActionModule, {"set": "web"})
+    assert ("by_administrator" in out["rotation"]) is by_administrator
+    assert not out["balancing"]["clusters"][0]["starts_with_windows"]
+    on(session, nlb_node.ActionModule, {"state": "in"})
+    assert on(session, nlb_info.ActionModule, {})["balancing"] == before
+
+
+@pytest.mark.ci
+@pytest.mark.parametrize("state", ["out", "in"])
+def test_a_missing_or_unreadable_balancer_is_refused(state: str) -> None:
+    assert "is not set up" in on(pool_session("mbx1"), nlb_node.ActionModule, {"state": state})["msg"]
+    session = pool_session()
+    with failing("wlbs query"), failing("wmic"), unchanged(session.world):
+        assert "cannot be read" in on(session, nlb_node.ActionModule, {"state": state})["msg"]

@@ -76,6 +76,7 @@ def test_a_healthy_organisation(site: Site) -> None:
     assert servers["EX3"]["components"] == {} and servers["EX3"]["site"] == "Rome"
     assert result["organization"]["databases"]["DB01"]["size"] == 54_895_443_968
     assert site.endpoints["ex2"].shells.open_shells(ADMIN) == 0
+    assert result["organization"]["asked"] == site.addresses["ex2"]
 
 
 @pytest.mark.parametrize(("allowed", "sessions"), [(18, 3), (1, 1)])

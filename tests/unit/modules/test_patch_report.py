@@ -53,6 +53,7 @@ def test_page_json_and_metrics_are_written(hosts: dict[str, Any], tmp_path: Path
     )
     assert "Exchange SE RTM" in (folder / "patches.html").read_text(encoding="utf-8")
     assert "# TYPE" in metrics.read_text(encoding="utf-8")
+    assert result["files"] == [str(folder / "patches.json"), str(folder / "patches.html"), str(metrics)]
 
 
 def test_a_second_run_replaces_the_report(hosts: dict[str, Any], tmp_path: Path) -> None:
@@ -77,3 +78,19 @@ def test_the_advice_at_a_terminal_is_not_that_for_awx(hosts: dict[str, Any], tmp
     servers = str(patch_report(tmp_path, hosts=hosts)["servers"])
 
     assert "Put the update into your package folder." in servers
+
+
+def test_a_problem_of_the_task_is_in_the_row_of_its_server(hosts: dict[str, Any], tmp_path: Path) -> None:
+    rows = patch_report(tmp_path, hosts=hosts, problems={"ex1": ["DB01 is not mounted"]})["servers"]
+    assert [row["host"] for row in rows if "DB01 is not mounted" in str(row)] == ["ex1"]
+
+
+@pytest.mark.release
+def test_an_empty_plan_means_that_the_checks_have_not_ended(hosts: dict[str, Any], tmp_path: Path) -> None:
+    hosts = {"ex1": {"exchange": {**hosts["ex1"]["exchange"], "build": "15.2.2562.58"}}}
+    assert "not come to an end" in str(patch_report(tmp_path, hosts=hosts, plan={})["servers"])
+    assert "not come to an end" not in str(patch_report(tmp_path, hosts=hosts)["servers"])
+
+
+def test_an_unknown_update_is_named(hosts: dict[str, Any], tmp_path: Path) -> None:
+    assert "exchange2003-sp9" in patch_report(tmp_path, hosts=hosts, updates=["exchange2003-sp9"])["msg"]

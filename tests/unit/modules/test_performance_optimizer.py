@@ -26,7 +26,11 @@ from ansible_collections.mailops.exchange.tests.unit.action.runner import run
 from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     LATE,
     both_timeouts,
+    ends_late,
     failing,
+    intercepted,
+    misreporting,
+    set_service,
     starts_late,
     take_short_steps,
 )
@@ -113,6 +117,8 @@ def test_it_is_due_it_runs_and_tells_what_it_has_changed(lab55: Lab, tmp_path: P
     again = run(OPTIMIZER, arguments, opened(lab55))
     assert (again["changed"], again["msg"]) == (False, "It is not due.") and "due" not in again
     assert down(lab55) == []
+    assert (result["before"], result["problems"]) == ({"optimized": False}, [])
+    assert result["set"] and "Background Threads" in str(result["changes"])
 
 
 def test_a_mistake_in_its_settings_is_told_in_check_mode_too(lab55: Lab) -> None:
@@ -216,3 +222,71 @@ def test_a_program_that_outlives_its_job_is_waited_for(lab55: Lab, tmp_path: Pat
 
     assert not optimize(lab55, tmp_path)["failed"]
     assert [program.ended for program in programs] == [True]
+
+
+@pytest.mark.release
+def test_the_settings_become_its_answers(lab55: Lab, tmp_path: Path) -> None:
+    settings = {"users": 5, "org_users": 4, "server_type": ["public", "connectors"], "limit_memory": 64}
+    answers = []
+    with intercepted("perfwiz", lambda call: answers.append(call.host.files.read(call.raw.split()[-1].strip('"')))):
+        assert not optimize(lab55, tmp_path, settings=settings)["failed"]
+    assert answers[0].decode().splitlines() == [
+        "[Perfwiz]",
+        "Users=5",
+        "Org Users=4",
+        "Server Type=5",
+        "Dont Restart=0",
+        "Analyze Disks=0",
+        "Move Files=0",
+        "Limit Memory Usage=64",
+    ]
+
+
+@pytest.mark.parametrize(
+    "settings", [{"users": 6}, {"org_users": 5}, {"limit_memory": 0}, {"server_type": ["fax"]}], ids=str
+)
+def test_a_setting_out_of_its_range_is_refused(lab55: Lab, settings: dict[str, Any]) -> None:
+    result = run(OPTIMIZER, {"state": "run", "settings": settings}, opened(lab55))
+    assert result["failed"] and next(iter(settings)) in result["msg"]
+
+
+def test_it_needs_the_core_services_and_no_other_optimizer(lab55: Lab, tmp_path: Path) -> None:
+    set_service(lab55.world.hosts["mbx1"], "MSExchangeMTA", "stopped")
+    assert "was not started: MSExchangeMTA" in optimize(lab55, tmp_path)["msg"]
+    ends_late(lab55.world.hosts["mbx1"], "perfwiz.exe")
+    assert "already running" in optimize(lab55, tmp_path)["msg"]
+
+
+@pytest.mark.release
+def test_it_stays_due_after_a_failure(lab55: Lab, tmp_path: Path) -> None:
+    with failing("perfwiz"):
+        optimize(lab55, tmp_path)
+    assert not run(OPTIMIZER, {"state": "due", "update": SP4}, opened(lab55))["changed"]
+    assert optimize(lab55, tmp_path)["exit_code"] == 0
+
+
+@pytest.mark.release
+def test_a_failure_in_its_log_counts_despite_exit_code_0(lab55: Lab, tmp_path: Path) -> None:
+    line = optimizer.exchange55_data()["optimizer"]["failure"][0].encode() + b"\r\n"
+    with (
+        misreporting("perfwiz", 0, works=False),
+        intercepted("perfwiz", lambda call: call.host.files.write(r"C:\WINNT\System32\perfopt.log", line)),
+    ):
+        result = optimize(lab55, tmp_path)
+    assert result["failed"] and "its log says" in result["msg"]
+
+
+@pytest.mark.release
+@both_timeouts
+def test_services_are_restored_only_after_its_end(lab55: Lab, tmp_path: Path, timeout: int, in_time: bool) -> None:
+    host = lab55.world.hosts["mbx1"]
+    with failing("perfwiz"):
+        optimize(lab55, tmp_path)
+    set_service(host, "MSExchangeKMS", "stopped")
+    program = ends_late(host, "perfwiz.exe")
+    assert not run(OPTIMIZER, {"state": "restored"}, opened(lab55))["changed"]
+    with lab55.world.clock.lock:
+        host.kill(program)
+    starts_late(host, "MSExchangeKMS")
+    run(OPTIMIZER, {"state": "restored", "service_timeout": timeout}, opened(lab55))
+    assert host.service_running("MSExchangeKMS") is in_time

@@ -14,6 +14,7 @@ import pytest
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.lab.tables import table
 from ansible_collections.mailops.exchange.plugins.action import server_check
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.restarts import remember_restart
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance import incomplete_recovery
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import SteppedClock
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.session import Endpoint
@@ -107,6 +108,9 @@ def test_health_regressions_since_the_update_fail_the_check(lab: Lab) -> None:
     assert "mailops_exchange_web_failure: continue" in worse["remedy"]
     told = on(lab, before=before["look"], stop_on=["databases"])
     assert (told["failed"], told["warnings"]) == (False, [worse["msg"].removesuffix(".")])
+    assert told["due"][0].startswith(worse["msg"])
+    predicted = on(lab, before=before["look"], check=True)
+    assert not predicted["failed"] and "server_maintenance" in predicted["expects"][0]
     # After an interrupted run, the state before the update is unknown.
     cut_off = on(lab, before={})
     assert not cut_off["failed"] and "it is unknown whether this is new" in cut_off["due"][0]
@@ -270,6 +274,7 @@ def test_a_mounted_store_that_will_not_mount_again_gets_a_warning(lab: Lab, moun
         action._connection = Link(session)
         result = action.run(task_vars={"inventory_hostname": "old", "exchange_roll_directory_info": directory})
     assert ("will not mount again by itself" in str(result.get("warnings"))) is not mount_at_startup
+    assert [*result["look"]["found"]] == ["databases"]
 
 
 @both_timeouts
@@ -334,3 +339,41 @@ def test_only_what_stops_the_run_is_waited_for_beyond_five_minutes(
         result = on(own, before=before, settle_timeout=900, stop_on=[stop_on])
 
     assert (result["failed"], [*result["look"]["since"]]) == (False, still_worse)
+
+
+@pytest.mark.release
+def test_another_service_that_stays_stopped_is_a_follow_up_task(tmp_path: Path) -> None:
+    with running(tmp_path, written(ESTATE)) as own:
+        before = on(own, "old", remember=True, own_installer=True)["look"]
+        set_service(own.world.hosts["old"], "MSExchangeMGMT", "stopped")
+        with unchanged(own.world):
+            result = on(own, "old", before=before)
+    assert not result["failed"] and "MSExchangeMGMT ran before the update" in result["due"][0]
+
+
+@pytest.mark.release
+def test_a_manual_service_is_started_only_after_a_further_restart() -> None:
+    services = {"Faxes": {"state": "running", "start_type": "manual"}}
+    with lab_of(hosts={"ex1": {"product": "2019", "services": services}}) as own:
+        host = own.world.hosts["ex1"]
+        set_service(host, "Faxes", "stopped")
+        on(own, before={}, services=services, web_port=0)
+        assert not host.service_running("Faxes")
+        remember_restart(host.address, "20200101000000.000000+000")
+        on(own, before={}, services=services, web_port=0)
+        assert host.service_running("Faxes")
+
+
+@pytest.mark.release
+@pytest.mark.parametrize("recovers", [True, False])
+def test_a_page_that_only_warns_is_waited_for_and_a_reinstallation_has_to_cure_it(
+    tmp_path: Path, recovers: bool
+) -> None:
+    with running(tmp_path, written(ESTATE)) as own:
+        updated(own, "ex1")
+        if recovers:
+            later(own.world, own.world.estate["hosts"]["ex1"]["protocols"].clear, seconds=200)
+        before = {"at": 0, "found": {"web": {"owa": "" if recovers else "500 Internal Server Error"}}}
+        steps = [{"step": "install_update", "object": "exchange2019-cu15-kb5128896", "again": True}]
+        result = on(own, before=before, settle_timeout=900, stop_on=["databases"], steps=steps)
+    assert (result["look"]["since"], "has got its update again" in str(result["due"])) == ({}, not recovers)

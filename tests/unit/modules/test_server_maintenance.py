@@ -22,6 +22,7 @@ from ansible_collections.mailops.exchange.lab.windows import tasks
 from ansible_collections.mailops.exchange.plugins.action import dag_hold, server_maintenance
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.cmdlets import order_shell_servers
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.restarts import remember_restart
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance.dag_member import Membership
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance.service_snapshot import (
     take_snapshot,
 )
@@ -33,7 +34,7 @@ from ansible_collections.mailops.exchange.tests.lab.actions import three_members
 from ansible_collections.mailops.exchange.tests.lab.actions.single_server import asked, estate, perform, server
 from ansible_collections.mailops.exchange.tests.lab.driven.winrm_messages import handed_over
 from ansible_collections.mailops.exchange.tests.unit.action import small_estates
-from ansible_collections.mailops.exchange.tests.unit.action.small_estates import dag, lab_of
+from ansible_collections.mailops.exchange.tests.unit.action.small_estates import dag, lab_of, unchanged
 from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     LATE,
     add_fault,
@@ -46,9 +47,11 @@ from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     later,
     passing_fault,
     set_service,
+    starts_late,
     take_short_steps,
     takes_effect_late,
 )
+from ansible_collections.mailops.exchange.tests.unit.modules.servers import changes
 
 pytestmark = pytest.mark.ci
 
@@ -79,6 +82,16 @@ def test_out_of_service_and_back() -> None:
         assert (back["failed"], back["changed"], back["lifted"]) == (False, True, ["Monitoring"]), back
         assert asked(lab) == {"HubTransport": {"Sidelined": "Inactive"}}
         assert not perform(lab, "left")["changed"]
+        assert (
+            (gone["before"], gone["after"])
+            == (back["after"], back["before"])
+            == ({"serving": True}, {"serving": False})
+        )
+        assert gone["switched"] < back["switched"] and "-State Active" in str(gone["by_hand"])
+        transport = [
+            call.split()[1] for call in changes(lab.world) if call.startswith("sc ") and '"MSExchangeTransport"' in call
+        ]
+        assert transport == ["stop", "start"] * 2
 
 
 def test_a_backup_running_at_the_start_of_maintenance_mode_is_reported() -> None:
@@ -491,3 +504,156 @@ def test_replication_is_restarted_only_when_all_controllers_can_know_the_interva
         )
 
     assert (time_of("sc start", "MSExchangeRepl") - time_of("-PreferenceMoveFrequency")).total_seconds() > 15
+
+
+def maintain(lab: Lab, state: str, **options: Any) -> dict[str, Any]:
+    """Run the module on ex1, or on the option ``host``."""
+    return small_estates.perform(lab, server_maintenance, state=state, **options)
+
+
+@pytest.mark.release
+@pytest.mark.parametrize(("host", "other", "goes_first"), [("ex1", "ex2", True), ("ex2", "ex1", False)])
+def test_of_two_members_that_begin_together_the_first_waits_until_the_other_has_backed_off(
+    host: str, other: str, goes_first: bool
+) -> None:
+    read = Membership.members_in_maintenance
+    with lab_of(**dag()) as lab:
+
+        def collide_once(member: Membership) -> list[str]:
+            if readings.call_count == 1:
+                server(lab, other).ask("HubTransport", "Maintenance", "Draining")
+                later(lab.world, lambda: server(lab, other).ask("HubTransport", "Maintenance", "Active"), 55)
+            return read(member)
+
+        with patch.object(Membership, "members_in_maintenance", autospec=True, side_effect=collide_once) as readings:
+            result = maintain(lab, "entered", host=host)
+        assert (server(lab, host).offline, result.get("rule")) == (goes_first, None if goes_first else "one-away")
+        assert (server(lab, host).state("HubTransport") == "Active") is not goes_first
+
+
+@pytest.mark.release
+@pytest.mark.parametrize(("databases", "active"), [(True, "EX1"), (False, "EX2")])
+def test_a_member_hands_over_its_duties_and_gets_them_back(databases: bool, active: str) -> None:
+    with lab_of(**dag()) as lab:
+        maintain(lab, "entered")
+        assert not maintain(lab, "entered")["changed"]
+        assert asked(lab)["HighAvailability"] == {"Maintenance": "Inactive"}
+        member = three_members.group(lab)["members"]["EX1"]
+        assert (member["policy"], len(lab.world.failover["DAG1"].paused)) == ("Blocked", 1)
+        assert not maintain(lab, "left", databases=databases)["failed"]
+        found = three_members.group(lab)
+        assert (found["members"]["EX1"]["policy"], found["databases"]["DB01"]["active"]) == ("Unrestricted", active)
+
+
+@pytest.mark.release
+def test_enough_copies_members_and_votes_have_to_stay() -> None:
+    with lab_of(**dag(members=3)) as lab:
+        with unchanged(lab.world):
+            assert maintain(lab, "entered", copies_left=3)["failed"]
+        assert not maintain(lab, "entered", copies_left=2)["failed"]
+        assert maintain(lab, "entered", host="ex3")["rule"] == "one-away"
+        assert maintain(lab, "entered", host="ex3", at_once=["ex1.contoso.example"])["rule"] == "quorum"
+
+
+@pytest.mark.release
+def test_a_member_that_is_down_has_to_be_declared_dead() -> None:
+    with lab_of(**dag(members=4)) as lab:
+        with lab.world.clock.lock:
+            lab.world.hosts["ex4"].crash(comes_back=False)
+            lab.world.clock.sleep(60)
+        assert perform(lab, "entered", check=True)["failed"]
+        assert not perform(lab, "entered", check=True, dead_members=["EX4"])["failed"]
+
+
+@pytest.mark.release
+def test_a_standby_copy_is_activated_only_on_request() -> None:
+    with lab_of(**dag()) as lab:
+        add_fault(
+            lab.world.hosts["ex2"], "answer Get-MailboxDatabaseCopyStatus ActivationSuspended", "other", value=True
+        )
+        assert maintain(lab, "entered")["failed"]
+        assert not maintain(lab, "entered", standby_copies=True)["failed"]
+        assert "-ActivateOnServer EX2" in str(shell_calls(lab))
+
+
+@pytest.mark.release
+@pytest.mark.parametrize("options", [{"wait": False}, {"tell_only": ["copies"]}], ids=str)
+def test_copies_that_stay_behind_need_not_fail_the_task(options: dict[str, Any]) -> None:
+    with lab_of(**dag()) as lab:
+        maintain(lab, "entered")
+        add_fault(lab.world.hosts["ex1"], "answer Get-MailboxDatabaseCopyStatus CopyQueueLength", "other", value=500)
+        result = maintain(lab, "left", copies_timeout=30, **options)
+        assert (result["failed"], "copy queue" in str(result.get("due"))) == (False, "tell_only" in options)
+        assert not server(lab).offline and "-ActivateOnServer EX1" not in str(shell_calls(lab))
+
+
+@pytest.mark.release
+def test_a_replication_check_that_passes_late_is_waited_for() -> None:
+    with lab_of(**dag()) as lab:
+        maintain(lab, "entered")
+        fault = passing_fault(
+            lab.world.hosts["ex1"], "answer Test-ReplicationHealth Result", "other", 600, value="Failed"
+        )
+        assert (maintain(lab, "left")["failed"], fault.left) == (False, False)
+
+
+@pytest.mark.release
+@pytest.mark.parametrize(
+    ("role", "service", "message"),
+    [
+        ("mailbox", "MSExchangeADTopology", "unavailable to users"),
+        ("mailbox", "MSExchangeDelivery", "not everything"),
+        ("edge", "mpssvc", "not everything"),
+    ],
+)
+def test_a_service_that_stays_stopped_fails_the_task_and_is_retried_on_request(
+    role: str, service: str, message: str
+) -> None:
+    with lab_of(hosts=EDGE) if role == "edge" else estate() as lab:
+        host = lab.world.hosts["ex1"]
+        maintain(lab, "entered", timeout=120)
+        set_service(host, service, "stopped")
+        fault = add_fault(host, f"start {service}", "fail")
+        result = maintain(lab, "left", timeout=120)
+        assert result["failed"] and service in result["msg"] and message in result["msg"]
+        assert not maintain(lab, "left", timeout=120, retry=False)["failed"]
+        fault.times = 0
+        assert not maintain(lab, "left")["failed"]
+        assert host.service_running(service)
+
+
+@pytest.mark.release
+@both_timeouts
+def test_transport_has_the_timeout_of_services(timeout: int, in_time: bool) -> None:
+    with estate() as lab:
+        starts_late(lab.world.hosts["ex1"], "MSExchangeTransport")
+        result = perform(lab, "entered", timeout=60, service_timeout=timeout)
+    assert result["failed"] is not in_time, result["msg"]
+
+
+@pytest.mark.release
+def test_transport_that_was_stopped_is_not_restarted() -> None:
+    with estate() as lab:
+        set_service(lab.world.hosts["ex1"], "MSExchangeTransport", "stopped")
+        lab.world.hosts["ex1"].services["MSExchangeTransport"].start_type = "manual"
+        for state in ("entered", "left"):
+            assert not perform(lab, state)["failed"]
+            assert not lab.world.hosts["ex1"].service_running("MSExchangeTransport")
+
+
+@pytest.mark.release
+def test_an_edge_server_changes_once_and_the_pause_of_an_administrator_stays() -> None:
+    with lab_of(hosts=EDGE) as lab:
+        results = [maintain(lab, state) for state in ("entered", "entered", "left", "left")]
+        assert [result["changed"] for result in results] == [True, False, True, False]
+        assert [result["before"]["serving"] for result in results] == [True, False, False, True]
+        set_service(lab.world.hosts["ex1"], "MSExchangeTransport", "paused")
+        for state in ("entered", "left"):
+            assert "not by this collection" in maintain(lab, state)["msg"]
+
+
+@pytest.mark.release
+def test_an_edge_server_that_setup_has_left_offline_fails_the_task() -> None:
+    with lab_of(hosts={"ex1": {**EDGE["ex1"], "components": {"ServerWideOffline": {"Functional": "Inactive"}}}}) as lab:
+        result = maintain(lab, "left")
+    assert (result["failed"], result["after"]) == (True, {"serving": False})

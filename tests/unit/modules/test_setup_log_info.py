@@ -71,3 +71,10 @@ def test_a_failed_search_is_no_log_without_a_setup(lab: Lab) -> None:
         found = ask(lab, "ex2", path=path)
 
     assert found["setup"]["result"] == "broken_off"
+
+
+@pytest.mark.release
+def test_a_file_without_a_setup_is_not_called_missing(lab: Lab) -> None:
+    with lab.world.clock.lock:
+        lab.world.hosts["ex2"].files.write(r"C:\other.log", b"Something else\r\n")
+    assert "mentions no Exchange Setup run" in ask(lab, "ex2", path=r"C:\other.log")["msg"]

@@ -17,7 +17,7 @@ from ansible_collections.mailops.exchange.lab.faults import BUSY
 from ansible_collections.mailops.exchange.lab.rehearsal import inventory
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.lab.windows import tasks
-from ansible_collections.mailops.exchange.plugins.action import exchange_info, server_maintenance
+from ansible_collections.mailops.exchange.plugins.action import exchange_info, server_maintenance, update_package
 from ansible_collections.mailops.exchange.plugins.action.update_install import ActionModule
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.update_progress import SERVICING_KEY
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files import backups_due
@@ -45,6 +45,8 @@ from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     intercepted,
     is_starting,
     later,
+    misreporting,
+    pauses,
     starts_late,
     take_short_steps,
     takes_effect_late,
@@ -52,6 +54,7 @@ from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
 from ansible_collections.mailops.exchange.tests.unit.modules.servers import (
     SP1,
     SP2,
+    in_our_role,
     machine,
     node_session,
     run_task,
@@ -471,9 +474,11 @@ def test_an_installer_that_another_one_has_blocked_is_started_again() -> None:
     with in_maintenance() as (lab, task):
         fault = add_fault(lab.world.hosts["ex1"], "install", "exit", code=BUSY, times=1)
 
-        result = on(session_to(lab), ActionModule, task)
+        with pauses() as seconds:
+            result = on(session_to(lab), ActionModule, task)
 
     assert fault.struck and not result["failed"], result["msg"]
+    assert seconds.count(60) == 1
 
 
 @pytest.mark.release
@@ -521,3 +526,103 @@ def test_wmi_stays_stopped_under_an_installer_that_hangs() -> None:
         assert result["failed"] and result["details"]["goes_on"]
         assert "waiting for the installation of" in result["msg"]
         assert host.installing and not host.service_running("Winmgmt")
+
+
+@pytest.mark.release
+@pytest.mark.parametrize(("exit_code", "works"), [(1603, True), (0, False)])
+def test_both_the_exit_code_and_the_version_count(server: LabSession, exit_code: int, works: bool) -> None:
+    with misreporting("exchange2003-kb912442-x86-enu", exit_code, works=works):
+        result = install_hotfix(server)
+    assert (result["failed"], result["exit_code"], has_hotfix(server)) == (True, exit_code, works)
+
+
+@pytest.mark.ci
+def test_nothing_begins_beside_another_installer(server: LabSession) -> None:
+    ends_late(machine(server), "setup.exe")
+    result = install_hotfix(server)
+    assert result["failed"] and "setup.exe" in result["msg"] and not has_hotfix(server)
+
+
+@pytest.mark.ci
+@pytest.mark.parametrize("options", [{"state": "proved"}, {"state": "evaluated"}, {"call": "only"}], ids=str)
+def test_a_task_that_only_prepares_or_judges_installs_nothing(server: LabSession, options: dict[str, str]) -> None:
+    result = install_hotfix(server, **options)
+    assert (result["failed"], result["changed"], server.changes) == (False, False, [])
+
+
+@pytest.mark.release
+def test_an_operator_is_called_by_one_task_and_waited_for_by_the_next(server: LabSession) -> None:
+    take_short_steps(server.world)
+    assert install_hotfix(server, method="operator", call="only")["call"]
+    assert not has_hotfix(server)
+    result = install_hotfix(server, method="operator", call="made")
+    assert (result["method"], result["after"]) == ("operator", FIXED)
+
+
+@pytest.mark.release
+@pytest.mark.parametrize(
+    ("rule", "exit_code", "restart"), [("always", 0, True), ("asked", 3010, True), ("never", 3010, False)]
+)
+def test_a_rerun_reports_the_same_restart(
+    server: LabSession, tmp_path: Path, rule: str, exit_code: int, restart: bool
+) -> None:
+    machine(server).setup["exit_code"] = exit_code
+    catalogue = site_catalogue(tmp_path, HOTFIX, restart=rule)
+    assert install_hotfix(server, catalogue=catalogue)["restart_required"] is restart
+    for check_mode in (True, False):
+        result = install_hotfix(server, catalogue=catalogue, check_mode=check_mode)
+        assert (result["changed"], result["restart_required"]) == (restart, restart)
+    assert install_hotfix(server, state="cleared", check_mode=True)["after"] == {"phase": "none"}
+    assert install_hotfix(server, state="cleared")["changed"]
+
+
+@pytest.mark.release
+def test_the_timeout_ends_the_wait_for_a_program_that_outlives_the_installer(server: LabSession) -> None:
+    after_installer(server.world, lambda: machine(server).spawn("update.exe", "SYSTEM", duration=3000))
+    take_short_steps(server.world)
+    result = install_hotfix(server, timeout=600)
+    assert result["failed"] and "update.exe is still running" in result["remedy"]
+
+
+@pytest.mark.release
+def test_a_run_installs_nothing_on_a_server_in_service() -> None:
+    with in_maintenance() as (lab, task):
+        small_estates.perform(lab, server_maintenance, state="left")
+        with in_our_role():
+            result = on(session_to(lab), ActionModule, task)
+        assert result["failed"] and "ServerWideOffline is Active" in result["msg"]
+        assert "has no installer" in on(session_to(lab), ActionModule, {"update": "windows-updates"})["msg"]
+
+
+@pytest.mark.release
+def test_the_services_run_again_after_a_failed_security_update() -> None:
+    with in_maintenance() as (lab, task):
+        host = lab.world.hosts["ex1"]
+        add_fault(host, "install", "exit", code=1603)
+        result = on(session_to(lab), ActionModule, task)
+        assert (result["failed"], result["exit_code"], result["after"]) == (True, 1603, result["before"])
+        assert host.service_running("MSExchangeIS")
+
+
+@pytest.mark.release
+@pytest.mark.parametrize("pages", [True, False])
+def test_an_operator_is_paged_on_request_if_the_server_is_lost(server: LabSession, pages: bool) -> None:
+    take_short_steps(server.world)
+    after_installer(server.world, lambda: server.world.clock.after(0, lambda: machine(server).crash(comes_back=False)))
+    result = install_hotfix(server, pages=pages, timeout=7200)
+    assert bool(result.get("call")) is pages, result["msg"]
+
+
+@pytest.mark.release
+def test_a_cumulative_update_is_installed_by_its_setup(tmp_path: Path) -> None:
+    update = "exchange2019-cu15"
+    with lab_of(update=update, hosts={"ex1": {"product": "2019", "build": "15.2.1544.25"}}) as lab:
+        small_estates.perform(lab, server_maintenance, state="entered")
+        catalogue = site_catalogue(tmp_path, update, **inventory.catalogue(lab)[update])
+        share = {"share_user": r"CONTOSO\updshare", "share_password": lab.password("updshare")}
+        on(session_to(lab), update_package.ActionModule, {"update": update, "catalogue": catalogue, **share})
+        result = on(
+            session_to(lab), ActionModule, {"update": update, "catalogue": catalogue, **setup_account(lab.world)}
+        )
+        assert (result["failed"], result["changed"], result["restart_required"]) == (False, True, True)
+        assert result["after"]["build"] == lab.world.hosts["ex1"].exchange_build == "15.2.1748.10"

@@ -12,6 +12,8 @@ from typing import Any
 
 import pytest
 
+from ansible_collections.mailops.exchange.lab.rehearsal import inventory
+from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.action.update_package import ActionModule
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm import session as winrm
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.rpc.session import open_files
@@ -24,9 +26,11 @@ from ansible_collections.mailops.exchange.tests.unit.action.small_estates import
 from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabSession
 from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import both_timeouts, failing, slow
 from ansible_collections.mailops.exchange.tests.unit.modules.servers import (
+    machine,
     run_task,
     site_catalogue,
 )
+from ansible_collections.mailops.exchange.tests.unit.up_to_2003.exchange.support55 import SP4, opened
 
 pytestmark = pytest.mark.ci
 
@@ -74,6 +78,7 @@ def test_check_mode_predicts_the_copy(server: LabSession, task: dict[str, Any]) 
 
     assert (result["changed"], result["package"]["path"]) == (True, ON_SERVER)
     assert server.changes == []
+    assert (result["before"], result["after"]) == ({"staged": False}, {"staged": True})
 
 
 def test_a_package_with_another_hash_is_not_kept(server: LabSession, task: dict[str, Any], tmp_path: Path) -> None:
@@ -110,6 +115,8 @@ def test_a_package_of_the_control_node_goes_over_smb(tmp_path: Path) -> None:
     ("options", "message"),
     [
         ({"update": "exchange2003-sp9"}, "exchange2003-sp9"),
+        ({}, "no package is specified"),
+        ({"source": ON_SHARE}, "SHA-256"),
         ({"source": r"C:\missing.exe", "verify": "size"}, r"C:\missing.exe"),
     ],
 )
@@ -164,3 +171,75 @@ def test_a_failed_copy_is_reported_with_its_exit_code(server: LabSession, task: 
 
     assert (result["failed"], result.get("exit_code")) == (True, disk_full)
     assert ON_SHARE in result["msg"]
+
+
+@pytest.mark.parametrize(
+    ("package", "message"),
+    [
+        ({"path": ON_SHARE, "size": 5}, "the catalogue says 5"),
+        ({"path": r"\\dc1\updates\missing.exe"}, "does not exist"),
+    ],
+)
+def test_a_wrong_file_on_the_share_is_not_copied(
+    server: LabSession, task: dict[str, Any], tmp_path: Path, package: dict[str, Any], message: str
+) -> None:
+    task["catalogue"] = site_catalogue(tmp_path, UPDATE, package=package)
+    result = update_package(server, **task, verify="size")
+    assert result["failed"] and message in result["msg"]
+
+
+@pytest.mark.parametrize("verify", ["hash", "size"])
+def test_a_damaged_package_on_the_server_is_replaced(
+    server: LabSession, task: dict[str, Any], tmp_path: Path, verify: str
+) -> None:
+    size = update_package(server, **task)["package"]["size"]
+    if verify == "size":
+        task["catalogue"] = site_catalogue(tmp_path, UPDATE, package={"path": ON_SHARE, "size": size})
+    machine(server).files.write(ON_SERVER, b"damaged")
+    assert update_package(server, **task, verify=verify)["changed"]
+    assert server.file_size(ON_SERVER) == size
+
+
+def test_an_incomplete_copy_is_not_kept(
+    server: LabSession, task: dict[str, Any], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    size = LabSession.file_size
+    monkeypatch.setattr(
+        LabSession, "file_size", lambda session, path: 5 if path.endswith(".part") else size(session, path)
+    )
+    result = update_package(server, **task, verify="size")
+    assert result["failed"] and "5 bytes instead of" in result["msg"] and not has_package(server)
+
+
+@pytest.mark.release
+@pytest.mark.parametrize("copy_medium", [True, False])
+def test_the_medium_of_a_cumulative_update_is_copied_on_request(tmp_path: Path, copy_medium: bool) -> None:
+    update = "exchange2019-cu15"
+    with lab_of(update=update, hosts={"ex1": {"product": "2019", "build": "15.2.1544.25"}}) as lab:
+        task = {
+            "update": update,
+            "catalogue": site_catalogue(tmp_path, update, **inventory.catalogue(lab)[update]),
+            "share_user": r"CONTOSO\updshare",
+            "share_password": lab.password("updshare"),
+            "copy_medium": copy_medium,
+        }
+        result = on(session_to(lab), ActionModule, task)
+    assert not result["failed"], result["msg"]
+    assert (result["changed"], result["package"]["path"].startswith("C:")) == (True, copy_medium)
+
+
+@pytest.mark.release
+def test_exchange_55_gets_it_through_the_control_node(lab55: Lab) -> None:
+    source = "\\\\dc1\\updates\\" + lab55.world.packages.package(SP4)["file"]
+    task = {
+        "update": SP4,
+        "verify": "size",
+        "share_user": r"CONTOSO\updshare",
+        "share_password": lab55.password("updshare"),
+    }
+    for check in (True, False):
+        assert on(opened(lab55), ActionModule, {**task, "source": f"{source}.exe"}, check=check)["failed"]
+    assert [on(opened(lab55), ActionModule, {**task, "source": source})["changed"] for _run in range(2)] == [
+        True,
+        False,
+    ]

@@ -32,6 +32,7 @@ from ansible_collections.mailops.exchange.tests.unit.modules.servers import (
     changes,
     cluster_commands,
     directory_options,
+    node_session,
     run_task,
     setup_account,
 )
@@ -141,6 +142,10 @@ def test_without_its_upgrade_it_goes_online_on_the_fallback_node(node: LabSessio
     assert result["changed"]
     assert (evs1(node).owner, evs1(node).state) == ("N2", "online")
     assert virtual_server(node, task, state="verified", timeout=10)["failed"], "the directory still shows SP1"
+    assert [event["event"] for event in result["events"]] == ["moved", "online"]
+    assert (result["before"]["owner"], result["after"]) == ("N1", {"owner": "N2", "state": "online"})
+    assert not virtual_server(node, task, state="serving")["changed"]
+    assert not virtual_server(node, task, state="verified", update="exchange2003-kb912442")["failed"]
 
 
 def test_after_its_upgrade_it_goes_online_and_is_verified(node: LabSession, task: dict[str, Any]) -> None:
@@ -175,6 +180,11 @@ def test_check_mode_believes_the_plan_and_compares_the_owner(owner: str, fails: 
         ({"directory": {}}, "without Active Directory"),
         ({"update": "exchange2003-kb912442"}, "does not require"),
         ({"group": "EVS9"}, "no group EVS9"),
+        ({"command": "upgrade {server}"}, "unknown placeholders"),
+        ({"update": "exchange2000-sp3"}, "upgrades itself"),
+        ({"state": "serving"}, "no suitable node"),
+        ({"state": "serving", "directory": {}}, "without Active Directory"),
+        ({"state": "verified"}, "must be online"),
     ],
 )
 def test_refused_before_any_change(
@@ -268,3 +278,38 @@ def test_a_failed_command_fails_the_task(
         result = virtual_server(node, task, **options)
 
     assert (result["failed"], result["exit_code"]) == (True, 5)
+
+
+@pytest.mark.ci
+def test_each_unmet_precondition_is_named(task: dict[str, Any]) -> None:
+    node = node_session("n1")
+    for resource in node.world.clusters["mail"].resources.values():
+        if resource.type == "Distributed Transaction Coordinator":
+            resource.state = "offline"
+    message = virtual_server(node, task)["msg"]
+    assert "N1 is not updated" in message and "must be offline" in message and "no Distributed" in message
+    assert node.changes == []
+
+
+@pytest.mark.release
+def test_an_upgraded_one_leaves_the_old_node(node: LabSession, task: dict[str, Any]) -> None:
+    assert virtual_server(node, task, command=TOOL, method="operator")["exit_code"] is None
+    node.run('cluster group "EVS1" /moveto:N2 /wait:600', changes=True)
+    assert evs1(node).owner == "N2"
+    assert virtual_server(node, task, state="serving", fallback_node="N2")["after"] == {
+        "owner": "N1",
+        "state": "online",
+    }
+
+
+@pytest.mark.release
+@both_timeouts
+def test_a_group_that_is_coming_online_is_verified_afterwards(
+    node: LabSession, monkeypatch: pytest.MonkeyPatch, task: dict[str, Any], timeout: int, in_time: bool
+) -> None:
+    virtual_server(node, task, command=TOOL)
+    store_is_late(node.world, monkeypatch, "online")
+    with node.world.clock.lock:
+        node.world.clusters["mail"].online_group("EVS1")
+    result = virtual_server(node, task, state="verified", timeout=timeout)
+    assert result["failed"] is not in_time, result["msg"]

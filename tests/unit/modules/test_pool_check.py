@@ -1,0 +1,72 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The internal action pool_check, when pages or services come late."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+
+from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
+from ansible_collections.mailops.exchange.plugins.action import pool_check
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance import incomplete_recovery
+from ansible_collections.mailops.exchange.tests.unit.action.mail_runner import Link
+from ansible_collections.mailops.exchange.tests.unit.action.runner import make
+from ansible_collections.mailops.exchange.tests.unit.action.small_estates import lab_of, session_to
+from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabClock
+from ansible_collections.mailops.exchange.tests.unit.lab.world_builder import install
+from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import LATE, later, set_service, take_short_steps
+from ansible_collections.mailops.exchange.tests.unit.modules.servers import machine, pool_session, run_task
+
+
+def check_pool(lab: Lab, **options: Any) -> dict[str, Any]:
+    """Run the action on ex1, whose partner is in the pool."""
+    action = make(pool_check.ActionModule, {"members": {"ex2": "in"}, "web_port": lab.web_port, **options})
+    session = session_to(lab)
+    # A request for a page does not tell the lab how long the session has waited.
+    session.clock = LabClock(lab.world)
+    action._connection = Link(session)
+    return action.run(task_vars={"inventory_hostname": "ex1"})
+
+
+@pytest.mark.release
+@pytest.mark.parametrize(
+    ("case", "seconds", "in_time"),
+    [
+        ("joining", 800, True),
+        ("joining", 1100, False),
+        ("again", 40, True),
+        ("again", LATE, False),
+        ("in service", LATE, True),
+        ("in service", 500, False),
+    ],
+)
+def test_a_page_that_recovers_late_is_waited_for(case: str, seconds: int, in_time: bool) -> None:
+    """A server that joins gets 15 minutes, one that was kept out already 1, and one in service 5."""
+    with lab_of(update="exchange-2026-10-su", hosts={"ex1": {"product": "2019", "protocols": {"owa": 503}}}) as lab:
+        with lab.world.clock.lock:
+            install(lab.world, "ex1", "exchange2019-cu15-kb5128896")
+            lab.world.hosts["ex1"].shutdown(restart=True)
+            lab.world.clock.sleep(1800)
+        with session_to(lab) as session:
+            baseline = {"at": session.host_time(), "found": {"web": {"owa": ""}}}
+            if case == "again":
+                baseline["kept_out"] = session.boot_time()
+            incomplete_recovery.save_health_baseline(session, baseline)
+        later(lab.world, lab.world.estate["hosts"]["ex1"]["protocols"].clear, seconds)
+        result = check_pool(lab, in_service=case == "in service")
+    assert ("less healthy" in result["msg"]) is not in_time, result["msg"]
+    assert result["failed"] is (not in_time and case != "in service")
+
+
+@pytest.mark.ci
+@pytest.mark.parametrize(("seconds", "in_time"), [(55, True), (LATE, False)])
+def test_a_service_of_a_front_end_that_starts_late_is_waited_for(seconds: int, in_time: bool) -> None:
+    server = pool_session()
+    take_short_steps(server.world, 5)
+    set_service(machine(server), "W3SVC", "stopped")
+    later(server.world, lambda: set_service(machine(server), "W3SVC", "running"), seconds)
+    result = run_task(server, pool_check.ActionModule, {"members": {"fe2": "in"}, "web_port": 0})
+    assert (result["failed"], result["kept_out"]) == (not in_time, not in_time)
