@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, contextmanager
 from dataclasses import replace
@@ -24,7 +25,7 @@ from ansible_collections.mailops.exchange.lab.windows.host import Host
 from ansible_collections.mailops.exchange.lab.world import World
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.reachability import remember_change
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import SteppedClock
-from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabClock
+from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabClock, LabSession
 
 #: Seconds after which a late state comes.
 LATE = 240
@@ -62,6 +63,14 @@ def store_is_late(world: World, monkeypatch: pytest.MonkeyPatch, state: str) -> 
     """Let the store of a virtual server take long to be online or offline."""
     take_short_steps(world)
     monkeypatch.setitem(table("cluster")["types"]["Microsoft Exchange Information Store"], state, LATE)
+
+
+def cluster_returns_early(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Let cluster.exe return before its work has ended, so that the module itself has to wait."""
+    run = LabSession.run
+    monkeypatch.setattr(
+        LabSession, "run", lambda session, line, **more: run(session, re.sub(r"/wait:\d+", "/wait:1", line), **more)
+    )
 
 
 def after_installer(world: World, action: Callable[[], object]) -> None:

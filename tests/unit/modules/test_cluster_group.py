@@ -5,14 +5,19 @@
 
 from __future__ import annotations
 
-import re
 from typing import Any
 
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.action.cluster_group import ActionModule
 from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabSession
-from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import both_timeouts, failing, store_is_late
+from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
+    add_fault,
+    both_timeouts,
+    cluster_returns_early,
+    failing,
+    store_is_late,
+)
 from ansible_collections.mailops.exchange.tests.unit.modules.servers import cluster_commands, node_session, run_task
 
 
@@ -198,9 +203,19 @@ def test_a_command_that_returns_early_is_followed_to_its_end(
     if options == {"state": "online"}:
         cluster_group(node, name="EVS1", state="offline")
     store_is_late(node.world, monkeypatch, state)
-    run = LabSession.run
-    monkeypatch.setattr(
-        LabSession, "run", lambda session, line, **more: run(session, re.sub(r"/wait:\d+", "/wait:1", line), **more)
-    )
+    cluster_returns_early(monkeypatch)
     result = cluster_group(node, name="EVS1", timeout=3600, **options)
     assert (result["failed"], evs1(node)["state"]) == (False, state), result["msg"]
+
+
+@pytest.mark.ci
+def test_a_group_that_stays_failed_on_its_new_node_fails_the_task(node: LabSession) -> None:
+    add_fault(node.world.hosts["n2"], "start MSExchangeIS", "fail")
+    # The cluster cannot move the group back to a paused node.
+    node.run("cluster node N1 /pause", changes=True)
+
+    result = cluster_group(node, name="EVS1", node="N2")
+
+    assert evs1(node) == {"owner": "N2", "state": "failed"}
+    assert result["failed"] and "EVS1 is failed on N2" in result["msg"]
+    assert "online" not in [event["event"] for event in result["events"]]

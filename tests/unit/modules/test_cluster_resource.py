@@ -15,7 +15,12 @@ from ansible_collections.mailops.exchange.tests.unit.action.small_estates import
     unchanged,
 )
 from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabSession
-from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import both_timeouts, failing, store_is_late
+from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
+    both_timeouts,
+    cluster_returns_early,
+    failing,
+    store_is_late,
+)
 from ansible_collections.mailops.exchange.tests.unit.modules.servers import (
     cluster_commands,
     run_task,
@@ -177,3 +182,19 @@ def test_a_failed_command_fails_the_task(node: LabSession, before: str, state: s
         result = cluster_resource(node, state=state)
 
     assert (result["failed"], result["exit_code"], states(node)[ATTENDANT]) == (True, 5, before)
+
+
+@pytest.mark.release
+@pytest.mark.parametrize(("before", "state"), [("online", "offline"), ("offline", "online")])
+def test_a_command_that_returns_early_is_followed_to_its_end(
+    node: LabSession, monkeypatch: pytest.MonkeyPatch, before: str, state: str
+) -> None:
+    cluster_resource(node, state=before)
+    store_is_late(node.world, monkeypatch, state)
+    cluster_returns_early(monkeypatch)
+
+    result = cluster_resource(node, state=state, timeout=3600)
+
+    assert not result["failed"], result["msg"]
+    assert {resource.state for resource in resources(node) if resource.type not in KEPT_TYPES} == {state}
+    assert result["after"]["resources"] == states(node)

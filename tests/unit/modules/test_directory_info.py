@@ -54,6 +54,13 @@ def test_a_missing_expected_version_is_reported(read: Any, expect: dict[str, int
     assert "replication" in result["remedy"]
 
 
+@pytest.mark.parametrize("read", [{"mbx1": {"service_pack": 2}, "mbx2": None}], indirect=True)
+def test_every_server_needs_its_expected_version(read: Any) -> None:
+    result = read(expect={"mbx1": 2, "mbx2": 2}, expect_timeout=0)
+    assert result["failed"]
+    assert "mbx2" in result["msg"] and "mbx1" not in result["msg"]
+
+
 @both_timeouts
 def test_a_version_that_replicates_late_is_waited_for(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, timeout: int, in_time: bool
