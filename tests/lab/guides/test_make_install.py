@@ -22,11 +22,19 @@ from functools import partial
 from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 
+import pytest
+
 from ansible_collections.mailops.exchange.tests.lab.support import LIMIT, ROOT
 
 FLAGGED = ("secretsdump.py", "psexec.py", "ntlmrelayx*")
 """Some of impacket's programs. A part of each is in its package ``examples``."""
 ONE_SERVER = "{speed: 0, weather: calm, update: exchange-2026-10-su, hosts: {ex1: {product: se}}}"
+
+
+@pytest.fixture
+def temporary(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """Return a short TMPDIR. In one of 76 to 79 characters, Python 3.14.8 cannot make the socket that Ansible needs."""
+    return tmp_path_factory.mktemp("tmp")
 
 
 def run(
@@ -50,10 +58,11 @@ def run(
     return done.stdout
 
 
-def test_it_writes_into_two_folders_and_brings_impacket_only_on_request_and_without_programs(tmp_path: Path) -> None:
-    home, temporary = tmp_path / "home", tmp_path / "tmp"
+def test_it_writes_into_two_folders_and_brings_impacket_only_on_request_and_without_programs(
+    tmp_path: Path, temporary: Path
+) -> None:
+    home = tmp_path / "home"
     home.mkdir()
-    temporary.mkdir()
     before = set(ROOT.iterdir())
     run(["make", "install"], ROOT, home, temporary)
     assert list(tmp_path.rglob("impacket*")) == []
@@ -67,9 +76,9 @@ def test_it_writes_into_two_folders_and_brings_impacket_only_on_request_and_with
     assert [path for name in (*FLAGGED, "impacket/examples") for path in tmp_path.rglob(name)] == []
 
 
-def test_the_recipe_for_the_tarball_gives_a_control_node_that_updates_a_server(tmp_path: Path) -> None:
-    home, temporary, copied = (tmp_path / name for name in ("home", "tmp", "copied"))
-    for folder in (home, temporary, copied):
+def test_the_recipe_for_the_tarball_gives_a_control_node_that_updates_a_server(tmp_path: Path, temporary: Path) -> None:
+    home, copied = tmp_path / "home", tmp_path / "copied"
+    for folder in (home, copied):
         folder.mkdir()
     galaxy = str(Path(sys.executable).with_name("ansible-galaxy"))
     run([galaxy, "collection", "build", "--output-path", str(copied)], ROOT, home, temporary)
@@ -114,10 +123,9 @@ def private_index(folder: Path) -> Iterator[Path]:
             server.shutdown()
 
 
-def test_an_upgrade_keeps_the_installation_also_behind_a_private_ca(tmp_path: Path) -> None:
-    home, temporary, site, release = (tmp_path / name for name in ("home", "tmp", "my site", "release"))
+def test_an_upgrade_keeps_the_installation_also_behind_a_private_ca(tmp_path: Path, temporary: Path) -> None:
+    home, site, release = (tmp_path / name for name in ("home", "my site", "release"))
     home.mkdir()
-    temporary.mkdir()
     shutil.copytree(ROOT, release, ignore=shutil.ignore_patterns(".*", "build", "tests"))
     collection = home / ".ansible/collections/ansible_collections/mailops/exchange"
 
