@@ -25,6 +25,8 @@ from ansible_collections.mailops.exchange.lab.windows.host import Host
 from ansible_collections.mailops.exchange.lab.world import World
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.reachability import remember_change
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import SteppedClock
+from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import ConnectionLost
+from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.session import Output
 from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabClock, LabSession
 
 #: Seconds after which a late state comes.
@@ -235,3 +237,48 @@ def pauses() -> Iterator[list[float]]:
 
     with watched(LabClock), watched(SteppedClock):
         yield made
+
+
+@contextmanager
+def losing(part: str, times: int, *, arrives: bool) -> Iterator[list[str]]:
+    """Lose the connection during the first commands that contain a text. Collect all such commands."""
+    send = LabSession._send
+    sent: list[str] = []
+
+    def lose(session: LabSession, call: Any) -> Any:
+        if part not in call.line:
+            return send(session, call)
+        sent.append(call.line)
+        if len(sent) > times:
+            return send(session, call)
+        if arrives:
+            send(session, call)
+        raise ConnectionLost("the connection broke")
+
+    with patch.object(LabSession, "_send", lose):
+        yield sent
+
+
+#: Runs a test with the arguments of ``losing``, how often cluster.exe is then tried, and whether the task succeeds.
+lost_connections = pytest.mark.parametrize(
+    ("times", "arrives", "attempts", "works"),
+    [(1, True, 1, True), (3, False, 4, True), (9, False, 4, False)],
+    ids=["the response", "three commands", "every command"],
+)
+
+
+@contextmanager
+def ignoring(part: str) -> Iterator[None]:
+    """Let the commands that contain a text end with exit code 0, without any effect. Check that one was run."""
+    send = LabSession._send
+    ignored = []
+
+    def ignore(session: LabSession, call: Any) -> Output:
+        if part not in call.line:
+            return send(session, call)
+        ignored.append(call)
+        return Output(0, "", "")
+
+    with patch.object(LabSession, "_send", ignore):
+        yield
+    assert ignored, f"{part} was not run"

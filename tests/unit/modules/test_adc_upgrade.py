@@ -5,11 +5,13 @@
 
 from __future__ import annotations
 
+from pathlib import Path
 from typing import Any
 
 import pytest
 
 from ansible_collections.mailops.exchange.lab.tables import table
+from ansible_collections.mailops.exchange.plugins.action import update_package
 from ansible_collections.mailops.exchange.plugins.action.adc_upgrade import ActionModule
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.installer.connector_setup import (
     FOLDER,
@@ -21,6 +23,7 @@ from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     both_timeouts,
     ends_late,
     failing,
+    ignoring,
     set_service,
     take_short_steps,
 )
@@ -28,11 +31,13 @@ from ansible_collections.mailops.exchange.tests.unit.modules.servers import (
     machine,
     run_task,
     setup_account,
+    site_catalogue,
 )
 from ansible_collections.mailops.exchange.tests.unit.up_to_2003.exchange.connector_lab import (
     HASHES,
     OWN,
     SETUP,
+    SOURCE,
     make,
     setups,
 )
@@ -218,3 +223,42 @@ def test_a_service_that_was_stopped_may_stay_so(server: LabSession) -> None:
     set_service(machine(server), "MSADC", "stopped")
     add_fault(machine(server), "start MSADC", "fail")
     assert not adc_upgrade(server)["failed"]
+
+
+@pytest.mark.release
+def test_a_missing_setup_is_unpacked_from_the_service_pack(server: LabSession, tmp_path: Path) -> None:
+    server.delete(rf"{SOURCE}\setup.exe")
+    update = "exchange2003-sp2"
+    package = {"path": r"\\dc1\updates\E3SP2ENG.EXE", "sha256": server.world.packages.package(update)["sha256"]}
+    catalogue = site_catalogue(tmp_path, update, package=package)
+    assert "cannot be unpacked" in adc_upgrade(server, catalogue=catalogue)["msg"]
+    account = server.world.accounts[server.world.account_key("updshare")]
+    share = {"share_user": account.name, "share_password": account.password}
+    run_task(server, update_package.ActionModule, {"update": update, "catalogue": catalogue, **share})
+
+    result = adc_upgrade(server, catalogue=catalogue)
+
+    assert (result["failed"], setups(server.world)) == (False, 1), result["msg"]
+
+
+@pytest.mark.release
+def test_a_map_that_has_not_arrived_fails_the_task(customized: LabSession) -> None:
+    with ignoring("copy /y /b"):
+        result = adc_upgrade(customized, maps=OWN)
+    assert "not copied completely" in result["msg"] and setups(customized.world) == 0
+
+
+@pytest.mark.release
+def test_the_operator_is_told_of_the_maps_if_setup_is_not_unpacked(customized: LabSession) -> None:
+    customized.delete(rf"{SOURCE}\setup.exe")
+    result = adc_upgrade(customized, method="operator", maps=OWN, call="only")
+    assert "remote.map into the Setup folder" in str(result["call"])
+
+
+@pytest.mark.release
+def test_staged_maps_are_cleared(customized: LabSession) -> None:
+    path = customized.run_path(rf"{FOLDER}\remote.map")
+    adc_upgrade(customized, state="staged", maps={"remote": OWN["remote"]})
+    assert machine(customized).files.exists(path)
+    adc_upgrade(customized, state="cleared")
+    assert not machine(customized).files.exists(path)

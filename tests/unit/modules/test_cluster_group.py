@@ -14,8 +14,12 @@ from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import 
 from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     add_fault,
     both_timeouts,
+    cluster_responds_late,
     cluster_returns_early,
     failing,
+    ignoring,
+    losing,
+    lost_connections,
     store_is_late,
 )
 from ansible_collections.mailops.exchange.tests.unit.modules.servers import cluster_commands, node_session, run_task
@@ -219,3 +223,55 @@ def test_a_group_that_stays_failed_on_its_new_node_fails_the_task(node: LabSessi
     assert evs1(node) == {"owner": "N2", "state": "failed"}
     assert result["failed"] and "EVS1 is failed on N2" in result["msg"]
     assert "online" not in [event["event"] for event in result["events"]]
+
+
+@pytest.mark.release
+@lost_connections
+def test_only_a_command_that_was_lost_is_repeated(
+    node: LabSession, times: int, arrives: bool, attempts: int, works: bool
+) -> None:
+    with losing("/moveto", times, arrives=arrives) as sent:
+        result = cluster_group(node, name="EVS1", node="N2")
+    assert (result["failed"], len(sent)) == (not works, attempts), result["msg"]
+    assert (evs1(node) == {"owner": "N2", "state": "online"}) is works
+
+
+@pytest.mark.release
+def test_a_store_that_fails_to_start_fails_the_task(node: LabSession) -> None:
+    cluster_group(node, name="EVS1", state="offline")
+    add_fault(node.world.hosts["n1"], "start MSExchangeIS", "fail")
+    node.run("cluster node N2 /pause", changes=True)
+    result = cluster_group(node, name="EVS1", state="online")
+    assert result["failed"] and "does not come online on N1" in result["msg"]
+
+
+@pytest.mark.release
+@pytest.mark.parametrize(("before", "state", "switch"), [("online", "offline", "/off"), ("offline", "online", "/on")])
+def test_exit_code_0_without_an_effect_fails_the_task(node: LabSession, before: str, state: str, switch: str) -> None:
+    cluster_group(node, name="EVS1", state=before)
+    with ignoring(switch):
+        result = cluster_group(node, name="EVS1", state=state)
+    assert result["failed"] and "ClusSvc" in result["remedy"]
+
+
+@pytest.mark.release
+def test_resources_that_the_command_for_the_group_skips_come_online_one_by_one(node: LabSession) -> None:
+    cluster_group(node, name="EVS1", state="offline")
+    with ignoring('group "EVS1" /on'):
+        result = cluster_group(node, name="EVS1", state="online")
+    assert (result["failed"], node.world.clusters["mail"].groups["EVS1"].state) == (False, "online")
+
+
+@pytest.mark.release
+@both_timeouts
+def test_a_cluster_that_responds_late_is_waited_for(node: LabSession, timeout: int, in_time: bool) -> None:
+    with cluster_responds_late(node.world):
+        result = cluster_group(node, name="EVS1", state="offline", timeout=timeout)
+    assert (result["failed"], bool(node.changes)) == (not in_time, in_time), result["msg"]
+
+
+@pytest.mark.release
+def test_a_command_that_the_cluster_accepts_late_is_repeated(node: LabSession) -> None:
+    with cluster_responds_late(node.world, "/off"):
+        result = cluster_group(node, name="EVS1", state="offline", timeout=900)
+    assert not result["failed"] and not node.world.hosts["n1"].service_running("MSExchangeSA")

@@ -16,6 +16,9 @@ from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     both_timeouts,
     cluster_responds_late,
     failing,
+    ignoring,
+    losing,
+    lost_connections,
     set_service,
 )
 from ansible_collections.mailops.exchange.tests.unit.modules.servers import (
@@ -127,3 +130,21 @@ def test_the_timeout_ends_the_wait_for_the_cluster(node: LabSession) -> None:
     with cluster_responds_late(node.world):
         result = cluster_owners(node, nodes=["N1"], timeout=30)
     assert (result["failed"], node.changes) == (True, [])
+
+
+@pytest.mark.release
+@lost_connections
+def test_only_a_command_that_was_lost_is_repeated(
+    node: LabSession, times: int, arrives: bool, attempts: int, works: bool
+) -> None:
+    with losing("/removeowner", times, arrives=arrives) as sent:
+        result = cluster_owners(node, nodes=["N1"])
+    assert (result["failed"], len(sent)) == (not works, attempts), result["msg"]
+    assert (possible_owners(node) == ["N1"]) is works
+
+
+@pytest.mark.release
+def test_exit_code_0_without_an_effect_fails_the_task(node: LabSession) -> None:
+    with ignoring("/removeowner"):
+        result = cluster_owners(node, nodes=["N1"])
+    assert result["failed"] and "the possible owners stay N1, N2" in result["msg"]

@@ -24,8 +24,10 @@ from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     both_timeouts,
     cluster_responds_late,
     failing,
+    ignoring,
     is_starting,
     later,
+    losing,
     set_service,
 )
 from ansible_collections.mailops.exchange.tests.unit.modules.servers import (
@@ -252,3 +254,40 @@ def test_a_node_that_is_joining_is_not_up_yet(node: LabSession, timeout: int, in
     later(node.world, lambda: setattr(member, "state", "up"))
     result = cluster_service(node, state="started", timeout=timeout)
     assert (result["failed"], member.state == "up") == (not in_time, in_time)
+
+
+@pytest.mark.release
+@pytest.mark.parametrize("arrives", [True, False])
+@pytest.mark.parametrize(
+    ("before", "state", "command"), [("started", "stopped", "sc stop"), ("stopped", "started", "sc start")]
+)
+def test_only_a_command_that_was_lost_is_repeated(
+    node: LabSession, before: str, state: str, command: str, arrives: bool
+) -> None:
+    cluster_service(node, state=before)
+    with losing(command, 1, arrives=arrives) as sent:
+        result = cluster_service(node, state=state)
+    assert (result["failed"], len(sent)) == (False, 1 if arrives else 2), result["msg"]
+    assert service_state(node) == result["after"]["state"]
+
+
+@pytest.mark.release
+def test_a_stop_without_an_effect_fails_the_task(node: LabSession) -> None:
+    with ignoring("sc stop"):
+        assert cluster_service(node, state="stopped", timeout=60)["failed"]
+
+
+@pytest.mark.release
+@pytest.mark.parametrize("group", ["EVS1", "Cluster Group"])
+def test_a_virtual_server_or_the_quorum_alone_prevents_the_stop(node: LabSession, group: str) -> None:
+    node.run(f'cluster group "{group}" /moveto:N2 /wait:900', changes=True)
+    assert cluster_service(node, state="stopped")["details"]["groups"] == [group]
+    assert service_state(node) == "running"
+
+
+@pytest.mark.release
+def test_a_service_that_is_still_stopping_is_started_afterwards(stopped_node: LabSession) -> None:
+    set_service(machine(stopped_node), "ClusSvc", "stop_pending")
+    later(stopped_node.world, lambda: set_service(machine(stopped_node), "ClusSvc", "stopped"))
+    assert not cluster_service(stopped_node, state="started")["failed"]
+    assert (service_state(stopped_node), str(stopped_node.lines).count("sc start")) == ("running", 1)

@@ -9,6 +9,8 @@ import socket
 import sys
 import threading
 from collections.abc import Iterator
+from datetime import date
+from pathlib import Path
 from types import ModuleType
 from typing import Any
 from unittest import mock
@@ -22,6 +24,7 @@ from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.lab.windows import tasks
 from ansible_collections.mailops.exchange.plugins.action import connection_doctor
 from ansible_collections.mailops.exchange.plugins.action.connection_doctor import ActionModule
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import lockout_guard
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.account_options import Account
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.doctor import checks as doctor
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.doctor import doctor_report
@@ -45,6 +48,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.s
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.scrub import scrub
 from ansible_collections.mailops.exchange.tests.unit.action.runner import FakeSession, make
 from ansible_collections.mailops.exchange.tests.unit.action.small_estates import lab_of, unchanged
+from ansible_collections.mailops.exchange.tests.unit.exchange import guide
 from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     LATE,
     failing,
@@ -597,3 +601,30 @@ def test_the_site_sets_the_disk_space_and_the_web_port() -> None:
         with mock.patch.object(ActionModule, "_address", lab.world.hosts["mbx2"].address):
             checks, _result = examine(endpoint(lab), options, kind=WindowsSession)
     assert results(checks, "disk", "web_pages") == ["failed", "ok"]
+
+
+@pytest.mark.release
+@pytest.mark.parametrize(("day", "verdict"), [(7, "warning"), (8, None)])
+def test_a_catalogue_from_before_patch_tuesday_gets_a_warning(
+    monkeypatch: pytest.MonkeyPatch, day: int, verdict: str | None
+) -> None:
+    guide.set_today(monkeypatch)
+    monkeypatch.setattr(connection_doctor, "catalogue_date", lambda: date(2027, 6, day))
+    with lab_of(hosts={"mbx2": {"product": "se"}}) as lab:
+        options = {"web_port": lab.web_port, "shell": cmdlets(lab)["mailops_exchange_shell"]}
+        with mock.patch.object(ActionModule, "_address", lab.world.hosts["mbx2"].address):
+            checks, _result = examine(endpoint(lab), options, kind=WindowsSession)
+    assert checks.get("catalogue_age", {}).get("result") == verdict
+
+
+@pytest.mark.release
+def test_a_setup_password_that_another_server_has_refused_is_not_tried(
+    lab: Lab, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(lockout_guard, "folder", lambda: tmp_path)
+    account = r"CONTOSO\exsetup"
+    lockout_guard.try_job_logon(account, "mistyped", "mbx1", lambda: {"problem": "refused", "exit_code": 1326})
+    with unchanged(lab.world):
+        checks, _result = examine(endpoint(lab), {"setup_account": account, "setup_password": "mistyped"})
+    assert "mbx1 had refused its password" in checks["setup_account"]["seen"]
+    assert "could lock it out" in checks["setup_logon"]["seen"]

@@ -5,9 +5,11 @@
 
 from __future__ import annotations
 
+import ssl
 from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
+from unittest.mock import patch
 
 import pytest
 
@@ -213,3 +215,23 @@ def test_a_cumulative_update_needs_the_controllers_and_the_groups(
     assert len(found["preparation"]["controllers"]) == count
     assert (found["account"]["accepted"], found["account"]["organization_management"]) == (True, True)
     assert found["lost_mailboxes"] == {"names": [], "problem": None}
+
+
+@pytest.mark.release
+@pytest.mark.parametrize(
+    ("minimum", "version", "timeout"), [("1.2", ssl.TLSVersion.TLSv1_2, 41), ("1.3", ssl.TLSVersion.TLSv1_3, 53)]
+)
+def test_the_connection_has_the_tls_minimum_and_the_timeout(
+    read: Any, minimum: str, version: ssl.TLSVersion, timeout: int
+) -> None:
+    wrap = ssl.SSLContext.wrap_socket
+    used = set()
+
+    def observe(context: ssl.SSLContext, connection: Any, **options: Any) -> ssl.SSLSocket:
+        if not options.get("server_side"):
+            used.add((context.minimum_version, connection.gettimeout()))
+        return wrap(context, connection, **options)
+
+    with patch.object(ssl.SSLContext, "wrap_socket", observe):
+        read(tls_minimum=minimum, timeout=timeout)
+    assert used == {(version, timeout)}

@@ -23,6 +23,7 @@ from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     add_fault,
     both_timeouts,
     ends_late,
+    later,
     set_service,
     starts_late,
     stops_late,
@@ -192,3 +193,17 @@ def test_an_optional_manual_service_may_stay_stopped(lab55: Lab) -> None:
     add_fault(lab55.world.hosts["mbx1"], "start MSExchangeKMS", "fail")
     result = run(SERVICES, {"state": "restored"}, opened(lab55))
     assert (result["failed"], result["after"]["services"]["MSExchangeKMS"]) == (False, "stopped")
+
+
+@pytest.mark.release
+@pytest.mark.parametrize(
+    ("pending", "then", "state"), [("start_pending", "running", "stopped"), ("stop_pending", "stopped", "restored")]
+)
+def test_a_service_on_its_way_to_the_other_state_is_waited_for(lab55: Lab, pending: str, then: str, state: str) -> None:
+    host = lab55.world.hosts["mbx1"]
+    run(SERVICES, {"state": "noted"}, opened(lab55))
+    set_service(host, "MSExchangeKMS", pending)
+    later(lab55.world, lambda: set_service(host, "MSExchangeKMS", then))
+    result = run(SERVICES, {"state": state}, opened(lab55))
+    assert not result["failed"], result["msg"]
+    assert host.services["MSExchangeKMS"].state == ("running" if state == "restored" else "stopped")

@@ -13,6 +13,7 @@ import pytest
 
 from ansible_collections.mailops.exchange.plugins.action import exchange_info
 from ansible_collections.mailops.exchange.plugins.action.patch_report import ActionModule
+from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.data_format import no_step
 from ansible_collections.mailops.exchange.tests.unit.action.runner import on, run
 from ansible_collections.mailops.exchange.tests.unit.action.small_estates import (
     lab_of,
@@ -94,3 +95,22 @@ def test_an_empty_plan_means_that_the_checks_have_not_ended(hosts: dict[str, Any
 
 def test_an_unknown_update_is_named(hosts: dict[str, Any], tmp_path: Path) -> None:
     assert "exchange2003-sp9" in patch_report(tmp_path, hosts=hosts, updates=["exchange2003-sp9"])["msg"]
+
+
+@pytest.mark.release
+@pytest.mark.parametrize(
+    ("changes", "turns", "named"),
+    [(True, ["ex1"], ["own first"]), (True, [], ["own first"]), (True, ["ex2"], []), (False, ["ex1"], [])],
+    ids=str,
+)
+def test_the_next_step_of_a_server_is_in_its_row(
+    hosts: dict[str, Any], tmp_path: Path, changes: bool, turns: list[str], named: list[str]
+) -> None:
+    hosts = {"ex1": {"exchange": {**hosts["ex1"]["exchange"], "build": "15.2.2562.58"}}}
+    owners = {"of another": "ex2", "own first": "ex1", "own second": "ex1"}
+    steps = [{**no_step(), "host": host, "words": words} for words, host in owners.items()]
+    turn: dict[str, Any] = {"role": "mailbox", "reason": "", "wave": 1, "install": True, "canary": False}
+    turn |= {"cluster": None, "node": None, "set": None, "steps": [], "virtual_servers": [], "after": [], "left": []}
+    plan = {"changes": changes, "turns": {host: {**turn, "host": host} for host in turns}, "steps": steps}
+    (row,) = patch_report(tmp_path, hosts=hosts, plan=plan)["servers"]
+    assert [words for words in owners if words in str(row)] == named

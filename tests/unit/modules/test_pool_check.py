@@ -70,3 +70,33 @@ def test_a_service_of_a_front_end_that_starts_late_is_waited_for(seconds: int, i
     later(server.world, lambda: set_service(machine(server), "W3SVC", "running"), seconds)
     result = run_task(server, pool_check.ActionModule, {"members": {"fe2": "in"}, "web_port": 0})
     assert (result["failed"], result["kept_out"]) == (not in_time, not in_time)
+
+
+@pytest.mark.release
+@pytest.mark.parametrize(
+    ("options", "kept_out", "fails"),
+    [
+        ({}, True, True),
+        ({"refuse": False}, True, False),
+        ({"web_failure": "continue"}, False, False),
+        ({"members": {}}, False, False),
+    ],
+    ids=str,
+)
+def test_one_failed_page_keeps_a_server_out_unless_an_option_lets_it_in(
+    options: dict[str, Any], kept_out: bool, fails: bool
+) -> None:
+    with lab_of(update="exchange-2026-10-su", hosts={"ex1": {"product": "2019", "protocols": {"owa": 503}}}) as lab:
+        with lab.world.clock.lock:
+            install(lab.world, "ex1", "exchange2019-cu15-kb5128896")
+        with session_to(lab) as session:
+            baseline: Any = {
+                "at": session.host_time(),
+                "found": {"web": {"owa": "", "ecp": ""}},
+                "kept_out": session.boot_time(),
+            }
+            incomplete_recovery.save_health_baseline(session, baseline)
+        started = LabClock(lab.world).now()
+        result = check_pool(lab, **options)
+        assert (result["kept_out"], result["failed"]) == (kept_out, fails), result["msg"]
+        assert not kept_out or LabClock(lab.world).now() - started >= 60

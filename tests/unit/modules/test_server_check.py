@@ -13,24 +13,28 @@ import pytest
 
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.lab.tables import table
-from ansible_collections.mailops.exchange.plugins.action import server_check
+from ansible_collections.mailops.exchange.plugins.action import cluster_info, server_check
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.restarts import remember_restart
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance import incomplete_recovery
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers.server_health import FAILED_IN_LOG
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import SteppedClock
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.session import Endpoint
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.session import WindowsSession
 from ansible_collections.mailops.exchange.tests.unit.action.mail_runner import Link
 from ansible_collections.mailops.exchange.tests.unit.action.runner import make
 from ansible_collections.mailops.exchange.tests.unit.action.small_estates import dag, lab_of, unchanged
+from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import CLUSTER, LabSession
 from ansible_collections.mailops.exchange.tests.unit.gates.on_the_lab import running, written
 from ansible_collections.mailops.exchange.tests.unit.lab.world_builder import install
 from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
+    add_fault,
     both_timeouts,
     failing,
     failing_cmdlet,
     later,
     set_service,
 )
+from ansible_collections.mailops.exchange.tests.unit.modules.servers import SP1, SP2, run_task
 
 pytestmark = pytest.mark.ci
 
@@ -377,3 +381,36 @@ def test_a_page_that_only_warns_is_waited_for_and_a_reinstallation_has_to_cure_i
         steps = [{"step": "install_update", "object": "exchange2019-cu15-kb5128896", "again": True}]
         result = on(own, before=before, settle_timeout=900, stop_on=["databases"], steps=steps)
     assert (result["look"]["since"], "has got its update again" in str(result["due"])) == ({}, not recovers)
+
+
+@pytest.mark.release
+@pytest.mark.parametrize(
+    ("last", "level", "moves"),
+    [(FAILED_IN_LOG, SP1, {"EVS1": "N1"}), ("", SP1, None), (FAILED_IN_LOG, SP2, None)],
+    ids=["again", "first failure", "upgraded"],
+)
+def test_a_group_whose_store_fails_again_is_to_move_back(last: str, level: dict[str, Any], moves: Any) -> None:
+    with lab_of(**CLUSTER) as own:
+        node = LabSession(own.world, "n2")
+        cluster = run_task(node, cluster_info.ActionModule, {})["cluster"]
+        store = own.world.clusters["mail"].groups["EVS1"].databases[0]
+        name = rf"{store.group}\{store.name}"
+        before = {"at": node.local_time(), "found": {"databases": {name: ""}}, "last": {"databases": {name: last}}}
+        add_fault(own.world.hosts["n2"], "mount Mailbox Store", "fail")
+        node.run('cluster group "EVS1" /moveto:N2 /wait:900', changes=True)
+        steps = [{"step": "install_update", "before": SP1, "after": level}]
+        servers = {"EVS1": {"databases": [{"name": store.name, "storage_group": store.group}]}}
+        variables = {
+            "inventory_hostname": "n2",
+            "hostvars": {"n2": {"exchange_roll_facts": {"cluster": cluster}}},
+            "exchange_roll_directory_info": {"directory": {"servers": servers}},
+        }
+        with session_to(own, "n2") as session:
+            action = make(
+                server_check.ActionModule,
+                {"only_databases": True, "before": before, "steps": steps, "settle_timeout": 10},
+            )
+            action._connection = Link(session)
+            result = action.run(task_vars=variables)
+    assert result["failed"] and name in result["msg"], result["msg"]
+    assert result["look"].get("move_back") == moves

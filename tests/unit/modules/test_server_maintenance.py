@@ -657,3 +657,58 @@ def test_an_edge_server_that_setup_has_left_offline_fails_the_task() -> None:
     with lab_of(hosts={"ex1": {**EDGE["ex1"], "components": {"ServerWideOffline": {"Functional": "Inactive"}}}}) as lab:
         result = maintain(lab, "left")
     assert (result["failed"], result["after"]) == (True, {"serving": False})
+
+
+@pytest.mark.release
+def test_the_cmdlets_get_the_name_of_the_task() -> None:
+    with lab_of(**dag()) as lab, unchanged(lab.world):
+        result = maintain(lab, "entered", name="EX9")
+    assert result["failed"] and "EX9" in result["msg"]
+
+
+@pytest.mark.release
+def test_a_member_in_quarantine_fails_the_task() -> None:
+    with lab_of({"host": "ex1", "on": "restart", "do": "quarantine", "minutes": 600}, **dag()) as lab:
+        maintain(lab, "entered")
+        take_short_steps(lab.world)
+        with lab.world.clock.lock:
+            lab.world.hosts["ex1"].shutdown(restart=True)
+            lab.world.clock.sleep(1800)
+        result = maintain(lab, "left", timeout=60)
+    assert result["failed"] and "in quarantine until" in result["msg"]
+    assert "-ClearQuarantine" in result["remedy"]
+
+
+@pytest.mark.release
+@pytest.mark.parametrize(("seconds", "recovers"), [(700, True), (1800, False)])
+def test_a_failed_index_gets_a_quarter_of_an_hour(seconds: int, recovers: bool) -> None:
+    with lab_of(**dag(product="2016")) as lab:
+        maintain(lab, "entered")
+        fault = passing_fault(
+            lab.world.hosts["ex1"],
+            "answer Get-MailboxDatabaseCopyStatus ContentIndexState",
+            "other",
+            seconds,
+            value="Failed",
+        )
+        result = maintain(lab, "left", copies_timeout=3600, databases=False)
+        assert (result["failed"], fault.left) == (not recovers, not recovers), result["msg"]
+
+
+@pytest.mark.release
+@pytest.mark.parametrize("wait", [True, False])
+@pytest.mark.parametrize("is_refused", [True, False])
+def test_the_database_of_a_partner_that_went_down_meanwhile_is_activated(wait: bool, is_refused: bool) -> None:
+    with lab_of(**dag()) as lab:
+        maintain(lab, "entered")
+        with lab.world.clock.lock:
+            lab.world.hosts["ex2"].crash(comes_back=False)
+            lab.world.clock.sleep(60)
+        earlier = len(shell_calls(lab))
+        if is_refused:
+            lab.world.faults.load([{"dag": "DAG1", "on": "move DB01", "do": "fail", "times": 99}])
+        result = maintain(
+            lab, "left", servers=[lab.world.hosts["ex1"].address], wait=wait, databases=False, copies_timeout=60
+        )
+        assert result["failed"] is is_refused, result["msg"]
+        assert str(shell_calls(lab)[earlier:]).count("Move-ActiveMailboxDatabase") == 1

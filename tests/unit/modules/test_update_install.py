@@ -626,3 +626,62 @@ def test_a_cumulative_update_is_installed_by_its_setup(tmp_path: Path) -> None:
         )
         assert (result["failed"], result["changed"], result["restart_required"]) == (False, True, True)
         assert result["after"]["build"] == lab.world.hosts["ex1"].exchange_build == "15.2.1748.10"
+
+
+@pytest.mark.release
+def test_a_security_update_is_installed_again_only_for_such_a_step() -> None:
+    with in_maintenance() as (lab, task):
+        level = on(session_to(lab), ActionModule, task)["after"]
+        ended = []
+        after_installer(lab.world, lambda: ended.append(True))
+        for again, count in [(False, 0), (True, 1), (True, 1)]:
+            step = {"step": "install_update", "before": level, "after": level, "again": again}
+            result = on(session_to(lab), ActionModule, {**task, "step": step})
+            assert (result["failed"], len(ended)) == (False, count), result["msg"]
+
+
+@pytest.mark.release
+def test_a_half_installed_security_update_fails_every_run_and_keeps_its_job() -> None:
+    with in_maintenance() as (lab, task):
+        add_fault(lab.world.hosts["ex1"], "install", "crash", at="files", times=1)
+        assert on(session_to(lab), ActionModule, task)["failed"]
+        for options in ({}, {"state": "cleared"}):
+            result = on(session_to(lab), ActionModule, task | options)
+            assert result["failed"] and "has broken off" in result["msg"], result["msg"]
+
+
+@pytest.mark.release
+@pytest.mark.parametrize("is_superseded", [True, False])
+def test_a_windows_update_that_is_superseded_is_a_follow_up_task(tmp_path: Path, is_superseded: bool) -> None:
+    update = "windows2019-kb5066586"
+    newer = {"hotfixes": ["KB5131085"], "superseded": ["KB5066586"]} if is_superseded else {}
+    with lab_of(update=update, hosts={"ex1": {"product": "2019", "os": "server2019", **newer}}) as lab:
+        lab.world.packages.place(lab.world.hosts["ex1"].files.volumes["C:"])
+        small_estates.perform(lab, server_maintenance, state="entered")
+        task = {
+            "update": update,
+            "catalogue": site_catalogue(tmp_path, update, **inventory.catalogue(lab)[update]),
+            "source": "C:\\" + lab.world.packages.package(update)["file"],
+        }
+        result = on(session_to(lab), ActionModule, task | setup_account(lab.world))
+    assert not result["failed"], result["msg"]
+    assert ("Windows declined it" in str(result.get("due")), result["restart_required"]) == (
+        is_superseded,
+        not is_superseded,
+    )
+
+
+@pytest.mark.release
+@pytest.mark.parametrize("is_current", [True, False])
+def test_only_a_current_proof_saves_the_second_hash(tmp_path: Path, is_current: bool) -> None:
+    with lab_of(update=HOTFIX, hosts={"mbx1": {"service_pack": 2, "setup": {"minutes": 1}}}) as lab:
+        lab.world.packages.place(lab.world.hosts["mbx1"].files.volumes["C:"])
+        catalogue = site_catalogue(tmp_path, HOTFIX, package={"sha256": lab.world.packages.package(HOTFIX)["sha256"]})
+        task = {"update": HOTFIX, "source": PACKAGE, "catalogue": catalogue, **setup_account(lab.world)}
+        proof = on(opened(lab), ActionModule, {**task, "state": "proved"})["proof"]
+        if not is_current:
+            proof["stamp"] = proof["stamp"][::-1]
+        # Only a second hash can show that the catalogue now expects another file.
+        catalogue = site_catalogue(tmp_path, HOTFIX, package={"sha256": "ab" * 32})
+        result = on(opened(lab), ActionModule, {**task, "catalogue": catalogue, "proof": proof})
+        assert (result["failed"], "ab" * 32 in result["msg"]) == (not is_current, not is_current), result["msg"]

@@ -243,3 +243,25 @@ def test_exchange_55_gets_it_through_the_control_node(lab55: Lab) -> None:
         True,
         False,
     ]
+
+
+@pytest.mark.release
+@pytest.mark.parametrize(("service_pack", "is_needed"), [(1, True), (2, False)])
+def test_an_answer_file_is_supplied_once_if_setup_has_yet_to_run(
+    tmp_path: Path, service_pack: int, is_needed: bool
+) -> None:
+    (tmp_path / "sp2.ini").write_text("[Version]\r\n[Global Properties]\r\n", encoding="ascii")
+    with lab_of(update=UPDATE, hosts={"mbx1": {"service_pack": service_pack}}) as lab:
+        task: dict[str, Any] = {
+            "update": UPDATE,
+            "source": ON_SHARE,
+            "verify": "size",
+            "share_user": r"CONTOSO\updshare",
+            "share_password": lab.password("updshare"),
+        }
+        on(opened(lab), ActionModule, task)
+        task["catalogue"] = site_catalogue(tmp_path, UPDATE, answer_file="sp2.ini")
+        for changed in (is_needed, False):
+            result = on(opened(lab), ActionModule, task)
+            assert not result["failed"], result["msg"]
+            assert (result["changed"], result["before"]) == (changed, {"staged": not changed})

@@ -21,8 +21,12 @@ from ansible_collections.mailops.exchange.tests.unit.action.small_estates import
 )
 from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import CLUSTER, LabSession
 from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
+    add_fault,
     both_timeouts,
+    cluster_returns_early,
     failing,
+    ignoring,
+    losing,
     passing_fault,
     slow,
     store_is_late,
@@ -313,3 +317,49 @@ def test_a_group_that_is_coming_online_is_verified_afterwards(
         node.world.clusters["mail"].online_group("EVS1")
     result = virtual_server(node, task, state="verified", timeout=timeout)
     assert result["failed"] is not in_time, result["msg"]
+
+
+@pytest.mark.release
+def test_a_command_that_returns_early_is_followed_to_its_end(
+    node: LabSession, monkeypatch: pytest.MonkeyPatch, task: dict[str, Any]
+) -> None:
+    store_is_late(node.world, monkeypatch, "online")
+    cluster_returns_early(monkeypatch)
+    result = virtual_server(node, task, state="serving", fallback_node="N2")
+    assert (result["failed"], evs1(node).state) == (False, "online"), result["msg"]
+
+
+@pytest.mark.release
+def test_a_store_that_fails_to_start_fails_the_task(node: LabSession, task: dict[str, Any]) -> None:
+    add_fault(node.world.hosts["n2"], "start MSExchangeIS", "fail")
+    node.run("cluster node N1 /pause", changes=True)
+    result = virtual_server(node, task, state="serving", fallback_node="N2")
+    assert result["failed"] and "does not come online on N2" in result["msg"]
+
+
+@pytest.mark.release
+@pytest.mark.parametrize(("switch", "message"), [("/moveto", "stayed on"), ("/on", "stay offline")])
+def test_exit_code_0_without_an_effect_fails_the_task(
+    node: LabSession, task: dict[str, Any], switch: str, message: str
+) -> None:
+    with ignoring(switch):
+        result = virtual_server(node, task, state="serving", fallback_node="N2")
+    assert result["failed"] and message in result["msg"]
+
+
+@pytest.mark.release
+def test_a_move_that_was_lost_is_repeated(node: LabSession, task: dict[str, Any]) -> None:
+    with losing("/moveto", 1, arrives=False) as sent:
+        result = virtual_server(node, task, state="serving", fallback_node="N2")
+    assert (result["failed"], len(sent), evs1(node).owner) == (False, 2, "N2")
+
+
+@pytest.mark.release
+def test_a_rerun_waits_for_the_group_that_is_coming_online(
+    node: LabSession, monkeypatch: pytest.MonkeyPatch, task: dict[str, Any]
+) -> None:
+    virtual_server(node, task, command=TOOL)
+    store_is_late(node.world, monkeypatch, "online")
+    assert virtual_server(node, task, state="serving", timeout=30)["failed"]
+    result = virtual_server(node, task, state="serving")
+    assert (result["failed"], result["changed"], evs1(node).state) == (False, False, "online")
