@@ -17,7 +17,13 @@ from ansible_collections.mailops.exchange.tests.unit.action.runner import make
 from ansible_collections.mailops.exchange.tests.unit.action.small_estates import lab_of, session_to
 from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabClock
 from ansible_collections.mailops.exchange.tests.unit.lab.world_builder import install
-from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import LATE, later, set_service, take_short_steps
+from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
+    LATE,
+    later,
+    pauses,
+    set_service,
+    take_short_steps,
+)
 from ansible_collections.mailops.exchange.tests.unit.modules.servers import machine, pool_session, run_task
 
 
@@ -92,11 +98,12 @@ def test_one_failed_page_keeps_a_server_out_unless_an_option_lets_it_in(
         with session_to(lab) as session:
             baseline: Any = {
                 "at": session.host_time(),
-                "found": {"web": {"owa": "", "ecp": ""}},
+                "found": {"web": {"owa": "", "mapi": ""}},
                 "kept_out": session.boot_time(),
             }
             incomplete_recovery.save_health_baseline(session, baseline)
-        started = LabClock(lab.world).now()
-        result = check_pool(lab, **options)
+        take_short_steps(lab.world, 5)
+        with pauses() as seconds:
+            result = check_pool(lab, **options)
         assert (result["kept_out"], result["failed"]) == (kept_out, fails), result["msg"]
-        assert not kept_out or LabClock(lab.world).now() - started >= 60
+        assert bool(seconds) is kept_out, "a page that works does not end the wait"
