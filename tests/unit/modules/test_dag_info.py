@@ -5,11 +5,14 @@
 
 from __future__ import annotations
 
+from typing import Any
+
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.action import (
     dag_info,
 )
+from ansible_collections.mailops.exchange.plugins.plugin_utils.cmdlets.shell import ExchangeShell
 from ansible_collections.mailops.exchange.tests.lab.actions.three_members import (
     estate,
     group,
@@ -107,3 +110,26 @@ def test_a_member_can_be_declared_dead(only: list[str]) -> None:
             lab.world.clock.sleep(60)
         members = perform(lab, dag_info, only=only, dead_members=["EX3"])["dags"]["DAG1"]["members"]
     assert [(each["up"], each["dead"]) for each in members.values()] == [(True, False), (True, False), (False, True)]
+
+
+@pytest.mark.release
+def test_an_unreadable_dag_fails_the_task_and_the_other_is_returned(monkeypatch: pytest.MonkeyPatch) -> None:
+    hosts = {name: {"product": "2019"} for name in ("ex1", "ex2", "ex3", "ex4")}
+    dags = {
+        "DAG1": {"members": ["ex1", "ex2"], "databases": {"DB01": {"copies": ["ex1", "ex2"]}}},
+        "DAG2": {"members": ["ex3", "ex4"], "databases": {"DB02": {"copies": ["ex3", "ex4"]}}},
+    }
+    ask = ExchangeShell.ask
+
+    def fail_for_dag2(shell: ExchangeShell, cmdlet: str, /, **parameters: Any) -> Any:
+        if cmdlet == "Get-DatabaseAvailabilityGroup" and parameters.get("Identity") != "DAG1":
+            with failing_cmdlet(lab.world, cmdlet):
+                return ask(shell, cmdlet, **parameters)
+        return ask(shell, cmdlet, **parameters)
+
+    monkeypatch.setattr(ExchangeShell, "ask", fail_for_dag2)
+    with lab_of(hosts=hosts, dags=dags) as lab:
+        result = perform(lab, dag_info)
+
+    assert list(result["dags"]) == ["DAG1"]
+    assert result["failed"] and "DAG2 could not be read" in result["msg"]

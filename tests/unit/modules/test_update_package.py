@@ -265,3 +265,12 @@ def test_an_answer_file_is_supplied_once_if_setup_has_yet_to_run(
             result = on(opened(lab), ActionModule, task)
             assert not result["failed"], result["msg"]
             assert (result["changed"], result["before"]) == (changed, {"staged": not changed})
+
+
+@pytest.mark.release
+def test_check_mode_refuses_a_share_that_the_server_cannot_read(server: LabSession, task: dict[str, Any]) -> None:
+    result = update_package(server, catalogue=task["catalogue"], check_mode=True)
+
+    assert result["failed"] and "cannot be read from mbx1" in result["msg"]
+    assert "share account" in result["remedy"]
+    assert server.changes == []
