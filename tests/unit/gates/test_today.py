@@ -213,6 +213,18 @@ def test_a_server_of_the_edge_tells_its_certificates_itself() -> None:
     assert found == {2000: "passed", 240: "warning"}
 
 
+@pytest.mark.parametrize(("setup", "is_offered"), [("ended", True), ("running", False), ("broken_off", False)])
+def test_the_override_for_an_offline_edge_server_is_offered_only_after_setup(setup: str, is_offered: bool) -> None:
+    given = estate()
+    given["hosts"]["ex1"]["exchange"] |= {"role": "edge", "unfinished_setup": ""}
+    given["hosts"]["ex1"] |= {
+        "component_requests": {"ServerWideOffline": {"Functional": "Inactive"}},
+        "offline_by_setup": {"name": "EX1", "is_edge": True, "setup": setup},
+    }
+    found = row(judged(given, STATEMENTS), "in_service", "ex1")
+    assert (found["result"], "override the check in_service" in found["remedy"]) == ("failed", is_offered)
+
+
 def test_an_open_console_disturbs_older_versions_alone() -> None:
     found = {}
     for generation, (given, host) in {"today": (estate(), "ex1"), "2003": (of_2003(), "mbx1")}.items():

@@ -15,7 +15,8 @@ from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.lab.windows.host import Host
 from ansible_collections.mailops.exchange.lab.world import World
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import action as base_action
-from ansible_collections.mailops.exchange.tests.unit.action.runner import on
+from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.rpc.session import open_files
+from ansible_collections.mailops.exchange.tests.unit.action.runner import make, on
 from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import CLUSTER, LabSession, world_of
 
 #: Levels of Exchange 2003, as a step of a plan has them.
@@ -51,6 +52,15 @@ def run_task(
     task_session = LabSession(session.world, session.host)
     task_session.lines = session.lines
     return on(task_session, action, options, check=check_mode)
+
+
+def run_task_with_smb(lab: Lab, action: type[Any], options: dict[str, Any]) -> dict[str, Any]:
+    """Run an action for mbx1, with a connection that copies files of the control node over SMB."""
+    task = make(action, options, LabSession(lab.world, "mbx1"))
+    task._connection.open_files = lambda session: open_files(
+        lab.world.hosts["mbx1"].address, session.user, lab.password("exadmin"), port=lab.smb_port, clock=session.clock
+    )
+    return task.run(task_vars={"inventory_hostname": "mbx1"})
 
 
 def changes(world: World) -> list[str]:

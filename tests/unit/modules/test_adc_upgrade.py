@@ -16,6 +16,7 @@ from ansible_collections.mailops.exchange.plugins.action.adc_upgrade import Acti
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.installer.connector_setup import (
     FOLDER,
 )
+from ansible_collections.mailops.exchange.tests.unit.action.small_estates import lab_of
 from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabSession
 from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     LATE,
@@ -30,6 +31,7 @@ from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
 from ansible_collections.mailops.exchange.tests.unit.modules.servers import (
     machine,
     run_task,
+    run_task_with_smb,
     setup_account,
     site_catalogue,
 )
@@ -262,3 +264,35 @@ def test_staged_maps_are_cleared(customized: LabSession) -> None:
     assert machine(customized).files.exists(path)
     adc_upgrade(customized, state="cleared")
     assert not machine(customized).files.exists(path)
+
+
+@pytest.mark.release
+def test_a_changed_map_of_the_control_node_replaces_the_staged_one(tmp_path: Path) -> None:
+    path = tmp_path / "local.map"
+    task = {"state": "staged", "maps": {"local": str(path)}}
+    with lab_of(hosts={"mbx1": {}}) as lab:
+        server = LabSession(lab.world, "mbx1")
+        missing = run_task_with_smb(lab, ActionModule, task)
+        assert missing["failed"] and str(path) in missing["msg"]
+        for rule in (b"Old-Rule", b"New-Rule"):
+            path.write_bytes(rule)
+            assert run_task_with_smb(lab, ActionModule, task)["changed"]
+            assert machine(server).files.read(server.run_path(rf"{FOLDER}\local.map")) == rule
+
+
+@pytest.mark.release
+@pytest.mark.parametrize("command", ["net use", "copy local.map"])
+def test_a_map_that_does_not_come_from_its_share_is_fetched_by_the_next_run(
+    customized: LabSession, command: str
+) -> None:
+    source = r"\\dc1\updates\local.map"
+    customized.world.controller_hosts["dc1"].files.write(r"D:\updates\local.map", b"Shared-Rule#a#b#c#d###\r\n")
+    account = customized.world.accounts[customized.world.account_key("updshare")]
+    task = {"maps": {"local": source}, "share_user": account.name, "share_password": account.password}
+
+    with failing(command):
+        assert adc_upgrade(customized, **task)["failed"]
+    assert setups(customized.world) == 0
+
+    assert not adc_upgrade(customized, **task)["failed"]
+    assert machine(customized).files.read(r"C:\Program Files\MSADC\local.map").startswith(b"Shared-Rule")

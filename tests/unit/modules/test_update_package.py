@@ -16,8 +16,7 @@ from ansible_collections.mailops.exchange.lab.rehearsal import inventory
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.action.update_package import ActionModule
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm import session as winrm
-from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.rpc.session import open_files
-from ansible_collections.mailops.exchange.tests.unit.action.runner import make, on
+from ansible_collections.mailops.exchange.tests.unit.action.runner import on
 from ansible_collections.mailops.exchange.tests.unit.action.small_estates import (
     lab_of,
     session_to,
@@ -28,6 +27,7 @@ from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import both
 from ansible_collections.mailops.exchange.tests.unit.modules.servers import (
     machine,
     run_task,
+    run_task_with_smb,
     site_catalogue,
 )
 from ansible_collections.mailops.exchange.tests.unit.up_to_2003.exchange.support55 import SP4, opened
@@ -100,12 +100,8 @@ def test_a_package_of_the_control_node_goes_over_smb(tmp_path: Path) -> None:
     )
     with lab_of(hosts={"mbx1": {}}) as lab:
         host = lab.world.hosts["mbx1"]
-        action = make(ActionModule, {"update": UPDATE, "catalogue": catalogue}, LabSession(lab.world, "mbx1"))
-        action._connection.open_files = lambda session: open_files(
-            host.address, session.user, lab.password("exadmin"), port=lab.smb_port, clock=session.clock
-        )
 
-        result = action.run(task_vars={"inventory_hostname": "mbx1"})
+        result = run_task_with_smb(lab, ActionModule, {"update": UPDATE, "catalogue": catalogue})
 
         assert (result["failed"], result["changed"]) == (False, True)
         assert host.files.read(ON_SERVER) == content

@@ -13,8 +13,9 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
+from ansible_collections.mailops.exchange.plugins.action import cluster_group
 from ansible_collections.mailops.exchange.plugins.action.virtual_server import ActionModule
-from ansible_collections.mailops.exchange.tests.unit.action.runner import run
+from ansible_collections.mailops.exchange.tests.unit.action.runner import on, run
 from ansible_collections.mailops.exchange.tests.unit.action.small_estates import (
     lab_of,
     unchanged,
@@ -40,6 +41,7 @@ from ansible_collections.mailops.exchange.tests.unit.modules.servers import (
     run_task,
     setup_account,
 )
+from ansible_collections.mailops.exchange.tests.unit.up_to_2003.cluster.lab55 import FIX, Cluster55, cluster55
 from ansible_collections.mailops.exchange.tests.unit.up_to_2003.exchange.upgradable_cluster import WorldDirectory
 
 TOOL = r'C:\Site\UpgradeVirtualServer.exe "{group}"'
@@ -363,3 +365,35 @@ def test_a_rerun_waits_for_the_group_that_is_coming_online(
     assert virtual_server(node, task, state="serving", timeout=30)["failed"]
     result = virtual_server(node, task, state="serving")
     assert (result["failed"], result["changed"], evs1(node).state) == (False, False, "online")
+
+
+@pytest.fixture
+def offline55(tmp_path: Path) -> Iterator[Cluster55]:
+    """Yield a cluster of Exchange 5.5 as a failed hotfix leaves it: the group of N1 is offline on N2."""
+    with cluster55(tmp_path, FIX, wire=False) as estate:
+        for options in ({"state": "offline"}, {"node": "N2"}):
+            assert on(estate.session("n2"), cluster_group.ActionModule, {"name": "Exchange", **options})["changed"]
+        yield estate
+
+
+def bring_online55(estate: Cluster55) -> dict[str, Any]:
+    task = {"group": "Exchange", "update": FIX, "state": "serving", "fallback_node": "n1"}
+    return on(estate.session("n2"), ActionModule, task)
+
+
+@pytest.mark.release
+def test_a_slow_move_back_of_exchange_55_is_waited_for(offline55: Cluster55) -> None:
+    with slow("cluster /moveto"):
+        result = bring_online55(offline55)
+
+    assert (result["failed"], offline55.group.owner, offline55.group.state) == (False, "N1", "online")
+    assert [event["event"] for event in result["events"]] == ["moved", "online"]
+
+
+@pytest.mark.release
+def test_exchange_55_comes_online_where_it_is_if_the_move_back_fails(offline55: Cluster55) -> None:
+    with failing("cluster /moveto"):
+        result = bring_online55(offline55)
+
+    assert (result["failed"], offline55.group.owner, offline55.group.state) == (False, "N2", "online")
+    assert result["msg"] == "Exchange is online on N2."
