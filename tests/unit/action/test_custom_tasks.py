@@ -102,6 +102,7 @@ def test_where_a_plan_runs_each_place() -> None:
     assert strategy_of(Place(STEP, end["step"]), end["host"], {**plan, "waves": []}) is Strategy.FREE
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize(
     ("tasks", "expected"),
     [

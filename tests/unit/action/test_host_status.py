@@ -84,6 +84,7 @@ def test_the_status_of_every_server_is_read(lab: Lab) -> None:
     assert "mbx3: Exchange is partly running; still stopped: MSExchangeIS" in said
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize(
     ("host", "account", "needed"),
     [

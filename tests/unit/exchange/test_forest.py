@@ -167,6 +167,7 @@ def test_a_domain_without_the_objects_of_exchange(lab: Lab, forest: Forest) -> N
     assert (found["exchange"], found["hardened"], found["problem"]) == (False, None, None)
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize(
     ("start", "attribute", "part"),
     [

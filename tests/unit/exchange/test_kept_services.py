@@ -43,6 +43,7 @@ def server(**ex1: Any) -> Iterator[tuple[Any, WindowsSession, list[str]]]:
     assert lab.trouble == []
 
 
+@pytest.mark.ci
 def test_what_the_run_has_stopped_rests_until_it_is_put_back() -> None:
     """Microsoft's monitoring agent is stopped before the installer, which stops it, too."""
     with server(services={"HealthService": "running"}) as (host, session, _told):

@@ -59,6 +59,7 @@ def test_state_files_of_an_earlier_release_are_read_as_entries() -> None:
     assert found[MAINTENANCE]["offline"] and found[DAG_LAYOUT]["dag"] == "DAG1"
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize("last", [False, True], ids=["change", "end"])
 def test_a_killed_run_leaves_the_old_or_the_new_entries(*, last: bool) -> None:
     """Also between two of the files that the first change replaces."""

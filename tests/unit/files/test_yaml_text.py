@@ -70,6 +70,7 @@ def test_typographic_quotation_marks_inside_a_text_are_text() -> None:
     assert parse("a: Das \u201ealte\u201c Paket").data == {"a": "Das \u201ealte\u201c Paket"}
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize(
     ("text", "line", "words"),
     [

@@ -72,6 +72,7 @@ KEYS = st.sampled_from(["name", "active", "copies", "best", "queue", "update", "
 JSON = st.recursive(st.none() | st.integers(0, 2) | KEYS, lambda inner: st.lists(inner) | st.dictionaries(KEYS, inner))
 
 
+@pytest.mark.ci
 @given(st.dictionaries(KEYS, JSON))
 def test_any_data_is_refused_or_complete(value):
     try:

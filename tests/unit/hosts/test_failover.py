@@ -115,6 +115,7 @@ def test_an_owner_that_is_no_node_could_be_this_one() -> None:
         cluster.read_if_owned("n1")
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize("lost", ["drop", "refuse"])
 @pytest.mark.parametrize(
     ("change", "number"),

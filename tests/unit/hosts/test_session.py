@@ -337,6 +337,7 @@ def test_a_service_that_never_settles_is_named_and_not_waited_for() -> None:
     assert said[-1].startswith("n1: continuing, although it is unknown whether the services have settled: ")
 
 
+@pytest.mark.ci
 def test_without_pypsrp_a_sentence_says_what_to_install() -> None:
     code = (
         "import sys; sys.modules['pypsrp'] = None\n"

@@ -56,6 +56,7 @@ def test_each_check_that_can_be_confirmed_says_what_one_vouches_for() -> None:
     assert set(VOUCHES_FOR) == set(CONFIRMABLE)
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize("check", CONFIRMABLE)
 @pytest.mark.parametrize("option", ["", "--check"])
 def test_the_advised_command_confirms_only_what_was_typed(last_lines: LastLines, check: str, option: str) -> None:

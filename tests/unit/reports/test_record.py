@@ -456,6 +456,7 @@ def test_page_escapes_what_others_wrote() -> None:
     assert "&lt;script&gt;" in page
 
 
+@pytest.mark.ci
 def test_page_of_many_servers_with_long_names() -> None:
     world = World()
     world.cluster(

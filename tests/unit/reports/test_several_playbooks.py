@@ -21,6 +21,7 @@ def command(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Command:
     return Command(tmp_path)
 
 
+@pytest.mark.ci
 def test_imported_playbooks_have_a_record_and_a_summary_each(command: Command) -> None:
     command.playbook("apply", "check", check=True)
     command.playbook("apply", "first")

@@ -32,6 +32,7 @@ def test_systemd_accepts_the_unit(site):
     assert (done.returncode, done.stdout + done.stderr) == (0, "")
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize("missing", [".", "venv"])
 def test_a_missing_folder_or_environment_is_mailed(site, missing):
     unit = site.unit()

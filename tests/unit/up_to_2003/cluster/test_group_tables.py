@@ -85,6 +85,7 @@ def test_move(case):
     check_row(MOVES[case], move_group, "n2")
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize("case", OFFLINE)
 def test_take_offline(case):
     check_row(OFFLINE[case], take_offline)

@@ -93,6 +93,7 @@ def test_a_change_that_leaves_no_possible_owner_is_refused(resource: str, nodes:
     assert session.changes == []
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize("do", ["drop", "refuse"])
 @pytest.mark.parametrize("call", range(1, 8))
 def test_a_lost_connection_changes_nothing_about_the_end(do: str, call: int) -> None:

@@ -81,6 +81,7 @@ def group_is_there_twice(text: str) -> str:
     return re.sub(r"^(EVS1 {17}N1 .*\n)", r"\1\1", text, flags=re.MULTILINE)
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize(
     "change", [group_on_the_other_node, resource_in_another_group, resource_is_missing, group_is_there_twice]
 )

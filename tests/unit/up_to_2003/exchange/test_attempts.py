@@ -145,6 +145,7 @@ def test_a_report_counts_although_setup_has_never_had_a_log() -> None:
     assert server.evaluate()["failed"]
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize("is_due", [True, False], ids=["before Setup", "after Setup"])
 def test_only_a_restart_after_setup_counts(is_due: bool) -> None:
     server = Server(setup={"minutes": 5, "exit_code": 3010})
@@ -193,6 +194,7 @@ def test_only_the_restart_of_an_unwatched_setup_is_due(
     assert server.observe()["restart_pending"] is restart
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize("minutes", [0, 4, 30], ids=["before Setup", "during Setup", "after Setup"])
 def test_the_task_after_a_call_evaluates_that_setup(minutes: int) -> None:
     server = Server(fails=True)
@@ -252,6 +254,7 @@ def test_a_command_never_starts_beside_a_scanner_that_was_only_saved() -> None:
     assert not [broken for broken in server.session.world.referee.violations if "SMSMSE" in broken.what]
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize("sign", ["setup", "store", "none"])
 def test_the_scanner_is_disabled_when_the_operator_begins_without_stopping_it(sign: str) -> None:
     server = Server(attended=False, services={"SMSMSE": "running"})

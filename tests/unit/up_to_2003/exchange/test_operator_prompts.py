@@ -38,6 +38,7 @@ def setup_prompt(session: LabSession, update: str, caller: str, **facts: Any) ->
     return " ".join([*call.steps, *call.troubleshooting])
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize(
     ("caller", "restart", "online"),
     [

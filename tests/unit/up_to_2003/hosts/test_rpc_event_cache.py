@@ -106,6 +106,7 @@ def test_overwritten_records_are_gone(log: Log) -> None:
     assert log.read() <= BLOCK
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize("count", [50, 300, 350])
 def test_a_log_that_was_cleared_is_read_again(log: Log, count: int) -> None:
     log.read()

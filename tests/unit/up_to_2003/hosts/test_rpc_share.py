@@ -138,6 +138,7 @@ def test_a_file_server_that_nobody_finds(lab: Lab, data: bytes) -> None:
         assert remedy in caught.value.remedy
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize("lost", ["question", "answer"])
 def test_a_connection_that_breaks_is_made_again(
     lab: Lab, data: bytes, lost: str, monkeypatch: pytest.MonkeyPatch

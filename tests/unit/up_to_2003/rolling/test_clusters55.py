@@ -123,6 +123,7 @@ def test_two_service_packs_are_two_outages() -> None:
     assert world.outages == {"mail/Exchange": 2}
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize("quorum", ["n1", "n2"])
 @pytest.mark.parametrize("service", ["stopped", "running"])
 def test_every_moment_of_a_service_pack(quorum: str, service: str) -> None:

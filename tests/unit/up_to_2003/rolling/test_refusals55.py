@@ -142,6 +142,7 @@ def windows_fix(world: World55) -> None:
     ]
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize(
     ("change", "texts"),
     [
