@@ -25,6 +25,8 @@ OLD = (
 )
 
 
+# These estates have two front-ends, and their inventories name no pool.
+WITHOUT_POOL = ("exchange2000_front_ends", "mixed")
 LANGUAGES = ("en", "de", "it")
 # Each estate is tested in one of the languages, and the mixed one in all of them.
 UNTOUCHED = [(name, LANGUAGES[number % 3]) for number, name in enumerate(OLD)] + [("mixed", "de"), ("mixed", "it")]
@@ -44,5 +46,10 @@ def test_untouched_every_gate_is_open(tmp_path: Path, name: str, language: str) 
         open_rows = [
             row for row in open_rows if row["host"] not in of_55 or row["id"] not in ("backup_running", "optimizer")
         ]
-        assert {row["result"] for row in open_rows} <= {"passed", "information"}
+        findings = [row for row in open_rows if row["result"] not in ("passed", "information")]
+        if name in WITHOUT_POOL:
+            (warning,) = findings
+            assert warning["result"] == "warning" and "fe1, fe2 have no pool" in warning["observed"]
+        else:
+            assert findings == []
         assert not [entry for entry in lab.world.journal.entries if entry["changes"]]
