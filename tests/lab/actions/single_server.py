@@ -13,11 +13,9 @@ from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.lab.powershell.organization import Queue
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.action import server_maintenance
-from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import SteppedClock
-from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.session import Endpoint
-from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.session import WindowsSession
 from ansible_collections.mailops.exchange.tests.lab.driven.winrm_messages import handed_over
 from ansible_collections.mailops.exchange.tests.unit.action.runner import run
+from ansible_collections.mailops.exchange.tests.unit.action.small_estates import session_to
 
 FOUND = {"HubTransport": {"Sidelined": "Inactive"}, "Monitoring": {"Functional": "Active"}}
 
@@ -42,8 +40,7 @@ def server(lab: Lab, name: str = "ex1") -> Any:
 def perform(lab: Lab, state: str, *, check: bool = False, **options: Any) -> dict[str, Any]:
     """Run the action for ex1, which uses ex2 for the cmdlets."""
     host, password = lab.world.hosts["ex1"], lab.password("exsetup")
-    way = Endpoint(host.address, host.port, user=rf"{lab.world.prefix}\exadmin", password=lab.password("exadmin"))
-    session: Any = WindowsSession(way, host="ex1", clock=SteppedClock())
+    session = session_to(lab)
     arguments = {
         "state": state,
         "servers": [lab.world.hosts.get("ex2", host).address],

@@ -21,10 +21,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_fi
     MAINTENANCE,
     write_entries,
 )
-from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import SteppedClock
-from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.session import Endpoint
-from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.session import WindowsSession
 from ansible_collections.mailops.exchange.tests.unit.action.runner import run
+from ansible_collections.mailops.exchange.tests.unit.action.small_estates import session_to
 
 pytestmark = pytest.mark.ci
 
@@ -40,9 +38,7 @@ def lab() -> Iterator[Lab]:
 
 def session(lab: Lab) -> Any:
     """Return a session with the server's local account, given by its name only."""
-    host, account = lab.world.hosts["edge1"], lab.world.accounts["edge1\\edgeadmin"]
-    way = Endpoint(host.address, host.port, user="edgeadmin", password=account.password)
-    return WindowsSession(way, host="edge1", clock=SteppedClock())
+    return session_to(lab, "edge1")
 
 
 def perform(lab: Lab, state: str, *, check: bool = False, **options: Any) -> dict[str, Any]:

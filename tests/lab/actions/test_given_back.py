@@ -23,13 +23,11 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_fi
     UNRECOVERED,
     write_entries,
 )
-from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import SteppedClock
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import WaitTimeout
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.session import Session
-from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.session import Endpoint
-from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.session import WindowsSession
 from ansible_collections.mailops.exchange.tests.lab.actions.single_server import asked, estate, perform, server
 from ansible_collections.mailops.exchange.tests.unit.action.runner import run
+from ansible_collections.mailops.exchange.tests.unit.action.small_estates import session_to
 
 pytestmark = pytest.mark.ci
 
@@ -47,12 +45,6 @@ def stop(lab: Lab, *names: str, start_type: str | None = None) -> None:
             lab.world.hosts["ex1"].service_manager.set_at_once(name, "stopped", "installer")
             if start_type:
                 lab.world.hosts["ex1"].services[name].start_type = start_type
-
-
-def session_to(lab: Lab) -> Any:
-    host = lab.world.hosts["ex1"]
-    way = Endpoint(host.address, host.port, user=rf"{lab.world.prefix}\exadmin", password=lab.password("exadmin"))
-    return WindowsSession(way, host="ex1", clock=SteppedClock())
 
 
 def noted(lab: Lab) -> dict[str, Any]:

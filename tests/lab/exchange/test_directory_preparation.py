@@ -19,10 +19,9 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.director
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.directory_preparation import (
     prepare,
 )
-from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import SteppedClock
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import CommandFailed, WaitTimeout
-from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.transport import Endpoint
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.session import WindowsSession
+from ansible_collections.mailops.exchange.tests.unit.action.small_estates import session_to
 
 pytestmark = pytest.mark.ci
 
@@ -64,9 +63,7 @@ class Site:
         return {**numbers, **forest.read_replication(numbers, addresses), "unknown": []}
 
     def session(self) -> WindowsSession:
-        host, user = self.lab.world.hosts["ex1"], r"CONTOSO\exadmin"
-        endpoint = Endpoint(host.address, user=user, password=self.lab.password("exadmin"), port=host.port)
-        return WindowsSession(endpoint, host="ex1", clock=SteppedClock(), poll_interval=15.0)
+        return session_to(self.lab, poll_interval=15.0)
 
     def prepare(self, killed_after: int | None = None, **options: Any) -> dict[str, Any]:
         """Prepare the directory. ``killed_after``: number of calls before the run is killed."""

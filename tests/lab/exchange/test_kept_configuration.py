@@ -15,9 +15,7 @@ from ansible_collections.mailops.exchange.lab.estate.loader import load_estate
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.lab.windows.host import Host
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance import configuration_backup
-from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import SteppedClock
-from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.session import Endpoint
-from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.session import WindowsSession
+from ansible_collections.mailops.exchange.tests.unit.action.small_estates import session_to
 
 pytestmark = pytest.mark.ci
 
@@ -36,13 +34,6 @@ def lab(tmp_path: Path) -> Iterator[Lab]:
     running.stop()
 
 
-def opened(lab: Lab) -> WindowsSession:
-    host = lab.world.hosts["ex1"]
-    user = f"{lab.world.prefix}\\exadmin"
-    endpoint = Endpoint(host.address, user=user, password=lab.password("exadmin"), port=host.port)
-    return WindowsSession(endpoint, host="ex1", clock=SteppedClock())
-
-
 def write(host: Host, path: str, text: str) -> None:
     host.files.make_dirs(path.rpartition("\\")[0])
     host.files.write(path, text.encode())
@@ -52,7 +43,7 @@ def test_it_is_saved_and_what_setup_has_made_of_it_is_told(lab: Lab) -> None:
     """The configuration of the malware filter is saved by its name, because it is no ``*.config`` file."""
     host = lab.world.hosts["ex1"]
     write(host, f"{ROOT}\\{NAME}", SITE)
-    with opened(lab) as session:
+    with session_to(lab) as session:
         configuration_backup.back_up_files(session, UPDATE, BUILD)
         saved = rf"{PLACE}\configuration\{BUILD}\{NAME}"
         assert host.files.read(saved).decode() == SITE
@@ -79,7 +70,7 @@ def test_a_file_that_is_gone_or_overwritten_is_named_with_its_copy(
     host = lab.world.hosts["ex1"]
     write(host, f"{ROOT}\\{name}", SITE)
     write(host, f"{ROOT}\\{NAME}", SITE)
-    with opened(lab) as session:
+    with session_to(lab) as session:
         configuration_backup.back_up_files(session, UPDATE, BUILD)
         host.files.delete(f"{ROOT}\\{name}")
         if new:
@@ -98,7 +89,7 @@ def test_the_state_file_of_an_earlier_release(lab: Lab) -> None:
     write(host, f"{ROOT}\\{NAME}", "<Configuration><System/></Configuration>")
     note = {"folder": folder, "root": ROOT, "told": False, "update": UPDATE}
     write(host, rf"{EARLIER}\roll\configuration.json", json.dumps(note, indent=1))
-    with opened(lab) as session:
+    with session_to(lab) as session:
         configuration_backup.back_up_files(session, UPDATE, BUILD)
         (told,) = configuration_backup.find_settings_lost_in_setup(session)
         assert rf"{folder}\{NAME}" in told
@@ -113,7 +104,7 @@ def test_no_text_of_a_note_gets_into_a_command_line(lab: Lab, place: str, key: s
     write(host, f"{ROOT}\\{NAME}", SITE)
     note = {"folder": rf"{place}\configuration\{BUILD}", "root": ROOT, "told": False, "update": UPDATE, key: odd}
     write(host, rf"{place}\roll\configuration.json", json.dumps(note))
-    with opened(lab) as session:
+    with session_to(lab) as session:
         configuration_backup.find_settings_lost_in_setup(session)
         configuration_backup.back_up_files(session, "another", BUILD)
     assert not host.files.exists(r"C:\seen.txt")

@@ -10,23 +10,17 @@ from typing import Any
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.action import mail_test
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import SteppedClock
-from ansible_collections.mailops.exchange.tests.unit.action.runner import FakeConnection, make
+from ansible_collections.mailops.exchange.tests.unit.action.runner import make
 from ansible_collections.mailops.exchange.tests.unit.gates.on_the_lab import session_to
 
 RECIPIENT = "mailtest@contoso.example"
-
-
-class Link(FakeConnection):
-    """Connection that also returns the address."""
-
-    def get_option(self, name: str) -> Any:
-        return self.session.endpoint.address if name == "remote_addr" else super().get_option(name)
 
 
 def on(lab: Lab, name: str, *, check: bool = False, **arguments: Any) -> dict[str, Any]:
     """Return the action's result for a machine of the lab."""
     with session_to(lab, name) as session:
         session.clock = SteppedClock()
-        action = make(mail_test.ActionModule, {"recipient": RECIPIENT, "port": lab.smtp_port, **arguments}, check=check)
-        action._connection = Link(session)
+        action = make(
+            mail_test.ActionModule, {"recipient": RECIPIENT, "port": lab.smtp_port, **arguments}, session, check=check
+        )
         return action.run(task_vars={"inventory_hostname": name})

@@ -72,6 +72,8 @@ class FakeConnection:
     def get_option(self, name: str) -> Any:
         if name == "password":
             return "connection-secret"
+        if name == "remote_addr" and hasattr(self.session, "endpoint"):
+            return self.session.endpoint.address
         raise KeyError(name)
 
 

@@ -43,14 +43,14 @@ def dag(members: int = 2, product: str = "2019", **ex1: Any) -> dict[str, Any]:
     return {"hosts": hosts, "dags": {"DAG1": {"members": [*hosts], "databases": {"DB01": {"copies": [*hosts]}}}}}
 
 
-def session_to(lab: Lab, name: str = "ex1") -> Any:
+def session_to(lab: Lab, name: str = "ex1", **options: Any) -> Any:
     """Open a session to a server."""
     host = lab.world.hosts[name]
     user, password = rf"{lab.world.prefix}\exadmin", lab.password("exadmin")
     if host.role == "edge":
         user, password = "edgeadmin", lab.world.accounts[f"{name}\\edgeadmin"].password
     way = Endpoint(host.address, host.port, user=user, password=password)
-    return WindowsSession(way, host=name, clock=SteppedClock())
+    return WindowsSession(way, host=name, clock=SteppedClock(), **options)
 
 
 def shell_options(lab: Lab, name: str = "ex1") -> dict[str, Any]:

@@ -24,13 +24,11 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_fi
     write_entries,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.facts.host_status import read_host_status
-from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import SteppedClock
-from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.session import Endpoint
-from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.session import WindowsSession
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.failure_status import (
     StatusCollector,
     estate_status_lines,
 )
+from ansible_collections.mailops.exchange.tests.unit.action.small_estates import session_to
 
 from .runner import run
 
@@ -48,12 +46,6 @@ def lab() -> Iterator[Lab]:
     with Lab(complete({"speed": 0, "hosts": HOSTS})) as running:
         yield running
         assert running.trouble == []
-
-
-def session_to(lab: Lab, name: str) -> Any:
-    host = lab.world.hosts[name]
-    way = Endpoint(host.address, host.port, user=rf"{lab.world.prefix}\exadmin", password=lab.password("exadmin"))
-    return WindowsSession(way, host=name, clock=SteppedClock())
 
 
 def maintenance(lab: Lab, state: str) -> dict[str, Any]:

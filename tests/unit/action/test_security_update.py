@@ -14,10 +14,8 @@ import pytest
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.action import exchange_info, update_install
-from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import SteppedClock
-from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.session import Endpoint
-from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.session import WindowsSession
 from ansible_collections.mailops.exchange.tests.lab.driven.winrm_messages import handed_over
+from ansible_collections.mailops.exchange.tests.unit.action.small_estates import session_to
 
 from .runner import run
 
@@ -38,9 +36,7 @@ def estate(faults: list[dict[str, Any]] | None = None, **ex1: Any) -> Iterator[L
 
 
 def perform(action: Any, lab: Lab, *, check: bool = False, **options: Any) -> dict[str, Any]:
-    host = lab.world.hosts["ex1"]
-    way = Endpoint(host.address, host.port, user=rf"{lab.world.prefix}\exadmin", password=lab.password("exadmin"))
-    session: Any = WindowsSession(way, host="ex1", clock=SteppedClock())
+    session = session_to(lab)
     result: dict[str, Any] = run(action.ActionModule, options, session, check=check)
     return result
 

@@ -29,10 +29,9 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.cmdlets.local_she
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.cmdlets.result_fields import fields
 from ansible_collections.mailops.exchange.plugins.plugin_utils.cmdlets.shell import ExchangeShell
-from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import SteppedClock
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import ReadOnlyViolation
-from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.transport import Endpoint
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.session import WindowsSession
+from ansible_collections.mailops.exchange.tests.unit.action.small_estates import session_to
 
 pytestmark = pytest.mark.ci
 
@@ -49,9 +48,7 @@ def lab() -> Iterator[Lab]:
 
 
 def session(lab: Lab, **options: Any) -> WindowsSession:
-    host = lab.world.hosts["ex1"]
-    endpoint = Endpoint(host.address, host.port, user=r"CONTOSO\exadmin", password=lab.password("exadmin"))
-    return WindowsSession(endpoint, host="ex1", clock=SteppedClock(), **options)
+    return session_to(lab, **options)
 
 
 def shell(lab: Lab, at: WindowsSession, user: str = "exsetup", **options: Any) -> ExchangeShell:

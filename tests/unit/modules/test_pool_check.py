@@ -12,7 +12,6 @@ import pytest
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.action import pool_check
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance import incomplete_recovery
-from ansible_collections.mailops.exchange.tests.unit.action.mail_runner import Link
 from ansible_collections.mailops.exchange.tests.unit.action.runner import make
 from ansible_collections.mailops.exchange.tests.unit.action.small_estates import lab_of, session_to
 from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabClock
@@ -33,7 +32,7 @@ def check_pool(lab: Lab, **options: Any) -> dict[str, Any]:
     session = session_to(lab)
     # A request for a page does not tell the lab how long the session has waited.
     session.clock = LabClock(lab.world)
-    action._connection = Link(session)
+    action._connection.session = session
     return action.run(task_vars={"inventory_hostname": "ex1"})
 
 

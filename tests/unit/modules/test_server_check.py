@@ -17,12 +17,8 @@ from ansible_collections.mailops.exchange.plugins.action import cluster_info, se
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.restarts import remember_restart
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance import incomplete_recovery
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers.server_health import FAILED_IN_LOG
-from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import SteppedClock
-from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.session import Endpoint
-from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.session import WindowsSession
-from ansible_collections.mailops.exchange.tests.unit.action.mail_runner import Link
 from ansible_collections.mailops.exchange.tests.unit.action.runner import make
-from ansible_collections.mailops.exchange.tests.unit.action.small_estates import dag, lab_of, unchanged
+from ansible_collections.mailops.exchange.tests.unit.action.small_estates import dag, lab_of, session_to, unchanged
 from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import CLUSTER, LabSession
 from ansible_collections.mailops.exchange.tests.unit.gates.on_the_lab import running, written
 from ansible_collections.mailops.exchange.tests.unit.lab.world_builder import install
@@ -52,12 +48,6 @@ databases: {DB01: {host: ex1}, OLD: {host: ex1, mounted: false}}
 """
 
 
-def session_to(lab: Lab, name: str = "ex1") -> WindowsSession:
-    host = lab.world.hosts[name]
-    way = Endpoint(host.address, host.port, user=rf"{lab.world.prefix}\exadmin", password=lab.password("exadmin"))
-    return WindowsSession(way, host=name, clock=SteppedClock())
-
-
 def on(lab: Lab, name: str = "ex1", *, check: bool = False, **arguments: Any) -> dict[str, Any]:
     """Return the action's result for a server, with the cmdlets of ex1."""
     options = {
@@ -71,8 +61,7 @@ def on(lab: Lab, name: str = "ex1", *, check: bool = False, **arguments: Any) ->
         **arguments,
     }
     with session_to(lab, name) as session:
-        action = make(server_check.ActionModule, options, check=check)
-        action._connection = Link(session)
+        action = make(server_check.ActionModule, options, session, check=check)
         return action.run(task_vars={"inventory_hostname": name})
 
 
@@ -274,8 +263,7 @@ def test_a_mounted_store_that_will_not_mount_again_gets_a_warning(lab: Lab, moun
     listed = {"name": store.name, "storage_group": store.group, "mount_at_startup": mount_at_startup}
     directory = {"directory": {"servers": {"OLD": {"databases": [listed]}}}}
     with session_to(lab, "old") as session:
-        action = make(server_check.ActionModule, {"only_databases": True})
-        action._connection = Link(session)
+        action = make(server_check.ActionModule, {"only_databases": True}, session)
         result = action.run(task_vars={"inventory_hostname": "old", "exchange_roll_directory_info": directory})
     assert ("will not mount again by itself" in str(result.get("warnings"))) is not mount_at_startup
     assert [*result["look"]["found"]] == ["databases"]
@@ -409,8 +397,8 @@ def test_a_group_whose_store_fails_again_is_to_move_back(last: str, level: dict[
             action = make(
                 server_check.ActionModule,
                 {"only_databases": True, "before": before, "steps": steps, "settle_timeout": 10},
+                session,
             )
-            action._connection = Link(session)
             result = action.run(task_vars=variables)
     assert result["failed"] and name in result["msg"], result["msg"]
     assert result["look"].get("move_back") == moves

@@ -14,7 +14,6 @@ from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.action import web_test
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers.health_pages import PAGES
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import SteppedClock
-from ansible_collections.mailops.exchange.tests.unit.action.mail_runner import Link
 from ansible_collections.mailops.exchange.tests.unit.action.runner import make
 from ansible_collections.mailops.exchange.tests.unit.gates.on_the_lab import running, session_to, written
 from ansible_collections.mailops.exchange.tests.unit.lab.world_builder import install
@@ -33,8 +32,7 @@ def on(lab: Lab, *, check: bool = False, **arguments: Any) -> dict[str, Any]:
     """Return the action's result for the server."""
     with session_to(lab, "ex1") as session:
         session.clock = SteppedClock()
-        action = make(web_test.ActionModule, {"port": lab.web_port, **arguments}, check=check)
-        action._connection = Link(session)
+        action = make(web_test.ActionModule, {"port": lab.web_port, **arguments}, session, check=check)
         return action.run(task_vars={"inventory_hostname": "ex1"})
 
 
