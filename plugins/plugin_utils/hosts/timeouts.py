@@ -8,6 +8,8 @@ A plain number is a limit that nobody can raise. Arithmetic returns plain number
 
 from __future__ import annotations
 
+from .clock import Clock
+
 
 class Timeout(float):
     """Seconds that an operator can raise."""
@@ -49,6 +51,11 @@ def remainder(timeout: float, elapsed: float) -> float:
     if isinstance(left, Timeout):
         left.whole = whole_limit(timeout)
     return left
+
+
+def seconds_left(clock: Clock, started: float, timeout: float) -> float:
+    """Return what is left of a limit that began at ``started``."""
+    return remainder(timeout, clock.now() - started)
 
 
 def whole_limit(timeout: float) -> float:

@@ -219,8 +219,7 @@ def _describe_log(entry: Update, job_folder: str) -> str:
 
 def _can_be_started_again(entry: Update, level: Level) -> bool:
     """Return whether an interrupted installer is started again. Otherwise an operator has to check its result first."""
-    kind = kind_of(entry)
-    return kind.resumes_if_interrupted or (kind.repeats_if_interrupted and not levels.has_update(entry, level))
+    return kind_of(entry).is_started_again(shows_update=levels.has_update(entry, level))
 
 
 @dataclass

@@ -137,6 +137,10 @@ class Kind:
         """True if task files install the update."""
         return self.shown_by == "tasks"
 
+    def is_started_again(self, *, shows_update: bool) -> bool:
+        """Return whether an interrupted installer is started again. Otherwise an operator checks its result first."""
+        return self.resumes_if_interrupted or (self.repeats_if_interrupted and not shows_update)
+
     @property
     def only_restarts(self) -> bool:
         """True if nothing is installed, so that there is nothing to roll back."""

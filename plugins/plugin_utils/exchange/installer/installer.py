@@ -94,9 +94,7 @@ class Installer:
 
     def is_repeated_on(self, exchange: Exchange) -> bool:
         """Return whether an interrupted installer is started again, on a host that shows this."""
-        if self.kind.resumes_if_interrupted:
-            return True
-        return self.kind.repeats_if_interrupted and not self.is_visible_on(exchange)
+        return self.kind.is_started_again(shows_update=self.is_visible_on(exchange))
 
     def is_visible_on(self, exchange: Exchange) -> bool:
         """Return whether a host shows everything of the update that can be visible before a restart."""

@@ -16,9 +16,9 @@ from ...hosts.caller import Expected
 from ...hosts.computer import computer_name
 from ...hosts.errors import CommandFailed, HostError, Refused
 from ...hosts.session import Session
+from ...hosts.timeouts import seconds_left
 from ..cluster import operations
 from ..cluster.model import Group
-from ..cluster.service import seconds_left
 from ..cluster.state_reader import read_cluster, require_group
 from ..exchange.installer.virtual_server import ServerDirectory
 from ..exchange.maintenance.offline_resources import effective_group_state, left_offline
@@ -43,7 +43,7 @@ def restore_virtual_server(
     tried_nodes: list[str] = []
     try:
         while True:
-            state = read_cluster(session, settle=seconds_left(session, started, timeout), restoring=True)
+            state = read_cluster(session, settle=seconds_left(session.clock, started, timeout), restoring=True)
             name = require_group(session, state, group)
             current = state.groups[name]
             after: ObjectState = {"owner": current.owner, "state": effective_group_state(session, state, name)}
@@ -55,11 +55,11 @@ def restore_virtual_server(
             try:
                 if target.casefold() != current.owner.casefold():
                     session.progress(f"moving {name} to {target}, which supports its version")
-                    move = operations.move_group(session, name, target, seconds_left(session, started, timeout))
+                    move = operations.move_group(session, name, target, seconds_left(session.clock, started, timeout))
                     events += move["events"]
                 offline_before = left_offline(session, name)
                 change = operations.bring_online(
-                    session, name, seconds_left(session, started, timeout), leave_offline=offline_before
+                    session, name, seconds_left(session.clock, started, timeout), leave_offline=offline_before
                 )
             except CommandFailed as error:
                 # An operator may have upgraded it just now. Then another node is suitable.

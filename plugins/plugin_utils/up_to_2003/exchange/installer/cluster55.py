@@ -30,7 +30,7 @@ from ....hosts.errors import CommandFailed, HostError, Refused
 from ....hosts.jobs import Job
 from ....hosts.process_names import running_on
 from ....hosts.session import Session
-from ....hosts.timeouts import remainder
+from ....hosts.timeouts import seconds_left
 from ....updates.kinds import kind_of
 from ...cluster import operations
 from ...cluster.model import ClusterState
@@ -265,15 +265,12 @@ def restore_group(session: Session, group: str, update: Update, first_owner: str
         events = [{"virtual_server": name, "event": "online", "at": session.clock.now()}]
         return _online_result(name, before, before, events, changed=False)
 
-    def seconds_left() -> float:
-        return remainder(timeout, session.clock.now() - started)
-
     is_hotfix = kind_of(update).cluster55 != "in_place"
     original_node = state.find_node(first_owner) if is_hotfix and first_owner else None
     try:
         if original_node is not None and original_node != current.owner:
-            events += _move_back(session, name, original_node, seconds_left())
-        change = operations.bring_online(session, name, seconds_left())
+            events += _move_back(session, name, original_node, seconds_left(session.clock, started, timeout))
+        change = operations.bring_online(session, name, seconds_left(session.clock, started, timeout))
     except HostError as error:
         error.typed_details["events"] = [*events, *error.typed_details.get("events", [])]
         raise
