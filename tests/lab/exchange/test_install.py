@@ -294,6 +294,19 @@ def test_a_dialog_that_nobody_sees_ends_in_a_timeout_and_is_not_started_twice() 
     assert len(starts) == 1
 
 
+def test_a_service_pack_that_broke_off_unwatched_is_reported_and_not_started_again() -> None:
+    session, update = start([{"host": "mbx1", "on": "install", "do": "hang"}])
+    with pytest.raises(WaitTimeout):
+        run(session, update, timeout=600)
+    session.world.hosts["mbx1"].crash()
+    session.clock.sleep(1800)
+
+    result = run(session, update)
+
+    assert "interrupted by a restart" in what(result)
+    assert len([line for line in session.lines if line.startswith("schtasks /run")]) == 1
+
+
 def test_a_host_that_goes_down_meanwhile() -> None:
     session, update = start([{"host": "mbx1", "on": "install", "do": "crash"}])
     result = run(session, update)

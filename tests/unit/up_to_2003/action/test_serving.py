@@ -42,6 +42,7 @@ from ...action.runner import FakeSession
         # A hotfix does not upgrade virtual servers.
         ("N1", True, None, "N1"),
         ("N2", False, None, "N2"),
+        ("N2", True, None, "N2"),
     ],
 )
 def test_carrier(owner: str, node_updated: bool, server_upgraded: bool | None, expected: str | None) -> None:
