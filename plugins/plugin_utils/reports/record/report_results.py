@@ -8,13 +8,12 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from ...formats.action_results import StepsResult
 from ...formats.results import Result
 from ...rolling.data_format import Plan
 from ..data_format import Readiness, Schedule
 
 
-class PlanResult(StepsResult, total=False):
+class PlanResult(Result, total=False):
     """The result of ``rolling_plan``."""
 
     plan: Plan
