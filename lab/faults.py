@@ -19,6 +19,7 @@ if TYPE_CHECKING:
 KNOWN: dict[str, dict[str, set[str]]] = {
     "host": {
         "install": {"exit", "file_in_use", "component_fails", "hang", "crash", "services_disabled"},
+        "clock": {"step"},
         "windows_update": {"fail", "drop", "hang"},
         "call": {"drop", "refuse", "crash", "timeout", "gateway"},
         "method": {"timeout", "gateway"},

@@ -48,6 +48,7 @@ desks: [windows11]
 faults:
   host:
     install: [exit, file_in_use, component_fails, hang, crash, services_disabled]
+    clock: [step]
     call: [drop, refuse, crash, timeout, gateway]
     method: [timeout, gateway]
     copy: [cut]

@@ -38,6 +38,7 @@ class Chances:
         """Report why a fault can never strike, though its moment exists."""
         looks: dict[tuple[str, str], Callable[[dict[str, Any], Place, str], None]] = {
             ("host", "install"): self._install,
+            ("host", "clock"): self._clock,
             ("host", "restart"): self._restart,
             ("host", "mount"): self._mount,
             ("host", "shell"): self._shell,
@@ -85,6 +86,9 @@ class Chances:
             return
         known = [*_STAGES, *roles_of(self._estate["hosts"][fault["host"]]["role"])]
         self._rules.known((*here, "at"), fault["at"], known, "a step of setup on that host")
+
+    def _clock(self, fault: dict[str, Any], here: Place, about: str) -> None:
+        self._updated(fault["host"], (*here, "host"))
 
     def _restart(self, fault: dict[str, Any], here: Place, about: str) -> None:
         self._updated(fault["host"], (*here, "host"), ", and is not restarted")

@@ -30,6 +30,7 @@ _NEEDS = {
     "again": "minutes",
     "quarantine": "minutes",
     "suspend_copy": "copy",
+    "step": "seconds",
 }
 
 
@@ -104,7 +105,7 @@ def _check_fault(rules: Rules, fault: dict[str, Any], here: Place) -> tuple[str,
     elif moment == "install" and about:
         if rules.known((*here, "on"), about, estate["hosts"], "install and a host") and fault["do"] != "crash":
             rules.wrong((*here, "do"), f"found {shown(fault['do'])}, expected crash while another host is updated")
-    elif moment in ("restart", "start_cluster_service", "mail", "copy") and about:
+    elif moment in ("restart", "start_cluster_service", "mail", "copy", "clock") and about:
         rules.wrong((*here, "on"), f"found {shown(fault['on'])}, expected {moment} alone")
     needs = _NEEDS.get(fault["do"])
     if needs and needs not in fault:

@@ -21,7 +21,7 @@ from ..windows.failover import SERVICE as CLUSTER
 from .configuration import replace_files
 from .dialogs import dialog
 from .edge import ROLE as EDGE
-from .installer import SUCCESS, Installation, unless_denied
+from .installer import FIRST_PAGE, SUCCESS, Installation, unless_denied
 from .modern_exchange import TOOLS, cumulative, products, service_rows, show_version
 from .preparation import lacking, prepare
 from .prerequisites import cannot_remove, refused
@@ -107,6 +107,10 @@ class CumulativeSetup(Installation):
     def _kept_out(self) -> bool:
         """Return False: setup notices another installation only when it needs Windows Installer, not at the start."""
         return False
+
+    def _show_first_page(self) -> None:
+        self._open_log()
+        self._wait(FIRST_PAGE)
 
     def _work(self, others: list[str]) -> int:
         host = self._host
@@ -201,13 +205,17 @@ class CumulativeSetup(Installation):
 
     # -- prerequisites
 
-    def _begin(self) -> bool:
-        """Write the first lines of the log; return False if the switch for the licence is missing."""
-        package, host = self._package, self._host
+    def _open_log(self) -> None:
+        package = self._package
         title = products()[str(package["product"])]["title"]
         for text in (_LINE, f"Starting {title} Setup", _LINE, f"Setup version: {package['build']}."):
             self._line(text)
         self._line(f"Logged on user: {self._context.user}.")
+
+    def _begin(self) -> bool:
+        """Write the first lines of the log; return False if the switch for the licence is missing."""
+        host = self._host
+        self._open_log()
         for argument in self._arguments:
             name, value = [*argument.lstrip("/").split(":", 1), ""][:2]
             self._line(f"Command Line Parameter Name='{name.lower()}', Value='{value}'.")

@@ -5,20 +5,20 @@
 
 The operator checks the notes of the runs whenever the world has changed. If a request still exists after the estate's
 `reacts_after` seconds, he carries it out. He answers each call once, and a note that is written anew is a new call.
-If the note on the server says how to report a failure, he does so.
+If the note on the server says how to report a failure, he does so. `operator_setup.py` has his habits at a Setup.
 """
 
 from __future__ import annotations
 
-import re
 import shlex
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
-from ..errors import EstateError, Win32Error
 from ..windows.clock import Handle
-from .exchange55 import ATTENDANT
+from . import operator_packages
 from .installations import run as run_installer
+from .operator_prompt import NOTE, Prompt
+from .operator_setup import SetupVisit, at_console, failure_of
 from .servers import upgrade_virtual_server
 
 if TYPE_CHECKING:
@@ -29,17 +29,9 @@ if TYPE_CHECKING:
     from ..windows.host import Host
     from ..world import Context, World
 
-NOTE = "WAITING-FOR-OPERATOR.txt"
 #: Folders where a run leaves its notes: on the drive of Windows, or in the folder of Windows.
 _BESIDE, _INSIDE = "C:\\mailops", "mailops"
-#: The command in a note with which the operator reports a failure, typed at a command prompt of the server.
-_TELLING = re.compile(r"^\s*echo .*> *(C:\\\S+)\s*$", re.MULTILINE)
-#: The command in a note that stops Exchange 5.5 before its Setup [V, Q235978].
-_STOP_EXCHANGE = "net stop MSExchangeSA /yes"
-#: The command in a note that stops a mail scanner.
-_STOP_SCANNER = re.compile(r'net stop "([^"]+)" /yes')
 _STOP_SECONDS = 1800.0
-_GOOD = (0, 3010)
 
 Need = tuple[str, str, str]
 
@@ -56,6 +48,7 @@ class HumanOperator:
         self._settled: set[Need] = set()
         #: The notes for which he has run a setup.
         self._answered: dict[Need, Entry] = {}
+        self._setup_calls = 0
         self.look_soon()
 
     def look_soon(self) -> None:
@@ -114,31 +107,19 @@ class HumanOperator:
 
     def _at_work(self, host: Host, image: str, need: Need, work: Callable[[], str]) -> None:
         """Run `work` on the host's console, as a program that ends with the host; `work` returns what went wrong."""
-        process = host.spawn(image, self._account(host), "interactive")
         # He has read the note by now, whatever becomes of it.
         report_file = self._report_file(host)
-
-        def program() -> None:
-            try:
-                said = work()
-                if said and report_file and self._wants("says_what_failed"):
-                    host.files.write(report_file, f"{said} \r\n".encode("ascii", "replace"))
-            except (Win32Error, EstateError) as problem:
-                self._world.journal.problem(f"{host.name}: the operator could not go on: {problem}")
-            host.end_process(process, 0)
-
+        process = at_console(self._logged_on(host), image, lambda: self._report(host, report_file, work()))
         process.on_end = lambda code: self._done(need)
-        process.background = self._world.clock.spawn(program, f"{host.name}: operator")
+
+    def _report(self, host: Host, file: str, failure: str) -> None:
+        if failure and file and self._wants("says_what_failed"):
+            host.files.write(file, f"{failure} \r\n".encode("ascii", "replace"))
 
     def _report_file(self, host: Host) -> str:
         """Return the file that a note on the server names for a failure, or an empty text."""
-        places = [
-            place
-            for kind in ("virtual_server", "setup", "connector", "addon", "directory")
-            for folder, unused in self._notes(host, kind)
-            for place in _TELLING.findall(self._note(host, folder))
-        ]
-        return places[0] if places else ""
+        files = (self._prompt(host, folder).report_file for _kind, folder, _key in self._asked(host))
+        return next(filter(None, files), "")
 
     def _account(self, host: Host) -> str:
         """Return the domain's account for setups, or the local one of a server outside a domain."""
@@ -202,9 +183,36 @@ class HumanOperator:
         """Return the text of the note in a folder."""
         return host.files.read(f"{folder}\\{NOTE}", self._logged_on(host)).decode("latin-1")
 
+    def _prompt(self, host: Host, folder: str) -> Prompt:
+        return Prompt(folder, self._note(host, folder))
+
     def _setup(self, host: Host, folder: str, key: str) -> None:
-        self._answered["setup", host.name, folder] = host.files.entry(f"{folder}\\{NOTE}")
-        self._at_work(host, "cmd.exe", ("setup", host.name, folder), lambda: self._run_setup(host, folder, key))
+        need = ("setup", host.name, folder)
+        self._answered[need] = host.files.entry(f"{folder}\\{NOTE}")
+        self._setup_calls += 1
+        prompt = self._prompt(host, folder)
+        visit = SetupVisit(
+            host,
+            key,
+            prompt,
+            self._habits_at(self._setup_calls),
+            has_cd=self._wants("has_cd"),
+            log_on=self._logged_on,
+            stop_service=self._stop_service,
+            report=partial(self._report, host, prompt.report_file),
+        )
+
+        def answer() -> None:
+            visit.run()
+            self._done(need)
+
+        self._world.clock.spawn(answer, f"{host.name}: operator's visit")
+
+    def _habits_at(self, call: int) -> list[str]:
+        """Return his habits at a call for a Setup. The first call is number 1."""
+        settings = self._settings or {}
+        is_habitual = call in settings.get("habits_at_calls", [call])
+        return list(settings.get("habits", [])) if is_habitual else []
 
     def _connector(self, host: Host, folder: str, key: str) -> None:
         need = ("connector", host.name, folder)
@@ -213,13 +221,11 @@ class HumanOperator:
     def _directory(self, host: Host, folder: str, key: str) -> None:
         """Run the command that a note gives for preparing the directory, as an operator with the necessary rights."""
         context = self._logged_on(host)
-        (line,) = [
-            line.partition(":")[2] for line in self._note(host, folder).splitlines() if line.startswith("command:")
-        ]
+        (line,) = self._prompt(host, folder).values("command")
         program, *arguments = shlex.split(line, posix=False)
 
         def work() -> str:
-            return _ended(run_installer(context, program.strip('"'), arguments))
+            return failure_of(run_installer(context, program.strip('"'), arguments))
 
         self._answered["directory", host.name, folder] = host.files.entry(f"{folder}\\{NOTE}")
         self._at_work(host, "cmd.exe", ("directory", host.name, folder), work)
@@ -227,33 +233,12 @@ class HumanOperator:
     def _addon(self, host: Host, folder: str, key: str) -> None:
         """Run the setup of a component of Exchange 5.5, which the note names."""
         context = self._logged_on(host)
-        lines = self._note(host, folder).splitlines()
-        named = [line.partition(":")[2].strip() for line in lines if line.lower().startswith("program:")]
+        named = self._prompt(host, folder).values("program")
 
         def work() -> str:
-            return _ended(max(run_installer(context, program, []) for program in named)) if named else ""
+            return failure_of(max(run_installer(context, program, []) for program in named)) if named else ""
 
         self._at_work(host, "cmd.exe", ("addon", host.name, folder), work)
-
-    def _run_setup(self, host: Host, folder: str, key: str) -> str:
-        context = self._logged_on(host)
-        package = self._world.packages.package(key)
-        note = " ".join(self._note(host, folder).split())
-        program = self._program(host, folder, key, "setup") or self._program(host, folder, key, "hotfix")
-        if program is None:
-            program = self._archive(host, folder, key)
-            if package["kind"] == "service_pack":
-                run_installer(context, program, [f"/x:{folder}\\package", "/q"])
-                program = f"{folder}\\package\\{package['setup']}"
-        quiet = {"service_pack": [], "hotfix": ["/norestart"]}[package["kind"]]
-        if package.get("form") == "security_update":
-            # An operator confirms the update's window, as this switch does. The .exe takes no other.
-            quiet = ["/passive"] if program.lower().endswith(".exe") else [*quiet, "/passive"]
-        if _STOP_EXCHANGE in note:
-            self._stop_service(host, ATTENDANT)
-        for scanner in _STOP_SCANNER.findall(note):
-            self._stop_service(host, scanner)
-        return _ended(run_installer(context, program, quiet))
 
     def _stop_service(self, host: Host, name: str) -> None:
         """Stop a service with all that depends on it, and wait for that."""
@@ -264,47 +249,16 @@ class HumanOperator:
     def _run_connector(self, host: Host, folder: str, key: str) -> str:
         """Run the connector's own setup, from the folder that the note names or from an extracted package."""
         context = self._logged_on(host)
-        lines = self._note(host, folder).splitlines()
-        named = [line.partition(":")[2].strip() for line in lines if line.lower().startswith("folder:")]
+        named = self._prompt(host, folder).values("folder")
         programs = [f"{place}\\setup.exe" for place in named if host.files.exists(f"{place}\\setup.exe", context)]
-        elsewhere = (self._program(host, place, key, "connector") for place in self._places(host))
+        elsewhere = (operator_packages.find_below(context, place, key, "connector") for place in self._places(host))
         found = programs[0] if programs else next(filter(None, elsewhere), None)
         if found is None:
             archive = self._archive(host, folder, key)
             run_installer(context, archive, [f"/x:{folder}\\package", "/q"])
-            found = self._program(host, folder, key, "connector")
-        return _ended(run_installer(context, found, [])) if found is not None else ""
+            found = operator_packages.find_below(context, folder, key, "connector")
+        return failure_of(run_installer(context, found, [])) if found is not None else ""
 
     def _archive(self, host: Host, folder: str, key: str) -> str:
-        """Return the package's file below a folder; if it is missing, copy it from the share."""
-        found = self._program(host, folder, key, "archive") or self._program(host, folder, key, "hotfix")
-        if found is None:
-            file, server = self._world.packages.package(key)["file"], next(iter(self._world.controllers))
-            found = f"{folder}\\{file}"
-            context = self._logged_on(host)
-            host.files.copy(f"\\\\{server}\\updates\\{file}", found, context)
-        return found
-
-    def _program(self, host: Host, folder: str, key: str, part: str) -> str | None:
-        """Return the path of a package's program below a folder, or None if there is none."""
-
-        def search(entry: Entry, path: str) -> str | None:
-            for child in entry.children.values():
-                below = f"{path}\\{child.name}"
-                if child.tag.get("part") == part and self._same(child.tag.get("package"), key):
-                    return below
-                found = search(child, below)
-                if found:
-                    return found
-            return None
-
-        return search(host.files.entry(folder), folder)
-
-    def _same(self, one: str | None, other: str) -> bool:
-        packages = self._world.packages
-        return one is not None and packages.package(one)["sha256"] == packages.package(other)["sha256"]
-
-
-def _ended(code: int) -> str:
-    """Return the operator's report about a setup's exit code, or an empty text after a success."""
-    return "" if code in _GOOD else f"the setup ended with {code}"
+        """Return the package's file below a folder; if it is missing, copy it from his CD."""
+        return operator_packages.from_cd(self._logged_on(host), folder, key)

@@ -16,7 +16,7 @@ from .connector import run_setup as run_connector
 from .cumulative_setup import CumulativeSetup
 from .dialogs import dialog
 from .directory_setup import DirectorySetup, prepares
-from .installer import Installation
+from .installer import CANCELLED, FIRST_PAGE, Installation
 from .installers_55 import GuiHotfix, ServicePack55
 from .installers_2000 import RequiringHotfix, SuiteInstallation
 from .security_updates import SecurityUpdate
@@ -89,6 +89,20 @@ def run(context: Context, path: str, arguments: list[str]) -> int:
     if package.get("form") == "cumulative_update" and prepares(switches):
         return DirectorySetup(context, entry.name, package, arguments, switches).run()
     return program_of(entry, package)(context, entry.name, package, arguments, switches).run()
+
+
+def cancel(context: Context, path: str) -> None:
+    """Open an installer, and cancel it on its first page."""
+    entry = context.host.files.entry(path, context)
+    package = context.world.packages.package(entry.tag["package"])
+    installer = program_of(entry, package)(context, entry.name, package, [], [])
+    if isinstance(installer, Installation):
+        installer.cancel()
+        return
+    # The others begin their log only with the installation.
+    process = context.host.spawn(entry.name, context.user, context.logon, session=context.terminal)
+    context.world.clock.wait_until(lambda: process.ended, FIRST_PAGE)
+    context.host.end_process(process, CANCELLED)
 
 
 def _unpack(context: Context, image: str, package: dict[str, Any], arguments: list[str]) -> int:

@@ -10,7 +10,7 @@ accepts `/unattend` or `/unattendfile FILE`; without them it hangs if no user se
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from typing import TYPE_CHECKING, Any
 
@@ -30,6 +30,10 @@ if TYPE_CHECKING:
     from ..world import Context, World
 
 FATAL = 1603
+#: Windows Installer's ERROR_INSTALL_USEREXIT [R]
+CANCELLED = 1602
+#: Seconds for which a user reads the first page of an installer that he then cancels.
+FIRST_PAGE = 60.0
 #: Exit codes of Windows Installer: a restart is necessary, or the installer itself has started one [R].
 ASKS, RESTARTS = 3010, 1641
 SUCCESS = (0, RESTARTS, ASKS)
@@ -145,6 +149,7 @@ class Installation:
         self._arguments, self._switches = arguments, switches
         self._service_pack = package["kind"] == "service_pack"
         self._in_use = False
+        self._has_failed_step = False
         self._process: Process
 
     def run(self) -> int:
@@ -153,23 +158,53 @@ class Installation:
         if self._kept_out():
             return BUSY
         others = [process.image.lower() for process in host.processes]
-        context = self._context
-        command = " ".join([self._image, *self._arguments])
-        self._process = host.spawn(self._image, context.user, context.logon, session=context.terminal, command=command)
+        self._start_process()
         host.installing.append(package["key"])
         self._world.emit("installer_started", host=host, package=package, logon=self._context.logon)
+        if fault := self._world.faults.take("clock", host=host.name):
+            self._step_clock_later(float(fault.settings["seconds"]))
         code: int | None = None
         try:
             code = self._work(others)
             return code
         finally:
             host.installing.remove(package["key"])
-            success = code in SUCCESS and not self._in_use
+            success = code in SUCCESS and not self._in_use and not self._has_failed_step
             self._world.emit(
                 "installer_ended", host=host, package=package, exit_code=code, success=success, in_use=self._in_use
             )
             host.end_process(self._process, 1 if code is None else code)
             self._world.changed()
+
+    def cancel(self) -> None:
+        """Show the first page, on which the user cancels. That begins the log, and installs nothing."""
+        self._start_process()
+        try:
+            self._show_first_page()
+        finally:
+            self._host.end_process(self._process, CANCELLED)
+
+    def _show_first_page(self) -> None:
+        self._open_log()
+        self._wait(FIRST_PAGE)
+        if not self._service_pack:
+            self._fail(CANCELLED, "The user has cancelled the installation.")
+
+    def _start_process(self) -> None:
+        context = self._context
+        command = " ".join([self._image, *self._arguments])
+        self._process = self._host.spawn(
+            self._image, context.user, context.logon, session=context.terminal, command=command
+        )
+
+    def _step_clock_later(self, seconds: float) -> None:
+        """Set the host's clock ahead or back when half of the installer's time has passed."""
+        host = self._host
+
+        def step() -> None:
+            host.clock_skew += seconds
+
+        self._world.clock.after(30.0 * float(host.setup["minutes"]), step)
 
     def _kept_out(self) -> bool:
         """Return whether another installation prevents this one from starting."""
@@ -217,6 +252,7 @@ class Installation:
         elif code in SUCCESS and component_fails:
             # The operator cancels the step, and Setup goes on [V, KB 296095]. That the registry shows the service pack
             # afterwards is an assumption [U].
+            self._has_failed_step = True
             self._log_failed_step(FATAL, "Fatal error during installation.")
             self._log_routine_error()
             self._succeed()
@@ -337,6 +373,7 @@ class Installation:
                 if hotfix not in table("products")["windows_hotfixes"]:
                     host.hotfix_folders.setdefault(hotfix, f"{folder}\\SP{host.service_pack + 1}")
             host.service_pack = int(package["service_pack"])
+            host.more.failed_step = self._has_failed_step
             set_exchange_files(host)
             if package.get("content_filter"):
                 self._world.directory_model.add_content_filter(host)
@@ -351,11 +388,11 @@ class Installation:
         if self._service_pack:
             text = "Exchange Setup completed successfully."
             self._log("Setup completed successfully.")
-            host.log_event("Application", "MSExchangeSetup", 1001, "information", text)
+            self._log_event("Application", "MSExchangeSetup", 1001, "information", text)
             return
         number = package["hotfix"]
         self._log_end_of_hotfix()
-        host.log_event("System", "NtServicePack", 4377, "information", f"{number} was installed.", [number])
+        self._log_event("System", "NtServicePack", 4377, "information", f"{number} was installed.", [number])
 
     def _fail(self, code: int, reason: str) -> int:
         if not self._service_pack:
@@ -368,7 +405,7 @@ class Installation:
             return code
         self._log_failed_step(code, reason)
         self._log_closing_entry()
-        self._host.log_event(
+        self._log_event(
             "Application",
             "MSExchangeSetup",
             1002,
@@ -379,6 +416,15 @@ class Installation:
         return code
 
     # -- the log
+
+    def _log_event(self, log: str, source: str, number: int, kind: str, text: str, strings: Sequence[str] = ()) -> None:
+        """Write an event of the installer, unless the estate has switched them off.
+
+        Microsoft lists the events of MSExchangeSetup for Exchange 2010; 2000 and 2003 may write them [U]. No source
+        shows an event of an installer of 5.5, so these write none.
+        """
+        if self._host.setup.get("events", True) and self._host.product != "5.5":
+            self._host.log_event(log, source, number, kind, text, strings)
 
     @property
     def _log_path(self) -> str:
@@ -402,7 +448,7 @@ class Installation:
         self._log(f"{self._image} started for {self._package['key']} as {self._context.user}")
         text = f"Exchange Setup (build {self._host.build}) was started."
         build = [str(self._host.build)]
-        self._host.log_event("Application", "MSExchangeSetup", 1000, "information", text, build)
+        self._log_event("Application", "MSExchangeSetup", 1000, "information", text, build)
 
     def _log_routine_error(self) -> None:
         """Log a missing service, which Setup expects and revokes [V, Exchange team blog of 2004-04-07]."""

@@ -30,6 +30,8 @@ class Additions:
     hotfixes_after_restart: list[str] = field(default_factory=list)
     #: A security update has replaced files, and was neither completed nor rolled back.
     half_patched: bool = False
+    #: A step of the service pack's Setup has failed, and no later Setup has succeeded.
+    failed_step: bool = False
     #: Kind of registry mark that shows a pending restart (see `views.restart_marks`).
     restart_mark: str = "servicing"
     #: Old files of a browser wait to be deleted at the next start, and new ones after it [V, reports on such recurring

@@ -21,7 +21,7 @@ from ..windows import installer_service
 from ..windows.environment import is_system
 from ..windows.failover import SERVICE as CLUSTER
 from .dialogs import dialog
-from .installer import FATAL, RESTARTS, SUCCESS, Installation
+from .installer import CANCELLED, FATAL, FIRST_PAGE, RESTARTS, SUCCESS, Installation
 from .modern_exchange import service_rows
 from .programs import set_exchange_files
 
@@ -43,8 +43,6 @@ class SecurityUpdate(Installation):
 
     def run(self) -> int:
         """Install by Windows Installer."""
-        if self._image.lower().endswith(".msp"):
-            self._image = _INSTALLER
         code = super().run()
         if code == RESTARTS and "/norestart" not in self._switches:
             self._host.shutdown(restart=True, delay=5, cause="installer")
@@ -52,6 +50,18 @@ class SecurityUpdate(Installation):
                 # The restart ends the caller, too.
                 self._world.clock.sleep(installer_service.LINGERS)
         return code
+
+    def _start_process(self) -> None:
+        if self._image.lower().endswith(".msp"):
+            self._image = _INSTALLER
+        super()._start_process()
+
+    def _show_first_page(self) -> None:
+        with installer_service.transaction(self._host, f"{self._package['hotfix']}.msp", self._process.pid):
+            self._log("=== Verbose logging started ===")
+            self._wait(FIRST_PAGE)
+            self._log_events(CANCELLED)
+            self._ended(CANCELLED)
 
     @property
     def _is_exe(self) -> bool:
@@ -107,7 +117,7 @@ class SecurityUpdate(Installation):
         host.more.half_patched = False
         host.pending_restart = host.pending_restart or code != 0
         text = f"Product: {_PRODUCT} - Update '{self._name}' installed successfully."
-        host.log_event("Application", "MsiInstaller", 1022, "information", text, [_PRODUCT, self._name])
+        self._log_event("Application", "MsiInstaller", 1022, "information", text, [_PRODUCT, self._name])
         return self._ended(code)
 
     def _replace_files(self) -> None:
@@ -133,11 +143,11 @@ class SecurityUpdate(Installation):
             service = "'Microsoft Exchange Search Host Controller' (HostControllerService)"
             text = f"Product: {_PRODUCT} -- Error 1921. Service {service} could not be stopped. Verify that you have"
             text += " sufficient privileges to stop system services."
-            self._host.log_event("Application", "MsiInstaller", 11921, "error", text, [text])
+            self._log_event("Application", "MsiInstaller", 11921, "error", text, [text])
         words = [_PRODUCT, self._name, str(code), self._log_path]
         text = f"Product: {words[0]} - Update '{words[1]}' could not be installed. Error code {code}. Additional"
         text += f" information is available in the log file {self._log_path}."
-        self._host.log_event("Application", "MsiInstaller", 1023, "error", text, words)
+        self._log_event("Application", "MsiInstaller", 1023, "error", text, words)
 
     def _ended(self, code: int) -> int:
         self._log(f"MainEngineThread is returning {code}")

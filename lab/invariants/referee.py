@@ -217,7 +217,8 @@ class Referee:
         self, host: Host, package: dict[str, Any], exit_code: int | None, success: bool, in_use: bool
     ) -> None:
         # Exchange 2013 and later is restarted after a security update, whatever the exit code.
-        if success and (exit_code in (1641, 3010) or package.get("restart") == "always"):
+        has_completed = success or host.more.failed_step
+        if has_completed and (exit_code in (1641, 3010) or package.get("restart") == "always"):
             self._hosts[host.name].restart_asked = True
         if host.node is not None and host.node.member and not host.node.leaving:
             self._out.discard(host.name)
@@ -350,6 +351,8 @@ class Referee:
             }
             if host.product == "5.5":
                 final[host.name]["optimized"] = host.more.optimized
+            if host.more.failed_step:
+                final[host.name]["failed_step"] = True
         for cluster in self._world.clusters.values():
             groups = {
                 group.name: {"owner": names[group.owner], "state": group.state} for group in cluster.groups.values()

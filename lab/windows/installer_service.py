@@ -60,7 +60,8 @@ def transaction(host: Host, package: str, client: int) -> Iterator[None]:
 
     def log(number: int, verb: str) -> None:
         text = f"{verb} a Windows Installer transaction: {package}. Client Process Id: {client}."
-        host.log_event("Application", "MsiInstaller", number, "information", text, [package, str(client)])
+        if host.setup.get("events", True):
+            host.log_event("Application", "MsiInstaller", number, "information", text, [package, str(client)])
 
     begin_installation(host)
     log(1040, "Beginning")

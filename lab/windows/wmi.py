@@ -88,7 +88,8 @@ def operating_system(host: Host) -> list[Instance]:
             "Caption": f"Microsoft {system['title'].removeprefix('Microsoft ')}",
             "CSDVersion": f"Service Pack {host.os_service_pack}" if host.os_service_pack else None,
             "CSName": host.computer_name,
-            "LastBootUpTime": Moment(host.boot_time),
+            # Windows calculates its start from its clock, so a corrected clock moves it [R].
+            "LastBootUpTime": Moment(host.boot_time + host.clock_skew),
             "LocalDateTime": Moment(host.now),
             "OSLanguage": {"it": 1040, "de": 1031}.get(host.language, 1033),
             "ServicePackMajorVersion": host.os_service_pack,

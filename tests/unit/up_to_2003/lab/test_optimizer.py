@@ -11,7 +11,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from ansible_collections.mailops.exchange.lab.exchange.human_operator import NOTE
+from ansible_collections.mailops.exchange.lab.exchange.operator_prompt import NOTE
 from ansible_collections.mailops.exchange.lab.exchange.optimizer import Answers, read_answers, tuning_of
 
 from ...lab.by_hand import Hand

@@ -1,0 +1,51 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What the operator reads in the note with which a run calls him."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import dataclass
+
+NOTE = "WAITING-FOR-OPERATOR.txt"
+#: The command with which he reports a failure, typed at a command prompt of the server.
+_REPORT = re.compile(r"^\s*echo .*> *(C:\\\S+)\s*$", re.MULTILINE)
+#: The command that stops Exchange 5.5 before its Setup [V, Q235978], or a mail scanner.
+_STOP = re.compile(r'net stop (?:"([^"]+)"|(\S+)) /yes')
+#: The step for a Setup whose success the server cannot prove.
+_MARK = re.compile(r"the run still waits, delete (\w:\\\S*\w)")
+
+
+@dataclass(frozen=True)
+class Prompt:
+    """The text of a note, and the folder on the server that has it."""
+
+    folder: str
+    text: str
+
+    def values(self, name: str) -> list[str]:
+        """Return the values of the lines ``name: value``."""
+        lines = self.text.splitlines()
+        return [line.partition(":")[2].strip() for line in lines if line.lower().startswith(f"{name}:")]
+
+    @property
+    def report_file(self) -> str:
+        """The file in which he reports a failure, or an empty text."""
+        found = _REPORT.search(self.text)
+        return found[1] if found else ""
+
+    @property
+    def services_to_stop(self) -> list[str]:
+        """The services that he has to stop before Setup, in their order."""
+        return [quoted or plain for quoted, plain in _STOP.findall(self._in_one_line)]
+
+    @property
+    def mark(self) -> str:
+        """The path that he deletes if the run still waits after a good Setup, or an empty text."""
+        found = _MARK.search(self._in_one_line)
+        return found[1] if found else ""
+
+    @property
+    def _in_one_line(self) -> str:
+        return " ".join(self.text.split())
