@@ -592,26 +592,24 @@ releases:
         - The new playbook ``ready`` runs the preflight checks, makes the plan, and
           lists what is still to download or to confirm. The new playbook ``confirm``
           stores that you have read the release notes of a KB number.
-      release_summary: 'The modules that install, restart or end maintenance mode
-        now check the server themselves, whichever playbook calls them. The last
+      release_summary: |
+        The modules that install, restart or end maintenance mode now check the server themselves, whichever playbook calls them. The last
+        lines of every run give each server one state, and you one next step. One playbook sets up a timer, whose mails have the result in
+        their subject. A topology's role runs under ``serial: 1`` in a playbook of ten lines.
 
-        lines of every run give each server one state, and you one next step. One
-        playbook sets up a timer, whose mails have the result in
+        This release finishes an update that 1.3.0 has begun, and approved plans stay approved. Units that you have copied from the manual go
+        on working. **Some runs that worked are now refused, or fail**: read the breaking changes. ``docs/upgrading.md`` has the steps.
 
-        their subject. A topology''s role runs under ``serial: 1`` in a playbook of
-        ten lines.
+        **After the upgrade:**
 
-
-        This release finishes an update that 1.3.0 has begun, and approved plans stay
-        approved. Units that you have copied from the manual go
-
-        on working. **Some runs that worked are now refused, or fail**: read the breaking
-        changes. ``docs/upgrading.md`` has the steps.
-
+        * If you have systemd units that you have copied from the manual: The units continue to work. If you want the
+          timer's mails, replace the units: run the playbook ``timer`` with ``--vault-password-file .vault-password``,
+          so that the playbook can read your vault. It keeps your vault, window and override, and disables the old
+          timers. See ``docs/unattended.md``.
+        * If you have an installation with ``KERBEROS=no``: When you upgrade, run ``make install`` with ``KERBEROS=no``
+          again. It may also ask you to specify ``FOLDER``.
 
         It has not yet updated a real Windows or Exchange server.
-
-        '
     fragments:
       - 1.4.0.yml
     release_date: '2026-12-29'
@@ -691,30 +689,22 @@ releases:
           the servers that ``--limit`` names, which is Microsoft's first cure for
           a broken OWA or ECP. The next step after a failed web check names it.
         - timer - ``timer_delay=yes`` updates one week later each month.
-      release_summary: 'A run keeps the last working server for a client protocol
-        in service, and keeps an update that has damaged one server off the others.
-
-        In your own play, a role fails like any other, so ``rescue`` and ``always``
-        run. The timer''s mails have the date of its next update,
-
-        and it can update one week later. The new playbook ``reinstall`` installs
-        a security update again. The manual has one first path:
-
+      release_summary: |
+        A run keeps the last working server for a client protocol in service, and keeps an update that has damaged one server off the others.
+        In your own play, a role fails like any other, so ``rescue`` and ``always`` run. The timer's mails have the date of its next update,
+        and it can update one week later. The new playbook ``reinstall`` installs a security update again. The manual has one first path:
         ``begin``, ``doctor``, ``ready``, ``apply`` and ``verify``.
 
-
-        This release has no breaking changes. It finishes an update that 1.4.0 has
-        begun, and approved plans stay approved. Some runs that
-
-        would have harmed users, or have reported a false result, now stop: the bugfixes
-        below list them.
-
+        This release has no breaking changes. It finishes an update that 1.4.0 has begun, and approved plans stay approved. Some runs that
+        would have harmed users, or have reported a false result, now stop: the bugfixes below list them.
         **If you have a timer, rerun the playbook** ``timer``.
 
+        **After the upgrade:**
+
+        * If you have an interrupted update, after which the control node was restarted: When you rerun the update,
+          ``apply`` prints an option for taking over the old run's locks. Rerun with that option.
 
         It has not yet updated a real Windows or Exchange server.
-
-        '
       security_fixes:
         - locks - a text in a server's lock file could become a template on the control
           node if an operator copied the advised option to take over. Values in printed
@@ -872,28 +862,29 @@ releases:
         - timer - the questions tell the backup of the system state from that of the
           databases. ``timer_override_databases=yes`` extends the override to the
           databases. A stored answer stays as it is.
-      release_summary: 'A run does no more than it was asked to. ``apply`` can ask
-        before it changes anything, and refuses slips that Ansible ignores, such as
+      release_summary: |
+        A run does no more than it was asked to. ``apply`` can ask before it changes anything, and refuses slips that Ansible ignores, such as
+        ``-check``. The suggested next command stays within your limit and your approval. A rollout in stages has one change record.
+        ``make rehearse PLAYBOOK=site.yml`` tries a playbook of your own. The guides are half as long, and troubleshooting begins with symptoms.
 
-        ``-check``. The suggested next command stays within your limit and your approval.
-        A rollout in stages has one change record.
+        This release has no breaking changes. It finishes an update that 1.5.0 has begun, and approved plans stay approved. Some runs that
+        would have harmed users, or have reported a false result, now stop: the entries below list them.
 
-        ``make rehearse PLAYBOOK=site.yml`` tries a playbook of your own. The guides
-        are half as long, and troubleshooting begins with symptoms.
+        **After the upgrade:**
 
-
-        This release has no breaking changes. It finishes an update that 1.5.0 has
-        begun, and approved plans stay approved. Some runs that
-
-        would have harmed users, or have reported a false result, now stop: the entries
-        below list them.
-
-        **If you use AWX, or the modules in your own tasks, see** ``docs/upgrading.md``.
-
+        * If you have AWX, with settings in the group ``all``: Move them to ``exchange_servers``. See ``docs/awx.md``.
+        * If you have AWX, with a template *Exchange reinstall* that you have made yourself: The playbook ``awx`` adds a
+          survey that asks for the server's name, so remove the name from the template's *Limit* field.
+        * If you have a world-writable installation folder, such as one on a Windows drive under WSL: When you upgrade,
+          name that folder: ``make install FOLDER=...``.
+        * If you have your own tasks with the collection's modules: The modules now take more defaults from your
+          settings. If a task needs a different value, specify the option there. See
+          ``docs/reference/own-playbooks.md``.
+        * If you have a playbook that restarts a node without ``host_restart``, and then runs a ``cluster_*`` module:
+          Add a task that waits for the node. If the node is not responding yet, the ``cluster_*`` module now reports it
+          as unreachable.
 
         It has not yet updated a real Windows or Exchange server.
-
-        '
       security_fixes:
         - make install - installs ansible-core 2.21.6 (2.19.15 on Python 3.11) and
           pyspnego 0.13.0, which have security fixes.
@@ -1030,28 +1021,27 @@ releases:
           are mounted.
         - update_install - warns if a service pack or cumulative update still awaits
           its restart.
-      release_summary: 'Exchange 5.5, 2000 and 2003 have the guards of the newer versions.
-        What ran before an update runs after it, the scanner starts
-
-        before the mail, and a failure counts until it is repaired: a rerun no longer
-        spreads it to the next server.
-
+      release_summary: |
+        Exchange 5.5, 2000 and 2003 have the guards of the newer versions. What ran before an update runs after it, the scanner starts
+        before the mail, and a failure counts until it is repaired: a rerun no longer spreads it to the next server.
         A task with ``delegate_to`` obeys the settings of the server that it contacts.
 
+        This release has no breaking changes. It finishes an update that 1.6.0 has begun, and approved plans stay approved. Some runs that
+        would have harmed users, or have reported a false result, now stop: the entries below list them.
 
-        This release has no breaking changes. It finishes an update that 1.6.0 has
-        begun, and approved plans stay approved. Some runs that
+        **After the upgrade:**
 
-        would have harmed users, or have reported a false result, now stop: the entries
-        below list them.
-
-        **If you keep a retired back-end of Exchange 2003 or earlier in the inventory,
-        see** ``docs/upgrading.md``.
-
+        * If you have a task that runs one of the collection's modules with ``delegate_to``: The settings of the
+          delegated server now take precedence. To keep using a setting of the play's host, pass it as a module option.
+          Do the same if the task warns that it cannot tell whether a value comes from ``set_fact``. See
+          ``docs/reference/own-playbooks.md``.
+        * If you have an unused back-end with Exchange 2003 or earlier, whose Information Store service you have
+          disabled: A disabled store now makes ``apply`` and ``verify`` fail. Override the preflight check
+          ``services_enabled`` for that server. See ``docs/reference/server-states.md``.
+        * If you have ``mailops_exchange_ask: true``: If you want ``apply`` to prompt for ``yes`` even when you pipe its
+          output to ``tee``, change the value to ``always``.
 
         It has not yet updated a real Windows or Exchange server.
-
-        '
       security_fixes:
         - last lines - the advised command repeats only ``-e @FILE``, ``ansible_user``
           and the collection's variables without a password.
@@ -1186,28 +1176,32 @@ releases:
           are faster.
         - server_maintenance, update_install - add the results ``stranded`` and ``stopped_at``,
           respectively.
-      release_summary: 'The job of KB 328839 works from the manual alone. A hotfix
-        needs only its name and its package, and a service pack of Exchange 2003
-
-        can run unattended outside clusters. What a server shows counts more than
-        what a run has saved, and no advised command confirms
-
+      release_summary: |
+        The job of KB 328839 works from the manual alone. A hotfix needs only its name and its package, and a service pack of Exchange 2003
+        can run unattended outside clusters. What a server shows counts more than what a run has saved, and no advised command confirms
         anything in your name.
 
+        This release has no breaking changes. It finishes an update that 1.7.0 has begun, and approved plans stay approved. Some runs that
+        would have harmed users, or have reported a false result, now stop: the entries below list them.
 
-        This release has no breaking changes. It finishes an update that 1.7.0 has
-        begun, and approved plans stay approved. Some runs that
+        **After the upgrade:**
 
-        would have harmed users, or have reported a false result, now stop: the entries
-        below list them.
-
-        **If you have Exchange 5.5, or front-ends of Exchange 2003 under Network Load
-        Balancing, see** ``docs/upgrading.md``.
-
+        * If you have Exchange 5.5: Confirm the backup of the databases before each update, and after a service pack.
+          Configure the Performance Optimizer's answers, or run the Optimizer yourself. See ``docs/gates.md`` and
+          ``docs/exchange-2003/versions.md``.
+        * If you have Mailbox Manager or InterOrg Replication on 5.5: Set ``mailops_exchange_addon_source``, or upgrade
+          these add-ons yourself. See ``docs/exchange-2003/versions.md``.
+        * If you have an operator who installs Exchange 5.5 service packs: The Exchange services now keep running during
+          the hook ``before_installation``. The operator stops them later, when prompted. If your hook needs the
+          services stopped, begin it with the task ``mailops.exchange.exchange_services: {state: stopped}``. See
+          ``docs/exchange-2003/versions.md``.
+        * If you have a mounted store with *Do not mount this store at start-up*: Clear that box. Otherwise, the store
+          stays dismounted after the update, and the health check ``databases`` may fail. See
+          ``docs/exchange-2003/reference.md``.
+        * If you have an Exchange 2003 pool under Network Load Balancing that needs over 60 seconds to drain: Set
+          ``mailops_exchange_drain_timeout`` to the number of seconds that the pool needs.
 
         It has not yet updated a real Windows or Exchange server.
-
-        '
     fragments:
       - advice-and-downtime.yml
       - clone.yml

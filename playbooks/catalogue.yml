@@ -2,6 +2,8 @@
 # Downloads the monthly documents of Microsoft's Security Update Guide, and writes the current builds of Exchange and
 # Windows Server into a catalogue file. Contacts none of your servers.
 #   ansible-playbook mailops.exchange.catalogue [-e catalogue_source=FOLDER] [-e catalogue_file=FILE]
+# The download fails if no data arrives for a minute, or if one document takes over 15 minutes or is larger than 256 MB.
+# It follows up to ten redirects, all of which must use https.
 
 - name: Bring the catalogue up to date
   hosts: "{{ 'localhost' | mailops.exchange.without_limit }}"

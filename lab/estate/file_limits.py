@@ -1,7 +1,7 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Limits of the files that the lab reads: size, number of parts, and levels. They are listed in docs/security.md."""
+"""Limits of the files that the lab reads: size, number of parts, and levels."""
 
 from __future__ import annotations
 

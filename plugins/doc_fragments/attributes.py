@@ -50,6 +50,9 @@ attributes:
     details:
       A task that is delegated to a server has that server's settings, and else those of the play's host.
       The play's C(set_fact) and C(include_vars) win over the group C(all).
+      Related settings come from the same host, such as a user name and its password, or C(mailops_exchange_directory)
+      and C(mailops_exchange_directory_controllers). The task runs in check mode if either host sets
+      C(mailops_exchange_rehearsal).
   platform:
     support: full
     description: Target operating systems that can be operated against.

@@ -17,6 +17,10 @@ description:
   - Before it changes the DAG, the module saves the location of each active copy and the rebalancing interval in a state
     file on the member (C(C:\Windows\mailops\roll\server.json)). A later run can read it from any control node.
   - The module uses C(Set-DatabaseAvailabilityGroup -SkipDagValidation), which leaves quorum model and witness alone.
+  - A member's Replication service (C(MSExchangeRepl)) might read the interval only at startup, so a member that reboots
+    during the pause could stay paused. After the reboot, a run therefore restarts the service with your original value.
+    The member can still miss that value if it reboots again during the pause, or uses a domain controller in another
+    site. In either case, restart the service yourself afterwards.
   - If an interrupted run has blocked the member for its switchovers, every state restores its activation policy.
 requirements:
   - psrpcore and pypsrp on the control node, pypsrp[kerberos] for O(transport=kerberos)

@@ -22,6 +22,8 @@ description:
   - A member of a database availability group (DAG) is not restarted if the DAG would lose quorum, or a database its
     last usable copy. Other members in the same batch count as down. A member that is not drained is restarted with a
     warning. Drain it with M(mailops.exchange.server_maintenance).
+  - If you drain a member with your own tasks, switch its databases over, and either pause its cluster node or block
+    activation. The module then recognizes it as drained, and assumes that the batch's undrained members stay up.
   - The copies are read with Exchange's cmdlets, as set in C(module_defaults) for C(group/mailops.exchange.shell) or in
     C(mailops_exchange_shell), and otherwise on the server itself. If that fails, the module warns.
   - The nodes of a cluster with Exchange 2003 or earlier are not all restarted together while a virtual server is

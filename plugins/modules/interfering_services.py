@@ -22,6 +22,12 @@ description:
     protection, keeps running and is reported with the reason. The others are still stopped.
   - The collection has a built-in list of interfering services. Windows services, Exchange services and Microsoft
     Defender are never stopped.
+  - Up to Exchange 2003, the roles leave a mail scanner running while they wait for an operator to start Setup. Once
+    Setup is running or the Information Store has stopped, they also disable the scanner's service. They do the same
+    before any unattended installer.
+  - The roles stop the scanner before the operator's prompt if the server is a cluster node or is out of its pool, if
+    another update is installed unattended before the operator's Setup, if custom tasks stop the services or install the
+    update, or if the scanner depends on another service that they stop.
 options:
   state:
     description:

@@ -19,6 +19,20 @@ description:
     of the last week proves that it was mounted, and it now reports a failure to mount.
   - On every version, the automatic services that mail needs and that ran before are checked (V(services)). With
     O(remember), the module first starts the services of Exchange 2003 or earlier that did not come back.
+  - A run stops for an automatic service that ran before and stays stopped. If mail needs it (store, directory,
+    transport, or a front-end's W3SVC, POP3 or IMAP4), no other server gets the update until it runs. Otherwise a rerun
+    continues with the other servers.
+  - A back-end's automatic System Attendant, store or SMTP service stops a run even if it was already stopped before.
+    A rerun then continues with the other servers. A stopped manual service that ran before only gets a follow-up task.
+  - Before a later run blocks the update for an unhealthy server, it tries to start that server's services and mount its
+    databases. It finds such a server even outside C(--limit), in the same DAG, cluster, pool or site, and up to
+    Exchange 2003 among all servers of the same version in Active Directory.
+  - The block also applies to another server whose update was interrupted before Setup started. That server returns to
+    service without the update, but an Exchange 2003 front-end stays out of a pool whose other members run a different
+    version. The run finishes the interrupted update only if Setup has started, or if users are waiting for an offline
+    virtual server, or for a front-end pool without a member in service.
+  - In the playbook C(reinstall), a health page that was broken before the collection first ran on the server only gets
+    a follow-up task if it is still broken.
   - With the result of an earlier task as a baseline, the module waits until the server is as healthy as it was then.
     Existing problems are reported, but not waited for.
   - Anything that cannot be read is reported as unknown, and does not fail the task.

@@ -21,6 +21,9 @@ description:
   - The module warns if the server is the last working one for a client protocol or for incoming mail.
   - On an Edge Transport server, the module pauses transport so that it accepts no new mail, and waits for the queues to
     drain. This requires no cmdlets.
+  - V(left) fails for an Edge Transport server whose C(ServerWideOffline) is still inactive. It lists a follow-up task
+    instead if the check C(in_service) is overridden. It does the same if this collection began the maintenance, and
+    either the requester is not Setup's (C(Functional)), or a later hook may bring the server online.
   - A computer with only the management tools has no users. On such a computer, V(entered) changes nothing and says so,
     and V(left) starts services that an installer left stopped.
   - Databases without another copy stay mounted. Their users are offline until the server is taken out of maintenance

@@ -15,7 +15,9 @@ def _playbooks(page: str) -> list[str]:
 
 
 (README_CLUSTER,) = _playbooks("README.md")
-_IMPORTS, DAG_WITH_ROLE, DAG_IN_BLOCK, MODULES_ALONE = _playbooks("docs/own-playbooks.md")
+_IMPORTS, DAG_WITH_ROLE, _PLAY_WITH_BLOCK, MODULES_ALONE = _playbooks("docs/own-playbooks.md")
+_START, _PLAY_WITH_ROLE, _FINISH = DAG_WITH_ROLE.split("\n\n")
+DAG_IN_BLOCK = f"{_START}\n\n{_PLAY_WITH_BLOCK}\n{_FINISH}"
 (KB_328839,) = _playbooks("docs/exchange-2003/clusters.md")
 LONG_FORM = (ROOT / "tests/lab/own_playbook_1_3_0.yml").read_text(encoding="utf-8")
 ALL = (README_CLUSTER, _IMPORTS, DAG_WITH_ROLE, DAG_IN_BLOCK, MODULES_ALONE, KB_328839)

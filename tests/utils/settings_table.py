@@ -23,6 +23,8 @@ GUIDES = (ROOT / "docs" / "reference.md", ROOT / "docs" / "exchange-2003" / "ref
 PUBLIC = ROOT / "docs" / "public.yml"
 ROW = re.compile(r"^\* `(mailops_exchange_\w+)` \(.*$", re.MULTILINE)
 SENTENCE_END = re.compile(r"(?<=\.) ")
+_SAID_BY_PAGE = ["`stop`", "`continue`"]
+"""The choices of the health checks, which the page gives once for all of them."""
 
 
 def options() -> dict[str, dict[str, Any]]:
@@ -54,7 +56,7 @@ def row(name: str, option: dict[str, Any]) -> str:
     facts = scope(name) if default in (None, []) else f"default `{shown}`, {scope(name)}"
     text = SENTENCE_END.split(re.sub(r"[CMV]\(([^)]*)\)", r"`\1`", option["description"]))[0]
     choices = [f"`{choice}`" for choice in option.get("choices", ())]
-    if any(choice not in text for choice in choices):
+    if choices != _SAID_BY_PAGE and any(choice not in text for choice in choices):
         text += f" Write {' or '.join(choices)}."
     return f"* `{name}` ({facts}): {text}"
 

@@ -7,6 +7,14 @@ Only what the server serves now can be lost. A loss is a reason to keep it in se
 service through a fault. What could not be read counts as cover, because it proves nothing. But an unread server outside
 the run may have been switched off for years, so it does not outweigh the fault of another partner.
 
+The limits of these rules:
+
+* If a partner is not in the inventory or cannot be reached from the control node, its health pages are not tested.
+* If a partner is not part of the run, stopped services on it are not detected.
+* A server in ``mailops_exchange_dead_members`` is no partner, unless it is in the run, or its DAG reports it as up.
+* IMAP and POP are checked only on servers where their service is running or set to start automatically.
+* The playbook ``maintenance`` and the module ``server_maintenance`` only warn of unhealthy partners.
+
 Keys of a server: ``inactive`` maps each inactive component to its requesters, ``errors`` each failing health page to
 its response, ``optional`` lists which of IMAP and POP are in use, and ``accepts`` the health checks that may fail.
 """

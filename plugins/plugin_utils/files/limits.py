@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Limits of the files that are read on the control node. Every such file is opened here.
 
-A file may be the wrong one, or somebody else's. docs/security.md has the same limits as a table.
+A file may be the wrong one, or somebody else's. docs/security.md refers to this file for the limits.
 """
 
 from __future__ import annotations

@@ -4,8 +4,8 @@
 
 """The rules that keep a server from its turn, for a while or completely, with the names used by plan, gates and record.
 
-The code that finds a violation also describes it and its remedy: see ``problems``. The manual says what each rule means
-(docs/reference/order-and-locks.md, docs/exchange-2003/reference.md).
+The code that finds a violation also describes it and its remedy: see ``problems``. docs/plan.schema.json says what
+each rule means.
 """
 
 from __future__ import annotations

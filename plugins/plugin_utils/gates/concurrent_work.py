@@ -76,7 +76,11 @@ def other_runs(view: View) -> Iterator[Finding]:
 
 
 def pending_restart(view: View) -> Iterator[Finding]:
-    """Check that no restart is pending, except for one that an installation of this collection has asked for."""
+    """Check that no restart is pending, except for one that an installation of this collection has asked for.
+
+    What browsers and antivirus programs routinely leave behind counts only before a cumulative update: pending file
+    deletions, and pending file replacements outside the Windows and Exchange folders.
+    """
     for host in view.hosts_to_update:
         pending = view.facts(host).get("pending_restart")
         if pending is None:
@@ -137,7 +141,11 @@ def _describe_waiting_files(view: View, host: str) -> str:
 
 
 def setup_running(view: View) -> Iterator[Finding]:
-    """Check that no other setup runs. For Exchange 2003 and earlier, that includes Update and Xcopy."""
+    """Check that no other setup runs. For Exchange 2003 and earlier, that includes Update and Xcopy.
+
+    The check only warns of an installer that may belong to another product: Windows Installer is busy with a product
+    that is not known to be Exchange, or a setup.exe runs without the other processes of Exchange's Setup.
+    """
     for host in view.hosts_to_update:
         processes = view.facts(host)["processes"]
         installer = view.facts(host).get("installer")

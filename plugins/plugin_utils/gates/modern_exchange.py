@@ -138,7 +138,11 @@ def services_enabled(view: View) -> Iterator[Finding]:
 
 
 def in_service(view: View) -> Iterator[Finding]:
-    """Check that no administrator and no other program has put the server into maintenance."""
+    """Check that no administrator and no other program has put the server into maintenance.
+
+    A server is in maintenance mode if the requester Maintenance has turned off ServerWideOffline, HubTransport,
+    HighAvailability or UMCallRouter.
+    """
     yield from edge.in_service(view)
     servers = dict(_servers_shown_by_cmdlets(view))
     for host in view.hosts_to_update:

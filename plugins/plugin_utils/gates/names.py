@@ -15,7 +15,10 @@ from .model import FAILED, PASSED, WARNING, Finding, View
 
 
 def computer_names(view: View) -> Iterator[Finding]:
-    """Check that no computer has two names, and that no name belongs to a virtual server, which can move elsewhere."""
+    """Check that no computer has two names, and that no name belongs to a virtual server, which can move elsewhere.
+
+    A domain controller with Exchange may be in both groups of the inventory.
+    """
     duplicates = same_computers(view.readable_hosts)
     for names, sentence in duplicates:
         yield Finding("", FAILED, sentence, DUPLICATE_HOSTS_REMEDY, tuple(names))

@@ -48,7 +48,11 @@ class _Objection(NamedTuple):
 
 
 def package(view: View) -> Iterator[Finding]:
-    """Check that the packages of all missing updates are there or can be copied, and are the right ones."""
+    """Check that the packages of all missing updates are there or can be copied, and are the right ones.
+
+    The check also fails for world-writable installation media, for an answer file that is encrypted with ansible-vault,
+    and for a command line that begins with a switch. The last two only warn if custom tasks replace the installation.
+    """
     # The plan refuses these files, too. It first returns to service what an earlier run has begun with.
     result: CheckVerdict = (
         WARNING if view.updates and any(view.progress(host).begun for host in view.readable_hosts) else FAILED

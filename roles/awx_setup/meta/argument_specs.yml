@@ -25,6 +25,8 @@ argument_specs:
           - If set, the role writes its objects to this file as the variables of C(infra.aap_configuration), such as
             C(controller_templates), and does not contact AWX.
           - The file contains no passwords. Its credentials refer to O(awx_setup_accounts) and O(awx_setup_directory).
+          - Merge its lists into your own, and pass the files with your C(awx_setup_*) variables and their vault to the role
+            C(infra.aap_configuration.dispatch).
         default: ""
         version_added: 1.1.0
       awx_setup_project:

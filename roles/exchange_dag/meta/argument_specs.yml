@@ -39,8 +39,8 @@ argument_specs:
         C(mailops_exchange_install_timeout): Seconds allowed for an installer; if unset, 14400 for a cumulative update
         or Windows Update. Default: V(7200).
       - >-
-        C(mailops_exchange_interfering_services): Services to stop during the update, in addition to the known antivirus
-        and backup agents.
+        C(mailops_exchange_interfering_services): Services to stop during the update, in addition to the known
+        antivirus, backup, monitoring and management agents.
       - >-
         C(mailops_exchange_keep_services): Antivirus, backup or other agent services that the run must not stop for the
         update.

@@ -27,7 +27,6 @@ from ansible_collections.mailops.exchange.tests.lab.unaided import unaided
 from ansible_collections.mailops.exchange.tests.unit.files.programs import needs_osslsigncode
 from ansible_collections.mailops.exchange.tests.unit.project.guide_files import (
     assert_printed,
-    files_of,
     printed_commands,
 )
 
@@ -55,10 +54,8 @@ def copy_commands(example: str) -> list[str]:
     return [line.replace(CLUSTER_EXAMPLE, example) for line in printed_commands(EXAMPLES_PAGE, "Examples")]
 
 
-def copy_example(
-    home: Path, tmp_path: Path, lab: Serving, commands: list[str], files: dict[str, str] | None = None
-) -> ExampleSite:
-    """Type the commands that copy an example, and write the reader's files. The copy uses nothing of the clone."""
+def copy_example(home: Path, tmp_path: Path, lab: Serving, commands: list[str]) -> ExampleSite:
+    """Type the commands that copy an example. The copy uses nothing of the clone."""
     environment = {"HOME": str(home), "PATH": os.defpath}
     typed = " && ".join([ACTIVATE, *commands, "printenv PWD PATH"])
     folder, path = subprocess.check_output(
@@ -66,8 +63,6 @@ def copy_example(
     ).splitlines()
     # The tests share the home directory.
     copy = shutil.move(folder, tmp_path / "example")
-    for name, text in (files or {}).items():
-        (copy / name).write_text(text, encoding="utf-8")
     environment |= {"PATH": path, "PYTHONPATH": "", "PYTHONPYCACHEPREFIX": "", "ANSIBLE_HOME": str(home / ".ansible")}
     return ExampleSite(copy, tmp_path / "site", lab, environment)
 
@@ -75,6 +70,15 @@ def copy_example(
 def follow(site: ExampleSite, heading: str) -> str:
     """Type the commands of a section of the guide, and return their output."""
     return "".join(site.run(command) for command in printed_commands(GUIDE, heading))
+
+
+def copy_and_follow(home: Path, tmp_path: Path, lab: Serving, heading: str) -> ExampleSite:
+    """Type the commands of a section of the guide, whose first two copy its example."""
+    copy, change_folder, *job = printed_commands(GUIDE, heading)
+    site = copy_example(home, tmp_path, lab, [copy, change_folder])
+    for command in job:
+        site.run(command)
+    return site
 
 
 def test_service_pack_2_on_the_cluster_of_the_article(home: Path, tmp_path: Path) -> None:
@@ -137,9 +141,7 @@ def test_an_unknown_hotfix_on_an_active_active_cluster_of_exchange_2000(home: Pa
         clusters={"mail": {"virtual_servers": {"EVS2": {"owner": "n2", "preferred_owners": ["n2"]}}}},
     )
     with serving(tmp_path, unaided(estate)) as lab:
-        heading = "A hotfix on Exchange 2000"
-        site = copy_example(home, tmp_path, lab, COPY_CLUSTER, files_of(GUIDE, heading))
-        follow(site, heading)
+        site = copy_and_follow(home, tmp_path, lab, "A hotfix on Exchange 2000")
     referee = site.assert_updated("n1", "n2")
     assert all("KB123456" in referee["final"][name]["hotfixes"] for name in ("n1", "n2"))
     assert [referee["final"]["mail"][name]["owner"] for name in ("EVS1", "EVS2")] == ["n1", "n2"]
@@ -155,9 +157,7 @@ def test_service_pack_4_on_exchange_5_5_whose_operator_is_an_hour_late(home: Pat
         "hosts": {"mbx1": {"os": "nt4", "service_pack": 3}},
     }
     with serving(tmp_path, unaided(estate)) as lab:
-        heading = "Service Pack 4 on Exchange 5.5"
-        site = copy_example(home, tmp_path, lab, COPY_CLUSTER, files_of(GUIDE, heading))
-        follow(site, heading)
+        site = copy_and_follow(home, tmp_path, lab, "Service Pack 4 on Exchange 5.5")
     referee = site.assert_updated("mbx1")
     assert referee["final"]["mbx1"]["service_pack"] == 4
     # Mail runs until the operator is there.

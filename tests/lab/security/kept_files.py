@@ -13,6 +13,8 @@ from ansible_collections.mailops.exchange.tests.lab.support import ROOT
 
 PLACE = r"C:\Windows\mailops"
 PAGE = (ROOT / "docs/security.md").read_text(encoding="utf-8")
+STATE_FILES = (ROOT / "plugins/plugin_utils/exchange/state_files/__init__.py").read_text(encoding="utf-8")
+"""The list to which the table refers for the state files."""
 
 
 def kept(lab: Bench) -> set[str]:
@@ -23,6 +25,8 @@ def kept(lab: Bench) -> set[str]:
     paths |= {rf"roll\{name}" for name in files.listdir(roll)} if files.exists(roll) else set()
     cells = " ".join(re.findall(r"^\| (`.*?) \|", PAGE.partition("| Kept until |")[2], re.MULTILINE))
     listed = [re.sub(r"(?<=\\)<\w+>\\", "", each) for each in re.findall(r"`(.*?)`", cells)]
+    listed.remove(r"roll\*.json")
+    listed += [rf"roll\{name}" for name in re.findall(r"^\* ``(.*?)``", STATE_FILES, re.MULTILINE)]
     patterns = [each.replace("<update>", "exchange*") for each in listed]
     assert [path for path in paths if not any(fnmatch(path, pattern) for pattern in patterns)] == []
     return paths

@@ -253,11 +253,10 @@ def test_a_small_hotfix_with_an_extract_is_copied(entry):
     assert is_self_contained(entry(KEY, "fix.exe", extract='"{package}" /x', command="update"), "fix.exe", 2**20)
 
 
-@pytest.mark.parametrize("version", ["55", "2000", "2003"])
-def test_the_defaults_in_the_manual_can_be_typed_as_they_are(entry, version):
-    page = (Path(__file__).parents[3] / "docs/packages.md").read_text(encoding="utf-8")
+def test_the_defaults_in_the_manual_can_be_typed_as_they_are(entry):
+    page = (Path(__file__).parents[3] / "docs/exchange-2003/reference.md").read_text(encoding="utf-8")
     (block,) = [block for block in re.findall(r"```yaml\n(.*?)```", page, re.DOTALL) if "databases:" in block]
-    key = f"exchange{version}-kb123456"
+    key = "exchange2003-kb123456"
     printed = yaml.safe_load(block)[key]
     typed = entry(key, **printed)
     assumed = entry(key, package=printed["package"])

@@ -17,7 +17,6 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.lab.estate import file_limits as lab_limits
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import (
     capture,
     folders,
@@ -26,7 +25,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import (
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import CatalogueError, load
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files import json_files, server_record
-from ansible_collections.mailops.exchange.plugins.plugin_utils.files import limits, media
+from ansible_collections.mailops.exchange.plugins.plugin_utils.files import limits
 from ansible_collections.mailops.exchange.plugins.plugin_utils.files.yaml_text import YamlMistake, parse
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Refused, Unreadable
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.folder import RecordFolder, read_json
@@ -267,18 +266,3 @@ def test_a_state_file_that_no_run_has_written_is_refused(entries: str) -> None:
     server: Any = Server(f'{{"format": 2, {entries}}}')
     with pytest.raises(Unreadable, match=r"server\.json on mbx1 is not a valid state file"):
         server_record.read_record(server)
-
-
-def test_the_manual_has_each_limit() -> None:
-    page = (Path(__file__).parents[3] / "docs/security.md").read_text(encoding="utf-8")
-    table = page.partition("## File size limits")[2].partition("\n## ")[0]
-    sizes = [each.size for each in vars(limits).values() if isinstance(each, limits.Limit)] + [
-        json_files.MAX_CHARACTERS
-    ]
-    of_lab = [each for each in vars(lab_limits).values() if isinstance(each, lab_limits.Limit)]
-    sizes += [each.megabytes * limits.MB for each in of_lab]
-    numbers = [limits.JSON_PARTS, limits.YAML_PARTS, media.MOST_FILES, *(each.parts for each in of_lab)]
-    wanted = [f" {size // limits.GB} GB" if size >= limits.GB else f" {size // limits.MB} MB" for size in sizes]
-    wanted += [f"{number:,}" for number in numbers]
-    wanted += [f"{levels} levels" for levels in (limits.DEPTH, json_files.MAX_DEPTH, lab_limits.LEVELS)]
-    assert [each for each in wanted if each not in table] == []

@@ -9,8 +9,6 @@ import re
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[3]
-PAGES = ("docs/inventory.md", "docs/exchange-2003/reference.md")
-"""The pages with a section "The inventory"."""
 _TIME_OF_DAY = re.compile(r"\b\d\d:\d\d\b")
 _MEASURED = re.compile(r"\b\d+ min(?: \d+ s)?\b")
 

@@ -32,9 +32,7 @@ def test_the_requirements_name_the_same_releases() -> None:
 
 def test_the_recipe_that_pins_by_hash_has_all_that_an_execution_environment_needs() -> None:
     """It excludes the other lists, so a library that it lacks, or pins only for Windows, is not installed."""
-    (command,) = re.findall(
-        r"^tar .* > python.txt$", (ROOT / "docs/reference/awx.md").read_text(encoding="utf-8"), re.MULTILINE
-    )
+    (command,) = re.findall(r"^tar .* > python.txt$", (ROOT / "docs/awx.md").read_text(encoding="utf-8"), re.MULTILINE)
     pins = "".join((ROOT / name).read_text(encoding="utf-8") for name in re.findall(r"requirements/\S+", command))
     lists = "".join(
         (ROOT / name).read_text(encoding="utf-8") for name in ("requirements.txt", "meta/ee-requirements.txt")

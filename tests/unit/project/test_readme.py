@@ -1,14 +1,12 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The inventory files in the guides: they are valid as they are written there.
-
-This includes those for Exchange 5.5, 2000 and 2003, which have their own page.
-"""
+"""The inventory files in the guide and in the examples: they are valid as they are written there."""
 
 from __future__ import annotations
 
 import re
+import shutil
 from hashlib import sha256
 from pathlib import Path
 
@@ -22,12 +20,12 @@ from ansible_collections.mailops.exchange.lab.rehearsal.inventory import catalog
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.tests.unit.action.settings_runner import run
 from ansible_collections.mailops.exchange.tests.unit.hosts.authority import Authority
-from ansible_collections.mailops.exchange.tests.unit.project.guide_files import PAGES, ROOT, files_of, missing_passages
+from ansible_collections.mailops.exchange.tests.unit.project.guide_files import ROOT, files_of, missing_passages
 
 
-@pytest.fixture(params=PAGES)
-def files(request: pytest.FixtureRequest) -> dict[str, str]:
-    return files_of(request.param)
+@pytest.fixture
+def files() -> dict[str, str]:
+    return files_of("docs/inventory.md")
 
 
 @pytest.fixture
@@ -39,9 +37,6 @@ def folder(files: dict[str, str], tmp_path: Path, monkeypatch: pytest.MonkeyPatc
         path.write_text(text, encoding="utf-8")
     for authority in re.findall(r"ca_file: (\S+)", files["inventory.yml"]):
         (tmp_path / authority).write_bytes(Authority().pem)
-    for package, hash_file in re.findall(r"path: (\S+), sha256: (\S+)}", files.get("site-updates.yml", "")):
-        (tmp_path / package).write_bytes(b"MZ")
-        (tmp_path / hash_file).write_text(f"{sha256(b'MZ').hexdigest()}  {package}\n", encoding="ascii")
     (tmp_path / "packages").mkdir()
     monkeypatch.chdir(tmp_path)
     return tmp_path
@@ -91,7 +86,19 @@ def test_the_playbook_of_the_readme_is_the_one_that_tests_run(file: str) -> None
     assert (ROOT / file).read_text(encoding="utf-8").endswith(first_block("README.md", "yaml"))
 
 
-@pytest.mark.parametrize("example", ["exchange2003-cluster", "exchange2003-unattended", "dag"])
+@pytest.mark.parametrize("example", ["exchange2003-cluster", "exchange2000-hotfix", "exchange55-service-pack"])
+def test_the_inventory_of_an_example_is_valid(example: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    folder = shutil.copytree(ROOT / "examples" / example, tmp_path / example)
+    catalogue = (folder / "site-updates.yml").read_text(encoding="utf-8")
+    for package, hash_file in re.findall(r"path: (\S+), sha256: (\S+)}", catalogue):
+        (folder / package).write_bytes(b"MZ")
+        (folder / hash_file).write_text(f"{sha256(b'MZ').hexdigest()}  {package}\n", encoding="ascii")
+    monkeypatch.chdir(folder)
+    inventory = (folder / "inventory.yml").read_text(encoding="utf-8")
+    assert run(folder, inventory, play={"ansible_password": "typed"})["msg"] == "The settings are valid."
+
+
+@pytest.mark.parametrize("example", sorted(path.parent.name for path in ROOT.glob("examples/*/inventory.yml")))
 def test_an_example_has_the_configuration_of_the_manual_and_no_setting_in_the_group_all(example: str) -> None:
     """AWX 24.6.1 keeps a variable of that group after it was removed from Git."""
     folder = ROOT / "examples" / example

@@ -27,6 +27,11 @@ from .package_folder import key_of_new_update
 _HEADER = """\
 # Builds from Microsoft's Security Update Guide. The playbook mailops.exchange.catalogue replaces this whole file.
 # List it in mailops_exchange_catalogue. It tells what is missing, and never decides what is installed.
+#   exchange  the builds that the collection does not know yet, each with the last month in which Microsoft listed it
+#   windows   the current build of each Windows Server, and its hotpatches
+#   unclear   the entries in Microsoft's documents that are incomplete or contradictory, if there are any
+#   since     the date of the collection's own catalogue
+#   checked   the date up to which this file is current: the last Patch Tuesday, or Microsoft's later revision
 """
 _EXCHANGE_BUILD = r"15\.[012]\.[1-9]\d{2,4}\.(0|[1-9]\d{0,2})"
 _WINDOWS_NUMBERS = {name: number for number, name in MODERN_WINDOWS.items()}

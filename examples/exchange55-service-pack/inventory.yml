@@ -1,0 +1,16 @@
+---
+all:
+  vars:
+    ansible_connection: mailops.exchange.rpc
+    ansible_user: CONTOSO\exadmin
+exchange_controllers:
+  hosts:
+    dc1: {ansible_host: dc1.contoso.example}
+exchange_servers:
+  hosts:
+    mbx1:
+      ansible_host: mbx1.contoso.example
+      mailops_exchange_optimizer: {users: 1, server_type: [public, private, connectors]}
+  vars:
+    mailops_exchange_update: exchange55-sp4
+    mailops_exchange_catalogue: [site-updates.yml]
