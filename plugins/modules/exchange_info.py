@@ -37,7 +37,8 @@ options:
   verify:
     description:
       - How the package is verified on the host. V(hash) compares its SHA-256 with the catalogue. V(size) compares only
-        its size, for hosts that cannot compute a hash.
+        its size, for hosts that cannot compute a hash. Without a hash in the catalogue, V(hash) leaves the choice to
+        C(package.verify).
       - By default C(mailops_exchange_verify_package), if that is set. Otherwise C(package.verify) in the catalogue.
     type: str
     choices:

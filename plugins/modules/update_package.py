@@ -28,14 +28,15 @@ options:
     description:
       - Path of the package, either local to the host or a UNC path. A path that ends in a backslash is a folder, and
         the file name is taken from the catalogue.
-      - A path that starts with C(/) is a file on the control node (see O(via)). An interrupted copy is resumed, and the
+      - A path that starts with C(/) is a file on the control node. An interrupted copy is resumed, and the
         whole file is read back to verify it.
       - Defaults to C(package.path) in the catalogue.
     type: str
   verify:
     description:
       - How the package is verified on the host. V(hash) compares its SHA-256 with the catalogue. V(size) compares only
-        its size, for hosts that cannot compute a hash.
+        its size, for hosts that cannot compute a hash. Without a hash in the catalogue, V(hash) leaves the choice to
+        C(package.verify).
       - By default C(mailops_exchange_verify_package), if that is set. Otherwise C(package.verify) in the catalogue.
     type: str
     choices:
@@ -62,9 +63,8 @@ options:
     type: str
   via:
     description:
-      - How a file on the control node is copied to the host. V(host) uses the connection if it supports copying
-        (P(mailops.exchange.rpc#connection)), and SMB otherwise. V(smb) always uses SMB, for hosts that are managed over
-        WinRM.
+      - Has no effect, and is accepted for existing playbooks. A file on the control node is copied by the connection if
+        that supports copying (P(mailops.exchange.rpc#connection)), and by SMB otherwise.
       - The host copies a file from a share itself. If the share requires O(share_user) and the connection is
         P(mailops.exchange.rpc#connection), the control node reads the file instead, to keep the password out of files
         on the host.
@@ -75,7 +75,7 @@ options:
     default: host
   timeout:
     description:
-      - Timeout for the copy, in seconds.
+      - Seconds allowed for the host to copy the package from a share. It does not limit a copy from the control node.
       - By default C(mailops_exchange_copy_timeout).
     type: int
     default: 7200

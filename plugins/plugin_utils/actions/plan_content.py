@@ -126,7 +126,8 @@ def _cover_updates(updates: Iterable[Update]) -> Iterator[Covered]:
         if digest := _hash_package(update):
             yield Covered(PACKAGES, _package_name(update), _hash_media(update, digest) or digest, digest)
         as_approved: Update = {**update, "command": update.get("digest_command", update["command"])}
-        lines = [*(as_approved[key] for key in _COMMAND_KEYS), update["log"]["path"]]
+        log_path = update.get("digest_log_path", update["log"]["path"])
+        lines = [*(as_approved[key] for key in _COMMAND_KEYS), log_path]
         yield _cover_command(row_name(COMMANDS, update["id"]), lines)
 
 

@@ -113,14 +113,7 @@ class UpdateAction(ControlAction):
                 )
             )
         if options.get("verify"):
-            verify = "sha256" if options["verify"] == "hash" else "size"
-            # A whole medium has no known hash. It is verified by its version.
-            known = {
-                key: update
-                if kind_of(update).is_cumulative_update
-                else {**update, "package": {**update["package"], "verify": verify}}
-                for key, update in known.items()
-            }
+            known = {key: _with_verification(update, options["verify"]) for key, update in known.items()}
         known |= {key: {**entry, NEEDS_CONTRACT: True} for key, entry in known.items() if needs_contract(entry)}
         security_updates = {key: entry for key, entry in known.items() if kind_of(entry).is_security_update}
         last_by_cu = security.last_update_by_cu(list(security_updates.values()))
@@ -212,7 +205,7 @@ class UpdateAction(ControlAction):
         errors: list[CatalogueError] = []
         files = [self._site_catalogue(path) for path in setting]
         try:
-            return catalogue.load(files, folders(), unusable=errors)
+            return catalogue.load(files, folders(), unusable=errors, for_digests=True)
         finally:
             for error in errors:
                 self._defer(error)
@@ -271,3 +264,19 @@ class UpdateAction(ControlAction):
             with suppress(AnsibleError):
                 return str(self._find_needle("files", path))
             raise
+
+
+def _with_verification(update: Update, option: str) -> Update:
+    """Return an update whose package is verified as the option ``verify`` says.
+
+    ``hash`` is the setting's default, so an entry without a hash keeps its own ``package.verify``.
+    """
+    if kind_of(update).is_cumulative_update:
+        # A whole medium has no known hash. It is verified by its version.
+        return update
+    package = update["package"].copy()
+    if option == "size":
+        package["verify"] = "size"
+    elif package["sha256"]:
+        package["verify"] = "sha256"
+    return {**update, "package": package}

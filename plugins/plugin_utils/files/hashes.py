@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Sequence
+from functools import lru_cache
 
 from .text import UNDECODED_BYTE
 
@@ -25,10 +26,9 @@ def read_hash(text: str, wanted: tuple[int, ...] = (64,), names: Sequence[str] =
     From a list of several hashes, as ``sha256sum *`` writes it, the hash of the first of ``names`` that it has is
     taken. Raises ValueError with a sentence that says what is wrong.
     """
-    digits = re.sub(rf"{_SEPARATORS}|\s", "", text)
+    digits, labelled_hashes = _parse(text, wanted)
     if re.fullmatch("[0-9A-Fa-f]+", digits) and len(digits) in wanted:
         return digits.lower()
-    labelled_hashes = list(_hashes_with_labels(text.splitlines(), wanted))
     hashes = {digest for digest, _label in labelled_hashes}
     if len(hashes) == 1:
         return hashes.pop()
@@ -39,6 +39,13 @@ def read_hash(text: str, wanted: tuple[int, ...] = (64,), names: Sequence[str] =
         raise ValueError(f"{expected} are expected")
     hint = f", which is a {NAMES[len(digits)]}" if len(digits) in NAMES else ""
     raise ValueError(f"{expected} are expected, and there are {len(digits)}{hint}")
+
+
+@lru_cache(maxsize=8)
+def _parse(text: str, wanted: tuple[int, ...]) -> tuple[str, Sequence[tuple[str, str]]]:
+    """Return a text without its separators, and its hashes with their labels. Many entries may share one list."""
+    digits = re.sub(rf"{_SEPARATORS}|\s", "", text)
+    return digits, tuple(_hashes_with_labels(text.splitlines(), wanted))
 
 
 def _hashes_with_labels(lines: list[str], wanted: tuple[int, ...]) -> Iterator[tuple[str, str]]:
@@ -54,14 +61,16 @@ def _hashes_with_labels(lines: list[str], wanted: tuple[int, ...]) -> Iterator[t
         yield from ((run.lower(), label) for run in runs if len(run) in wanted)
 
 
-def _choose_by_name(labelled_hashes: list[tuple[str, str]], names: Sequence[str]) -> str:
+def _choose_by_name(labelled_hashes: Sequence[tuple[str, str]], names: Sequence[str]) -> str:
     """Return the only hash with one of the names. Raises ValueError."""
+    any_name = re.compile("|".join(map(_name_pattern, names)), re.IGNORECASE)
+    candidates = [(digest, label) for digest, label in labelled_hashes if any_name.search(label)]
     patterns = [before + _name_pattern(name) + _AFTER_NAME for name in names for before in _BEFORE_NAME]
     # The file may have had a longer name when it was hashed.
     patterns += [_name_pattern(name) for name in names[-1:]]
     how_many = "but none"
     for pattern in patterns:
-        hashes = {digest for digest, label in labelled_hashes if re.search(pattern, label, re.IGNORECASE)}
+        hashes = {digest for digest, label in candidates if re.search(pattern, label, re.IGNORECASE)}
         if len(hashes) == 1:
             return hashes.pop()
         if hashes:

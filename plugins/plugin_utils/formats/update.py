@@ -183,6 +183,10 @@ class Update(_From):  # pylint: disable=inherit-non-class
     """The release that replaces a withdrawn one, for the reason in ``why``."""
     why: NotRequired[str]
 
+    # Only a security or cumulative update with a site's ``log`` has this.
+    digest_log_path: NotRequired[None]
+    """The ``log.path`` that the entry had up to version 1.9.0. Digests have it, so approvals last."""
+
     # Only a hotfix for Exchange 2003 and earlier has these.
     own_hotfix: NotRequired[OwnHotfix]
     digest_command: NotRequired[str | None]

@@ -48,7 +48,7 @@ argument_specs:
         C(mailops_exchange_windows_categories): The categories that C(windows-updates) installs; V(*) means all.
         Default: V([CriticalUpdates, SecurityUpdates, UpdateRollups]).
       - >-
-        C(mailops_exchange_restart_timeout): Seconds allowed for a reboot. Default: V(7200).
+        C(mailops_exchange_restart_timeout): Seconds allowed for a reboot that the run begins. Default: V(7200).
       - >-
         C(mailops_exchange_components_failure): Whether a newly inactive server component stops the run. One of V(stop),
         V(continue). Default: V(stop).

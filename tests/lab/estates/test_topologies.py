@@ -22,7 +22,11 @@ def test_the_topology_is_updated_as_planned(tmp_path: Path, name: str, request: 
     if name in ("2003 cluster", "availability group"):
         request.getfixturevalue("all_forks")
     estate = {"speed": 0, **ESTATES[name]}
-    estate = unaided(estate) if name.startswith(("5.5", "2000", "2003")) else {"settings": QUICK, **estate}
+    # At least one estate of each generation has the default verify_package.
+    if name.startswith(("5.5", "2000", "2003")):
+        estate = unaided(estate)
+    elif name not in ("today's server", "edge"):
+        estate["settings"] = QUICK
     if "clusters" in estate:
         # The lab's operator upgrades the virtual server.
         del estate["operator"]

@@ -19,8 +19,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogu
     fill_folder,
     load,
     log_path,
-    merge,
 )
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.merging import merge
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import Exchange
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.incoming import read_as
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Refused

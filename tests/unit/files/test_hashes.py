@@ -6,9 +6,11 @@
 from __future__ import annotations
 
 import random
+from typing import Any
 
 import pytest
 
+from ansible_collections.mailops.exchange.plugins.plugin_utils.files import hashes as hash_lists
 from ansible_collections.mailops.exchange.plugins.plugin_utils.files.hashes import read_hash
 
 HASH = "0123456789abcdef" * 4
@@ -68,3 +70,18 @@ def test_each_of_similar_names_gets_its_own_hash_in_any_order(form: str) -> None
         hashes = {name: chance.randbytes(32).hex() for name in chance.sample(names, chance.randint(2, len(names)))}
         text = "\n".join(form.format(hash=digest, name=name) for name, digest in hashes.items())
         assert {name: read_hash(text, names=[name.upper()]) for name in hashes} == hashes
+
+
+def test_a_shared_list_is_parsed_once(monkeypatch: pytest.MonkeyPatch) -> None:
+    parse = hash_lists._hashes_with_labels
+    calls = []
+
+    def counted(*arguments: Any) -> Any:
+        calls.append(arguments)
+        return parse(*arguments)
+
+    monkeypatch.setattr(hash_lists, "_hashes_with_labels", counted)
+    hashes = {f"shared{number}.exe": f"{number:064x}" for number in range(30)}
+    text = "\n".join(f"{digest}  {name}" for name, digest in hashes.items())
+    assert {name: read_hash(text, names=[name]) for name in hashes} == hashes
+    assert len(calls) == 1

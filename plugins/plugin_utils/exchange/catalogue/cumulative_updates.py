@@ -16,6 +16,7 @@ from ...updates.kinds import has_four_part_build, kind_of
 from ...updates.security import build_numbers
 from .builds import load_data
 from .directory_levels import cumulative_update_key
+from .merging import merge
 from .modern_exchange import product_of
 
 _SOURCE = "Microsoft's table of build numbers"
@@ -82,8 +83,14 @@ def complete_new_entry(key: str, entry: Mapping[str, Any]) -> Mapping[str, Any]:
     ):
         return entry
     build = str(entry["result"]["build"])
+    if not is_newer_than_table(build):
+        return entry
     name = re.search(r"-(cu\d+)$", key, re.IGNORECASE)
-    return {**new_entry(build, name[1].upper() if name else None), **entry} if is_newer_than_table(build) else entry
+    defaults = new_entry(build, name[1].upper() if name else None)
+    if "choices" in entry:
+        # The questions of a new Setup are only assumed, so the site's own list of them counts.
+        del defaults["choices"]
+    return dict(merge(defaults, entry))
 
 
 def site_choices(files: Iterable[Mapping[str, Any]]) -> dict[str, Any]:
@@ -124,8 +131,10 @@ def with_defaults(entry: Mapping[str, Any]) -> dict[str, Any]:
     command = " ".join(filter(None, [data["every"]["command"], licence, *switches.values()]))
     # If the directory is prepared before that choice is made, no diagnostic data is sent.
     licence = licence or data["choices"]["diagnostic_data"][False]
-    package = entry.get("package")
-    if package is None or isinstance(package, Mapping):
-        # Microsoft publishes the hash of the whole medium, not of files in it, so the version has to prove them.
-        package = {"verify": "size", **(package or {})}
-    return {**data["every"], "command": command, "licence": licence, **entry, "package": package}
+    # Microsoft publishes the hash of the whole medium, not of files in it, so the version has to prove them.
+    package = {"verify": "size"}
+    defaults = {**data["every"], "command": command, "licence": licence, "package": package}
+    completed: dict[str, Any] = merge(defaults, entry)
+    if completed["package"] is None:
+        completed["package"] = package
+    return completed

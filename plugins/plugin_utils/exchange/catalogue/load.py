@@ -18,7 +18,7 @@ from ...files.paths import Folders
 from ...files.yaml_text import Content
 from ...formats.update import Update
 from ...hosts.errors import Refused
-from ...updates.kinds import has_four_part_build
+from ...updates.kinds import has_four_part_build, kind_of
 from . import hotfixes
 from .builds import DATA, load_data
 from .catalogue_file import (
@@ -46,6 +46,7 @@ from .check import (
 from .cumulative_updates import apply_site_choices, complete_new_entry, site_choices
 from .cumulative_updates import builtin_entries as cumulative_updates
 from .cumulative_updates import with_defaults as with_cumulative_defaults
+from .merging import merge
 from .package_folder import read_folder
 from .security_updates import builtin_entries as security_updates
 from .security_updates import with_defaults
@@ -56,7 +57,6 @@ __all__ = [
     "fill_folder",
     "load",
     "log_path",
-    "merge",
 ]
 
 EXCHANGE_ROOT = r"C:\EXCHSRVR"
@@ -69,6 +69,8 @@ def load(
     folders: Folders | None = None,
     needed: Collection[str] = (),
     unusable: list[CatalogueError] | None = None,
+    *,
+    for_digests: bool = False,
 ) -> dict[str, Update]:
     """Return all updates by id, with every field and their ``id``. Raises CatalogueError.
 
@@ -76,6 +78,7 @@ def load(
     everything else as a whole. A folder among them contains packages. ``folders``: base folders of relative paths.
     ``needed``: updates of the run, whose packages have to exist if they are given by a relative path.
     ``unusable``: collects the error of each package that cannot be used, instead of raising it.
+    ``for_digests``: add ``digest_log_path`` where earlier releases have hashed another path.
     """
     folders = folders or Folders()
     sources = [_builtin_file()]
@@ -109,6 +112,8 @@ def load(
             raise _locate_mistake(mistake, key, entry, sources_of_key) from None
         if not any("final" in _log_in(file.entries.get(key, {})) for file in custom_files):
             update["log"]["final"] = _inherited_final_phrases(update)
+        if for_digests and _had_no_log_path(entry, update):
+            update["digest_log_path"] = None
         sources_of_path = [source for source in sources_of_key if source.has(f"{key}.package.path")]
         package_source = (sources_of_path or files_with_hash or sources_of_key)[-1]
         updates[key] = with_files(package_source, update, folders, needed=key in needed)
@@ -179,6 +184,13 @@ def _log_in(entry: Mapping[str, Any]) -> Mapping[str, Any]:
     return log if isinstance(log, Mapping) else {}
 
 
+def _had_no_log_path(entry: Mapping[str, Any], update: Update) -> bool:
+    """Return whether the site's ``log`` has erased the built-in ``log.path`` up to version 1.9.0."""
+    kind = kind_of(update)
+    is_modern = kind.is_security_update or kind.is_cumulative_update
+    return is_modern and "log" in entry and "path" not in _log_in(entry)
+
+
 def _inherited_final_phrases(update: Update) -> list[str]:
     """Return ``log.final`` without the phrases that the site has removed from the built-in ``log.failure``."""
     builtin_phrases = _log_in(_builtin_file().entries.get(update["id"], {})).get("failure", [])
@@ -209,16 +221,6 @@ def _shallow_copy(update: Update) -> Update:
     """Return a copy whose parts a caller may change. A deep copy would cost each task some milliseconds."""
     fields = {name: value.copy() if isinstance(value, (dict, list)) else value for name, value in update.items()}
     return as_update(fields)
-
-
-def merge(below: Any, above: Any) -> Any:
-    """Merge ``above`` over ``below``: mappings key by key, everything else as a whole."""
-    if isinstance(below, Mapping) and isinstance(above, Mapping):
-        result = {key: copy.deepcopy(value) for key, value in below.items()}
-        for key, value in above.items():
-            result[key] = merge(result[key], value) if key in result else copy.deepcopy(value)
-        return result
-    return copy.deepcopy(above)
 
 
 def log_path(update: Update, folder: str) -> str | None:

@@ -15,6 +15,7 @@ from ...formats.update import InstallerLog, Update, unknown_update
 from ...updates.kinds import has_four_part_build, kind_of
 from ...updates.security import build_numbers, describe_release, newest_keys
 from .builds import load_data
+from .merging import merge
 from .modern_exchange import describe_cumulative_update, product_and_cu, product_of
 
 _SOURCE = "Microsoft's table of build numbers and its CVE records"
@@ -121,7 +122,7 @@ def with_defaults(entry: Mapping[str, Any]) -> dict[str, Any]:
     # A custom command may write its log to {log}.
     if "command" not in entry:
         derived |= _command_and_log(names, common_fields["log"])
-    return {**common_fields, **derived, **entry}
+    return dict(merge({**common_fields, **derived}, entry))
 
 
 def for_file(update: Update, path: str) -> Update:

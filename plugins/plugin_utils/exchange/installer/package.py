@@ -263,7 +263,7 @@ def _copy_from_control_node(
     if not files.copies_files:
         raise Refused(
             f"the package {origin} is on the control node, and this connection cannot copy it to {session.host}",
-            remedy="Set via to smb, use the connection mailops.exchange.rpc, or specify a file on a share.",
+            remedy="Use the connection mailops.exchange.rpc, or specify a file on a share.",
         )
     planned_digest = medium.planned_hash(update, origin)
     try:
