@@ -123,8 +123,8 @@ mail:
         - Result of the test. V(delivered) means that the message is in the mailbox. V(through) means that it was
           accepted and has left the queue or the organization. V(taken) means that the queue or the tracking logs could
           not be read. V(returned) means that it was accepted but not delivered. V(stuck) means that it is still in the
-          queue. V(refused) means that it was rejected, and V(untested) that no test was possible, as for an address that
-          the server already rejected before the update.
+          queue. V(refused) means that it was rejected, and V(untested) that no test was possible, as for an address
+          that the server already rejected before the update.
         - With O(state=asked), the result is V(open) or V(closed).
       type: str
       returned: always
