@@ -100,21 +100,40 @@ author:
 
 EXAMPLES = r"""
 ---
+- name: Read the connector
+  mailops.exchange.adc_info:
+    updates:
+      - exchange2003-sp2
+  register: found
+
 - name: Export the schema maps before the connector is upgraded
   mailops.exchange.adc_schema_maps:
     state: exported
     host: mbx1
     folder: ./mailops-exchange-record
+    begun: "{{ found.connector.begun }}"
     directory:
       uri: ldap://dc1.contoso.example
       user: reader@contoso.example
       password: "{{ vault_reader_password }}"
+  when: found.connector.due
 
-- name: Compare them afterward, with the domain controller of mailops_exchange_directory
+- name: Have an operator upgrade the connector
+  mailops.exchange.adc_upgrade:
+    updates:
+      - exchange2003-sp2
+    method: operator
+
+- name: Compare the maps afterward, with the domain controller of mailops_exchange_directory
   mailops.exchange.adc_schema_maps:
     state: compared
     host: mbx1
     folder: ./mailops-exchange-record
+  when: found.connector.due
+
+- name: Remove the state file of the upgrade
+  mailops.exchange.adc_upgrade:
+    state: cleared
 """
 
 RETURN = r"""

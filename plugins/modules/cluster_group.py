@@ -12,6 +12,7 @@ module: cluster_group
 short_description: Move a cluster group, or bring it online or offline
 version_added: 1.0.0
 description:
+  - Most tasks need only O(name), and either O(node) or O(state).
   - Moves a Microsoft cluster group to a node, or brings all of its resources online or offline, and waits until the
     cluster reports the new state.
   - The module runs C(cluster.exe) on the host, which must be a node with a running Cluster service.

@@ -12,6 +12,7 @@ module: cluster_resource
 short_description: Take the resources of a virtual server offline, or bring them online
 version_added: 1.0.0
 description:
+  - Most tasks need only O(group) and O(state).
   - Takes all resources of a cluster group offline in dependency order, except for certain types, or brings all of them
     online.
   - KB 328839 requires this before and after you upgrade an Exchange virtual server.

@@ -12,6 +12,7 @@ module: cluster_service
 short_description: Start or stop the Cluster service of a node
 version_added: 1.0.0
 description:
+  - Most tasks need only O(state).
   - Starts or stops the Cluster service on the host, and waits until the service has stopped or the cluster reports the
     node as up.
   - The module does not stop the service while the node owns a virtual server or the quorum group, while another node is

@@ -146,15 +146,21 @@ EXAMPLES = r"""
   register: directory
 
 # Wait for a version, with the domain controller of mailops_exchange_directory.
+- name: Read the installed version
+  mailops.exchange.exchange_info:
+  register: server
+
 - name: Check the installation media
   mailops.exchange.update_package:
     update: exchange2019-cu15
+  when: server.exchange.build is version('15.2.1748', '<')
 
 - name: Put the server into maintenance mode
   mailops.exchange.server_maintenance:
     state: entered
     servers:
       - ex1.contoso.example
+  when: server.exchange.build is version('15.2.1748', '<')
 
 - name: Install the cumulative update
   mailops.exchange.update_install:

@@ -12,6 +12,7 @@ module: exchange_info
 short_description: Read the Exchange version of a Windows host and the progress of an update
 version_added: 1.0.0
 description:
+  - Most tasks need no option, or only O(expect) to check the version after an update.
   - Reads the product, service pack, build, hotfixes, services, Windows version, C(store.exe) file version and boot time
     from the host's registry, service manager and WMI.
   - With O(updates), the module also returns whether the packages of these updates and their prerequisites are on the

@@ -12,6 +12,8 @@ module: host_restart
 short_description: Restart a Windows host if necessary, and wait until it is back up
 version_added: 1.0.0
 description:
+  - Most tasks need only O(reason), and O(required) and O(boot_time) from the result of
+    M(mailops.exchange.update_install).
   - Restarts the host with C(shutdown.exe) and waits until Windows is up and no service is starting or stopping. The
     restart is verified by the new boot time.
   - A restart or shutdown that is scheduled for later (error 1190) is cancelled, and RV(due) says so.

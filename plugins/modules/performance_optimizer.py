@@ -117,26 +117,35 @@ author:
 
 EXAMPLES = r"""
 ---
+- name: Read the installed version
+  mailops.exchange.exchange_info:
+  register: server
+
 - name: Copy the package
   mailops.exchange.update_package:
     update: exchange55-sp4
+  when: server.exchange.service_pack < 4
 
 - name: Stop antivirus and backup agents
   mailops.exchange.interfering_services:
     state: stopped
+  when: server.exchange.service_pack < 4
 
 - name: Save the values that the Performance Optimizer will overwrite
   mailops.exchange.performance_optimizer:
     state: saved
+  when: server.exchange.service_pack < 4
 
 - name: Record that it has to run after the service pack
   mailops.exchange.performance_optimizer:
     state: due
     update: exchange55-sp4
+  when: server.exchange.service_pack < 4
 
 - name: Stop Exchange
   mailops.exchange.exchange_services:
     state: stopped
+  when: server.exchange.service_pack < 4
 
 - name: Install the service pack
   mailops.exchange.update_install:

@@ -12,6 +12,7 @@ module: update_install
 short_description: Install an Exchange update on a host, exactly once
 version_added: 1.0.0
 description:
+  - Most tasks need only O(update), after M(mailops.exchange.update_package) has copied the package.
   - Runs Setup for an update as a background job on the host, under the account that Exchange Setup requires, or gives
     instructions to an operator at the server. The module waits for Setup to finish, and evaluates the exit code, the
     log and the installed version.
@@ -158,9 +159,14 @@ author:
 EXAMPLES = r"""
 ---
 # A security update for Exchange 2013 and later.
+- name: Read the installed version
+  mailops.exchange.exchange_info:
+  register: server
+
 - name: Copy the package
   mailops.exchange.update_package:
     update: exchange-2026-10-su
+  when: (server.exchange.security_update or '') < 'exchange-2026-10-su'
 
 - name: Put the server into maintenance mode
   mailops.exchange.server_maintenance:
@@ -168,10 +174,12 @@ EXAMPLES = r"""
     servers:
       - ex2.contoso.example
       - ex1.contoso.example
+  when: (server.exchange.security_update or '') < 'exchange-2026-10-su'
 
 - name: Stop antivirus and backup agents
   mailops.exchange.interfering_services:
     state: stopped
+  when: (server.exchange.security_update or '') < 'exchange-2026-10-su'
 
 - name: Install the security update
   mailops.exchange.update_install:

@@ -12,6 +12,7 @@ module: update_package
 short_description: Copy an update package to a host and verify it
 version_added: 1.0.0
 description:
+  - Most tasks need only O(update), and O(source) if the catalogue has no path for the package.
   - Copies the package from a share to the update's folder on the host. That folder is named after the update key, under
     C(mailops) in the Windows folder. The file is copied under a temporary name, verified by size and hash, and then
     renamed.

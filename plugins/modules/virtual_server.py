@@ -12,6 +12,7 @@ module: virtual_server
 short_description: Upgrade an Exchange virtual server to the version of its node, or bring it back online
 version_added: 1.0.0
 description:
+  - Most tasks need only O(group) and O(update), and O(directory) unless C(mailops_exchange_directory) is set.
   - After a service pack is installed on the cluster nodes, each virtual server must also be upgraded. This takes a menu
     command in Cluster Administrator that has no documented command line. Either an operator runs it while the module
     waits, or the module runs your custom command line.
@@ -113,13 +114,19 @@ author:
 EXAMPLES = r"""
 ---
 # Exchange 2003, on the passive node N2: update the node, then have an operator upgrade the virtual server.
+- name: Read the installed version
+  mailops.exchange.exchange_info:
+  register: server
+
 - name: Copy the package
   mailops.exchange.update_package:
     update: exchange2003-sp2
+  when: server.exchange.service_pack < 2
 
 - name: Stop the Cluster service
   mailops.exchange.cluster_service:
     state: stopped
+  when: server.exchange.service_pack < 2
 
 - name: Install the service pack
   mailops.exchange.update_install:
@@ -136,15 +143,24 @@ EXAMPLES = r"""
   mailops.exchange.cluster_service:
     state: started
 
+- name: Read the version of the virtual server
+  mailops.exchange.directory_info:
+    uri: ldap://dc1.contoso.example
+    user: reader@contoso.example
+    password: "{{ vault_reader_password }}"
+  register: ad
+
 - name: Take the virtual server offline, except for its address, name and disks
   mailops.exchange.cluster_resource:
     group: EVS1
     state: offline
+  when: ad.directory.servers.EVS1.service_pack < 2
 
 - name: Move it to the updated node
   mailops.exchange.cluster_group:
     name: EVS1
     node: N2
+  when: ad.directory.servers.EVS1.service_pack < 2
 
 - name: Have an operator upgrade the virtual server
   mailops.exchange.virtual_server:
@@ -162,15 +178,21 @@ EXAMPLES = r"""
     state: online
 
 # On a node N2 that already has the service pack, with your own tool and mailops_exchange_directory.
+- name: Read the version of the virtual server
+  mailops.exchange.directory_info:
+  register: ad
+
 - name: Take the virtual server offline, except for its address, name and disks
   mailops.exchange.cluster_resource:
     group: EVS1
     state: offline
+  when: ad.directory.servers.EVS1.service_pack < 2
 
 - name: Move it to the updated node
   mailops.exchange.cluster_group:
     name: EVS1
     node: N2
+  when: ad.directory.servers.EVS1.service_pack < 2
 
 - name: Upgrade the virtual server
   mailops.exchange.virtual_server:
@@ -205,13 +227,19 @@ EXAMPLES = r"""
     fallback_node: N1
 
 # Exchange 2000, on the passive node N2: the virtual server upgrades itself when it comes online there.
+- name: Read the installed version
+  mailops.exchange.exchange_info:
+  register: server
+
 - name: Copy the package
   mailops.exchange.update_package:
     update: exchange2000-sp3
+  when: server.exchange.service_pack < 3
 
 - name: Stop the Cluster service
   mailops.exchange.cluster_service:
     state: stopped
+  when: server.exchange.service_pack < 3
 
 - name: Install the service pack
   mailops.exchange.update_install:
@@ -228,17 +256,21 @@ EXAMPLES = r"""
   mailops.exchange.cluster_service:
     state: started
 
+- name: Read the version of the virtual server
+  mailops.exchange.directory_info:
+  register: ad
+
 - name: Move the virtual server to the updated node
   mailops.exchange.cluster_group:
     name: EVS1
     node: N2
     timeout: 3600
+  when: ad.directory.servers.EVS1.service_pack < 3
 
 - name: Check that it has upgraded itself
   mailops.exchange.virtual_server:
     group: EVS1
     state: verified
-    owner: N2
     update: exchange2000-sp3
     timeout: 900
 """

@@ -22,6 +22,16 @@ from ansible_collections.mailops.exchange.tests.unit.action.specifications impor
 pytestmark = pytest.mark.ci
 
 PUBLIC = sorted(path.stem for path in (ROOT / "plugins/modules").glob("*.py"))
+MODULES_OF_THE_ARTICLE = (
+    "cluster_group",
+    "cluster_resource",
+    "cluster_service",
+    "exchange_info",
+    "host_restart",
+    "update_install",
+    "update_package",
+    "virtual_server",
+)
 # The specification and the documentation of an option must agree on these.
 RULES = ("type", "elements", "required", "default", "choices")
 SILENT = {"required": False}
@@ -161,6 +171,15 @@ def test_examples_use_the_full_name_and_known_options(name: str) -> None:
     for task in tasks:
         modules = [key for key in task if "." in key]
         assert len(modules) == 1 and modules[0].startswith(("mailops.exchange.", "ansible.builtin.")), task
+
+
+@pytest.mark.parametrize("name", MODULES_OF_THE_ARTICLE)
+def test_a_page_begins_with_the_options_that_most_tasks_need(name: str) -> None:
+    options = documented_options(name)
+    named = set(re.findall(r"O\((\w+)\)", read_documentation(name)["description"][0]))
+    required = {option for option, details in options.items() if details.get("required")}
+    assert required <= named <= set(options)
+    assert 1 <= len(named) <= 3
 
 
 @pytest.mark.parametrize("name", PUBLIC)
