@@ -196,6 +196,19 @@ def measure(estate: dict[str, Any], folder: Path, extra: Sequence[str]) -> tuple
     ]
 
 
+def compare_check_mode(estate: dict[str, Any], folder: Path, extra: Sequence[str]) -> list[str]:
+    """Run ``apply`` in check mode and then for real, and return a line with the cost of each."""
+    lines = []
+    with Lab(estate) as lab:
+        arguments, environment = prepare(lab, folder)
+        journal = lab.world.journal
+        for label, options in (("Check mode", ["--check"]), ("Real run", [])):
+            calls_before = len(journal.entries)
+            processor = run([playbook.PLAYBOOK, *arguments, *extra, *options], folder, environment)
+            lines.append(f"{label}: {processor:.0f} processor seconds, {len(journal.entries) - calls_before} calls.")
+    return lines
+
+
 def main(arguments: Sequence[str]) -> int:
     """Measure, print the figures, and return the exit code."""
     parser = argparse.ArgumentParser(prog="make benchmark", description="Measure one apply against the lab.")
@@ -203,19 +216,26 @@ def main(arguments: Sequence[str]) -> int:
     either.add_argument("--write", action="store_true", help=f"save the counts in {COUNTS.name}")
     either.add_argument("--estate", type=Path, help="measure another estate, and compare nothing")
     either.add_argument("--servers", type=int, help="measure so many servers in DAGs of up to 16, and compare nothing")
+    parser.add_argument("--check", action="store_true", help="only compare the cost of check mode and of the real run")
     parser.add_argument("-e", action="append", default=[], metavar="NAME=VALUE", help="a setting for that estate")
     options = parser.parse_args(arguments)
     another = options.estate or options.servers is not None
     if options.e and not another:
         parser.error("-e needs another estate: ESTATE=file")
+    if options.check and options.write:
+        parser.error("--check has no counts to save")
     if options.servers is not None and options.servers < 1:
         parser.error("--servers needs a number above 0")
     try:
         estate = complete(large_dags(options.servers)) if options.servers else load_estate(options.estate or ESTATE)
     except EstateError as error:
         raise SystemExit(str(error)) from None
+    settings = [f"-e{setting}" for setting in options.e]
     with tempfile.TemporaryDirectory() as folder:
-        found, lines = measure(estate, Path(folder), [f"-e{setting}" for setting in options.e])
+        if options.check:
+            print(*compare_check_mode(estate, Path(folder), settings), sep="\n")
+            return 0
+        found, lines = measure(estate, Path(folder), settings)
     print(*lines, "For a server:", sep="\n")
     if options.write:
         COUNTS.write_text(json.dumps(found, indent=2) + "\n", encoding="utf-8")

@@ -216,6 +216,8 @@ class InProcess:
     said: list[str] = field(default_factory=list)
     files: set[str] = field(default_factory=set)
     """Files with a task that was not skipped, and those that import or include them."""
+    changed: set[str] = field(default_factory=set)
+    """Hosts that Ansible's recap counts as changed."""
     failed: set[str] = field(default_factory=set)
     unreachable: set[str] = field(default_factory=set)
     status: int | None = None
@@ -241,6 +243,7 @@ class InProcess:
                 manager._callback_plugins.append(callback)
             self.status = int(executor.run())
             self.facts = dict(known._nonpersistent_fact_cache)
+            self.changed = set(manager._stats.changed)
             self.failed, self.unreachable = set(manager._stats.failures), set(manager._stats.dark)
 
     def _options(self, playbook: Path) -> dict[str, Any]:

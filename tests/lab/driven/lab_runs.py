@@ -128,6 +128,8 @@ class Ended:
     """Exit code of ansible-playbook. A run that was killed has none, nor has one of the imitation."""
     files: set[str] = field(default_factory=set)
     """Task files in which Ansible has run a task."""
+    changed: set[str] | None = None
+    """Hosts that Ansible's recap counts as changed. The imitation has no recap."""
     earlier: list[dict[str, Any]] = field(default_factory=list)
     """The records of imported playbooks that further plays have followed."""
     situation: Situation | None = None
@@ -259,6 +261,7 @@ class Bench:
         ended.situation = recorder._record.situation(record)
         if isinstance(executor, InProcess):
             ended.status, ended.files = executor.status, executor.files
+            ended.changed = executor.changed
         return ended
 
     def settle(self) -> None:

@@ -53,6 +53,7 @@ def test_check_mode_shows_it_and_a_rollback_returns_the_server(tmp_path: Path) -
         checked = lab.run("reinstall", limit=["ex1"], check=True)
         (install,) = [step for step in checked.plan["steps"] if step["step"] == "install_update"]
         assert checked.status == 0 and install["words"].endswith("on ex1 again")
+        assert checked.changed == {"ex1"}
         assert not [call for call in checked.calls if call["changes"]]
         failed = lab.run("reinstall", limit=["ex1"])
         assert failed.outcome == "stopped" and "Return value 3" in problems(failed)

@@ -5,27 +5,80 @@
 
 from __future__ import annotations
 
+import re
 from pathlib import Path
 from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.lab.estate.loader import complete
+from ansible_collections.mailops.exchange.lab.estate.loader import complete, load_estate
 from ansible_collections.mailops.exchange.tests.lab.driven import as_rehearsed as driven
 from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
-from ansible_collections.mailops.exchange.tests.lab.support import serving, two_nodes
+from ansible_collections.mailops.exchange.tests.lab.driven.topologies import ESTATES, QUICK
+from ansible_collections.mailops.exchange.tests.lab.own_tasks import estate as example_estate
+from ansible_collections.mailops.exchange.tests.lab.plans.closing_window import CLOSED, END
+from ansible_collections.mailops.exchange.tests.lab.support import ROOT, serving, two_nodes
+
+SERVER = ESTATES["today's server"]
+SITUATIONS: dict[str, tuple[dict[str, Any], dict[str, Any]]] = {
+    "Windows updates": ({**SERVER, "update": "windows-updates"}, {}),
+    "an .msu": (example_estate("exchange_se_windows"), {}),
+    "a mail test": ({**SERVER, "mail_test": "mailtest@contoso.example"}, {}),
+    "a closed window": (SERVER, {END: CLOSED}),
+    "a load balancer with hooks": (example_estate("front_ends_hardware"), {}),
+    "management tools": (example_estate("management_tools"), {}),
+}
+"""Situation -> its estate, and its settings. ``test_topologies.py`` has the connector and an operator."""
 
 
-def test_check_mode_equals_the_run_and_reaches_no_host_with_a_change(tmp_path: Path) -> None:
+def test_check_mode_equals_the_run_and_reaches_no_host_with_a_change(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     """This holds for Ansible's own check mode, and for the playbook ``rehearse``."""
+    monkeypatch.setenv("ANSIBLE_STDOUT_CALLBACK", "mailops.exchange.terminal")
     estate = two_nodes(hosts={"mbx1": None, "n2": {"setup": {"exit_code": 3010}}})
     done = driven.rehearse(tmp_path, estate)
     with serving(tmp_path, estate) as lab:
-        for arguments in (["apply", "--check"], ["rehearse"]):
-            planned = lab.play(*arguments, record=arguments[0])
+        for arguments in (["apply", "--check"], ["rehearse", "--diff"]):
+            planned = lab.play(*arguments)
             assert (planned.status, planned.record["outcome"]) == (0, "planned"), planned.output[-3000:]
             assert planned.steps == done.steps
+            assert "Install Exchange Server 2003 Service Pack 2 on n2" in planned.output
+            has_diff = bool(re.search(r"n2 +\d+/\d+ Stop the Cluster service on N2\n--- before", planned.output))
+            assert has_diff == ("--diff" in arguments)
+        assert "Unchanged since you saw it" in planned.output
+        assert re.search(r"\d:\d\d n2 +\d+/\d+ Restart n2, if needed", planned.output)
         assert [entry for entry in lab.calls if entry["changes"]] == []
+
+
+@pytest.mark.parametrize("situation", SITUATIONS)
+def test_each_server_counts_as_changed_and_none_is_changed(tmp_path: Path, situation: str) -> None:
+    estate, settings = SITUATIONS[situation]
+    with bench(complete({**estate, "speed": 0}), tmp_path, extra={**QUICK, **settings}) as lab:
+        checked = lab.run(check=True)
+    assert (checked.status, checked.outcome) == (0, "planned"), checked.record["problems"]
+    assert checked.changed == set(estate["hosts"])
+    assert [call for call in checked.calls if call["changes"]] == []
+
+
+@pytest.mark.parametrize("playbook", ["ready", "plan", "verify", "doctor"])
+def test_a_playbook_that_only_reads_counts_no_change(tmp_path: Path, playbook: str) -> None:
+    with bench(complete({**SERVER, "speed": 0}), tmp_path, extra=QUICK) as lab:
+        run = lab.run(playbook)
+    assert run.calls
+    assert run.changed == set()
+
+
+def test_check_mode_costs_less_than_the_update_of_a_dag_of_eight(tmp_path: Path) -> None:
+    tasks_in_check_mode: list[object] = []
+    tasks_of_update: list[object] = []
+    with bench(load_estate(ROOT / "tests/benchmarks/dag_of_eight.yml"), tmp_path, extra=QUICK) as lab:
+        checked = lab.run(check=True, between=tasks_in_check_mode.append)
+        run = lab.run(between=tasks_of_update.append)
+    assert (checked.outcome, run.outcome) == ("planned", "done")
+    assert checked.changed == run.changed
+    assert len(checked.calls) < len(run.calls) / 4
+    assert len(tasks_in_check_mode) < len(tasks_of_update)
 
 
 def test_plan_apply_again_and_verify(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
@@ -51,6 +104,8 @@ def test_plan_apply_again_and_verify(tmp_path: Path, capsys: pytest.CaptureFixtu
         second = lab.run()
         assert (second.outcome, [entry for entry in second.calls if entry["changes"]]) == ("done", [])
         assert "Nothing to do" in capsys.readouterr().out
+        checked = lab.run(check=True)
+        assert (checked.outcome, checked.changed) == ("planned", set())
         assert lab.run("verify").record["problems"] == []
 
 
