@@ -23,6 +23,7 @@ from ..plugin_utils.facts.pool_member import read_member
 from ..plugin_utils.formats.action_results import PoolResult
 from ..plugin_utils.formats.host import read_host_facts
 from ..plugin_utils.hosts.addresses import without_brackets
+from ..plugin_utils.hosts.boot_times import has_restarted_since, read_boot_stamp
 from ..plugin_utils.hosts.errors import WaitTimeout
 from ..plugin_utils.run.progress import FACTS, RUN
 from ..plugin_utils.run.run_state import RunState
@@ -59,13 +60,17 @@ class ActionModule(UpdateAction, HostAction):
         boot_time = str(session.boot_time())
         refusal = f"the run of {RunState.of(self._task_variables.get(RUN)).began} has kept {session.host} out"
         was_reported = session.run_facts.knows(refusal)
-        timeout = _TIMEOUT_AGAIN if saved.get("kept_out") == boot_time else _TIMEOUT
+        kept_out = saved.get("kept_out")
+        is_again = bool(kept_out and not has_restarted_since(session, kept_out, boot_time))
+        timeout = _TIMEOUT_AGAIN if is_again else _TIMEOUT
         pages = self._wait_for_pages(session, options["web_port"], wanted, timeout)
         failing = {WEB: {page: pages[page] for page in wanted if pages[page]}}
         if not failing[WEB]:
             return may_join
         last = {**saved.get("last", {}), WEB: pages}
-        incomplete_recovery.save_health_baseline(session, {**saved, "last": last, "kept_out": boot_time})
+        incomplete_recovery.save_health_baseline(
+            session, {**saved, "last": last, "kept_out": read_boot_stamp(session, boot_time)}
+        )
         name, _role = identify_server(session, None)
         message = (
             f"{session.host} {KEPT_OUT}, because it is less healthy than before its update:"

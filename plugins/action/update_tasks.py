@@ -17,6 +17,7 @@ from ..plugin_utils.exchange.maintenance import incomplete_recovery
 from ..plugin_utils.formats.action_results import ErrorDetails, details_of
 from ..plugin_utils.formats.articles import Article
 from ..plugin_utils.formats.update import Update
+from ..plugin_utils.hosts.boot_times import boot_time_of, has_restarted_since, read_boot_stamp
 from ..plugin_utils.hosts.errors import Refused
 from ..plugin_utils.rolling.data_format import Step
 from ..plugin_utils.updates.harmful import harm_from_updates
@@ -106,7 +107,10 @@ class ActionModule(UpdateAction, HostAction):
             [*articles, *(article for article in after["resumed"] if article not in still_offered)]
         )
         restart_due = restart or step.get("restart_due", False)
-        update_progress.save(session, update["id"], FINISHED, articles, left_out, boot if restart else None)
+        restart_after = read_boot_stamp(session, boot) if restart else None
+        update_progress.save(session, update["id"], FINISHED, articles, left_out, restart_after)
+        # A restart between two rounds also serves the installers before them.
+        is_served = not restart and has_restarted_since(session, after["first_boot"], boot)
         harms = harm_from_updates(self.harmful_updates(options), articles)
         return {
             "changed": True,
@@ -115,8 +119,7 @@ class ActionModule(UpdateAction, HostAction):
             "articles": articles,
             "left_out": left_out,
             "restart_required": restart_due,
-            # A restart between two rounds also serves the installers before them.
-            "boot_time": boot if restart else after["boot_time"],
+            "boot_time": boot_time_of(after["first_boot"]) if is_served else boot,
             "due": [*(f"{session.host}: {what}. {remedy}" for what, remedy in harms), *details.get("due", ())],
             "msg": f"The tasks of {update['id']} have ended.{' A restart is needed.' if restart else ''}",
         }
@@ -155,7 +158,7 @@ def _begin(session: Session, update: Update, step: Step) -> dict[str, Any]:
         "articles": [],
         "round": 1,
         "resumed": resumed,
-        "boot_time": boot,
+        "first_boot": read_boot_stamp(session, boot),
     }
     return {"changed": True, "next": {**first_round, "restarts": 0}}
 

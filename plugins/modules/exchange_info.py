@@ -261,7 +261,7 @@ exchange:
       returned: when O(updates) is specified, and the collection has seen Setup fail
     unproven_hotfixes:
       description:
-        - Hotfixes that appear in the registry, although a file was in use when the collection installed them. They must
+        - Hotfixes that appear in the registry, although their Setup has failed, or a file was in use. They must
           be reinstalled, so RV(exchange.hotfixes) omits them.
       type: list
       elements: str
@@ -419,7 +419,7 @@ installations:
       type: str
       returned: always
     unproven:
-      description: Whether the host shows the update although a file was in use during its installation.
+      description: Whether the host shows the update although a file was in use, or no Setup has succeeded.
       type: bool
       returned: always
     in_use:

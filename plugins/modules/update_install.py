@@ -20,6 +20,12 @@ description:
     started twice.
   - Setup is not started if another Setup is running, if the Cluster service is running on an Exchange 2000 or 2003
     node, if the package is missing or wrong, or if the update does not apply to this version of Exchange or Windows.
+    An operator may bring a missing package on a CD, so he is called all the same, and the task warns.
+  - An operator may restart the host before or after Setup, or cancel Setup and try again. If the host showed the
+    update before the call, and for every security update, the task waits for the installer's event of a success, or
+    until somebody deletes the file that the prompt names.
+  - If a service pack or a hotfix of Exchange 2003 or earlier fails although the registry shows it, the host is marked.
+    The update counts as not installed until Setup succeeds, or somebody deletes the file that the failure names.
   - On a member of a database availability group (DAG), the Cluster service runs until the installer stops it. Put the
     member into maintenance mode first, with M(mailops.exchange.server_maintenance). Otherwise the module warns.
   - An update of Exchange is not started if the DAG would lose quorum, or a database its last usable copy. Other members
@@ -267,8 +273,8 @@ restart_required:
   sample: true
 boot_time:
   description:
-    - Boot time before the installation, for M(mailops.exchange.host_restart). It prevents a second restart if the
-      installer restarts the host itself.
+    - Boot time for M(mailops.exchange.host_restart), as last read. If the installer or an operator has restarted the
+      host and no further restart is needed, it is the boot time before that, which prevents a second restart.
   returned: when the installation succeeds or fails
   type: str
   sample: "20261122101500.500000+060"

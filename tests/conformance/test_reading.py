@@ -18,10 +18,10 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers.
 from ansible_collections.mailops.exchange.plugins.plugin_utils.facts import facts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.facts.drives import read_drives
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts import pending_renames, registry_fields, wmi_fields
+from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.boot_times import boot_epoch, has_boot_time_changed
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.computer import COMPUTER_NAME_KEY
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.console import output, registry
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.host_checks import examine
-from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.jobs import boot_epoch, has_boot_time_changed
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.session import Session
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi import machine as wmi
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.session import WindowsSession

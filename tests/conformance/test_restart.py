@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.jobs import boot_epoch, has_boot_time_changed
+from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.boot_times import boot_epoch, has_boot_time_changed
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.restart import restart_and_wait
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.session import Session
 

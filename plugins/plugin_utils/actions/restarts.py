@@ -20,8 +20,9 @@ from typing import Any
 
 from ..files import limits
 from ..files.atomic_files import write
+from ..formats.windows_start import WindowsStart
+from ..hosts.boot_times import boot_epoch, has_boot_time_changed
 from ..hosts.errors import HostError, Unreachable, Unreadable, WaitTimeout
-from ..hosts.jobs import boot_epoch, has_boot_time_changed
 from ..hosts.own_events import own_events
 from ..hosts.restart import RESTART_SECONDS, SETTLE_SECONDS, SHUTDOWN_SECONDS, settle
 from ..hosts.session import Session
@@ -97,13 +98,15 @@ def wait_after_restart(session: Session, address: str) -> bool:
     return True
 
 
-def starts_in(result: Mapping[str, Any]) -> Iterator[tuple[float, bool]]:
-    """Yield each start of Windows that the result of a task has, in epoch seconds, and whether the task caused it."""
+def starts_in(result: Mapping[str, Any]) -> Iterator[tuple[WindowsStart, bool]]:
+    """Yield each start of Windows that the result of a task has, and whether the task caused it."""
     for key in ("exchange", "", "before", "after"):
         part = result.get(key) if key else result
         if isinstance(part, Mapping) and part.get("boot_time"):
             with suppress(Unreadable, ValueError):
-                yield boot_epoch(str(part["boot_time"])), key == "after"
+                uptime = part.get("uptime")
+                start = WindowsStart(boot_epoch(str(part["boot_time"])), uptime if isinstance(uptime, int) else None)
+                yield start, key == "after"
 
 
 def _boot_time(session: Session) -> str:

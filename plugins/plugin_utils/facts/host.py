@@ -39,6 +39,7 @@ from ..formats.host import Exchange, HostFacts, Installation, Rotation, TaskUpda
 from ..formats.states import RUNNING_OR_FINISHED, PoolState
 from ..formats.update import Update
 from ..gates.concurrent_work import HARMLESS_FILE_RENAMES
+from ..hosts.boot_times import read_uptime
 from ..hosts.console import machine
 from ..hosts.errors import HostError, Refused, Unreachable, Unreadable, sentence
 from ..hosts.failover import PAUSED, FailoverCluster
@@ -127,6 +128,7 @@ def read_host(
     Raises HostError if the host cannot be evaluated at all.
     """
     exchange = retry(lambda: read_exchange(session))
+    exchange["uptime"] = retry(lambda: read_uptime(session, exchange["boot_time"]))
     update_progress = read_updates(session, exchange, request.updates, None, catalogue=request.catalogue)
     facts: HostFacts = {**no_facts(), "exchange": exchange, **update_progress}
     is_modern = security.is_modern(exchange)

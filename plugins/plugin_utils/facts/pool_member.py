@@ -7,8 +7,8 @@ from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 
+from ..exchange.installer import marks
 from ..exchange.installer.installer import Installer
-from ..exchange.installer.installer_logs import read_files_in_use
 from ..exchange.servers.exchange_info import read_exchange
 from ..formats.host import Exchange, HostFacts, Installation
 from ..formats.pool_member import MemberState
@@ -33,7 +33,8 @@ def read_member(session: Session, updates: Sequence[Update], before: HostFacts, 
     programs = running_on(session, [program for installer in installers for program in installer.programs])
     exchange = read_exchange(session)
     installations = read_updates(session, exchange, packaged, None, installed=True)["installations"]
-    files_in_use = [name for installer in installers for name in read_files_in_use(session, installer)]
+    mark_texts = [session.read_text(marks.path(installer)) for installer in installers]
+    files_in_use = [name for text in mark_texts for name in marks.parse_files_in_use(text)]
     missing_updates = _missing_exchange_updates(packaged.values(), exchange)
     return {
         "has_new_level": exchange["service_pack"] != before["exchange"]["service_pack"]
@@ -58,6 +59,8 @@ def describe_unfinished(
         return "has a Setup that is marked as failed"
     if files_in_use:
         return "had a file in use during Setup"
+    if any(installation.get("unproven") for installation in installations):
+        return "has a Setup that is marked as failed"
     has_served_with_it = (
         before["exchange"]["pending_restart"] and (before["rotation"] or {}).get("state") not in OUT_OF_POOL
     )

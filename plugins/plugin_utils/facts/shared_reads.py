@@ -75,8 +75,8 @@ def read_updates(
     ``installed``: the updates should be installed by now, so their packages are not read, which would take time for
     hashes.
 
-    Adds ``unproven_hotfixes`` to ``exchange``: hotfixes whose installation met a file in use. Only the registry shows
-    them, and they have to be installed again. Therefore they are removed from ``hotfixes``.
+    Adds ``unproven_hotfixes`` to ``exchange``: hotfixes whose Setup has failed, as with a file in use. Only the
+    registry shows them, and they have to be installed again. Therefore they are removed from ``hotfixes``.
     Adds ``failed_setup``, too, whatever the updates are. Both include a failure that no run has seen yet.
     ``catalogue``: has the host's service pack, if ``updates`` lacks it.
     """

@@ -80,7 +80,7 @@ class Exchange(TypedDict):
     failed_setup: NotRequired[str]
     """The path of the state file which says that Setup of ``service_pack`` has failed. Missing if there is none."""
     unproven_hotfixes: NotRequired[list[str]]
-    """Hotfixes that have to be installed again, because files were in use. They are not in ``hotfixes``."""
+    """Hotfixes that have to be installed again, because their Setup has failed. They are not in ``hotfixes``."""
     edition: str | None
     """small_business or conferencing."""
     suite_service_pack: int | None
@@ -101,6 +101,8 @@ class Exchange(TypedDict):
     """Its site of Active Directory, if there are only the management tools."""
     pending_restart: NotRequired[bool]
     boot_time: NotRequired[str]
+    uptime: NotRequired[int | None]
+    """The seconds since ``boot_time``. Only the facts of a run have them."""
     store_version: str | None
     """File version of store.exe."""
 
@@ -177,7 +179,7 @@ class Installation(TaskProgress, total=False):
     in_use: list[str]
     """Files that were in use during the installation."""
     unproven: bool
-    """Whether it has to be installed again because of ``in_use``."""
+    """Whether it has to be installed again because of ``in_use``, or because no Setup is known to have succeeded."""
     superseded: bool
     """True if Windows has declined the update, because it has a later one."""
     attempt: AttemptStatus
@@ -230,6 +232,8 @@ class BrokenUpdate(TypedDict):
     """The folder of its job, which is the evidence."""
     half_installed: bool
     """Whether the server shows the update's build. Otherwise a run simply installs it again."""
+    mark: NotRequired[str]
+    """The file that is the evidence instead of a job, if an operator has run the installer."""
 
 
 class RunningInstaller(TypedDict):

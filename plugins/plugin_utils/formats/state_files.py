@@ -181,7 +181,7 @@ class SavedProgress(TypedDict, total=False):
     left_out: list[Annotated[Offer, Check.UNCHECKED_CONTENT]]
     """Missing if there are too many."""
     restart_after: str | None
-    """The boot time after which the server needs a restart."""
+    """The boot stamp after which the server needs a restart."""
     answered: bool
     """Windows Update has reported a failure, and installs nothing more."""
 

@@ -326,6 +326,8 @@ class ObservedServer(TypedDict):
     outages: list[RecordedOutage]
     starts: list[float]
     """The starts of Windows, in epoch seconds."""
+    uptime: NotRequired[float | None]
+    """The seconds for which Windows had run when the last of them was read."""
     next_steps: list[str]
     """The steps that may be in progress. Empty once the run has ended."""
     lacks: list[str]

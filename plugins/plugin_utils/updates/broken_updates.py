@@ -23,15 +23,16 @@ def describe_broken_update(broken: BrokenUpdate) -> tuple[str, str]:
         )
     return (
         f"{problem}: the server shows its build, but Windows Installer has logged no success.",
-        manual_repair_advice(broken["folder"]),
+        manual_repair_advice(broken["folder"], broken.get("mark")),
     )
 
 
-def manual_repair_advice(folder: str) -> str:
-    """Return how to finish a half-installed security update. ``folder``: the folder of its installation job."""
+def manual_repair_advice(folder: str, mark: str | None = None) -> str:
+    """Return how to finish a half-installed security update. The evidence is its mark, or else its job's folder."""
+    evidence = mark or f"the folder {folder}"
     return (
         "Run the update's package on the server, from an elevated command prompt, until it succeeds. If it "
-        f"has succeeded, but the Application log no longer shows that, delete the folder {folder}."
+        f"has succeeded, but the Application log no longer shows that, delete {evidence}."
     )
 
 

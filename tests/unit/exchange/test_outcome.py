@@ -308,7 +308,7 @@ def test_which_lines_name_a_file_in_use(phrase: str, line: str, files: list[str]
     ("update", "line", "way_on"),
     [
         (SP2, ERROR, "exchange2003-sp2.log.failure"),
-        (HOTFIX, "KB912442 installation did not complete.", "the next run goes by the registry"),
+        (HOTFIX, "KB912442 installation did not complete.", "exchange2003-kb912442.log.failure"),
         (HOTFIX, "FileInUse:: Added to FileList: store.exe", r"delete exchange2003-kb912442\in-use.txt"),
     ],
 )

@@ -239,8 +239,8 @@ class PlaybookRecord:
             self.deserves_record = True
         if task.action in ("rolling_plan", "preflight"):
             self.requested_updates = task.arguments.get("updates")
-        for started, caused_by_task in starts_in(data):
-            self.record.start_seen(task.server, started, caused_by_run=caused_by_task)
+        for start, caused_by_task in starts_in(data):
+            self.record.start_seen(task.server, start.at, uptime=start.uptime, caused_by_run=caused_by_task)
         read_result(self.record, task, data)
 
         planned = result_with_plan(task.action, data)

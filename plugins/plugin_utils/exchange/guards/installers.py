@@ -12,7 +12,7 @@ from ...formats.host import RunningInstaller
 from ...hosts.errors import Refused, Unreadable
 from ...hosts.jobs import JobState
 from ...hosts.session import Session
-from ..installer import ended_jobs, update_progress
+from ..installer import broken_jobs, ended_jobs, update_progress
 from ..installer.setup_job import SetupJob
 from ..maintenance.installer_wait import wait_before_return, wait_for_installers
 from ..maintenance.running_installers import IN_PROGRESS_KEY, in_progress_command, read_installer
@@ -37,6 +37,7 @@ def wait_until_idle(
         with suppress(Refused, Unreadable):
             lines = [
                 ended_jobs.list_jobs_command(session),
+                *([broken_jobs.list_marks_command(session)] if to_return else []),
                 *commands_to_prefetch(session, TASKS),
                 in_progress_command(session),
             ]

@@ -42,7 +42,7 @@ class BrokenInstallation(NamedTuple):
 def check_may_return(session: Session) -> list[str]:
     """Wait for installers, and return the follow-up tasks of the return. Raises Refused if the server has to stay."""
     jobs = wait_until_idle(session, to_return=True, keys=INSTALLED_KEYS)
-    if any(broken_jobs.has_failed(state) for _key, _job, state in jobs):
+    if any(broken_jobs.has_failed(state) for _key, _job, state in jobs) or _has_marks(session):
         # The installer may have left WMI disabled, which shows its result. A manual repair needs the services, too.
         with suppress(CommandFailed, ReadOnlyViolation, Unreadable, WaitTimeout):
             ServiceSnapshot(session).enable()
@@ -51,6 +51,12 @@ def check_may_return(session: Session) -> list[str]:
         raise Refused(f"{session.host} was not returned to service. {refusal.what}", remedy=refusal.remedy)
     follow_ups = [f"{session.host}: {broken.what} {broken.remedy}" for broken in installations]
     return [*follow_ups, *warn_of_other_product(session)]
+
+
+def _has_marks(session: Session) -> bool:
+    with suppress(Unreadable):
+        return bool(broken_jobs.marked_updates(session))
+    return False
 
 
 def find_refusal(session: Session, jobs: Jobs) -> BrokenInstallation | None:

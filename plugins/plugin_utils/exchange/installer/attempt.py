@@ -3,8 +3,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """An attempt to install an update: how far it has come, and its verdict, whether or not a run has watched it.
 
-Only ``close`` changes the host. A job of Exchange 2013 or later has no state file, because the server itself shows
-whether its installer has broken off (``broken_jobs``, and the watermark of Setup).
+Only ``close`` and ``discard`` change the host. A job of Exchange 2013 or later has no state file, because the server
+itself shows whether its installer has broken off (``broken_jobs``, and the watermark of Setup). The rules are in
+docs/development/design.md, under "An operator's Setup".
 """
 
 from __future__ import annotations
@@ -14,17 +15,19 @@ from dataclasses import dataclass, replace
 from ...formats.host import Exchange
 from ...formats.states import UNSTARTED_PHASES, AttemptStatus
 from ...hosts import logs
+from ...hosts.boot_times import boot_epoch, has_restarted_since, read_boot_stamp
 from ...hosts.jobs import JobState
 from ...hosts.session import Session
-from ...updates.security import build_numbers
+from ..maintenance.running_installers import has_open_installation
 from ..servers.exchange_info import read_exchange, read_pending_renames
 from ..state_files import attempts
 from ..state_files.attempts import Attempt
-from . import failed_setup, installer_processes, operator_call, setup_session
+from . import installer_processes, marks, operator_call, setup_session
 from .installer import Installer
-from .installer_logs import read_files_in_use, read_new_lines
-from .outcome import Outcome, evaluate_installation, log_problems, restart_follows, restarts_for_pending_files
+from .installer_logs import read_new_lines
+from .outcome import Outcome, evaluate_installation, log_problems, restarts_for_pending_files
 from .setup_job import SetupJob
+from .setup_proof import has_later_level, is_proved, read_success_time, shows_update
 from .verdict import evaluate_job, phrases
 
 NO_JOB = JobState("none")
@@ -51,16 +54,18 @@ class Verdict:
     evidence: Evidence
     before: Exchange
     after: Exchange
+    has_restarted: bool = False
+    """True if Windows has restarted since the attempt began."""
 
 
 def describe_start(session: Session, installer: Installer, before: Exchange, stage: attempts.Stage) -> Attempt:
     """Return the attempt that begins now."""
     counts_files = stage == "operator" or restarts_for_pending_files(installer.update)
     return Attempt(
-        str(before["boot_time"]),
+        read_boot_stamp(session, before["boot_time"]),
         stage,
         service_pack=before["service_pack"] or 0,
-        was_shown=installer.is_visible_on(before),
+        was_shown=shows_update(installer, before),
         was_restart_pending=bool(before["pending_restart"]),
         pending_files=len(read_pending_renames(session)) if counts_files else 0,
     )
@@ -89,55 +94,70 @@ def judge(
     after: Exchange,
 ) -> Verdict:
     """Return the verdict on a Setup that has ended. ``before``: the first reading of this task, perhaps after Setup."""
+    if attempt and attempt.stage == "operator":
+        return _judge_operator(session, installer, attempt, evidence, before, after)
     if attempt and attempt.is_open:
         before = {**before, "pending_restart": attempt.was_restart_pending}
-    has_new_files = attempt is not None and _has_new_pending_files(session, installer, attempt, evidence.job, after)
-    if attempt and attempt.stage == "operator":
-        outcome = evaluate_installation(
-            installer.update, None, evidence.lines, before, after, installer.log, has_new_files
-        )
-        if attempt.terminal_services and not evidence.ran_at_console and outcome.success:
-            outcome = replace(outcome, restart_required=True)
-        if not attempt.has_same_boot(str(before["boot_time"])):
-            # That restart may have come before Setup. Only files of Windows or Exchange that still wait show this.
-            has_waiting_files = outcome.success and bool(after["pending_restart"])
-            is_due = has_waiting_files and restart_follows(installer.update, installer_asks=True)
-            outcome = replace(outcome, restart_required=is_due)
-    else:
-        outcome = evaluate_job(installer, evidence.job, evidence.lines, before, after, has_new_files)
-        if store_problems := installer_processes.store_problems(installer.update, after):
-            outcome = replace(outcome, success=False, problems=[*outcome.problems, *store_problems])
-        if evidence.job.restart_since:
-            outcome = replace(outcome, restart_required=False)
+    has_new_files = attempt is not None and _has_job_left_files(session, installer, attempt, evidence.job, after)
+    outcome = evaluate_job(installer, evidence.job, evidence.lines, before, after, has_new_files)
+    if store_problems := installer_processes.store_problems(installer.update, after):
+        outcome = replace(outcome, success=False, problems=[*outcome.problems, *store_problems])
+    if evidence.job.restart_since:
+        outcome = replace(outcome, restart_required=False)
+    return Verdict(outcome, evidence, before, after, has_restarted=evidence.job.restart_since)
+
+
+def _judge_operator(
+    session: Session, installer: Installer, attempt: Attempt, evidence: Evidence, before: Exchange, after: Exchange
+) -> Verdict:
+    """Return the verdict on an operator's Setup. Anybody may have restarted the server, before it or after it."""
+    has_restarted = has_restarted_since(session, attempt.boot_stamp, after["boot_time"])
+    if has_restarted:
+        attempt = attempt.after_restart(attempt.boot_stamp)
+    before = {**before, "pending_restart": attempt.was_restart_pending}
+    has_new_files = _has_more_pending_files(session, attempt.pending_files)
+    outcome = evaluate_installation(installer.update, None, evidence.lines, before, after, installer.log, has_new_files)
     if evidence.report is not None:
-        problem = _reported_problem(after["computer_name"] or session.host, installer, evidence.report, after)
+        computer = after["computer_name"] or session.host
+        error = operator_call.reported_failure(computer, f"run Setup for {installer.title}", evidence.report)
+        problem = {"what": error.message, "remedy": error.remedy}
         outcome = Outcome(success=False, restart_required=False, problems=[problem, *outcome.problems])
-    return Verdict(outcome, evidence, before, after)
+    elif has_restarted and not (outcome.success and _has_ended_after_restart(session, installer, attempt, after)):
+        outcome = replace(outcome, restart_required=False)
+    elif outcome.success and attempt.terminal_services and not evidence.ran_at_console:
+        outcome = replace(outcome, restart_required=True)
+    return Verdict(outcome, evidence, before, after, has_restarted=has_restarted)
 
 
-def _reported_problem(computer: str, installer: Installer, report: str, after: Exchange) -> dict[str, str]:
-    error = operator_call.reported_failure(computer, f"run Setup for {installer.title}", report)
-    remedy = error.remedy
-    if installer.is_installed_on(after) and not installer.kind.is_service_pack:
-        remedy += " Then install the update again manually, because the server shows it, and the next run goes by that."
-    return {"what": error.message, "remedy": remedy}
+def _has_ended_after_restart(session: Session, installer: Installer, attempt: Attempt, after: Exchange) -> bool:
+    """Return whether Setup came after a restart, by its event, or else by files of Windows or Exchange that wait."""
+    success_time = read_success_time(session, installer, attempt)
+    if success_time is None:
+        return bool(after["pending_restart"])
+    return success_time > boot_epoch(after["boot_time"])
 
 
-def _has_new_pending_files(
+def _has_job_left_files(
     session: Session, installer: Installer, attempt: Attempt, job: JobState, after: Exchange
 ) -> bool:
     if not attempt.is_open:
-        return is_restart_due(attempt, installer, job, after)
-    if attempt.stage == "command" and not restarts_for_pending_files(installer.update):
+        return is_restart_due(session, installer, attempt, job, after)
+    if not restarts_for_pending_files(installer.update):
         return False
-    earlier_files = attempt.pending_files if attempt.has_same_boot(str(after["boot_time"])) else 0
+    has_restarted = has_restarted_since(session, attempt.boot_stamp, after["boot_time"])
+    return _has_more_pending_files(session, 0 if has_restarted else attempt.pending_files)
+
+
+def _has_more_pending_files(session: Session, earlier_files: int) -> bool:
     # An installer moves old files to any folder, to be deleted later. So every new entry may be its own.
     return len(read_pending_renames(session)) > earlier_files
 
 
-def is_restart_due(attempt: Attempt | None, installer: Installer, job: JobState, exchange: Exchange) -> bool:
+def is_restart_due(
+    session: Session, installer: Installer, attempt: Attempt | None, job: JobState, exchange: Exchange
+) -> bool:
     """Return whether a closed attempt, or one of an earlier release, still awaits its restart."""
-    if attempt is None or attempt.is_open or not attempt.has_same_boot(str(exchange["boot_time"])):
+    if attempt is None or attempt.is_open or has_restarted_since(session, attempt.boot_stamp, exchange["boot_time"]):
         return False
     if attempt.stage == "restart_due":
         return installer.is_visible_on(exchange)
@@ -148,21 +168,23 @@ def is_restart_due(attempt: Attempt | None, installer: Installer, job: JobState,
     return job.phase == "finished" and bool(exchange["pending_restart"])
 
 
-def close(session: Session, installer: Installer, attempt: Attempt | None, outcome: Outcome) -> None:
+def close(session: Session, installer: Installer, attempt: Attempt | None, verdict: Verdict) -> None:
     """Keep of an attempt only the restart that is due. The marks of a failure have to be saved before."""
     if attempt is None:
         return
-    if not (outcome.success and outcome.restart_required):
+    if not (verdict.outcome.success and verdict.outcome.restart_required):
         attempts.forget(session, installer.key)
     elif attempt.is_open:
-        attempts.save(session, installer.key, Attempt(attempt.boot_time, "restart_due"))
+        stamp = read_boot_stamp(session, verdict.after["boot_time"]) if verdict.has_restarted else attempt.boot_stamp
+        attempts.save(session, installer.key, Attempt(stamp, "restart_due"))
 
 
-def is_complete(session: Session, installer: Installer, exchange: Exchange) -> bool:
-    """Return whether the server shows the update, and no mark of a failure asks for another Setup."""
-    if not installer.is_installed_on(exchange) or failed_setup.must_repeat(session, installer.update, exchange):
-        return False
-    return not read_files_in_use(session, installer)
+def discard(session: Session, installer: Installer) -> None:
+    """Delete an attempt that needs no verdict, with the call and the mark that belong to it."""
+    operator_call.withdraw_call(session, installer.folder)
+    if installer.kind.is_security_update:
+        marks.forget(session, installer)
+    attempts.forget(session, installer.key)
 
 
 def read_status(
@@ -170,37 +192,50 @@ def read_status(
 ) -> tuple[AttemptStatus, Outcome | None]:
     """Return how far an open attempt has come, and the outcome if its Setup has ended."""
     session = setup.session
-    if _has_later_level(installer, attempt, exchange):
+    if has_later_level(installer, attempt, exchange):
         return "void", None
+    progress: AttemptStatus | Evidence
     if attempt.stage == "command":
-        if status := _status_of_job_without_result(setup, installer, job, exchange):
-            return status, None
-        evidence = read_evidence_of_job(setup, installer, job)
-    elif job.phase not in UNSTARTED_PHASES:
-        return "void", None
+        status = _status_of_job_without_result(setup, installer, job, exchange)
+        progress = status or read_evidence_of_job(setup, installer, job)
     else:
-        # The programs come first, because Setup may log a failure and end between the two readings.
-        has_programs = bool(installer_processes.running_programs(session, installer))
-        evidence = read_evidence_of_operator(session, installer, attempt)
-        # A pending restart may be another installer's, so it does not prove that the operator has come.
-        is_listed = installer.is_visible_on({**exchange, "pending_restart": False})
-        is_shown = is_listed and (evidence.log_was_written or not attempt.was_shown)
-        # Weeks after a call that nobody has answered, a setup.exe may be anybody's.
-        if has_programs and (is_shown or evidence.log_was_written or operator_call.has_call(session, installer.folder)):
-            return "running", None
-        if not (is_shown or evidence.report is not None or log_problems(installer.update, evidence.lines)):
-            return "void" if is_complete(session, installer, exchange) else "waiting", None
+        progress = _read_progress_of_operator(session, installer, attempt, job, exchange)
+    if not isinstance(progress, Evidence):
+        return progress, None
     # Setup may have ended since the caller has read the server.
     exchange = read_exchange(session)
-    outcome = judge(session, installer, attempt, evidence, exchange, exchange).outcome
-    contradicts_server = not outcome.success or attempt.was_shown
-    if (
-        contradicts_server
-        and installer.is_visible_on(exchange)
-        and _has_lost_log(session, installer, attempt, evidence)
-    ):
+    outcome = judge(session, installer, attempt, progress, exchange, exchange).outcome
+    rests_on_log = installer.is_visible_on(exchange) and (attempt.was_shown or not outcome.success)
+    if rests_on_log and _has_lost_log(session, installer, attempt, progress):
         return "void", None
     return "succeeded" if outcome.success else "failed", outcome
+
+
+def _read_progress_of_operator(
+    session: Session, installer: Installer, attempt: Attempt, job: JobState, exchange: Exchange
+) -> AttemptStatus | Evidence:
+    """Return what an operator's Setup has left if it can be judged, or else the status of its attempt."""
+    if job.phase not in UNSTARTED_PHASES:
+        return "void"
+    # The programs come first, because Setup may log a failure and end between the two readings.
+    has_programs = bool(installer_processes.running_programs(session, installer))
+    evidence = read_evidence_of_operator(session, installer, attempt)
+    is_new = shows_update(installer, exchange) and not attempt.was_shown
+    has_begun = is_new or evidence.log_was_written
+    # Weeks after a call that nobody has answered, a setup.exe may be anybody's.
+    if has_programs and (has_begun or operator_call.has_call(session, installer.folder)):
+        return "running"
+    if log_problems(installer.update, evidence.lines):
+        return evidence
+    if attempt.was_shown and not has_begun and read_success_time(session, installer, attempt) is None:
+        # Nobody has repeated Setup. That is needless after a manual repair, and after a reinstallation was given up.
+        is_needless = installer.kind.is_security_update or marks.is_complete(session, installer, exchange)
+        return "void" if is_needless else "waiting"
+    if is_proved(session, installer, attempt, exchange):
+        return evidence
+    if is_new and has_open_installation(session):
+        return "running"
+    return evidence if is_new and evidence.report is not None else "waiting"
 
 
 def _status_of_job_without_result(
@@ -216,13 +251,6 @@ def _status_of_job_without_result(
         return "running"
     # A package that has hung, and has installed nothing, starts over.
     return "void" if setup.failure_report is not None and not installer.is_visible_on(exchange) else None
-
-
-def _has_later_level(installer: Installer, attempt: Attempt, exchange: Exchange) -> bool:
-    result = installer.update["result"]
-    if installer.kind.is_shown_by_build:
-        return build_numbers(exchange["build"]) > build_numbers(result["build"])
-    return (exchange["service_pack"] or 0) > max(attempt.service_pack, result.get("service_pack") or 0)
 
 
 def _has_lost_log(session: Session, installer: Installer, attempt: Attempt, evidence: Evidence) -> bool:

@@ -1,10 +1,11 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Find the security updates that have broken off on a server. Their jobs are the evidence.
+"""Find the security updates that have broken off on a server.
 
-The build alone proves nothing, because files are replaced before an installation is complete. So such a job stays, and
-counts, until Windows Installer has logged a success for its update, or the server has a later build.
+The build alone proves nothing, because files are replaced before an installation is complete. So the job of such an
+update, or the mark and the attempt of an operator, stay and count until Windows Installer has logged a success for it,
+or the server has a later build.
 """
 
 from __future__ import annotations
@@ -15,14 +16,19 @@ from contextlib import suppress
 
 from ...formats.host import BrokenUpdate, FailedReinstallation
 from ...formats.update import Update
+from ...hosts.boot_times import boot_epoch
+from ...hosts.console.commands import quote
 from ...hosts.errors import Unreadable
-from ...hosts.jobs import ABOUT_FILE, JobState, boot_epoch
+from ...hosts.jobs import ABOUT_FILE, JobState
 from ...hosts.session import Session
 from ...updates.kinds import kind_of
 from ...updates.security import build_numbers
 from ..catalogue import security_updates
 from ..catalogue.modern_exchange import read_installed
+from ..maintenance.running_installers import has_open_installation
+from ..state_files import attempts
 from . import windows_installer
+from .outcome import IN_USE_FILE
 from .setup_job import SetupJob
 
 HALF_INSTALLED = "half installed"
@@ -31,6 +37,7 @@ _AGAIN = "again"
 """The word about a job that was started on a server which had its update."""
 _START = re.compile(r"since-(\d{1,12})")
 """The word with the start of such a job, in epoch seconds by the server's clock. Release 1.5.0 does not save it."""
+_UPDATE_KEY = re.compile(r"[\w.-]+", re.ASCII)
 _KEY_FROM_PACKAGE = re.compile(r"exchange(?:201[369]|se)-\w+-(kb\d+)")
 
 
@@ -99,7 +106,49 @@ def has_failed(state: JobState) -> bool:
 def find_broken_updates(session: Session, jobs: Iterable[tuple[str, SetupJob, JobState]]) -> list[BrokenUpdate]:
     """Return the security updates that have broken off. ``jobs``: each with its key and its state."""
     results = (read_broken_update(session, key, job, state) for key, job, state in jobs)
-    return [broken for broken in results if broken]
+    by_job = [broken for broken in results if broken]
+    by_operator = [key for key in marked_updates(session) if _has_operator_broken_off(session, key)]
+    return [*by_job, *(half_installed_by_operator(session, key) for key in by_operator)]
+
+
+def list_marks_command(session: Session) -> str:
+    """Return the command line that lists the marks, for callers that prefetch it."""
+    return f"dir /b /s {quote(session.run_path(IN_USE_FILE))} 2>nul"
+
+
+def marked_updates(session: Session) -> list[str]:
+    """Return the keys of the updates that have a mark, such as the security updates that await their operator."""
+    return update_folders(session, list_marks_command(session))
+
+
+def update_folders(session: Session, list_command: str) -> list[str]:
+    """Return the keys of the updates in whose folders a command finds a file. Only administrators can create these."""
+    keys = []
+    for path in session.run(list_command, changes=False).stdout.splitlines():
+        folder = path.strip().rpartition("\\")[0]
+        parent_folder, _separator, key = folder.rpartition("\\")
+        if parent_folder.casefold() == session.run_folder.casefold() and _UPDATE_KEY.fullmatch(key):
+            keys.append(key)
+    return keys
+
+
+def half_installed_by_operator(session: Session, key: str) -> BrokenUpdate:
+    """Return the description of an operator's security update that has broken off after its files."""
+    folder = session.run_path(key)
+    return {"update": key, "folder": folder, "half_installed": True, "mark": f"{folder}\\{IN_USE_FILE}"}
+
+
+def _has_operator_broken_off(session: Session, key: str) -> bool:
+    """Return whether the server has the build of a marked update, which has neither succeeded nor is still running."""
+    attempt = attempts.read(session, key)
+    if attempt is None or not attempt.about:
+        return False
+    build_and_kb = attempt.about.split()
+    if _read_build(session) != build_numbers(build_and_kb[0]) or has_open_installation(session):
+        return False
+    results = windows_installer.read_results(session, attempt.called_at)
+    last_result = windows_installer.find_last_result(results, build_and_kb)
+    return not (last_result and windows_installer.is_success(last_result))
 
 
 def read_broken_update(session: Session, key: str, job: SetupJob, state: JobState) -> BrokenUpdate | None:

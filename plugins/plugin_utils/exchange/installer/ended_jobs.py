@@ -8,7 +8,6 @@ Windows stores the password of an account as long as its scheduled task exists, 
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 
@@ -21,11 +20,9 @@ from ...hosts.session import Session
 from ...hosts.winrm.wmi.session import WindowsSession
 from ...hosts.winrm.wmi.tasks import WindowsTask
 from . import directory_preparation, medium
-from .broken_jobs import find_broken_updates
+from .broken_jobs import find_broken_updates, list_marks_command, update_folders
 from .installer import Installer
 from .setup_job import SetupJob
-
-_UPDATE_KEY = re.compile(r"[\w.-]+", re.ASCII)
 
 
 @dataclass(frozen=True)
@@ -42,7 +39,7 @@ class EndedJobs:
 
 def commands_to_prefetch(session: Session) -> list[str]:
     """Return the command lines that ``read`` needs first, to prefetch them."""
-    return [list_jobs_command(session), local_shell.list_shells_command(session)]
+    return [list_jobs_command(session), list_marks_command(session), local_shell.list_shells_command(session)]
 
 
 def read(session: Session) -> EndedJobs:
@@ -88,10 +85,7 @@ def observe_jobs(session: Session) -> list[tuple[str, SetupJob, JobState]]:
 
 
 def jobs(session: Session) -> Iterator[tuple[str, SetupJob]]:
-    """Yield the jobs by the names of their folders. Only administrators can create these."""
-    for path in session.run(list_jobs_command(session), changes=False).stdout.splitlines():
-        job_folder = path.strip().rpartition("\\")[0]
-        parent_folder, _separator, key = job_folder.rpartition("\\")
-        if parent_folder.casefold() == session.run_folder.casefold() and _UPDATE_KEY.fullmatch(key):
-            installer = Installer(unknown_update(key), session.run_folder)
-            yield key, SetupJob(session, installer.folder, installer.task, key)
+    """Yield the jobs by the names of their folders."""
+    for key in update_folders(session, list_jobs_command(session)):
+        installer = Installer(unknown_update(key), session.run_folder)
+        yield key, SetupJob(session, installer.folder, installer.task, key)

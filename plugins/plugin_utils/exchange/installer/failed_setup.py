@@ -10,8 +10,6 @@ service pack makes it void. It does not expire: only a successful Setup or an op
 
 from __future__ import annotations
 
-from dataclasses import replace
-
 from ...formats.host import Exchange
 from ...formats.update import Update
 from ...hosts.caller import Expected
@@ -53,8 +51,7 @@ def save(session: Session, update: Update, outcome: Outcome, after: Exchange) ->
             session.delete(path)
         return outcome
     session.write_text(path, ["Setup of this service pack has failed. Delete this file after a manual repair."])
-    what, remedy = describe_failed_setup({**after, "failed_setup": path})
-    return replace(outcome, problems=[*outcome.problems, {"what": what.rstrip("."), "remedy": remedy}])
+    return outcome.with_mark(*describe_failed_setup({**after, "failed_setup": path}))
 
 
 def is_own_service_pack(update: Update, exchange: Exchange) -> bool:

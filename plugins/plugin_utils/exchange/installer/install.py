@@ -21,6 +21,7 @@ from ...formats.host import CLUSTER_SERVICE, Exchange, Installation
 from ...formats.results import SetupOutcome
 from ...formats.states import ENDED_PHASES, UNSTARTED_PHASES, AttemptStatus
 from ...formats.update import Update
+from ...hosts.boot_times import boot_time_of
 from ...hosts.errors import Refused
 from ...hosts.jobs import Job, JobState
 from ...hosts.session import Session
@@ -42,20 +43,17 @@ from . import (
     installer_backup,
     installer_processes,
     mail_scanners,
+    marks,
     medium,
     unattended_setup,
+    uncalled_setup,
     update_progress,
 )
-from .attempt import NO_JOB, Evidence, Verdict, is_complete, is_restart_due, read_status
+from .attempt import NO_JOB, Evidence, Verdict, discard, is_restart_due, read_status
 from .install_checks import SERVICES, check_applies, check_may_install
 from .install_task import InstallTask
 from .installer import Installer
-from .installer_logs import (
-    in_use_path,
-    missing_log_warning,
-    parse_files_in_use,
-    with_log_folder,
-)
+from .installer_logs import describe_operators_log, missing_log_warning, with_log_folder
 from .installer_restart import finished_if_logged
 from .job_install import JobInstall
 from .manual_install import ManualInstall
@@ -69,7 +67,7 @@ class InstallOutcome(SetupOutcome):
 
     restart_required: bool
     boot_time: str
-    """The start of Windows at the beginning."""
+    """The start of Windows as last read, or that before a restart which has made another one needless."""
     without_log: str
     """A message if a service pack has left no log, else empty."""
     log_lines: list[str]
@@ -79,6 +77,8 @@ class InstallOutcome(SetupOutcome):
     events: NotRequired[list[ServerEvent]]
     """The outage of a cluster with Exchange 5.5."""
     stop_time: NotRequired[StopTime]
+    unchecked_log: NotRequired[str]
+    """Where the log is of a Setup that no run has asked for."""
 
 
 def job_of(session: Session, update: Update) -> Job:
@@ -129,22 +129,22 @@ def observe(session: Session, update: Update, exchange: Exchange | None = None) 
     if exchange is not None:
         state = finished_if_logged(setup, installer, state, exchange)
     is_installed = exchange is not None and installer.is_installed_on(exchange)
-    in_use_text = None
+    mark_text = None
     attempt_text = None
     attempt_file = attempts.path(session, installer.key)
     if is_installed:
-        in_use_text, attempt_text = session.read_texts([in_use_path(installer), attempt_file])
+        mark_text, attempt_text = session.read_texts([marks.path(installer), attempt_file])
     elif exchange is not None and session.is_legacy:
         # Since Exchange 2013, the guards see every installer that runs.
         attempt_text = session.read_text(attempt_file)
-    files_in_use = parse_files_in_use(in_use_text)
+    is_marked = marks.is_mark(mark_text)
     reported = state.phase in ENDED_PHASES and setup.failure_report is not None
-    is_on_host = not files_in_use and (exchange is None or installer.is_visible_on(exchange))
+    is_on_host = not is_marked and (exchange is None or installer.is_visible_on(exchange))
     installation: Installation = {
         **_job_status(installer, state, is_on_host=is_on_host),
         "folder": setup.job.folder,
-        "unproven": bool(files_in_use),
-        "in_use": files_in_use,
+        "unproven": is_marked,
+        "in_use": marks.parse_files_in_use(mark_text),
         "reported": reported,
     }
     if (
@@ -159,7 +159,7 @@ def observe(session: Session, update: Update, exchange: Exchange | None = None) 
     attempt = attempts.parse(attempt_text, attempt_file)
     if attempt and attempt.is_open:
         return installation | _describe_open_attempt(setup, update, attempt, state, exchange)
-    if not reported and is_restart_due(attempt, installer, state, exchange):
+    if not reported and is_restart_due(session, installer, attempt, state, exchange):
         installation |= {"phase": "finished", "restart_pending": True}
     if is_installed and session.is_legacy and _folders_with_calls(session, installer):
         installation["attempt"] = "void"
@@ -206,6 +206,11 @@ def _describe_open_attempt(
         )
         if outcome.restart_required or is_stopped_node:
             changes |= {"phase": "finished", "restart_pending": outcome.restart_required}
+    elif status == "void" and installer.kind.is_security_update:
+        changes["unproven"] = False
+    # A call alone changes nothing, so a scanner that happens to be stopped does not make the server an interrupted one.
+    if status == "waiting":
+        return changes
     if scanners := mail_scanners.stopped_by_prompt(session, attempt, setup_runs=status == "running"):
         changes["scanners"] = scanners
     return changes
@@ -228,6 +233,7 @@ def install(
     watch: Callable[[], None] | None = None,
     check_outage: Callable[[Exchange], None] | None = None,
     again: bool = False,
+    lacking_since: str | None = None,
 ) -> InstallOutcome:
     """Install the update, or continue an installation that was begun, and evaluate the outcome.
 
@@ -245,6 +251,7 @@ def install(
     * ``check_outage``: called before an installer stops Exchange's services; raises an error if others cannot do
       without the server
     * ``again``: start the installer of a security update although the host has it
+    * ``lacking_since``: the boot stamp of a plan that has found the update missing, with no Setup under way
 
     Invariants are read again immediately before the start: on a node of an Exchange 2000 or 2003 cluster the Cluster
     service is stopped, and no other installer is running. If another installation prevents the start, it is retried for
@@ -260,22 +267,16 @@ def install(
     credentials = _job_account(task, (account, password), connection_account)
     state = _job_to_continue(task, again=again)
     attempt, status = _find_attempt(task, state)
-    if status in ("running", "succeeded", "failed") and attempt:
+    if attempt and status and status != "waiting":
         stop_if_call_only(options)
-        manual = ManualInstall(task, replace(options, call=False))
-        if status == "running":
-            manual.wait(attempt)
-        return _result(installer, manual.finish(attempt))
+        return _result(installer, ManualInstall(task, replace(options, call=False)).resume(attempt, status))
     job = JobInstall(task, attempt, credentials, again=again)
     if state.phase in UNSTARTED_PHASES:
-        if not again and (result := _result_if_installed(task, attempt, state)):
-            return result
+        if not again and marks.is_complete(session, installer, task.before):
+            return _result_of_installed_update(task, attempt, state, options, lacking_since)
         _check_and_prepare(task, credentials if method == "command" else None, peers, check_outage)
         if method == "operator":
-            manual = ManualInstall(task, options)
-            attempt = manual.start(attempt if status == "waiting" else None)
-            manual.wait(attempt)
-            return _result(installer, manual.finish(attempt))
+            return _result(installer, ManualInstall(task, options).install(attempt if status == "waiting" else None))
         if status == "waiting":
             withdraw_call(session, installer.folder)
         state = job.start()
@@ -305,12 +306,12 @@ def evaluate(
     if scanners := mail_scanners.stopped_by_prompt(session, attempt, setup_runs=status == "running"):
         interfering_services.add_to_state_file(session, scanners)
     if status == "void":
-        _forget_attempt(session, installer)
+        discard(session, installer)
     if outcome is None:
         return None
     session.progress(f"Setup for {installer.title} has ended while no run was watching; checking its result")
     if attempt.stage == "operator":
-        return _result(installer, ManualInstall(task, operator_options).finish(attempt))
+        return _result(installer, ManualInstall(task, operator_options).resume(attempt, status))
     incomplete_recovery.reset_health_baseline(session)
     job = JobInstall(task, attempt)
     return _result(installer, job.finish(job.wait(state)))
@@ -365,23 +366,27 @@ def _find_attempt(task: InstallTask, job: JobState) -> tuple[Attempt | None, Att
         return attempt, None
     status, _outcome = read_status(task.setup, task.installer, attempt, job, task.before)
     if status == "void":
-        _forget_attempt(session, task.installer)
+        discard(session, task.installer)
         return None, None
     return attempt, status
 
 
-def _forget_attempt(session: Session, installer: Installer) -> None:
-    withdraw_call(session, installer.folder)
-    attempts.forget(session, installer.key)
-
-
-def _result_if_installed(task: InstallTask, attempt: Attempt | None, job: JobState) -> InstallOutcome | None:
-    """Return the result if the update is there without a job or an open attempt, or else None."""
-    if not is_complete(task.session, task.installer, task.before):
-        return None
-    outcome = Outcome(success=True, restart_required=is_restart_due(attempt, task.installer, NO_JOB, task.before))
-    verdict = Verdict(outcome, Evidence([], log_was_written=True, job=job), task.before, task.before)
-    return {**_result(task.installer, verdict), "changed": False}
+def _result_of_installed_update(
+    task: InstallTask, attempt: Attempt | None, job: JobState, options: OperatorOptions, lacking_since: str | None
+) -> InstallOutcome:
+    """Return the result for an update that is there without a job or an open attempt."""
+    session = task.session
+    installer = task.installer
+    evidence = Evidence([], log_was_written=True, job=job)
+    if lacking_since is None:
+        outcome = Outcome(
+            success=True, restart_required=is_restart_due(session, installer, attempt, NO_JOB, task.before)
+        )
+        return {**_result(installer, Verdict(outcome, evidence, task.before, task.before)), "changed": False}
+    stop_if_call_only(options)
+    after, outcome = uncalled_setup.finish(task, lacking_since)
+    result = _result(installer, Verdict(outcome, evidence, task.before, after))
+    return {**result, "changed": False, "unchecked_log": describe_operators_log(session, installer)}
 
 
 def _check_and_prepare(
@@ -457,6 +462,10 @@ def _result(installer: Installer, verdict: Verdict) -> InstallOutcome:
     outcome = verdict.outcome
     state = verdict.evidence.job
     log_was_written = verdict.evidence.log_was_written
+    boot_time = verdict.after["boot_time"]
+    if verdict.has_restarted and not outcome.restart_required:
+        # That restart also serves the installers before this one.
+        boot_time = boot_time_of(state.started_boot or verdict.before["boot_time"])
     return {
         "changed": True,
         "without_log": missing_log_warning(installer, log_was_written=log_was_written) if outcome.success else "",
@@ -464,7 +473,7 @@ def _result(installer: Installer, verdict: Verdict) -> InstallOutcome:
         "restart_required": outcome.restart_required,
         "problems": outcome.problems,
         "exit_code": state.exit_code,
-        "boot_time": state.started_boot or verdict.before["boot_time"],
+        "boot_time": boot_time,
         "log_lines": verdict.evidence.lines[-50:],
         "before": verdict.before,
         "after": verdict.after,

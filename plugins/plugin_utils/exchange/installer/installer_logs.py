@@ -2,12 +2,11 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Traces of installers apart from the registry: their logs, and the files that were in use."""
+"""The logs of installers: where they are, and what is new in them."""
 
 from __future__ import annotations
 
-import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 
 from ...formats.update import Update
 from ...hosts import logs
@@ -16,33 +15,7 @@ from ...updates.hotfix_log import SYSTEM_ROOT, effective_log_path
 from ...updates.levels import hotfix_number
 from ..servers.exchange_info import WINDOWS_KEY, exchange_root
 from .installer import Installer
-from .outcome import IN_USE_FILE, files_in_use, relevant_phrases
-
-
-def read_files_in_use(session: Session, installer: Installer) -> list[str]:
-    """Return the files that were in use when the update was installed, as an earlier run has saved, or []."""
-    return parse_files_in_use(session.read_text(in_use_path(installer)))
-
-
-def parse_files_in_use(text: str | None) -> list[str]:
-    """Return the file names in the text of ``IN_USE_FILE``."""
-    return [line.strip() for line in (text or "").split("\n") if line.strip()]
-
-
-def save_files_in_use(
-    session: Session, installer: Installer, lines: Sequence[str], success: bool, *, may_exist: bool = True
-) -> None:
-    """Save the files that were in use according to the log. After a success without any, delete the state file.
-
-    The registry can show an update that is incomplete because of a file in use, so the state file has to outlive the
-    run. ``may_exist``: False if the caller has just found no such state file.
-    """
-    names = files_in_use(installer.update, lines)
-    if names:
-        # Only characters that the code page of every console has.
-        session.write_text(in_use_path(installer), [re.sub(r"[^ -~]", "?", name) for name in names])
-    elif success and may_exist and read_files_in_use(session, installer):
-        session.delete(in_use_path(installer))
+from .outcome import relevant_phrases
 
 
 def with_log_folder(session: Session, update: Update) -> Update:
@@ -69,14 +42,20 @@ def missing_log_warning(installer: Installer, *, log_was_written: bool) -> str:
     )
 
 
-def read_log_positions(session: Session, installer: Installer) -> dict[str, int]:
-    """Return the logs of an installer that an operator starts, each with its number of lines.
+def _log_paths(session: Session, installer: Installer) -> list[str]:
+    """Return the logs of an installer that an operator starts.
 
     They are the catalogue's log, and for a hotfix ``%SystemRoot%\\KBn.log`` [V, KB 888791].
     """
     paths = [installer.log] if installer.log else []
     if installer.kind.writes_own_log and (windows_folder := _windows_folder(session)):
         paths = list(dict.fromkeys([*paths, f"{windows_folder}\\{hotfix_number(installer.update)}.log"]))
+    return paths
+
+
+def read_log_positions(session: Session, installer: Installer) -> dict[str, int]:
+    """Return the logs of an installer that an operator starts, each with its number of lines."""
+    paths = _log_paths(session, installer)
     return dict(zip(paths, logs.line_counts(session, paths), strict=True))
 
 
@@ -88,6 +67,11 @@ def read_new_lines(session: Session, installer: Installer, positions: Mapping[st
     return was_written, [line for _has_changed, lines in readings for line in lines]
 
 
-def in_use_path(installer: Installer) -> str:
-    """Return the path of the state file on files in use."""
-    return f"{installer.folder}\\{IN_USE_FILE}"
+def describe_operators_log(session: Session, installer: Installer) -> str:
+    """Return where a Setup that a person has started has its log. Only a job writes into the update's folder."""
+    paths = [path for path in _log_paths(session, installer) if not path.startswith(installer.folder)]
+    if paths:
+        return " and ".join(paths)
+    if installer.kind.is_security_update:
+        return "the Application log (source MsiInstaller)"
+    return "the installer's log" if installer.log else installer.log_to_read or "the installer's log"

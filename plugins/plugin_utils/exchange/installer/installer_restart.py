@@ -14,8 +14,9 @@ from contextlib import suppress
 from dataclasses import replace
 
 from ...formats.host import Exchange
+from ...hosts.boot_times import boot_epoch, has_restarted_since, read_boot_stamp
 from ...hosts.errors import WaitTimeout
-from ...hosts.jobs import JobState, boot_epoch, has_boot_time_changed
+from ...hosts.jobs import JobState
 from ...hosts.lost_contact import CONNECTION_ERRORS
 from ...hosts.session import Session
 from . import windows_installer
@@ -44,7 +45,7 @@ def finished_if_logged(setup: SetupJob, installer: Installer, state: JobState, e
     boot_time = str(exchange["boot_time"])
     if success_time < boot_epoch(boot_time):
         return JobState("finished", exit_code=None, started_boot=state.started_boot, restart_since=True)
-    return JobState("finished", exit_code=None, started_boot=boot_time, restart_since=False)
+    return JobState("finished", exit_code=None, started_boot=read_boot_stamp(setup.session, boot_time))
 
 
 def wait_for_restart(session: Session, installer: Installer, state: JobState) -> JobState:
@@ -52,13 +53,13 @@ def wait_for_restart(session: Session, installer: Installer, state: JobState) ->
 
     A job that has just lost its exit code may have been ended by such a restart, too.
     """
-    boot_time = state.started_boot
+    stamp = state.started_boot
     may_be_restarting = state.phase == "finished" and state.exit_code in (None, _RESTART_STARTED)
-    if not (boot_time and may_be_restarting and installer.kind.is_security_update) or state.restart_since:
+    if not (stamp and may_be_restarting and installer.kind.is_security_update) or state.restart_since:
         return state
     with suppress(WaitTimeout):
         session.wait(
-            lambda: has_boot_time_changed(boot_time, session.boot_time()) or None,
+            lambda: has_restarted_since(session, stamp) or None,
             what=f"{session.host} to be restarted by its installer",
             timeout=_RESTART_TIMEOUT,
             tolerate=CONNECTION_ERRORS,

@@ -25,21 +25,16 @@ from . import (
     answer_file,
     broken_jobs,
     edge_setup,
-    failed_setup,
     installer_backup,
     installer_processes,
+    marks,
     unattended_setup,
     windows_installer,
 )
-from .attempt import Verdict, close, describe_start, judge, read_evidence_of_job
+from .attempt import Verdict, close, describe_start, discard, judge, read_evidence_of_job
 from .cumulative_progress import SetupProgress
 from .install_task import InstallTask
 from .installer import Installer
-from .installer_logs import (
-    in_use_path,
-    read_files_in_use,
-    save_files_in_use,
-)
 from .installer_progress import InstallerProgress
 from .installer_restart import finished_if_logged, wait_for_restart
 from .mail_scanners import MailScanners
@@ -91,7 +86,7 @@ class JobInstall:
             attempts.save(session, installer.key, self._attempt)
         elif self._attempt and self._attempt.is_open:
             # The job takes the place of an operator who never came.
-            attempts.forget(session, installer.key)
+            discard(session, installer)
             self._attempt = None
         # Proving a package can take minutes, during which no installer is running.
         self._progress = InstallerProgress(session, installer.minutes, task.limit.remaining_seconds)
@@ -140,31 +135,33 @@ class JobInstall:
         installer = self._installer
         setup = self._task.setup
         state = wait_for_restart(session, installer, state)
-        paths = [*map(setup.job.path, LOG_FILES), in_use_path(installer)]
+        paths = [*map(setup.job.path, LOG_FILES), marks.path(installer)]
         installer_backup.prefetch(session, installer, lines=[read_line(path, session.token) for path in paths])
         installer_backup.enable_services(session, installer)
         self._wait_for_processes(state)
         if installer.kind.is_service_pack:
             answer_file.remove(session, installer)
         evidence = read_evidence_of_job(setup, installer, state)
-        may_have_in_use_file = session.is_legacy or bool(read_files_in_use(session, installer))
+        may_be_marked = session.is_legacy or marks.exists(session, installer)
         # Neither the next installer nor a restart may interrupt a store that is upgrading its databases.
         after = read_after_startup(session, self._task.database_timeout)
         proved_state = finished_if_logged(setup, installer, state, after)
         if proved_state != state:
             return self._evaluate(proved_state)
         verdict = judge(session, installer, self._attempt, evidence, self._task.before, after)
-        outcome = failed_setup.save(session, installer.update, verdict.outcome, after)
+        outcome = verdict.outcome
         if is_msu(installer.update):
             later_updates = superseded_by(installer.update, state.exit_code, after)
             superseded.save(session, installer.update["result"]["hotfix"], superseded=bool(later_updates))
             if later_updates:
                 outcome = Outcome(success=True, restart_required=False)
-        save_files_in_use(session, installer, evidence.lines, outcome.success, may_exist=may_have_in_use_file)
+        if may_be_marked or not outcome.success:
+            outcome = marks.save(session, installer, outcome, evidence.lines, after)
         if not outcome.success:
             outcome = self._report_failure(outcome, state, evidence.lines, after)
-        close(session, installer, self._attempt, outcome)
-        return replace(verdict, outcome=outcome)
+        verdict = replace(verdict, outcome=outcome)
+        close(session, installer, self._attempt, verdict)
+        return verdict
 
     def _wait_for_processes(self, state: JobState) -> None:
         """Wait for a hotfix that returns long before it is done, as is documented for Exchange 5.5."""

@@ -6,49 +6,34 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
 from contextlib import suppress
 from dataclasses import replace
+from functools import partial
 
 from ...formats.action_results import ErrorDetails
-from ...formats.host import Exchange
-from ...hosts.caller import Caller
+from ...formats.states import AttemptStatus
+from ...hosts.boot_times import has_restarted_since, read_boot_stamp
 from ...hosts.errors import CommandFailed, HostError, Unreadable, WaitTimeout
-from ...hosts.session import Session
+from ...hosts.lost_contact import CONNECTION_ERRORS
+from ...hosts.restart import RESTART_SECONDS, SETTLE_SECONDS, settle
+from ...updates.broken_updates import describe_broken_update
 from ..maintenance import incomplete_recovery
+from ..maintenance.running_installers import has_open_installation
 from ..servers import service_health
-from ..servers.exchange_info import read_exchange, read_version_facts
+from ..servers.exchange_info import read_exchange
 from ..servers.service_startup import read_after_startup
 from ..state_files import attempts
 from ..state_files.attempts import Attempt
-from . import failed_setup, installer_processes, unattended_setup
-from .attempt import NO_JOB, Verdict, close, describe_start, judge, read_evidence_of_operator, read_status
+from . import broken_jobs, installer_backup, installer_processes, marks, setup_prompt, unattended_setup
+from .attempt import NO_JOB, Verdict, close, describe_start, discard, judge, read_evidence_of_operator, read_status
 from .install_task import InstallTask
-from .installer import Installer
-from .installer_logs import read_log_positions, save_files_in_use
+from .installer_logs import describe_operators_log, read_log_positions
 from .mail_scanners import MailScanners
-from .operator_call import Call, OperatorOptions, forget_reports, read_failure_report, wait_for_operator, withdraw_call
-from .outcome import missing_key_advice
+from .operator_call import OperatorOptions, forget_reports, read_failure_report, wait_for_operator, withdraw_call
+from .setup_proof import needs_proof, shows_update
 from .setup_session import SetupSession
+from .setup_watch import SetupWatch
 
-# V: Microsoft's support page owa-stops-working-after-update
-_ELEVATION_STEP = (
-    "Open a command prompt with Run as administrator, and start the package from there. If you double-click it, it "
-    "appears to succeed but breaks Outlook on the web."
-)
-# V: Q235978. In a cluster, Setup itself takes the resources offline.
-_STOP_SERVICES_STEP = (
-    "Stop Exchange's services first, because Setup may fail to (Q235978). Mail is unavailable from then on. Repeat "
-    "the command below until all have stopped, which may take 15 minutes."
-)
-# V: Q178930, Q246337
-_NEVER_IGNORE = (
-    "If Setup says that a file is in use, never choose Ignore: Setup then reports success, but Exchange may not start. "
-    "Close the program that uses the file, and choose Retry."
-)
-# V: KB 328839
-_DO_NOT_MOVE = "Do not move the Exchange group until both nodes have the service pack."
-_STOP_SCANNER_STEP = "Stop the mail scanner right before Setup, because it holds files that Setup replaces."
 _STILL_RUNNING = (
     "Setup is still running. Let the operator finish it. The next run waits for Setup, and checks its result."
 )
@@ -67,70 +52,105 @@ class ManualInstall:
         self._logon = SetupSession(task.session, task.installer, task.before)
         self._scanners = MailScanners(task.session, task.installer)
 
-    def start(self, unanswered: Attempt | None) -> Attempt:
-        """Save and return the attempt, before the call. ``unanswered``: that of an earlier call."""
+    def install(self, unanswered: Attempt | None) -> Verdict:
+        """Call an operator, and judge his Setup. ``unanswered``: the attempt of an earlier call."""
+        attempt = self._start(unanswered) if self._options.call or unanswered is None else unanswered
+        watch = SetupWatch(self._session, self._installer, attempt)
+        self._wait(attempt, watch)
+        return self._finish(attempt, watch)
+
+    def resume(self, attempt: Attempt, status: AttemptStatus) -> Verdict:
+        """Judge a Setup that has begun while no run was watching, and wait for it if it still runs."""
+        watch = SetupWatch(self._session, self._installer, attempt)
+        if status == "running":
+            watch.follow_restart()
+            self._wait(attempt, watch)
+        return self._finish(attempt, watch)
+
+    def _start(self, unanswered: Attempt | None) -> Attempt:
+        """Save and return the attempt, before the call."""
+        session = self._session
+        installer = self._installer
+        before = self._task.before
         if self._options.call:
             # A killed run may have left an answer file, which no operator needs.
-            unattended_setup.forget(self._session, self._installer)
+            unattended_setup.forget(session, installer)
             self._package = self._task.prove_package()
             # Reports on an earlier call say nothing about this one.
-            forget_reports(self._session, self._options.terminal)
-        elif unanswered and unanswered.has_same_boot(str(self._task.before["boot_time"])):
-            return unanswered
-        earlier_positions = unanswered.log_positions if unanswered else {}
-        positions = read_log_positions(self._session, self._installer)
+            forget_reports(session, self._options.terminal)
         attempt = replace(
-            describe_start(self._session, self._installer, self._task.before, "operator"),
+            describe_start(session, installer, before, "operator"),
             terminal_services=self._logon.matters,
-            stops_exchange=_operator_stops_exchange(self._installer, self._task.before),
-            # A shorter log has been started over.
-            log_positions={log: min(count, earlier_positions.get(log, count)) for log, count in positions.items()},
+            stops_exchange=setup_prompt.operator_stops_exchange(installer, before),
+            log_positions=read_log_positions(session, installer),
             scanners=self._scanners.start_types,
+            called_at=int(session.local_time()),
         )
-        attempts.save(self._session, self._installer.key, attempt)
-        service_health.save_call(self._session, self._installer.key)
+        # The build of a security update that has broken off is not that of an earlier installation.
+        if installer.kind.is_security_update and (not attempt.was_shown or (unanswered and unanswered.about)):
+            attempt = replace(attempt, was_shown=False, about=broken_jobs.describe_job(installer.update))
+        attempts.save(session, installer.key, attempt)
+        if installer.kind.is_security_update:
+            marks.mark_unproven(session, installer)
+        service_health.save_call(session, installer.key)
         return attempt
 
-    def wait(self, attempt: Attempt) -> None:
+    def _wait(self, attempt: Attempt, watch: SetupWatch) -> None:
         """Call the operator, and wait until Setup has ended. After WaitTimeout, the attempt stays open."""
+        session = self._session
+        installer = self._installer
+        mark_paths = marks.find(session, installer, self._task.before) if needs_proof(installer, attempt) else []
+        log = describe_operators_log(session, installer)
         try:
-            self._wait_for_result(attempt)
-            installer_processes.wait_for_processes(self._session, self._installer, self._task.limit.remaining_seconds)
+            self._wait_for_result(attempt, watch, mark_paths)
+            installer_processes.wait_for_processes(session, installer, self._task.limit.remaining_seconds)
         except WaitTimeout as timeout:
-            status = None
-            with suppress(HostError):
-                exchange = read_exchange(self._session)
-                status, _outcome = read_status(self._task.setup, self._installer, attempt, NO_JOB, exchange)
+            status, has_run = self._read_status_after_timeout(attempt)
             if status in ("succeeded", "failed"):
                 return
             if status == "running":
                 timeout.remedy = _STILL_RUNNING
                 timeout.details.update(ErrorDetails(goes_on=True))
-            else:
-                withdraw_call(self._session, self._installer.folder)
+                raise
+            if has_run:
+                timeout.remedy = setup_prompt.advice_after_vain_setup(installer, log, mark_paths)
+            withdraw_call(session, installer.folder)
             raise
 
-    def _wait_for_result(self, attempt: Attempt) -> None:
-        """Wait until the host shows the update, or the operator reports a failure."""
+    def _read_status_after_timeout(self, attempt: Attempt) -> tuple[AttemptStatus | None, bool]:
+        """Return the status if it can be read, and whether a Setup has run since the call."""
+        session = self._session
+        try:
+            exchange = read_exchange(session)
+            status, _outcome = read_status(self._task.setup, self._installer, attempt, NO_JOB, exchange)
+            is_new = shows_update(self._installer, exchange) and not attempt.was_shown
+            return status, is_new or attempts.has_log_changed(session, attempt)
+        except Unreadable:
+            # An installer of a modern Exchange stops WMI, and may leave it disabled.
+            return None, self._installer.kind.stops_services
+        except HostError:
+            return None, False
+
+    def _wait_for_result(self, attempt: Attempt, watch: SetupWatch, mark_paths: list[str]) -> None:
+        """Wait until the host shows a result, or the operator reports a failure."""
         session = self._session
         task = self._task
 
-        def is_installed() -> bool | None:
+        def has_result() -> bool | None:
             if task.watch is not None:
                 task.watch()
             self._scanners.poll(setup_may_run=self._logon.poll())
-            if attempt.was_shown and not attempts.has_log_changed(session, attempt):
-                return None
-            return True if task.installer.is_visible_on(read_version_facts(session)) else None
+            return watch.has_result() or None
 
+        call = setup_prompt.describe_call(
+            session, task.installer, task.before, self._package, self._logon.advice, attempt.scanners, mark_paths
+        )
         try:
             wait_for_operator(
                 session,
-                _describe_call(
-                    session, task.installer, task.before, self._package, self._logon.advice, attempt.scanners
-                ),
+                call,
                 task.installer.folder,
-                is_installed,
+                has_result,
                 task.limit,
                 self._options,
                 # An installer of a modern Exchange stops WMI while it runs.
@@ -141,98 +161,74 @@ class ManualInstall:
             # A report belongs to the verdict. A reading that has failed says nothing about Setup.
             if read_failure_report(session, self._options.terminal) is None:
                 raise
+            with suppress(HostError):
+                if not has_open_installation(session):
+                    installer_backup.enable_services(session, task.installer)
 
-    def finish(self, attempt: Attempt) -> Verdict:
-        """Evaluate a Setup that has ended, save the verdict, and close the attempt."""
+    def _finish(self, attempt: Attempt, watch: SetupWatch) -> Verdict:
+        """Judge a Setup that has ended, and save the verdict. Its operator may have answered Yes to the restart."""
+        session = self._session
+        wait = partial(
+            session.wait,
+            what=f"{session.host} to come back after the installation",
+            timeout=RESTART_SECONDS,
+            tolerate=CONNECTION_ERRORS,
+        )
+        # These are two waits, because saving deletes the report that the verdict rests on.
+        verdict: Verdict = wait(lambda: self._judge(attempt, watch))
+        verdict = wait(lambda: self._save(attempt, verdict))
+        outcome = verdict.outcome
+        if outcome.success and outcome.restart_required and attempt.terminal_services and not self._logon.is_console:
+            session.progress(f"the server needs a restart after {self._installer.title}: {self._logon.restart_reason}")
+        return verdict
+
+    def _judge(self, attempt: Attempt, watch: SetupWatch) -> Verdict:
         session = self._session
         installer = self._installer
         incomplete_recovery.reset_health_baseline(session)
-        after = read_after_startup(session, self._task.database_timeout)
-        evidence = read_evidence_of_operator(session, installer, attempt, self._options.terminal)
+        after = read_exchange(session)
+        has_restarted = has_restarted_since(session, attempt.boot_stamp, after["boot_time"])
+        if has_restarted:
+            settle(session, SETTLE_SECONDS)
+            after = read_exchange(session)
+        after = read_after_startup(session, self._task.database_timeout, after)
+        judged_attempt = watch.attempt_to_judge(is_shown=shows_update(installer, after))
+        evidence = read_evidence_of_operator(session, installer, judged_attempt, self._options.terminal)
         evidence = replace(evidence, ran_at_console=self._logon.is_console)
-        verdict = judge(session, installer, attempt, evidence, self._task.before, after)
-        outcome = failed_setup.save(session, installer.update, verdict.outcome, after)
-        if outcome.success and outcome.restart_required and attempt.terminal_services and not evidence.ran_at_console:
-            session.progress(f"the server needs a restart after {installer.title}: {self._logon.restart_reason}")
-        save_files_in_use(session, installer, evidence.lines, outcome.success)
+        verdict = judge(session, installer, judged_attempt, evidence, self._task.before, after)
+        return replace(verdict, has_restarted=has_restarted or verdict.has_restarted)
+
+    def _save(self, attempt: Attempt, verdict: Verdict) -> Verdict:
+        session = self._session
+        installer = self._installer
+        outcome = marks.save(session, installer, verdict.outcome, verdict.evidence.lines, verdict.after)
+        verdict = replace(verdict, outcome=outcome)
         # An earlier run may have prepared an unattended Setup.
         unattended_setup.forget(session, installer)
         withdraw_call(session, installer.folder)
-        # The server may have restarted between the call and Setup.
-        close(session, installer, replace(attempt, boot_time=str(self._task.before["boot_time"])), outcome)
-        if evidence.report is not None:
+        if outcome.success or not installer.kind.is_security_update:
+            close(session, installer, attempt, verdict)
+        elif shows_update(installer, verdict.after) and not attempt.was_shown:
+            verdict = self._keep_half_installed(attempt, verdict)
+        else:
+            discard(session, installer)
+        if verdict.evidence.report is not None:
             forget_reports(session, self._options.terminal)
-        return replace(verdict, outcome=outcome)
+        return verdict
 
-
-def _is_store_stopped(before: Exchange) -> bool:
-    store = before["services"].get("MSExchangeIS") or {}
-    return not before["clustered"] and store.get("state") == "stopped"
-
-
-def _operator_stops_exchange(installer: Installer, before: Exchange) -> bool:
-    is_service_pack_of_55 = installer.kind.is_service_pack and not installer.procedure.uses_active_directory
-    return is_service_pack_of_55 and not before["clustered"] and not _is_store_stopped(before)
-
-
-def _describe_call(
-    session: Session,
-    installer: Installer,
-    before: Exchange,
-    package: str | None,
-    advice: str,
-    scanners: Collection[str] = (),
-) -> Call:
-    """Return what the operator is asked to do. ``advice``: on the session in which to log on, or ""."""
-    computer = before["computer_name"] or session.host
-    location = package or installer.update["package"]["path"] or installer.update["package"]["file"]
-    user_impact = ""
-    if _is_store_stopped(before):
-        user_impact = f"The Exchange services are stopped: mail is unavailable on {computer} until this is done."
-
-    # The role Exchange Full Administrator came with Exchange 2000 [R].
-    is_exchange_55 = not installer.procedure.uses_active_directory
-    rights = "an administrator of Windows and of Exchange" if is_exchange_55 else installer.kind.rights
-    steps = [f"Log on to {computer} as {rights}. {advice}".strip()]
-    warnings = [_NEVER_IGNORE] if is_exchange_55 else []
-    if is_exchange_55 and installer.kind.is_service_pack and before["clustered"]:
-        warnings.append(_DO_NOT_MOVE)
-    if _operator_stops_exchange(installer, before):
-        steps += [f"{_STOP_SERVICES_STEP} {_who_starts_services(session.caller)}", "net stop MSExchangeSA /yes"]
-    if scanners:
-        steps += [_STOP_SCANNER_STEP, *(f'net stop "{name}" /yes' for name in scanners)]
-    if installer.kind.needs_elevated_prompt:
-        steps.append(_ELEVATION_STEP)
-    from_location = f", from {location}" if location else ""
-    steps.append(f"Run Setup for {installer.title}{from_location}.")
-    steps.append(f"Answer No if it asks for a restart. {_who_restarts(installer, session.caller)}")
-    # Only the role exchange55_server starts Exchange again after a failed Setup.
-    restores_exchange = is_exchange_55 and installer.kind.is_service_pack and not before["clustered"]
-    restored = "ran before Setup" if restores_exchange else "it stopped for Setup"
-    key_advice = missing_key_advice(installer.update)
-    return Call(
-        about=("setup", installer.key),
-        computer=computer,
-        task=f"run Setup for {installer.title}",
-        user_impact=user_impact,
-        steps=tuple(steps),
-        paths={"package": str(location)} if location else {},
-        troubleshooting=warnings,
-        reaction_to_failure=f"starts the services that {restored}, and stops",
-        remedy=f"Have an operator available, and try again. {key_advice}".strip(),
-    )
-
-
-def _who_starts_services(caller: Caller) -> str:
-    by_hand = "After Setup, start those that it has left stopped."
-    return caller.promise(role="The run starts them again.", task=by_hand, ad_hoc=by_hand)
-
-
-def _who_restarts(installer: Installer, caller: Caller) -> str:
-    if installer.update["restart"] == "never":
-        return "The server is not restarted for this update."
-    return caller.promise(
-        role="The run restarts the server if needed.",
-        task="That is left to a later task (mailops.exchange.host_restart).",
-        ad_hoc="Restart the server yourself when this command has ended, if Setup or its result asks for that.",
-    )
+    def _keep_half_installed(self, attempt: Attempt, verdict: Verdict) -> Verdict:
+        """Let the attempt at a security update begin again now, so that its manual repair is judged, too."""
+        session = self._session
+        installer = self._installer
+        next_attempt = replace(
+            attempt.after_restart(read_boot_stamp(session, verdict.after["boot_time"])),
+            log_positions=read_log_positions(session, installer),
+            # Events have whole seconds, and none before the failure may count.
+            called_at=int(session.local_time()) + 1,
+            about=broken_jobs.describe_job(installer.update),
+        )
+        marks.mark_unproven(session, installer)
+        attempts.save(session, installer.key, next_attempt)
+        what, remedy = describe_broken_update(broken_jobs.half_installed_by_operator(session, installer.key))
+        outcome = replace(verdict.outcome, restart_required=False)
+        return replace(verdict, outcome=outcome.with_mark(what, remedy))

@@ -61,6 +61,8 @@ class Call:
     """Paths and similar values by name."""
     troubleshooting: Sequence[str] = ()
     """Advice if something is not as expected."""
+    caution: str = ""
+    """A sentence that follows the deadline."""
 
 
 class CallData(TypedDict):
@@ -296,7 +298,8 @@ def call_lines(call: Call, deadline: str, report_files: tuple[str, str], *, agai
     lines.append(f"    echo REASON > {on_server}")
     if on_control_node:
         lines += ["or on the computer where the playbook runs:", f"    echo REASON > {on_control_node}"]
-    return [*lines, "", f"The run detects when you are done. It waits until {deadline}."]
+    lines += ["", f"The run detects when you are done. It waits until {deadline}."]
+    return [*lines, call.caution] if call.caution else lines
 
 
 def _header_lines(call: Call) -> list[str]:

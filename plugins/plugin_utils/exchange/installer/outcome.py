@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 from ...formats.host import Exchange
 from ...formats.update import ExitCode, Update
@@ -19,8 +19,7 @@ from ..catalogue.load import is_msu
 from . import virtual_server_troubles
 
 IN_USE_FILE = "in-use.txt"
-"""List of the files that were in use during an installation. Until an installation succeeds, the update counts as
-missing."""
+"""The mark of an update (``marks``). Until an installation succeeds, the update counts as missing."""
 _IN_USE = "FileInUse::"
 _FILE_LIST = "FileList"
 """A line with ``_IN_USE`` names a file only behind this word. The words between may be translated [V, KB 328839]."""
@@ -41,6 +40,11 @@ class Outcome:
     success: bool
     restart_required: bool
     problems: list[dict[str, str]] = field(default_factory=list)
+
+    def with_mark(self, what: str, remedy: str) -> Outcome:
+        """Return the failure with the problem of its mark, right behind the cause. The last lines show only a few."""
+        mark = _problem(what.rstrip("."), remedy)
+        return replace(self, problems=[*self.problems[:1], mark, *self.problems[1:]])
 
 
 def has_update(update: Update, exchange: Exchange) -> bool:
@@ -181,7 +185,7 @@ def _log_contradiction(update: Update, lines: Sequence[str]) -> dict[str, str]:
             f"If the quoted lines are harmless, set {key}.log.failure and {key}.log.final in your catalogue file to "
             "phrases that they do not contain, so that the other servers pass."
         )
-        if not kind_of(update).is_service_pack:
+        if is_msu(update):
             remedy += " Otherwise first install it again manually, because the next run goes by the registry."
     return _problem(f"only the log contradicts the registry, which shows {_expected_level(update)}", remedy)
 

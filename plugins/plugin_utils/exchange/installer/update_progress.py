@@ -15,8 +15,8 @@ from ...formats.host import Installation
 from ...formats.state_files import SavedProgress
 from ...formats.states import JobPhase
 from ...formats.update import Update
+from ...hosts.boot_times import has_restarted_since
 from ...hosts.errors import ConnectionLost, Unreachable, Unreadable, WaitTimeout
-from ...hosts.jobs import has_boot_time_changed
 from ...hosts.session import Session
 from ...updates.task_updates import BEGUN, FINISHED, PREPARED, WINDOWS_UPDATES, read_articles
 from ...updates.windows_offers import read_offers
@@ -102,8 +102,8 @@ def has_asked_for_restart(session: Session) -> bool:
 
 
 def _is_restart_pending(session: Session, saved: SavedProgress | None) -> bool:
-    boot_time = (saved or {}).get("restart_after")
-    return bool(boot_time and not has_boot_time_changed(boot_time, session.boot_time()))
+    stamp = (saved or {}).get("restart_after")
+    return bool(stamp and not has_restarted_since(session, stamp))
 
 
 def is_windows_installing(session: Session) -> bool:
@@ -142,7 +142,7 @@ def save(
     left_out: Sequence[Offer] = (),
     restart_after: str | None = None,
 ) -> None:
-    """Save the progress of an update. ``restart_after``: the current boot time, if the server needs a restart."""
+    """Save the progress of an update. ``restart_after``: the current boot stamp, if the server needs a restart."""
     saved: SavedProgress = {
         "state": state,
         "at": session.host_time(),

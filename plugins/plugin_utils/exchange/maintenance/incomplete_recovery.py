@@ -24,7 +24,7 @@ from ...formats.state_files import (
 )
 from ...formats.states import OUT_OF_POOL
 from ...formats.stored import is_time
-from ...hosts.jobs import has_boot_time_changed
+from ...hosts.boot_times import has_restarted_since
 from ...hosts.session import Session
 from ...updates.catalogue_age import is_same_patch_month
 from ...wording.names import is_among
@@ -219,7 +219,7 @@ def _read_without_maintenance(session: Session, installed: Collection[str]) -> I
 def _with_manual_services(session: Session, health: SavedHealth) -> SavedHealth:
     """Return the health with the services that a restart has stopped since the rescue, which was nobody's choice."""
     manual = health.get("manual")
-    if not manual or not has_boot_time_changed(manual["boot_time"], session.boot_time()):
+    if not manual or not has_restarted_since(session, manual["boot_time"]):
         return health
     ran = dict(health.get("ran", {}))
     names = [name for name in exchange_services() if name in manual["names"]]

@@ -16,6 +16,7 @@ from typing import Final
 from ...formats.host import CLUSTER_SERVICE, ServiceFacts
 from ...formats.state_files import SavedHealth
 from ...formats.states import INACTIVE_STATES, StartType
+from ...hosts.boot_times import read_boot_stamp
 from ...hosts.errors import Unreadable
 from ...hosts.process_names import running_on
 from ...hosts.session import Session
@@ -141,7 +142,7 @@ def save_call(session: Session, key: str) -> None:
 def _with_rescued_list(session: Session, saved: SavedHealth, server: ServerServices) -> SavedHealth:
     rescued = after_rescue(saved, server)
     if manual := [name for name, start in saved.get("ran", {}).items() if start == "manual" and server.runs(name)]:
-        rescued["manual"] = {"names": manual, "boot_time": session.boot_time()}
+        rescued["manual"] = {"names": manual, "boot_time": read_boot_stamp(session)}
     return rescued
 
 

@@ -3,20 +3,20 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The state file of an attempt to install an update. It is saved before Setup, and is open until its verdict.
 
-The first line has the start time of Windows, and each further line is ``name: value``. Releases up to 1.8.0 have
+The first line has the boot stamp of Windows, and each further line is ``name: value``. Releases up to 1.8.0 have
 written only the first line, which says that a restart may be due.
 """
 
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Literal, get_args
 
 from ...formats.states import START_TYPES, StartType
 from ...hosts import logs
+from ...hosts.boot_times import boot_epoch
 from ...hosts.errors import Unreadable
-from ...hosts.jobs import boot_epoch, has_boot_time_changed
 from ...hosts.session import Session
 
 STATE_FILE = "by-hand.txt"
@@ -29,11 +29,12 @@ Stage = Literal["command", "operator", "restart_due", "unknown"]
 class Attempt:
     """A server right before its Setup: what the verdict needs, and cannot read afterwards."""
 
-    boot_time: str
+    boot_stamp: str
+    """The start of Windows under which Setup runs, as far as a run has seen."""
     stage: Stage = "unknown"
     service_pack: int = 0
     was_shown: bool = False
-    """True if the server showed the update already, so that only the log proves another Setup."""
+    """True if the server showed the update already, so that its version proves nothing."""
     was_restart_pending: bool = False
     pending_files: int = 0
     """The number of files that waited for a restart."""
@@ -45,15 +46,19 @@ class Attempt:
     """Path of a log -> its number of lines. A job has files of its own for that."""
     scanners: Mapping[str, StartType] = field(default_factory=dict)
     """The mail scanners that the prompt stops, with their start types."""
+    called_at: int = 0
+    """The server's time at the operator's call, in epoch seconds. Release 1.9.0 does not save it."""
+    about: str = ""
+    """Build and KB article of a security update that the server lacked, for runs without its catalogue entry."""
 
     @property
     def is_open(self) -> bool:
         """True until a run has saved its verdict."""
         return self.stage in ("command", "operator")
 
-    def has_same_boot(self, boot_time: str) -> bool:
-        """Return whether Windows, which has this start time now, has not restarted since."""
-        return not has_boot_time_changed(self.boot_time, boot_time)
+    def after_restart(self, boot_stamp: str) -> Attempt:
+        """Return the attempt after a restart that came before Setup, and has ended what was pending."""
+        return replace(self, boot_stamp=boot_stamp, was_restart_pending=False, pending_files=0)
 
 
 def path(session: Session, key: str) -> str:
@@ -97,9 +102,10 @@ def to_lines(attempt: Attempt) -> list[str]:
     """Return the lines of the state file."""
     numbers = {name: int(value) for name, value in vars(attempt).items() if value and isinstance(value, int)}
     return [
-        attempt.boot_time,
+        attempt.boot_stamp,
         f"stage: {attempt.stage}",
         *(f"{name}: {number}" for name, number in numbers.items()),
+        *([f"about: {attempt.about}"] if attempt.about else []),
         *(f"log: {count} {log}" for log, count in attempt.log_positions.items()),
         *(f"scanner: {start_type} {name}" for name, start_type in attempt.scanners.items()),
     ]
@@ -120,7 +126,7 @@ def parse(text: str | None, file: str) -> Attempt | None:
         ) from None
 
 
-def _from_lines(boot_time: str, lines: list[str]) -> Attempt:
+def _from_lines(boot_stamp: str, lines: list[str]) -> Attempt:
     stages: dict[str, Stage] = {stage: stage for stage in get_args(Stage)}
     start_types: dict[str, StartType] = {start_type: start_type for start_type in START_TYPES}
     pairs = [line.split(": ", 1) for line in lines]
@@ -133,7 +139,7 @@ def _from_lines(boot_time: str, lines: list[str]) -> Attempt:
         return [value.split(" ", 1) for key, value in pairs if key == name]
 
     return Attempt(
-        boot_time,
+        boot_stamp,
         stages[values["stage"]] if lines else "unknown",
         service_pack=number("service_pack"),
         was_shown=bool(number("was_shown")),
@@ -143,4 +149,6 @@ def _from_lines(boot_time: str, lines: list[str]) -> Attempt:
         stops_exchange=bool(number("stops_exchange")),
         log_positions={log: int(count) for count, log in rows("log")},
         scanners={name: start_types[start_type] for start_type, name in rows("scanner")},
+        called_at=number("called_at"),
+        about=values.get("about", ""),
     )

@@ -11,7 +11,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from ...formats.state_files import SavedRestartMarks
-from ...hosts.jobs import has_boot_time_changed
+from ...hosts.boot_times import has_restarted_since, read_boot_stamp
 from ...hosts.session import Session
 from .json_files import read_json, remove_json, write_json
 
@@ -23,7 +23,7 @@ def read(session: Session) -> list[str]:
     saved = read_json(session, STATE_FILE)
     if not saved or not isinstance(saved.get("reasons"), list) or not isinstance(saved.get("boot_time"), str):
         return []
-    if has_boot_time_changed(saved["boot_time"], session.boot_time()):
+    if has_restarted_since(session, saved["boot_time"]):
         return []
     if saved.get("updates") != sorted(session.windows_updates()):
         return []
@@ -37,7 +37,7 @@ def save(session: Session, reasons: Sequence[str]) -> None:
         return
     saved: SavedRestartMarks = {
         "reasons": list(reasons),
-        "boot_time": session.boot_time(),
+        "boot_time": read_boot_stamp(session),
         "updates": sorted(session.windows_updates()),
     }
     write_json(session, STATE_FILE, saved)

@@ -9,11 +9,11 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Literal
 
+from ...formats.windows_start import WindowsStart, is_restart
 from ...rolling.steps import DATABASE_MOVES, MOVES
 from ..data_format import Availability, ChangeRecord, ObservedServer, RecordedOutage, RecordedStep
 from ..service_gaps import END_MAINTENANCE, STOPPING_STEPS, Gap, common_gaps
 from ..times import seconds_between
-from .unplanned_restarts import START_TOLERANCE_SECONDS
 
 NO_RECORD = "an earlier part of the change has no record"
 OLD_RECORD = "the record of an earlier release does not have it"
@@ -154,7 +154,9 @@ def _has_changed_between(host: str, earlier: ChangeRecord, later: ChangeRecord) 
     after = observed_server(later, host)
     if not (before and after and before["starts"] and after["starts"]):
         return False
-    return after["starts"][0] > before["starts"][-1] + START_TOLERANCE_SECONDS
+    last_start = WindowsStart(before["starts"][-1], before.get("uptime"))
+    next_start = WindowsStart(after["starts"][0])
+    return next_start.at > last_start.at and is_restart(last_start, next_start)
 
 
 def track_pool(members: Iterable[str], servers: Mapping[str, OutageHistory]) -> OutageHistory:

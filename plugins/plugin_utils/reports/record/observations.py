@@ -64,6 +64,7 @@ class Observer:
                 "returned": _find_return(steps_by_host.get(host, ())),
                 "outages": self._list_outages(host, record, gaps.get(host, ()), steps_by_host.get(host, ()), until),
                 "starts": self._starts.of(host),
+                "uptime": self._starts.last_uptime(host),
                 "next_steps": next_steps.get(host, []),
                 "lacks": missing_updates.get(host, []),
                 "planned_articles": list(dict.fromkeys(planned_articles.get(host, ()))),

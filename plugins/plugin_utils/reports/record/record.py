@@ -22,6 +22,7 @@ from ...formats.incoming import read_as
 from ...formats.state_files import SavedMaintenance
 from ...formats.states import RunOutcome, TaskStatus
 from ...formats.verdict import Verdict
+from ...formats.windows_start import WindowsStart
 from ...rolling.data_format import Plan, no_plan, read_plan
 from ...updates.saved_progress import saved_progress
 from ...updates.server_state import ServerState
@@ -249,9 +250,11 @@ class Record:
                 window_texts["length"] = window["length"]
         self._launch |= scrub({"approved_digest": approved_digest, "window": window_texts})
 
-    def start_seen(self, host: str, started: float, *, caused_by_run: bool = False) -> None:
+    def start_seen(
+        self, host: str, started: float, *, uptime: float | None = None, caused_by_run: bool = False
+    ) -> None:
         """Record when Windows was started on a server, in epoch seconds. caused_by_run: by one of its steps."""
-        self._windows_starts.add(host, started, caused_by_run=caused_by_run)
+        self._windows_starts.add(host, WindowsStart(started, uptime), caused_by_run=caused_by_run)
 
     def host_restarted(self, host: str, result: Mapping[str, Any], at: str) -> None:
         """Record a restart by ``host_restart``, whether or not it is a step of a plan."""

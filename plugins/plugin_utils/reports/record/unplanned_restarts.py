@@ -5,34 +5,41 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import UTC, datetime
 
+from ...formats.windows_start import WindowsStart, is_restart
 from ...rolling.data_format import Plan
 from ..data_format import ChangeRecord
 from ..service_gaps import OUTAGE_KINDS, Gap
 from ..times import format_time_of_day, to_timestamp
-
-START_TOLERANCE_SECONDS = 30.0
-"""Windows calculates its start from its clock, so two readings can differ by a few seconds."""
 
 
 class WindowsStarts:
     """The starts of Windows that the run has read on each server."""
 
     def __init__(self) -> None:
-        self._starts_by_host: dict[str, list[float]] = {}
-        self._caused_by_run: set[tuple[str, float]] = set()
+        self._starts_by_host: dict[str, list[WindowsStart]] = {}
+        self._caused_by_run: set[tuple[str, int]] = set()
+        """Each with its position in the list of its server."""
 
-    def add(self, host: str, started: float, *, caused_by_run: bool = False) -> None:
-        """Add a reading, in epoch seconds. caused_by_run: a step of the run has caused this start."""
-        starts = self._starts_by_host.setdefault(host, [started])
+    def add(self, host: str, start: WindowsStart, *, caused_by_run: bool = False) -> None:
+        """Add a reading. caused_by_run: a step of the run has caused this start."""
+        starts = self._starts_by_host.setdefault(host, [start])
+        if not is_restart(starts[-1], start):
+            if start.uptime is not None:
+                starts[-1] = start
         # An installer that an earlier run has started reports a start from before this run.
-        if started > starts[-1] + START_TOLERANCE_SECONDS:
-            starts.append(started)
+        elif start.at > starts[-1].at:
+            starts.append(start)
         if caused_by_run:
-            self._caused_by_run.add((host, starts[-1]))
+            self._caused_by_run.add((host, len(starts) - 1))
 
     def of(self, host: str) -> list[float]:
         """Return the starts of a server, in epoch seconds."""
-        return list(self._starts_by_host.get(host, ()))
+        return [start.at for start in self._starts_by_host.get(host, ())]
+
+    def last_uptime(self, host: str) -> float | None:
+        """Return the uptime that was read with the last start of a server, if any."""
+        starts = self._starts_by_host.get(host)
+        return starts[-1].uptime if starts else None
 
     @property
     def restarted_hosts(self) -> set[str]:
@@ -43,10 +50,10 @@ class WindowsStarts:
         """Return ``host`` and ``at`` of each restart in service. outages: when each host was out of service."""
         restarts = []
         for host, starts in sorted(self._starts_by_host.items()):
-            for started in starts[1:]:
-                at = to_timestamp(datetime.fromtimestamp(started, UTC))
+            for position, start in enumerate(starts[1:], 1):
+                at = to_timestamp(datetime.fromtimestamp(start.at, UTC))
                 was_out_of_service = any(gap.begin <= at <= (gap.end or at) for gap in outages.get(host, ()))
-                if (host, started) not in self._caused_by_run and not was_out_of_service:
+                if (host, position) not in self._caused_by_run and not was_out_of_service:
                     restarts.append({"host": host, "at": at})
         return restarts
 

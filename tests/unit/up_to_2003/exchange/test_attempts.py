@@ -170,7 +170,9 @@ def test_a_hotfix_whose_operator_has_reported_a_failure_counts_as_missing() -> N
     exchange = read_exchange(server.session)
     read_updates(server.session, exchange, {HOTFIX: server.update}, None, installed=True)
     assert exchange["unproven_hotfixes"] == ["KB912442"]
-    assert "install the update again manually" in server.evaluate()["remedy"]
+    assert rf"delete {FOLDER}\{HOTFIX}\in-use.txt" in server.evaluate()["remedy"]
+    assert server.observe()["unproven"]
+    assert server.observe()["in_use"] == []
 
 
 @pytest.mark.ci
@@ -206,13 +208,13 @@ def test_the_task_after_a_call_evaluates_that_setup(minutes: int) -> None:
     assert server.session.world.referee.report()["installations"] == {"mbx1": 1}
 
 
-def test_a_second_call_keeps_the_position_in_the_log() -> None:
+def test_a_second_call_takes_a_new_position_in_the_log() -> None:
     server = Server(attended=False)
     server.host.files.write(LOG, FAILED_STEP)
     server.call(0)
     server.host.files.append(LOG, b"Setup was opened\r\n")
     server.call(0)
-    assert attempts.read(server.session, SP2).log_positions == {LOG: 1}
+    assert attempts.read(server.session, SP2).log_positions == {LOG: 2}
 
 
 @pytest.mark.parametrize("when", ["before the call", "installer_ended"])
@@ -284,7 +286,7 @@ def test_the_prompt_stops_no_other_scanner(habit: str) -> None:
 
 def test_a_state_file_is_read_as_it_was_written_or_refused() -> None:
     attempt = attempts.Attempt(
-        BOOT,
+        f"{BOOT} uptime 86400",
         "operator",
         service_pack=1,
         was_shown=True,
@@ -292,6 +294,8 @@ def test_a_state_file_is_read_as_it_was_written_or_refused() -> None:
         pending_files=7,
         terminal_services=True,
         stops_exchange=True,
+        called_at=1795340000,
+        about="15.2.2562.50 KB5128895",
         log_positions={LOG: 0, r"D:\ä.log": 12},
         scanners={"ScanMail Monitor": "manual"},
     )

@@ -1,0 +1,154 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The call for an operator to run the Setup of an update, and the advice if it has no result in time."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Sequence
+
+from ...formats.host import Exchange
+from ...hosts.caller import Caller
+from ...hosts.errors import CommandFailed
+from ...hosts.session import Session
+from .installer import Installer
+from .operator_call import Call
+from .outcome import missing_key_advice
+
+# V: Microsoft's support page owa-stops-working-after-update
+_ELEVATION_STEP = (
+    "Open a command prompt with Run as administrator, and start the package from there. If you double-click it, it "
+    "appears to succeed but breaks Outlook on the web."
+)
+# V: Q235978. In a cluster, Setup itself takes the resources offline.
+_STOP_SERVICES_STEP = (
+    "Stop Exchange's services first, because Setup may fail to (Q235978). Mail is unavailable from then on. Repeat "
+    "the command below until all have stopped, which may take 15 minutes."
+)
+# V: Q178930, Q246337
+_NEVER_IGNORE = (
+    "If Setup says that a file is in use, never choose Ignore: Setup then reports success, but Exchange may not start. "
+    "Close the program that uses the file, and choose Retry."
+)
+# V: KB 328839
+_DO_NOT_MOVE = "Do not move the Exchange group until both nodes have the service pack."
+_STOP_SCANNER_STEP = "Stop the mail scanner right before Setup, because it holds files that Setup replaces."
+
+
+def _is_store_stopped(before: Exchange) -> bool:
+    store = before["services"].get("MSExchangeIS") or {}
+    return not before["clustered"] and store.get("state") == "stopped"
+
+
+def operator_stops_exchange(installer: Installer, before: Exchange) -> bool:
+    """Return whether the prompt has the command that stops Exchange."""
+    is_service_pack_of_55 = installer.kind.is_service_pack and not installer.procedure.uses_active_directory
+    return is_service_pack_of_55 and not before["clustered"] and not _is_store_stopped(before)
+
+
+def describe_call(
+    session: Session,
+    installer: Installer,
+    before: Exchange,
+    package: str | None,
+    advice: str,
+    scanners: Collection[str] = (),
+    marks: Sequence[str] = (),
+) -> Call:
+    """Return what the operator is asked to do.
+
+    ``advice``: on the session in which to log on, or "". ``marks``: the files whose deletion proves a success.
+    """
+    computer = before["computer_name"] or session.host
+    location = package or _describe_source(installer)
+    user_impact = ""
+    if _is_store_stopped(before):
+        user_impact = f"The Exchange services are stopped: mail is unavailable on {computer} until this is done."
+
+    # The role Exchange Full Administrator came with Exchange 2000 [R].
+    is_exchange_55 = not installer.procedure.uses_active_directory
+    rights = "an administrator of Windows and of Exchange" if is_exchange_55 else installer.kind.rights
+    steps = [f"Log on to {computer} as {rights}. {advice}".strip()]
+    if not package and not _may_be_on_server(session, location):
+        steps.append(f"The package is not on {computer}. Have it ready there before you go on, for example on a CD.")
+    warnings = [_NEVER_IGNORE] if is_exchange_55 else []
+    if is_exchange_55 and installer.kind.is_service_pack and before["clustered"]:
+        warnings.append(_DO_NOT_MOVE)
+    if operator_stops_exchange(installer, before):
+        steps += [f"{_STOP_SERVICES_STEP} {_who_starts_services(session.caller)}", "net stop MSExchangeSA /yes"]
+    if scanners:
+        steps += [_STOP_SCANNER_STEP, *(f'net stop "{name}" /yes' for name in scanners)]
+    if installer.kind.needs_elevated_prompt:
+        steps.append(_ELEVATION_STEP)
+    from_location = f", from {location}" if location else ""
+    steps.append(f"Run Setup for {installer.title}{from_location}.")
+    steps.append(f"Answer No if it asks for a restart. {_who_restarts(installer, session.caller)}")
+    if marks:
+        steps.append(f"If Setup has ended without an error and the run still waits, delete {' and '.join(marks)}.")
+    # Only the role exchange55_server starts Exchange again after a failed Setup.
+    restores_exchange = is_exchange_55 and installer.kind.is_service_pack and not before["clustered"]
+    restored = "ran before Setup" if restores_exchange else "it stopped for Setup"
+    return Call(
+        about=("setup", installer.key),
+        computer=computer,
+        task=f"run Setup for {installer.title}",
+        user_impact=user_impact,
+        steps=tuple(steps),
+        paths={"package": str(location)} if location else {},
+        troubleshooting=warnings,
+        reaction_to_failure=f"starts the services that {restored}, and stops",
+        remedy=f"Have an operator available, and try again. {_advice_after_success(installer, marks)}".strip(),
+        caution=f"Do not begin after that time, nor on another server than {computer}.",
+    )
+
+
+def _describe_source(installer: Installer) -> str | None:
+    """Return the catalogue's path of the package. Of a file on the control node, only its name helps an operator."""
+    package = installer.update["package"]
+    path = package["path"] or ""
+    if path.startswith("/"):
+        return path.rpartition("/")[2] or package["file"]
+    return path or package["file"]
+
+
+def _may_be_on_server(session: Session, location: str | None) -> bool:
+    if not location or location[1:2] != ":":
+        return False
+    if location.endswith("\\"):
+        return True
+    try:
+        return session.file_size(location) is not None or session.file_names(location) is not None
+    except CommandFailed:
+        # A CD drive has no administrative share [R].
+        return True
+
+
+def advice_after_vain_setup(installer: Installer, log: str, marks: Sequence[str]) -> str:
+    """Return what to do about a Setup that has run without a result. ``log``: where it has its log."""
+    return (
+        f"Setup has run, but nothing shows that it has installed {installer.title}. It may have been cancelled, ended "
+        f"by a logoff, or started from another package. Read {log}, and try again. "
+        f"{_advice_after_success(installer, marks)}"
+    ).strip()
+
+
+def _advice_after_success(installer: Installer, marks: Sequence[str]) -> str:
+    """Return what to do if Setup has succeeded, although the run has not seen that."""
+    if marks:
+        return f"If Setup has ended without an error, delete {' and '.join(marks)} on the server first."
+    return missing_key_advice(installer.update)
+
+
+def _who_starts_services(caller: Caller) -> str:
+    by_hand = "After Setup, start those that it has left stopped."
+    return caller.promise(role="The run starts them again.", task=by_hand, ad_hoc=by_hand)
+
+
+def _who_restarts(installer: Installer, caller: Caller) -> str:
+    if installer.update["restart"] == "never":
+        return "The server is not restarted for this update."
+    return caller.promise(
+        role="The run restarts the server if needed.",
+        task="That is left to a later task (mailops.exchange.host_restart).",
+        ad_hoc="Restart the server yourself when this command has ended, if Setup or its result asks for that.",
+    )

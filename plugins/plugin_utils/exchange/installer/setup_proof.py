@@ -1,0 +1,84 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What proves that an operator's Setup has succeeded. A job has its exit code instead.
+
+A new version is proof enough. One that was there before the call is not, and neither is the build of a security update,
+whose files are replaced before it is complete. Then the installer's own event is the proof, or a person who deletes the
+mark. That second way is needed, because a log can be full, and no source shows an event for Exchange 5.5 or 2000.
+"""
+
+from __future__ import annotations
+
+from ...formats.host import Exchange
+from ...hosts.boot_times import boot_epoch
+from ...hosts.errors import HostError
+from ...hosts.lost_contact import CONNECTION_ERRORS
+from ...hosts.own_events import own_events
+from ...hosts.session import Session
+from ...updates.levels import hotfix_number
+from ...updates.security import build_numbers
+from ..state_files import attempts
+from ..state_files.attempts import Attempt
+from . import marks, windows_installer
+from .installer import Installer
+
+_SETUP_SUCCEEDED = 1001
+"""Event of MSExchangeSetup [V for Exchange 2010, its help; I for 2003]. It never outweighs a failure in the log."""
+_HOTFIX_INSTALLED = 4377
+"""Event of NtServicePack, which names the hotfix [V for a hotfix of Server 2003, a published event]."""
+
+
+def shows_update(installer: Installer, exchange: Exchange) -> bool:
+    """Return whether the server lists the update. A pending restart may be another installer's, and does not count."""
+    return installer.is_visible_on({**exchange, "pending_restart": False})
+
+
+def needs_proof(installer: Installer, attempt: Attempt) -> bool:
+    """Return whether the update's version would say nothing about the attempt's Setup."""
+    return attempt.was_shown or installer.kind.is_security_update
+
+
+def has_later_level(installer: Installer, attempt: Attempt, exchange: Exchange) -> bool:
+    """Return whether a later update has taken the place of the attempt's."""
+    result = installer.update["result"]
+    if installer.kind.is_shown_by_build:
+        return build_numbers(exchange["build"]) > build_numbers(result["build"])
+    return (exchange["service_pack"] or 0) > max(attempt.service_pack, result.get("service_pack") or 0)
+
+
+def is_proved(session: Session, installer: Installer, attempt: Attempt, exchange: Exchange) -> bool:
+    """Return whether the server shows the update, with a proof if that needs one."""
+    if not shows_update(installer, exchange):
+        return False
+    if not needs_proof(installer, attempt) or has_later_level(installer, attempt, exchange):
+        return True
+    if read_success_time(session, installer, attempt) is not None:
+        return True
+    return not marks.find(session, installer, exchange)
+
+
+def read_success_time(session: Session, installer: Installer, attempt: Attempt) -> float | None:
+    """Return the server's time of the installer's last event of a success since the call, or None if there is none."""
+    since = attempt.called_at or boot_epoch(attempt.boot_stamp)
+    if not attempt.called_at and not attempts.has_log_changed(session, attempt):
+        # Without the time of the call, only the log shows that an event may be of this attempt.
+        return None
+    if installer.kind.is_security_update:
+        return windows_installer.installed_at(session, installer.update, since)
+    if not session.is_legacy:
+        return None
+    try:
+        if installer.kind.is_service_pack:
+            events = session.events("Application", source="MSExchangeSetup", ids=[_SETUP_SUCCEEDED], since=since)
+        else:
+            number = hotfix_number(installer.update).lstrip("KBQ")
+            events = session.events("System", source="NtServicePack", ids=[_HOTFIX_INSTALLED], since=since)
+            events = [event for event in events if number in " ".join((*event.strings, event.text))]
+        events = own_events(session, events)
+    except CONNECTION_ERRORS:
+        raise
+    except HostError as error:
+        session.trace(f"the event log cannot be searched for the result: {error.message}")
+        return None
+    return max((event.time for event in events), default=None)

@@ -1,0 +1,84 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Watch a server while an operator is awaited, to know from which moment his Setup is judged.
+
+That is the call, or the last later moment at which the server lacked the update, and no installer ran. So a good second
+try counts, and a restart before Setup does not replace the one after it.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import replace
+
+from ...hosts import logs
+from ...hosts.boot_times import has_restarted_since, read_boot_stamp
+from ...hosts.session import Session
+from ..servers.exchange_info import read_version_facts
+from ..state_files import attempts
+from ..state_files.attempts import Attempt
+from . import installer_processes
+from .installer import Installer
+from .installer_logs import read_new_lines
+from .outcome import log_problems
+from .setup_proof import is_proved, shows_update
+
+
+class SetupWatch:
+    """The checks of one wait for an operator."""
+
+    def __init__(self, session: Session, installer: Installer, attempt: Attempt) -> None:
+        """Begin at the call."""
+        self._session = session
+        self._installer = installer
+        self._attempt = attempt
+        self._quiet_positions = attempt.log_positions
+        """The logs when the server last lacked the update. Saving them would lose the cause of a failure."""
+        self._counted_positions = attempt.log_positions
+        self._counted_stamps: list[str | None] = []
+
+    def attempt_to_judge(self, *, is_shown: bool) -> Attempt:
+        """Return the attempt as of that moment. Earlier lines of the log still count if the update is missing."""
+        return replace(self._attempt, log_positions=self._quiet_positions) if is_shown else self._attempt
+
+    def has_result(self) -> bool:
+        """Check the server once. Return whether it has the update, or shows it after a failure."""
+        session = self._session
+        installer = self._installer
+        exchange = read_version_facts(session)
+        if is_proved(session, installer, self._attempt, exchange):
+            return True
+        self.follow_restart(unless_proved=True)
+        positions = self._count_lines()
+        if positions == self._quiet_positions or installer_processes.running_programs(session, installer):
+            return False
+        # Setup may have ended since the first reading.
+        if shows_update(installer, read_version_facts(session)):
+            _was_written, lines = read_new_lines(session, installer, self._quiet_positions)
+            return bool(log_problems(installer.update, lines))
+        # Nothing shows whether the programs of a package that returns early are still at work.
+        if not installer.returns_early:
+            self._quiet_positions = positions
+        return False
+
+    def follow_restart(self, *, unless_proved: bool = False) -> None:
+        """Save a restart that has come before the end of Setup. ``unless_proved``: Setup may have ended just now."""
+        session = self._session
+        boot_time = session.boot_time()
+        if not has_restarted_since(session, self._attempt.boot_stamp, boot_time):
+            return
+        if unless_proved and is_proved(session, self._installer, self._attempt, read_version_facts(session)):
+            return
+        attempt = self._attempt.after_restart(read_boot_stamp(session, boot_time))
+        attempts.save(session, self._installer.key, attempt)
+        self._attempt = attempt
+
+    def _count_lines(self) -> Mapping[str, int]:
+        """Return the length of each log. Some channels have to fetch a whole log for that, so they check it first."""
+        paths = list(self._attempt.log_positions)
+        stamps = [self._session.file_stamp(path) for path in paths]
+        if paths and (not all(stamps) or stamps != self._counted_stamps):
+            self._counted_positions = dict(zip(paths, logs.line_counts(self._session, paths), strict=True))
+            self._counted_stamps = stamps
+        return self._counted_positions

@@ -1,0 +1,56 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A Setup that no run has asked for: the plan lacked the update, but the server has it when its turn comes.
+
+An operator may have gone ahead, or a tool such as WSUS. Nothing says where that Setup begins in its log, so it is not
+judged, and the server is not marked. It gets its restart, and a follow-up task.
+"""
+
+from __future__ import annotations
+
+from ...formats.host import Exchange, HostFacts
+from ...formats.update import Update
+from ...hosts.boot_times import boot_stamp, has_restarted_since, read_boot_stamp
+from ..servers.exchange_info import read_exchange
+from ..state_files import attempts
+from ..state_files.attempts import Attempt
+from . import installer_processes
+from .install_task import InstallTask
+from .outcome import Outcome, has_update, restart_follows
+
+
+def lacking_since(update: Update, planned: HostFacts, after_earlier_step: Exchange | None) -> str | None:
+    """Return the plan's boot stamp if no Setup of the update can be known to the run, or else None. Pure.
+
+    ``planned``: the facts that the plan was made from. ``after_earlier_step``: the server after the last installation
+    of this run, which may have brought the update along.
+    """
+    exchange = planned["exchange"]
+    installation = planned["installations"].get(update["id"]) or {}
+    has_begun = installation.get("phase", "none") != "none" or "attempt" in installation
+    was_there = has_update(update, exchange) and not exchange.get("failed_setup")
+    if has_begun or was_there or (after_earlier_step and has_update(update, after_earlier_step)):
+        return None
+    return boot_stamp(exchange["boot_time"], exchange.get("uptime"))
+
+
+def finish(task: InstallTask, since: str) -> tuple[Exchange, Outcome]:
+    """Wait until that Setup has ended, and save the restart that is due. Return the server then, and the outcome."""
+    session = task.session
+    installer = task.installer
+    installer_processes.wait_for_processes(session, installer, task.limit.remaining_seconds)
+    after = read_exchange(session)
+    has_had_restart = has_restarted_since(session, since, after["boot_time"]) and not after["pending_restart"]
+    needs_restart = restart_follows(installer.update, installer_asks=True) and not has_had_restart
+    if needs_restart and not session.read_only:
+        attempts.save(session, installer.key, Attempt(read_boot_stamp(session, after["boot_time"]), "restart_due"))
+    return after, Outcome(success=True, restart_required=needs_restart)
+
+
+def describe_follow_up(host: str, update: Update, log: str) -> str:
+    """Return the follow-up task. ``log``: where Setup has its log."""
+    return (
+        f"{host}: {update['title']} was installed after the plan, but not by this run, so nobody has checked that "
+        f"Setup. Look for errors in {log}."
+    )

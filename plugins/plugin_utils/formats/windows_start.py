@@ -1,0 +1,40 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The start of Windows, and the rule that tells a restart from a corrected clock."""
+
+from __future__ import annotations
+
+from typing import NamedTuple
+
+_TOLERANCE_SECONDS = 30.0
+"""More than two readings of the same start differ by, and less than any restart takes."""
+
+
+class WindowsStart(NamedTuple):
+    """A reading of when Windows has started. Windows calculates that from its clock, so a correction moves it."""
+
+    at: float
+    """Epoch seconds."""
+    uptime: float | None = None
+    """The seconds from the start to this reading, if they are known."""
+
+
+def has_moved(earlier: WindowsStart, later: WindowsStart) -> bool:
+    """Return whether two readings show different starts, because of a restart or a corrected clock."""
+    return abs(later.at - earlier.at) > _TOLERANCE_SECONDS
+
+
+def is_restart(earlier: WindowsStart, later: WindowsStart) -> bool:
+    """Return whether Windows has restarted between two readings.
+
+    A restart moves the start by at least the earlier uptime, and resets the uptime. A corrected clock moves the start
+    by the correction, and lets the uptime grow. Without the earlier uptime, every moved start counts as a restart.
+    """
+    if not has_moved(earlier, later):
+        return False
+    if earlier.uptime is None:
+        return True
+    if later.uptime is not None and later.uptime < earlier.uptime:
+        return True
+    return abs(later.at - earlier.at) >= earlier.uptime / 2
