@@ -18,6 +18,7 @@ from ansible_collections.mailops.exchange.tests.unit.rolling.support import (
     IIS_FIX,
     SP1,
     SP2,
+    SP3_2000,
     WITH_FIX,
     World,
     two_nodes,
@@ -428,3 +429,53 @@ def test_everything_is_found_at_once() -> None:
     world.server("mbx2", 3 - 1)["exchange"]["service_pack"] = 3
     hosts = [host for host, unused, unused_too in refused(world)]
     assert hosts == ["mail/EVS1", "mbx1", "mbx2"]
+
+
+NO_UPGRADE = {**SP2, "upgrades_virtual_server": False}
+
+
+def test_a_service_pack_that_upgrades_no_virtual_server_is_refused_beside_other_problems() -> None:
+    world = two_nodes()
+    world.server("mbx1")
+    world.hosts["mbx1"] = {"unreachable": "no route"}
+    problems = refused(world, NO_UPGRADE)
+    has(problems, "mail", "exchange2003-sp2 has upgrades_virtual_server: false", "Set upgrades_virtual_server: true")
+    has(problems, "mbx1", "no route")
+
+
+def test_upgrades_virtual_server_may_be_false_where_no_virtual_server_would_stay_behind() -> None:
+    single_server = World()
+    single_server.server("mbx1")
+    last_node = two_nodes(service_pack=2)
+    last_node.server("n2", 1, clustered=True)
+    for world, update in [
+        (single_server, NO_UPGRADE),
+        (last_node, NO_UPGRADE),
+        (two_nodes(service_pack=2), {**FOR_SP2, "upgrades_virtual_server": False}),
+        (two_nodes("2000"), {**SP3_2000, "upgrades_virtual_server": False}),
+    ]:
+        assert make_plan(world.estate(), [update])["changes"]
+
+
+def test_nodes_that_would_keep_different_service_packs_are_named() -> None:
+    world = two_nodes()
+    world.server("n2", 2, clustered=True)
+    for host in world.hosts.values():
+        host["exchange"]["hotfixes"] = []
+        host["exchange"]["os"]["service_pack"] = 0
+    has(refused(world, IIS_FIX), "mail", "N1 with service pack 1, N2 with service pack 2", "First run the update")
+
+
+def test_nodes_with_different_versions_of_exchange_are_named() -> None:
+    world = two_nodes()
+    world.product = "2000"
+    world.server("n2", 2, clustered=True)
+    has(refused(world, [SP2, SP3_2000]), "mail", "different versions of Exchange: N1 has 2003, N2 has 2000")
+
+
+def test_a_virtual_server_on_a_node_that_may_not_own_it_is_named() -> None:
+    world = World("2000")
+    world.cluster("mail", ["n1", "n2", "n3"], quorum="n1")
+    world.evs("mail", "EVS1", "n1", ["n2", "n3"])
+    world.server("n1", 3, clustered=True)
+    has(refused(world, SP3_2000), "mail/EVS1", "found on N1", "Add N1 to the possible owners")

@@ -34,6 +34,14 @@ from ansible_collections.mailops.exchange.tests.unit.up_to_2003.rolling.support5
 )
 
 
+def quorum_cannot_move(world: World55) -> None:
+    world.group("mail", "Cluster Group", "n2", ["n2"])["quorum"] = True
+
+
+def beside_the_cluster(world: World55) -> None:
+    row(world)["virtual_server"] = False
+
+
 def both(world: World55) -> None:
     world.updates = [SP4, FIX]
 
@@ -168,6 +176,8 @@ def windows_fix(world: World55) -> None:
         (two_groups, ("more than one group with Exchange 5.5: Exchange, More",)),
         (other_version, ("different versions of Exchange",)),
         (windows_fix, ("it is for Windows",)),
+        (quorum_cannot_move, ("Cluster Group cannot leave N2", "Add another node")),
+        (beside_the_cluster, ("Exchange 5.5 is installed beside the cluster",)),
     ],
 )
 def test_refusals(change: Callable[[World55], None], texts: tuple[str, ...]) -> None:
@@ -282,3 +292,12 @@ def test_no_rule_is_broken() -> None:
     world.server55("mbx1")
     with pytest.raises(PlannerError, match="these services run"):
         install_update(draft_of(world), "mbx1", SP4["id"])
+
+
+def test_a_cluster_without_exchange_hides_no_problem_of_another_server() -> None:
+    world = cluster55()
+    beside_the_cluster(world)
+    world.hosts["mbx9"] = {"unreachable": "no route"}
+    text = refused(world)
+    assert "beside the cluster" in text
+    assert "no route" in text

@@ -87,14 +87,21 @@ def cluster_from_facts(
             _check_has_attendant(name, group, target, problems)
         _check_state(name, group, state_file is not None, nodes, hosts, problems)
         groups[group_name] = group
-    if not any(group.virtual_server for group in groups.values()):
-        problems.add(name, f"The cluster {name} has no Exchange virtual server.", "Remove its nodes from this run.")
+    has_virtual_server = any(group.virtual_server for group in groups.values())
+    if not has_virtual_server:
+        problems.add(
+            name,
+            f"The cluster {name} has no Exchange virtual server: Exchange {product} is installed beside the cluster, "
+            "in none of its groups.",
+            "Remove its nodes from this run.",
+        )
     if any(not group.upgraded for group in groups.values()):
         _check_coordinator(name, view, problems)
     for group in groups.values():
         if group.owner not in view["nodes"]:
             problems.add(f"{name}/{group.name}", f"Its owner {group.owner} is not a node.", "Check the cluster.")
-    if len(nodes) < len(view["nodes"]) or any(group.owner not in nodes for group in groups.values()):
+    knows_all_owners = all(group.owner in nodes for group in groups.values())
+    if len(nodes) < len(view["nodes"]) or not knows_all_owners or not has_virtual_server:
         return None
     first_owners = {group.name: group.owner for group in groups.values()}
     saved_owners = state_file["owners"].items() if state_file else ()

@@ -48,6 +48,7 @@ def has_work(draft: Draft, cluster: Cluster) -> bool:
 
 def check_cluster(draft: Draft, cluster: Cluster, problems: Problems) -> None:
     """Refuse a state for which no order of turns exists."""
+    _check_service_pack_upgrades(draft, cluster, problems)
     upgrades = draft.target(cluster.name) is not None
     for group in cluster.virtual_servers:
         host = draft.model.host_of(cluster.name, group.owner)
@@ -95,6 +96,23 @@ def check_cluster(draft: Draft, cluster: Cluster, problems: Problems) -> None:
                 f"Add another node to the possible owners of every resource of {group.name}.",
                 "possible-owner",
             )
+
+
+def _check_service_pack_upgrades(draft: Draft, cluster: Cluster, problems: Problems) -> None:
+    """Refuse a service pack whose entry would leave a virtual server behind its nodes."""
+    service_pack = draft.updates.service_pack(draft.procedure(cluster.name).product)
+    if service_pack is None or draft.updates.upgrades_virtual_servers([service_pack["id"]]):
+        return
+    key = service_pack["id"]
+    owners = [draft.model.host_of(cluster.name, group.owner) for group in cluster.virtual_servers]
+    if any(key in owner.missing_updates for owner in owners):
+        problems.add(
+            cluster.name,
+            f"{key} has upgrades_virtual_server: false, but a virtual server needs an upgrade before it runs on a node "
+            "with a newer service pack (KB 328839).",
+            f"Set upgrades_virtual_server: true in the catalogue entry of {key}.",
+            "upgrade",
+        )
 
 
 def cluster_turns(draft: Draft, cluster_name: str) -> list[Turn]:
