@@ -245,7 +245,9 @@ class _Course(Installation):
     @property
     def _folder(self) -> str:
         # [V, MS06-003] for the folder and the uninstallation; the name of the log: [V, Q257946]
-        return f"{self._host.exchange_root}\\{self._package['hotfix'].removeprefix('KB')}"
+        # A package that is named by Q has that letter in its folder, too [R].
+        prefix = "Q" if self._package["file"].upper().startswith("Q") else ""
+        return f"{self._host.exchange_root}\\{prefix}{self._package['hotfix'].removeprefix('KB')}"
 
     @property
     def _log_path(self) -> str:

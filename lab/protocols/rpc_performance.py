@@ -103,9 +103,10 @@ def _processes(host: Host) -> bytes:
     _unused, length = _definitions(_PROCESS)
     body = b""
     for process in host.processes:
-        image = process.image
+        # Windows cuts the name first, so it can end with a part of its extension [V, dotnet/runtime:
+        # ProcessManager.Windows.cs].
+        image = {"System Idle Process": "Idle"}.get(process.image, process.image)[:15]
         name = image.rsplit(".", 1)[0] if image.lower().endswith((".exe", ".com")) else image
-        name = {"System Idle Process": "Idle"}.get(name, name)[:15]
         wide = (name + "\0").encode("utf-16-le")
         head = 24 + len(wide) + -(24 + len(wide)) % 8
         began = filetime(process.started + host.clock_skew)

@@ -15,17 +15,17 @@ MODERN_INSTALLERS = ("exsetup.exe", "exsetupui.exe", "wusa.exe")
 """Processes of Exchange's own setup since 2013 [V], and of updates of Windows [V]. Windows Installer is left out,
 because it keeps running for a while after its work. So is ``setup.exe``, because browsers have one, too.
 """
-_SHORT_NAME_LENGTH = 15
-"""Length to which NT 4.0 and Windows 2000 shorten a name, without ``.exe`` [R]."""
+SHORT_NAME_LENGTH = 15
+"""Length to which NT 4.0 and Windows 2000 shorten a name. The session adds ``.exe`` again."""
 
 
 def running(images: Iterable[str], programs: Iterable[str]) -> list[str]:
     """Return the ``images`` that belong to ``programs``, each once, including shortened names."""
     names = {name.casefold() for name in programs}
     names |= {
-        f"{stem[:_SHORT_NAME_LENGTH]}.exe"
+        f"{stem[:SHORT_NAME_LENGTH]}.exe"
         for name in names
-        if len(stem := name.removesuffix(".exe")) > _SHORT_NAME_LENGTH
+        if len(stem := name.removesuffix(".exe")) > SHORT_NAME_LENGTH
     }
     return sorted({image for image in images if image.casefold() in names}, key=str.casefold)
 

@@ -13,10 +13,11 @@ import pytest
 
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer import install, installer_processes
-from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Refused, WaitTimeout
+from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import CommandFailed, Refused, WaitTimeout
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.exchange55 import (
     services as services55,
 )
+from ansible_collections.mailops.exchange.tests.lab.driven import delays
 from ansible_collections.mailops.exchange.tests.unit.up_to_2003.exchange.support55 import (
     FIX,
     SP4,
@@ -182,3 +183,15 @@ def test_a_store_that_contradicts_the_registry() -> None:
     found = installer_processes.store_problems(update, {**after, "store_version": "5.5.2653.23"})
     assert len(found) == 1 and "5.5.2653.23" in found[0]["what"]
     assert installer_processes.store_problems(update_of(), {**after, "store_version": "5.5.2653.23"}) == []
+
+
+@pytest.mark.parametrize(("minutes", "comes_back"), [(50, True), (85, True), (100_000, False)])
+def test_a_store_that_hangs_while_it_stops_is_named(tmp_path: Path, minutes: int, comes_back: bool) -> None:
+    """Q279798 describes that. The further waits, as of the rescue, bring back a store that is only slow."""
+    with lab_of(tmp_path, speed=0) as lab, opened(lab) as session:
+        delays.slow_service(lab, "mbx1", "MSExchangeIS", stop=minutes)
+        with pytest.raises(CommandFailed, match=r"still stopping or starting: .*MSExchangeIS"):
+            services55.stop(session, 600)
+        with suppress(WaitTimeout):
+            services55.restore(session, 600)
+        assert (down(lab) == []) == comes_back

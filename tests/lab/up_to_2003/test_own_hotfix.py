@@ -77,3 +77,12 @@ def test_a_hotfix_that_has_got_its_command_keeps_its_digest_and_the_operator_who
         # Nobody has come, and the call is withdrawn.
         assert lab.run().outcome == "done"
         assert lab.world.referee.report()["violations"] == []
+
+
+def test_the_log_of_a_hotfix_that_is_named_by_q_is_read(tmp_path: Path) -> None:
+    key = "exchange55-kb899999"
+    package = {"file": "Q899999enui386.exe", "size": 2**20, "product": "5.5", "hotfix": "KB899999"}
+    estate = {**ESTATES["5.5"], "update": key, "packages": {key: package}, "speed": 0, "operator": None}
+    fault = {"host": "s1", "on": "install", "do": "file_in_use", "file": "gwperf.dll"}
+    with bench(complete(estate), tmp_path, faults=[fault]) as lab:
+        assert "in use during the installation: gwperf.dll" in str(lab.run().record["problems"])

@@ -22,6 +22,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors impo
     Unreachable,
     Unreadable,
 )
+from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.process_names import running
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.rpc import logon as rpc_logon
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.rpc.commands import (
     command_line,
@@ -272,6 +273,23 @@ def performance(processes: list[tuple[str, int]]) -> bytes:
     block = "PERF".encode("utf-16-le") + struct.pack("<IIIIIIi", 1, 1, 1, total, header, 2, -1) + bytes(20)
     block += bytes(24) + struct.pack("<II", len(system), 88) + system
     return block + bytes(header - len(block)) + other + object_ + counters + rows
+
+
+@pytest.mark.parametrize(
+    ("listed", "file"),
+    [
+        ("Q326322enui386.", "Q326322enui386.exe"),
+        ("Q326322engalp.e", "Q326322engalp.exe"),
+        ("Q326322I386X.EX", "Q326322I386X.EXE"),
+        ("Q326322i386", "Q326322i386.exe"),
+        ("Q326322enualpha", "Q326322enualpha.exe"),
+        ("Exchange5.5-KB8", "Exchange5.5-KB894689-x86-ENU.exe"),
+        ("short.e", "short.e.exe"),
+    ],
+)
+def test_a_program_is_seen_wherever_windows_cuts_its_name(listed: str, file: str) -> None:
+    images = [image for image, _process in process_table(performance([(listed, 7)]))]
+    assert running(images, [file]) == images
 
 
 def test_processes_out_of_performance_data() -> None:

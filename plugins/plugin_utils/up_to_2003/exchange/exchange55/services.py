@@ -292,13 +292,18 @@ def _stop_core(session: Session) -> None:
 
 def _wait_until_settled(session: Session, timeout: float) -> None:
     """Wait until no service of Exchange is starting or stopping."""
+    pending: list[str] = []
 
     def is_settled() -> bool | None:
-        pending = [name for name in session.pending_services() if is_exchange_service(name)]
+        pending[:] = [name for name in session.pending_services() if is_exchange_service(name)]
         return None if pending else True
 
     limit = at_least(timeout, float(exchange55_data()["services"]["directory_seconds"]))
-    session.wait(is_settled, what="the Exchange services to stop or start", timeout=limit)
+    try:
+        session.wait(is_settled, what="the Exchange services to stop or start", timeout=limit)
+    except WaitTimeout as error:
+        error.message += f"; still stopping or starting: {', '.join(pending)}"
+        raise
 
 
 def _wait_for_installers(session: Session, timeout: float) -> None:
