@@ -22,12 +22,14 @@ from typing import TypeVar, cast
 
 from ..hosts.errors import (
     LOGON_REFUSED,
+    NO_CONTROLLER,
     NO_LOGON,
     WRONG_SETTINGS,
     HostError,
     NoCredential,
     NotAnswering,
     Unreachable,
+    Unreadable,
     WaitTimeout,
 )
 from ..hosts.session import Session
@@ -90,6 +92,32 @@ def read_when_reachable(
     if problem is not None:
         raise problem
     return cast("T", result)
+
+
+def wait_for_controller(session: Session, error: Exception, address: str, seconds: float) -> bool:
+    """Return whether a task has failed for lack of DNS or a KDC, and the host can be reached again after a wait.
+
+    Only a host that a run has changed is waited for, and in vain only once in a run.
+    """
+    if not isinstance(error, Unreachable) or error.why not in NO_CONTROLLER:
+        return False
+    has_waited_in_vain = f"{session.host} has waited in vain for DNS or a KDC"
+    if not (session.mutated or was_changed_recently(address)) or session.run_facts.knows(has_waited_in_vain):
+        return False
+
+    def probe() -> None:
+        # Any answer will do.
+        with suppress(Unreadable):
+            session.boot_time()
+
+    # An open connection would need neither DNS nor a ticket.
+    session.reconnect()
+    try:
+        read_when_reachable(session, probe, seconds, starting=True)
+    except Unreachable:
+        session.run_facts.remember(has_waited_in_vain)
+        return False
+    return True
 
 
 def _is_accepted_soon(session: Session, accepted: Callable[[], bool]) -> bool:

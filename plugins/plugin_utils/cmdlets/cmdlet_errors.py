@@ -13,7 +13,8 @@ from typing import Any
 from ..hosts import certificates
 from ..hosts.errors import (
     LOGON_REFUSED,
-    NO_KDC,
+    NO_CONTROLLER,
+    NO_DNS,
     NO_SUCH_NAME,
     WRONG_SETTINGS,
     ConnectionLost,
@@ -94,7 +95,7 @@ def may_be_temporary(error: HostError) -> bool:
     if _NO_ROLE in error.message or _NO_DIRECTORY_RIGHT in error.message:
         return False
     if isinstance(error, NoAnswer):
-        return error.why in ("", NO_KDC) and fault_code(error) != _NO_CONFIGURATION
+        return error.why in ("", *NO_CONTROLLER) and fault_code(error) != _NO_CONFIGURATION
     if isinstance(error, CmdletFailed):
         return error.reason not in _REMEDIES and error.details.get("category") != "PermissionDenied"
     return isinstance(error, WaitTimeout)
@@ -255,6 +256,8 @@ def _with_remedy(error: HostError, endpoint: Endpoint, server: str) -> HostError
             "close the account's other shells: Exchange allows 18 at a time, and closes an abandoned one after 15 "
             "minutes"
         )
+    elif why == NO_DNS:
+        error.remedy = "check the control node's DNS servers"
     elif why == NO_SUCH_NAME:
         error.remedy = "correct the server's name, or the control node's DNS"
     elif why == LOGON_REFUSED and endpoint.auth == "kerberos" and missing_library():

@@ -17,7 +17,7 @@ from typing import Any, TypeVar, cast
 from xml.etree import ElementTree as ET
 
 from ..hosts.clock import Clock
-from ..hosts.errors import NO_LOGON, ConnectionLost, HostError, Unreachable
+from ..hosts.errors import NO_DNS, NO_LOGON, ConnectionLost, HostError, Unreachable
 from ..hosts.winrm.transport import Connection, Endpoint
 from ..hosts.winrm.winrm_errors import OPERATION_TIMEOUT, SHELL_GONE, fault_code, may_be_passing_fault
 from .cmdlet_errors import (
@@ -169,8 +169,9 @@ class PoolConnection:
         details = next(transient, {})
         if advises_local_shell(refusals[0]):
             details = {**details, "advises_local_shell": True}
-        # Waiting may help as long as one of the servers may only be starting.
-        why = refusals[0].why if all(refusal.why for refusal in refusals) else ""
+        # Waiting may help as long as one of the servers may only be starting, or DNS may come back.
+        whys = [refusal.why for refusal in refusals]
+        why = next((temporary for temporary in ("", NO_DNS) if temporary in whys), whys[0])
         raise Unreachable(
             f"none of the Exchange servers can be queried: {reasons}", remedy=refusals[0].remedy, why=why, **details
         )

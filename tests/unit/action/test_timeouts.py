@@ -26,6 +26,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintena
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files import lock_file
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import (
     LOGON_REFUSED,
+    NO_DNS,
     NO_KDC,
     NO_SUCH_NAME,
     WRONG_SETTINGS,
@@ -184,6 +185,7 @@ def minutes_until_failure(wait: CmdletWait, error: HostError) -> int:
     [
         (NoAnswer("503"), 30),
         (NoAnswer("no KDC responds", why=NO_KDC), 30),
+        (NoAnswer("no DNS server answers", why=NO_DNS), 30),
         (CmdletFailed("0x51", reason="SuitabilityDirectoryException"), 30),
         (WaitTimeout("the cmdlet did not finish"), 30),
         *((NoAnswer("refused", why=why), 0) for why in (LOGON_REFUSED, WRONG_SETTINGS, NO_SUCH_NAME)),

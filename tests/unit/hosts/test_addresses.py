@@ -11,8 +11,9 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts import addresses, diagnosis
-from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Unreachable
+from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import NO_DNS, NO_SUCH_NAME, Unreachable
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.session import Endpoint, WinrmSession
+from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.rpc import session as rpc
 
 PORTS = {"ldaps": 636, "ldap": 389}
 
@@ -80,3 +81,18 @@ def test_winrm_asks_for_an_address_with_its_zone(monkeypatch: pytest.MonkeyPatch
     with pytest.raises(Unreachable):
         WinrmSession(Endpoint("fe80::7%eth0", user="a", password="b")).run("ver", changes=False)
     assert {*asked} == {"fe80::7%eth0"}
+
+
+@pytest.mark.parametrize("channel", ["winrm", "rpc"])
+@pytest.mark.parametrize(("number", "why"), [(socket.EAI_AGAIN, NO_DNS), (socket.EAI_NONAME, NO_SUCH_NAME)])
+def test_a_silent_dns_server_is_told_from_an_unknown_name(
+    monkeypatch: pytest.MonkeyPatch, channel: str, number: int, why: str
+) -> None:
+    def resolved(*unused: Any, **options: Any) -> Any:
+        raise socket.gaierror(number, "not here")
+
+    monkeypatch.setattr(socket, "getaddrinfo", resolved)
+    session_class, endpoint_class = {"winrm": (WinrmSession, Endpoint), "rpc": (rpc.RpcSession, rpc.Endpoint)}[channel]
+    with pytest.raises(Unreachable) as caught:
+        session_class(endpoint_class("ex1.contoso.example", user="a", password="b")).boot_time()
+    assert caught.value.why == why

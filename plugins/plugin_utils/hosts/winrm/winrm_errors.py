@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import contextlib
 import re
+import socket
 from typing import TYPE_CHECKING, Any
 from urllib.parse import urljoin, urlsplit
 
@@ -16,13 +17,13 @@ from ..accounts import is_local
 from ..addresses import format_address
 from ..errors import (
     LOGON_REFUSED,
-    NO_SUCH_NAME,
     WRONG_SETTINGS,
     ConnectionLost,
     HostError,
     NoCredential,
     Refused,
     Unreachable,
+    unresolved_name,
 )
 from ..kerberos_packages import kerberos_install_remedy, missing_library
 from ..timeouts import if_only_slow
@@ -318,11 +319,7 @@ def _network_error(error: Exception, endpoint: Endpoint, host: str, may_have_run
     text = str(error)
     where = f"{host} ({endpoint.url})"
     if "NameResolutionError" in text or "Failed to resolve" in text or "getaddrinfo" in text:
-        return Unreachable(
-            f"{host} cannot be found: the name {endpoint.address} does not resolve",
-            remedy="set ansible_host to the host's address, or correct the name or the control node's DNS",
-            why=NO_SUCH_NAME,
-        )
+        return unresolved_name(host, endpoint.address, is_temporary=f"[Errno {socket.EAI_AGAIN}]" in text)
     if "NewConnectionError" in text:
         if "refused" in text:
             what = "refuses the connection"
