@@ -14,8 +14,9 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 
-from ..formats.host import DirectoryServer
+from ..formats.host import DirectoryServer, HostFacts, no_exchange
 from ..updates.kinds import kind_of
+from ..updates.server_state import ServerState, is_out_of_service, server_state
 from .data_format import Turn
 from .draft import Draft
 from .model import Host, Model
@@ -70,14 +71,18 @@ def assign_side_waves(rows: Sequence[Sequence[Turn]], others: Sequence[Turn], be
             first_wave += 1
 
 
-def add_notices(draft: Draft, turns: Mapping[str, Turn], directory: Mapping[str, DirectoryServer]) -> None:
-    """Add a notice if no other server takes incoming mail while one is updated."""
+def add_notices(
+    draft: Draft, turns: Mapping[str, Turn], directory: Mapping[str, DirectoryServer], hosts: Mapping[str, HostFacts]
+) -> None:
+    """Add a notice if no other server takes incoming mail while one is updated. hosts: all that the run has read."""
     site_of_server = _sites_of_edge_servers(draft.model, directory)
     for host in draft.model.hosts.values():
         if not host.edge or host.name not in turns or not turns[host.name]["install"]:
             continue
         site = site_of_server[host.computer]
-        other_servers = [name for name in site_of_server if name != host.computer]
+        partners = [name for name in site_of_server if name != host.computer]
+        unavailable = _out_of_service_during(turns[host.name], turns, hosts).intersection(partners)
+        other_servers = [name for name in partners if name not in unavailable]
         # A server whose site is unknown may be in the same site.
         if any(site_of_server[name] == site or not (site_of_server[name] and site) for name in other_servers):
             continue
@@ -85,9 +90,22 @@ def add_notices(draft: Draft, turns: Mapping[str, Turn], directory: Mapping[str,
         if other_servers:
             impact = f"{' and '.join(sorted(other_servers))} must accept its mail (MX records); otherwise {impact}"
         for_site = f" for the site {host.site}" if host.site else ""
+        in_service = " in service" if unavailable else ""
         draft.notices.append(
-            f"{host.name} is the only known Edge Transport server{for_site}: while it is updated, {impact}"
+            f"{host.name} is the only known Edge Transport server{in_service}{for_site}: while it is updated, {impact}"
         )
+
+
+def _out_of_service_during(turn: Turn, turns: Mapping[str, Turn], hosts: Mapping[str, HostFacts]) -> set[str]:
+    """Return the computers that take no mail during a turn. An earlier turn returns a server that a run has left."""
+    computers = set()
+    for name, facts in hosts.items():
+        state = server_state(name, facts)
+        has_returned = state.is_left_by_run and name in turns and turns[name]["wave"] < turn["wave"]
+        if not has_returned and (is_out_of_service(name, facts) or state is ServerState.RETIRED):
+            exchange = facts.get("exchange") or no_exchange()
+            computers.add(str(exchange["computer_name"] or name).upper())
+    return computers
 
 
 def follow_up_tasks(draft: Draft, host: Host, units_with_work: Sequence[str]) -> list[str]:

@@ -51,7 +51,7 @@ def assign_side_waves(rows: Sequence[Sequence[Turn]], servers: Sequence[Turn], b
             assign_wave(turn, last_wave + 1, "canary")
 
 
-def add_notices(draft: Draft, turns: Mapping[str, Turn], directory: Mapping[str, DirectoryServer]) -> None:
+def add_notices(draft: Draft, turns: Mapping[str, Turn]) -> None:
     """Add a notice that names the computers that are updated although they are no servers."""
     names = [name for name, turn in sorted(turns.items()) if turn.get("tools") and turn["install"]]
     if names:

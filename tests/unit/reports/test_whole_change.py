@@ -307,3 +307,24 @@ def test_the_advice_for_an_offline_server_ends_with_a_later_reading(plan, is_rea
     task = f"{second if is_read_again else 'other'}: Setup has taken it offline. Bring it online."
     pilot = stage(plan, first, 0) | {"due": [task]}
     assert (task in stage(plan, second, DAY, pilot)["due"]) != is_read_again
+
+
+def test_a_run_with_the_digest_of_a_finished_change_lacks_no_part(plan: dict[str, Any]) -> None:
+    record = carried_out(plan | {"steps": [], "waves": [], "changes": False}, [])
+    record.history.approved_title = plan["title"]
+    made = record.to_dict()
+    assert made["missing_before"] is None
+    assert "lacks the part" not in render(made)
+
+
+@pytest.mark.parametrize(
+    ("product", "text"), [("5.5", "nothing planned"), ("2003", "nothing planned"), ("se", "nothing")]
+)
+def test_only_a_server_whose_updates_are_known_is_said_to_miss_nothing(
+    plan: dict[str, Any], product: str, text: str
+) -> None:
+    record = carried_out(plan, list(plan["turns"]))
+    for host in plan["turns"]:
+        record.host_seen(host, {"product": product})
+    record.run_finished(at(120))
+    assert render(record.to_dict()).count(f'data-head="Missing">{text}<') == 2

@@ -104,3 +104,26 @@ def test_a_cumulative_update_asks_for_a_new_subscription() -> None:
     (text,) = make_plan({"hosts": {"edge1": older}, "directory": None}, cu)["due"]
     assert text.startswith("edge1: renew the Edge subscription")
     assert plan({"edge1": server("edge1")})["due"] == []
+
+
+def outage_notices(hosts: dict[str, Any]) -> list[str]:
+    made = plan(hosts, {"EDGE1": "Rome", "EDGE2": "Rome"})
+    return [text for text in made["notices"] if "queues at the senders" in text]
+
+
+@pytest.mark.parametrize("is_updated", [False, True])
+@pytest.mark.parametrize("state", ["offline", "transport stopped"])
+def test_a_partner_that_is_out_of_service_is_no_cover(state: str, is_updated: bool) -> None:
+    partner = server("edge2", manual_maintenance=state == "offline")
+    if state == "transport stopped":
+        partner["exchange"]["services"] = {"MSExchangeTransport": {"state": "stopped", "start_type": "auto"}}
+    if is_updated:
+        partner["exchange"]["build"] = "15.2.1748.55"
+    (notice,) = outage_notices({"edge1": server("edge1"), "edge2": partner})
+    assert notice.startswith("edge1 is the only known Edge Transport server in service for the site Rome")
+    assert "EDGE2" not in notice
+
+
+@pytest.mark.parametrize("maintenance", [None, {"offline": True}], ids=["in service", "returns first"])
+def test_a_partner_that_takes_mail_by_then_is_a_cover(maintenance: dict[str, bool] | None) -> None:
+    assert outage_notices({"edge1": server("edge1"), "edge2": server("edge2", maintenance=maintenance)}) == []

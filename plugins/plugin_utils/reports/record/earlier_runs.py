@@ -68,7 +68,9 @@ class History:
     def _join(self, past: _Past, this_run: ChangeRecord, status: FinalState) -> ChangeRecord:
         missing_before = past.missing_before
         resumes = this_run["plan"].get("resumes") and not past.follows_unfinished_change
-        if not past.runs and (resumes or self.approved_title):
+        # With the digest of a finished change, the plan changes nothing, and this run is no part of that change.
+        continues_approved = self.approved_title and this_run["plan"].get("changes")
+        if not past.runs and (resumes or continues_approved):
             missing_before = this_run["started"]
         return join_runs(past.runs, this_run, status, missing_before=missing_before, title=self.approved_title)
 

@@ -10,6 +10,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
 from ...rolling.data_format import Plan
+from ...updates.procedures import procedure_of
 from ...updates.task_updates import article_names
 from ...wording.durations import format_duration
 from ..data_format import ChangeRecord, EstateStatus, FinalDatabase, FinalServer, RecordedHost, RecordedStep
@@ -122,10 +123,17 @@ def server_rows(record: ChangeRecord, versions: Mapping[str, str]) -> list[dict[
                 "protocols": _describe_client_access(server["protocols"]),
                 "away": "unknown: it restarted unexpectedly" if restarted else _describe_downtime(server),
                 "not_known": server.get("not_known", ""),
-                "lacks": ", ".join([*server["lacks"], *newest_update]),
+                "lacks": ", ".join([*server["lacks"], *newest_update]) or _describe_nothing_missing(record, name),
             }
         )
     return rows
+
+
+def _describe_nothing_missing(record: ChangeRecord, name: str) -> str:
+    """Return the text for a server without missing updates. Up to Exchange 2003, no run looks for newer ones."""
+    host = record["hosts"].get(name)
+    product = (host["after"].get("product") or host["before"].get("product")) if host else None
+    return "nothing planned" if procedure_of(product).legacy else "nothing"
 
 
 def _describe_client_access(pages: Mapping[str, str] | None) -> str:
