@@ -1,0 +1,167 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What an operator does at a prompt for Setup, on which estates, and what that may cost.
+
+``watched`` names the estates on which the run waits for him. On those of ``killed``, it is killed at the prompt, and
+the next run finds what he has left.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+from typing import Any
+
+FAILS = {"on": "install", "do": "exit", "code": 1603}
+STEP_FAILS = {"on": "install", "do": "component_fails"}
+CLOCK_IS_CORRECTED = {"on": "clock", "do": "step", "seconds": 45}
+
+
+@dataclass(frozen=True)
+class Situation:
+    """One line of the table. Its limits are the most that the rules for a Setup allow."""
+
+    watched: str = ""
+    killed: str = ""
+    habits: str = ""
+    """His habits at one call. At the later ones he follows the prompt."""
+    fault: dict[str, Any] = field(default_factory=dict)
+    """It strikes ex1, unless it names another host."""
+    is_repeat: bool = False
+    """A step of Setup has failed in an earlier run, so the server shows the service pack before the call."""
+    writes_events: bool = True
+    has_cd: bool = True
+    method: str = "operator"
+    stops: int = 0
+    """Runs that may stop, apart from the earlier one of a repeat."""
+    setups: int = 1
+    """Setups that one server may get, with that of an earlier run. One that is cancelled at once does not count."""
+    ran_in_vain: bool = False
+    """A watching run can see that he has come, so it must not ask to have an operator available."""
+    is_uncalled: bool = False
+    """A Setup runs before its call, so a follow-up task has to name its log."""
+
+
+SITUATIONS = {
+    "follows_the_prompt": Situation(
+        watched="5.5_hotfix 2000_hotfix se_edge se_tools", killed="5.5_hotfix se_edge cumulative"
+    ),
+    "has_no_cd": Situation(watched="5.5 2003_hotfix se cumulative", has_cd=False),
+    # -- restarts
+    "restarts_first": Situation(
+        watched="5.5 2000 2003 2003_hotfix 2003_cluster 2003_pool se se_dag cumulative",
+        killed="2000 2003 2003_hotfix se cumulative",
+        habits="restarts_first",
+    ),
+    "answers_yes": Situation(
+        watched="5.5 5.5_cluster 2000 2000_cluster 2003 2003_hotfix 2003_cluster 2003_pool se se_dag cumulative",
+        killed="5.5 2003 se",
+        habits="answers_yes",
+    ),
+    "restarts_twice": Situation(watched="2003 se", habits="restarts_first answers_yes"),
+    "clock_is_corrected": Situation(watched="2000 se", killed="se", fault=CLOCK_IS_CORRECTED),
+    "clock_is_corrected_during_a_job": Situation(
+        watched="2000 se cumulative", fault=CLOCK_IS_CORRECTED, method="command"
+    ),
+    # -- he goes away
+    "leaves": Situation(watched="5.5", killed="5.5", habits="leaves", stops=1),
+    "cancels": Situation(watched="5.5 2003 2003_hotfix", killed="2003", habits="cancels", stops=1, ran_in_vain=True),
+    "cancels_a_security_update": Situation(watched="se", killed="se", habits="cancels", stops=1),
+    "logs_off": Situation(
+        watched="5.5 2003 2003_hotfix 2003_cluster se se_dag cumulative",
+        killed="2003 se",
+        habits="logs_off",
+        stops=1,
+        setups=2,
+        ran_in_vain=True,
+    ),
+    "runs_wrong_package": Situation(
+        watched="5.5 2003 2003_hotfix", killed="2003", habits="runs_wrong_package", stops=1, setups=2, ran_in_vain=True
+    ),
+    "comes_late": Situation(watched="5.5 2003 2003_cluster 2003_pool se", killed="2003", habits="comes_late", stops=1),
+    # -- a second try
+    "cancels_and_tries_again": Situation(
+        watched="5.5 5.5_hotfix 2003 2003_hotfix se cumulative", killed="2003 se", habits="cancels tries_again"
+    ),
+    "logs_off_and_tries_again": Situation(watched="2003", habits="logs_off tries_again", setups=2),
+    "wrong_package_first": Situation(watched="2003 2003_hotfix se", habits="runs_wrong_package tries_again", setups=2),
+    "tries_again_after_a_failure": Situation(
+        watched="5.5 2000 2003 2003_hotfix", habits="tries_again", fault=FAILS, setups=2
+    ),
+    "tries_again_after_a_file_in_use": Situation(
+        watched="2003_hotfix",
+        habits="tries_again",
+        fault={"on": "install", "do": "file_in_use", "file": "store.exe"},
+        setups=2,
+    ),
+    # Only a run that has looked between the two tries can tell whose failure the log has.
+    "tries_again_unwatched": Situation(killed="2003 2003_hotfix", habits="tries_again", fault=FAILS, stops=1, setups=2),
+    # The first try has disabled the services, and the second one leaves them so.
+    "tries_again_with_disabled_services": Situation(watched="se", habits="tries_again", fault=FAILS, stops=1, setups=3),
+    "tries_again_after_a_failed_step": Situation(
+        watched="2003", habits="tries_again", fault=STEP_FAILS, stops=1, setups=2
+    ),
+    # -- another server or update
+    "other_server_first": Situation(
+        watched="2003_two_servers 2003_cluster se_dag",
+        habits="other_server_first",
+        is_uncalled=True,
+    ),
+    "other_member_first": Situation(watched="2003_pool", killed="2003_two_servers", habits="other_server_first"),
+    # Setup of 5.5 refuses the passive node before the active one.
+    "passive_node_first": Situation(watched="5.5_cluster", habits="other_server_first", setups=2),
+    "both_servers_at_once": Situation(
+        watched="2003_two_servers 2003_cluster", habits="both_servers_at_once", is_uncalled=True
+    ),
+    "other_server_fails": Situation(
+        watched="2003_two_servers",
+        habits="both_servers_at_once",
+        fault=STEP_FAILS | {"host": "ex2"},
+        is_uncalled=True,
+    ),
+    "other_node_fails": Situation(
+        watched="2003_cluster", habits="both_servers_at_once", fault=STEP_FAILS | {"host": "ex1"}, is_uncalled=True
+    ),
+    "runs_later_update": Situation(watched="se", killed="se", habits="runs_later_update"),
+    # -- proof
+    "without_events": Situation(watched="2003 2003_hotfix se", killed="2003 se", writes_events=False),
+    "overlooks_the_mark": Situation(
+        watched="se", killed="se", habits="overlooks_the_mark", writes_events=False, stops=1
+    ),
+    "half_installs": Situation(
+        watched="se se_dag",
+        killed="se",
+        fault={"on": "install", "do": "services_disabled", "at": "files"},
+        stops=2,
+        setups=2,
+    ),
+    "crashes_half_installed": Situation(
+        watched="se", fault={"on": "install", "do": "crash", "at": "files"}, stops=2, setups=2
+    ),
+    # -- a repeated service pack
+    # The check pending_restart refuses the second run.
+    "a_step_fails": Situation(watched="2003", killed="2003", fault=STEP_FAILS, stops=2, setups=2),
+    "repeats": Situation(watched="5.5 2000 2003_cluster", killed="5.5 2003", is_repeat=True, setups=2),
+    "repeats_without_events": Situation(watched="2003", is_repeat=True, writes_events=False, setups=2),
+    "repeats_and_answers_yes": Situation(watched="5.5 2003", habits="answers_yes", is_repeat=True, setups=2),
+    "repeats_after_a_restart": Situation(watched="2003", habits="restarts_first", is_repeat=True, setups=2),
+    "repeats_and_overlooks_the_mark": Situation(
+        watched="5.5", habits="overlooks_the_mark", is_repeat=True, stops=1, setups=2
+    ),
+    "cancels_the_repeat": Situation(
+        watched="5.5 2003 2003_cluster", killed="2003", habits="cancels", is_repeat=True, stops=1, setups=2
+    ),
+    "cancels_the_repeat_and_tries_again": Situation(
+        watched="2003", habits="cancels tries_again", is_repeat=True, setups=2
+    ),
+    "logs_off_during_the_repeat": Situation(
+        watched="2003", killed="2000 2003", habits="logs_off", is_repeat=True, stops=1, setups=3
+    ),
+}
+
+ROWS = {
+    f"{name}-{estate}-{run}": (situation, estate, run == "killed")
+    for name, situation in SITUATIONS.items()
+    for run, estates in (("watched", situation.watched), ("killed", situation.killed))
+    for estate in estates.split()
+}

@@ -1,0 +1,102 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A run ends right whatever its operator does: the advice leads to an end, and `done` is true."""
+
+from __future__ import annotations
+
+import copy
+import re
+from pathlib import Path
+
+import pytest
+
+from ansible_collections.mailops.exchange.lab.exchange.operator_setup import Habit
+from ansible_collections.mailops.exchange.tests.lab.driven.administrator import unavailable
+from ansible_collections.mailops.exchange.tests.lab.operator.estates import ESTATES
+from ansible_collections.mailops.exchange.tests.lab.operator.table import ROWS, Situation
+from ansible_collections.mailops.exchange.tests.lab.operator.window import Window, window
+from ansible_collections.mailops.exchange.tests.lab.up_to_2003.unwatched import files_of_attempts
+
+CI = [
+    "restarts_first-2003-watched",
+    "answers_yes-2003_hotfix-watched",
+    "cancels_and_tries_again-2003_hotfix-watched",
+]
+RELEASE = [
+    "follows_the_prompt-5.5_hotfix-killed",
+    "follows_the_prompt-2000_hotfix-watched",
+    "follows_the_prompt-se_edge-watched",
+    "follows_the_prompt-se_tools-watched",
+    "has_no_cd-cumulative-watched",
+    "restarts_first-se-killed",
+    "answers_yes-2000_cluster-watched",
+    "clock_is_corrected_during_a_job-2000-watched",
+    "clock_is_corrected_during_a_job-se-watched",
+    "leaves-5.5-watched",
+    "logs_off_during_the_repeat-2003-watched",
+    "runs_wrong_package-2003-watched",
+    "comes_late-2003_pool-watched",
+    "other_server_first-se_dag-watched",
+    "passive_node_first-5.5_cluster-watched",
+    "both_servers_at_once-2003_two_servers-watched",
+    "other_node_fails-2003_cluster-watched",
+    "runs_later_update-se-watched",
+    "overlooks_the_mark-se-watched",
+    "half_installs-se-watched",
+    "repeats-5.5-watched",
+]
+#: These rows run on Ansible's own executor, and the others on its faster imitation.
+ON_ANSIBLE = ["restarts_first-2003-watched", "runs_later_update-se-watched", "leaves-5.5-watched"]
+
+
+def test_the_release_check_has_each_habit_and_estate() -> None:
+    rows = [ROWS[name] for name in (*CI, *RELEASE)]
+    assert {habit for situation, _estate, _killed in rows for habit in situation.habits.split()} == set(Habit)
+    assert {estate for _situation, estate, _killed in rows} == {estate for _situation, estate, _killed in ROWS.values()}
+
+
+@pytest.mark.explore(ci=CI, release=RELEASE)
+@pytest.mark.parametrize("row", ROWS)
+def test_the_window_ends_right(row: str, tmp_path: Path) -> None:
+    situation, name, is_killed = ROWS[row]
+    estate = copy.deepcopy(ESTATES[name])
+    for host in estate["hosts"].values():
+        host["setup"]["events"] = situation.writes_events
+    operator = {
+        "habits": situation.habits.split(),
+        "habits_at_calls": [2 if situation.is_repeat else 1],
+        "has_cd": situation.has_cd,
+    }
+    with window(tmp_path, estate, method=situation.method, imitated=row not in ON_ANSIBLE, **operator) as played:
+        if situation.is_repeat:
+            played.fail_a_step()
+        if situation.fault:
+            played.world.faults.load([{"host": "ex1"} | situation.fault])
+        if is_killed:
+            played.kill_at_the_prompt()
+            played.pass_minutes(240 if Habit.COMES_LATE in situation.habits else 60)
+        *stopped, done = played.follow_the_advice()
+
+        assert not played.world.journal.problems
+        assert not any(fault.left for fault in played.world.faults.faults)
+        assert_done_is_true(played, situation, done.last_lines)
+        assert len(stopped) <= situation.stops
+        for history in played.histories.values():
+            assert history.setups <= situation.setups
+            assert history.restarts_since_setup <= 1
+        if situation.ran_in_vain and not is_killed:
+            assert "Have an operator available" not in stopped[0].last_lines
+
+
+def assert_done_is_true(played: Window, situation: Situation, last_lines: str) -> None:
+    assert played.unchanged_servers() == []
+    assert played.missing_restarts() == []
+    # Windows starts some of its own services with a delay.
+    played.pass_minutes(5)
+    assert unavailable(played.lab) == []
+    assert [file for host in played.world.hosts.values() for file in files_of_attempts(host)] == []
+    if situation.is_uncalled:
+        assert re.search(r"\\[\w ]*\.log|\\Logging\\", last_lines), "no follow-up task names the log"
+    else:
+        assert played.failed_servers() == []
