@@ -379,8 +379,9 @@ class Installation:
                 self._world.directory_model.add_content_filter(host)
             if not host.clustered:
                 self._world.directory_model.set_level(host.computer_name, host.product, host.service_pack)
-        elif package["hotfix"] not in host.hotfixes:
-            host.hotfixes.append(package["hotfix"])
+        else:
+            if package["hotfix"] not in host.hotfixes:
+                host.hotfixes.append(package["hotfix"])
             if package["product"] != "windows":
                 folder = table("products")["products"][host.product]["updates"]
                 host.hotfix_folders[package["hotfix"]] = f"{folder}\\SP{host.service_pack + 1}"

@@ -14,7 +14,7 @@ _REPORT = re.compile(r"^\s*echo .*> *(C:\\\S+)\s*$", re.MULTILINE)
 #: The command that stops Exchange 5.5 before its Setup [V, Q235978], or a mail scanner.
 _STOP = re.compile(r'net stop (?:"([^"]+)"|(\S+)) /yes')
 #: The step for a Setup whose success the server cannot prove.
-_MARK = re.compile(r"the run still waits, delete (\w:\\\S*\w)")
+_MARKS = re.compile(r"the run still waits, delete (\w:\\\S*\w(?: and \w:\\\S*\w)*)")
 
 
 @dataclass(frozen=True)
@@ -41,10 +41,10 @@ class Prompt:
         return [quoted or plain for quoted, plain in _STOP.findall(self._in_one_line)]
 
     @property
-    def mark(self) -> str:
-        """The path that he deletes if the run still waits after a good Setup, or an empty text."""
-        found = _MARK.search(self._in_one_line)
-        return found[1] if found else ""
+    def marks(self) -> list[str]:
+        """The files that he deletes if the run still waits after a good Setup."""
+        found = _MARKS.search(self._in_one_line)
+        return found[1].split(" and ") if found else []
 
     @property
     def _in_one_line(self) -> str:

@@ -120,8 +120,8 @@ class SetupVisit:
             return
         if Habit.ANSWERS_YES in self._habits:
             self._restart()
-        if self._prompt.mark and Habit.OVERLOOKS_THE_MARK not in self._habits:
-            self._clock.after(_PATIENCE, self._delete_mark)
+        if self._prompt.marks and Habit.OVERLOOKS_THE_MARK not in self._habits:
+            self._clock.after(_PATIENCE, self._delete_marks)
 
     def _before_setup(self) -> None:
         if Habit.COMES_LATE in self._habits:
@@ -255,15 +255,10 @@ class SetupVisit:
     def _is_still_called(self) -> bool:
         return self._host.files.find(f"{self._prompt.folder}\\{NOTE}") is self._note
 
-    def _delete_mark(self) -> None:
-        files = self._host.files
-        mark = self._prompt.mark
-        if not (self._host.up and self._is_still_called() and files.exists(mark)):
-            return
-        if files.is_dir(mark):
-            files.remove_dir(mark, tree=True)
-        else:
-            files.delete(mark)
+    def _delete_marks(self) -> None:
+        if self._host.up and self._is_still_called():
+            for mark in filter(self._host.files.exists, self._prompt.marks):
+                self._host.files.delete(mark)
 
 
 def _version_of(host: Host) -> tuple[str, int | str]:

@@ -26,7 +26,8 @@ class Situation:
     habits: str = ""
     """His habits at one call. At the later ones he follows the prompt."""
     fault: dict[str, Any] = field(default_factory=dict)
-    """It strikes ex1, unless it names another host."""
+    """It strikes the server to which he is called."""
+    strikes_other_server: bool = False
     is_repeat: bool = False
     """A step of Setup has failed in an earlier run, so the server shows the service pack before the call."""
     writes_events: bool = True
@@ -40,6 +41,8 @@ class Situation:
     """A watching run can see that he has come, so it must not ask to have an operator available."""
     is_uncalled: bool = False
     """A Setup runs before its call, so a follow-up task has to name its log."""
+    may_leave_the_restart: bool = False
+    """No run has a step for a server after its Setup. The last lines have to say that its restart is pending."""
 
 
 SITUATIONS = {
@@ -99,28 +102,36 @@ SITUATIONS = {
     # The first try has disabled the services, and the second one leaves them so.
     "tries_again_with_disabled_services": Situation(watched="se", habits="tries_again", fault=FAILS, stops=1, setups=3),
     "tries_again_after_a_failed_step": Situation(
-        watched="2003", habits="tries_again", fault=STEP_FAILS, stops=1, setups=2
+        watched="2003", habits="tries_again", fault=STEP_FAILS, stops=1, setups=2, may_leave_the_restart=True
     ),
     # -- another server or update
     "other_server_first": Situation(
-        watched="2003_two_servers 2003_cluster se_dag",
+        watched="2003_two_servers 2003_cluster 2003_pool se_dag",
         habits="other_server_first",
         is_uncalled=True,
     ),
-    "other_member_first": Situation(watched="2003_pool", killed="2003_two_servers", habits="other_server_first"),
+    "other_member_first": Situation(
+        killed="2003_two_servers 2003_cluster", habits="other_server_first", may_leave_the_restart=True
+    ),
     # Setup of 5.5 refuses the passive node before the active one.
     "passive_node_first": Situation(watched="5.5_cluster", habits="other_server_first", setups=2),
     "both_servers_at_once": Situation(
         watched="2003_two_servers 2003_cluster", habits="both_servers_at_once", is_uncalled=True
     ),
     "other_server_fails": Situation(
-        watched="2003_two_servers",
+        watched="2003_two_servers 2003_cluster",
         habits="both_servers_at_once",
-        fault=STEP_FAILS | {"host": "ex2"},
+        fault=STEP_FAILS,
+        strikes_other_server=True,
         is_uncalled=True,
     ),
-    "other_node_fails": Situation(
-        watched="2003_cluster", habits="both_servers_at_once", fault=STEP_FAILS | {"host": "ex1"}, is_uncalled=True
+    "called_server_fails": Situation(
+        watched="2003_two_servers",
+        habits="both_servers_at_once",
+        fault=FAILS,
+        stops=1,
+        setups=2,
+        may_leave_the_restart=True,
     ),
     "runs_later_update": Situation(watched="se", killed="se", habits="runs_later_update"),
     # -- proof

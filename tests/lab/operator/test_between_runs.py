@@ -15,15 +15,11 @@ from ansible_collections.mailops.exchange.lab.windows.host import Host
 from ansible_collections.mailops.exchange.tests.lab.driven.administrator import after, kill, unavailable
 from ansible_collections.mailops.exchange.tests.lab.operator.estates import ESTATES
 from ansible_collections.mailops.exchange.tests.lab.operator.table import FAILS
-from ansible_collections.mailops.exchange.tests.lab.operator.window import Window, window
+from ansible_collections.mailops.exchange.tests.lab.operator.window import window
 from ansible_collections.mailops.exchange.tests.lab.up_to_2003.unwatched import SCANNER, at_first_setup
 
 DAY = 24 * 60
 AT_THE_FIRST_CALL = {"habits_at_calls": [1]}
-
-
-def strike(played: Window, fault: dict[str, object], host: str = "ex1") -> None:
-    played.world.faults.load([fault | {"host": host}])
 
 
 def test_an_unanswered_call_does_not_switch_off_the_check_of_backups(tmp_path: Path) -> None:
@@ -56,7 +52,7 @@ def test_a_report_without_a_setup_does_not_cost_the_next_window(tmp_path: Path) 
 def test_a_repeat_that_a_restart_has_broken_off_is_repeated_again(tmp_path: Path) -> None:
     with window(tmp_path, ESTATES["2000"]) as played:
         played.fail_a_step()
-        strike(played, {"on": "install", "do": "hang"})
+        played.strike(played.world.hosts["ex1"], {"on": "install", "do": "hang"})
         after(played.lab, "installer_started", 30, lambda: kill(played.lab))
         assert played.type("apply").run.killed
         played.restart("ex1")
@@ -71,15 +67,16 @@ def test_a_repeat_that_a_restart_has_broken_off_is_repeated_again(tmp_path: Path
 )
 def test_a_failed_hotfix_that_leaves_its_key_is_installed_again(tmp_path: Path, estate: str, method: str) -> None:
     with window(tmp_path, ESTATES[estate], method=method) as played:
-        strike(played, FAILS)
-        at_first_setup(played.lab, lambda _host: played.world.hosts["ex1"].hotfixes.append("KB912442"))
+        at_first_setup(played.lab, lambda host: played.strike(host, FAILS))
+        at_first_setup(played.lab, lambda host: host.hotfixes.append("KB912442"))
         stopped = played.type("apply")
         assert stopped.run.outcome == "stopped"
         assert r"\in-use.txt" in stopped.last_lines
         assert played.type("verify").run.record["problems"]
+        (failed,) = played.failed_servers()
 
         assert len(played.follow_the_advice()) == 1
-        assert played.histories["ex1"].setups == 2
+        assert played.histories[failed].setups == 2
         assert played.failed_servers() == []
         assert unavailable(played.lab) == []
 
@@ -87,7 +84,7 @@ def test_a_failed_hotfix_that_leaves_its_key_is_installed_again(tmp_path: Path, 
 def test_a_half_installed_server_stays_in_maintenance_mode(tmp_path: Path) -> None:
     with window(tmp_path, ESTATES["se_dag"]) as played:
         fault = {"on": "install", "do": "services_disabled", "at": "files"}
-        at_first_setup(played.lab, lambda host: strike(played, fault, host.name))
+        at_first_setup(played.lab, lambda host: played.strike(host, fault))
         assert played.type("apply").run.outcome == "stopped"
         (failed,) = played.failed_servers()
         assert played.world.referee.witness.state(failed) == "out_of_service"
@@ -117,7 +114,7 @@ def test_a_security_update_that_comes_after_the_plan_gets_one_restart(tmp_path: 
         others = []
 
         def update_the_other(host: Host) -> None:
-            (other,) = (each for each in played.world.hosts.values() if each is not host)
+            other = played.other_server(host)
             others.append(other.name)
             host.setup["minutes"] = 40
             played.install_by_hand(other.name)

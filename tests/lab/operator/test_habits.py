@@ -40,7 +40,7 @@ RELEASE = [
     "other_server_first-se_dag-watched",
     "passive_node_first-5.5_cluster-watched",
     "both_servers_at_once-2003_two_servers-watched",
-    "other_node_fails-2003_cluster-watched",
+    "other_server_fails-2003_cluster-watched",
     "runs_later_update-se-watched",
     "overlooks_the_mark-se-watched",
     "half_installs-se-watched",
@@ -72,7 +72,7 @@ def test_the_window_ends_right(row: str, tmp_path: Path) -> None:
         if situation.is_repeat:
             played.fail_a_step()
         if situation.fault:
-            played.world.faults.load([{"host": "ex1"} | situation.fault])
+            prepare_fault(played, situation)
         if is_killed:
             played.kill_at_the_prompt()
             played.pass_minutes(240 if Habit.COMES_LATE in situation.habits else 60)
@@ -89,9 +89,20 @@ def test_the_window_ends_right(row: str, tmp_path: Path) -> None:
             assert "Have an operator available" not in stopped[0].last_lines
 
 
+def prepare_fault(played: Window, situation: Situation) -> None:
+    if situation.method == "command":
+        played.strike(played.world.hosts["ex1"], situation.fault)
+    elif situation.strikes_other_server:
+        played.at_the_prompt(lambda host: played.strike(played.other_server(host), situation.fault))
+    else:
+        played.at_the_prompt(lambda host: played.strike(host, situation.fault))
+
+
 def assert_done_is_true(played: Window, situation: Situation, last_lines: str) -> None:
     assert played.unchanged_servers() == []
-    assert played.missing_restarts() == []
+    for name in played.missing_restarts():
+        assert situation.may_leave_the_restart, f"{name} has not restarted after Setup"
+        assert re.search(rf"- {name}\b.*restart", last_lines), f"nothing says that {name} has to restart"
     # Windows starts some of its own services with a delay.
     played.pass_minutes(5)
     assert unavailable(played.lab) == []

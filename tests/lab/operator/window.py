@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import copy
 import re
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
@@ -56,7 +56,7 @@ class Window:
         #: The texts of all calls, in their order.
         self.prompts: list[str] = []
         self._notes: list[Entry] = []
-        self._kills_at_prompt = False
+        self._at_next_prompt: list[Callable[[Host], object]] = []
         self._builds = {name: (host.build, list(host.hotfixes)) for name, host in lab.world.hosts.items()}
         lab.world.observers.append(self._observe)
 
@@ -83,9 +83,19 @@ class Window:
                 continue
             self._notes.append(note)
             self.prompts.append(note.content.decode("latin-1"))
-            if self._kills_at_prompt:
-                self._kills_at_prompt = False
-                kill(self.lab)
+            while self._at_next_prompt:
+                self._at_next_prompt.pop(0)(host)
+
+    def at_the_prompt(self, action: Callable[[Host], object]) -> None:
+        """Call ``action`` with the server to which the operator is called next."""
+        self._at_next_prompt.append(action)
+
+    def other_server(self, host: Host) -> Host:
+        (other,) = (each for each in self.world.hosts.values() if each is not host)
+        return other
+
+    def strike(self, host: Host, fault: dict[str, Any]) -> None:
+        self.world.faults.load([fault | {"host": host.name}])
 
     # -- what the operator does at the terminal
 
@@ -98,12 +108,12 @@ class Window:
 
     def kill_at_the_prompt(self) -> None:
         """Run ``apply``, and kill it as soon as it has called the operator."""
-        self._kills_at_prompt = True
+        self.at_the_prompt(lambda _host: kill(self.lab))
         assert self.type("apply").run.killed
 
     def fail_a_step(self) -> None:
         """Run ``apply``, in whose first Setup a step fails. An administrator makes the restart that it asks for."""
-        at_first_setup(self.lab, lambda host: self.world.faults.load([STEP_FAILS | {"host": host.name}]))
+        at_first_setup(self.lab, lambda host: self.strike(host, STEP_FAILS))
         assert self.type("apply").run.outcome == "stopped"
         for name, host in self.world.hosts.items():
             if host.pending_restart:
@@ -130,7 +140,7 @@ class Window:
         # The advice to delete a mark is for a Setup that has succeeded.
         for name, history in self.histories.items():
             if history.setups and not history.last_setup_failed:
-                self._delete_marks(self.world.hosts[name], _DELETE.findall(" ".join(screen.last_lines.split())))
+                self._delete_marks(self.world.hosts[name], _DELETE.findall(screen.last_lines))
         for name in _RESTART.findall(screen.last_lines):
             self.restart(name)
         if named := _RUN_THE_PACKAGE.search(screen.heading):

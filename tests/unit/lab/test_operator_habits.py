@@ -29,7 +29,9 @@ SERVERS: dict[str, dict[str, Any]] = {
 FOLDER = "C:\\mailops\\update"
 REPORT = "C:\\mailops\\FAILED.txt"
 MARK = "C:\\mailops\\mark.txt"
-DELETE_THE_MARK = f"5. If Setup has ended without an error and the run still waits, delete {MARK}."
+DELETE_THE_MARK = (
+    f"5. If Setup has ended without an error and the run still waits, delete {FOLDER}\\gone.txt and {MARK}."
+)
 
 
 class Site:
