@@ -8,7 +8,7 @@ Templates are only parsed. They are never evaluated or shown, because the argume
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator
 from typing import Any
 
 from jinja2 import Environment, TemplateError, nodes
@@ -24,7 +24,7 @@ _Path = tuple[Any, ...]
 """The name of a variable, and the keys of a value in it."""
 
 
-def password_lookup_notice(variables_of_hosts: Iterable[Mapping[str, Any]]) -> str:
+def password_lookup_notice(variables_of_hosts: Iterable[dict[str, Any]]) -> str:
     """Return one notice if any host has such a password, or an empty text. The variables are as they were written."""
     for variables in variables_of_hosts:
         for name in _PASSWORDS:
@@ -37,7 +37,7 @@ def password_lookup_notice(variables_of_hosts: Iterable[Mapping[str, Any]]) -> s
     return ""
 
 
-def _has_remote_lookup(path: _Path, variables: Mapping[str, Any], seen: set[_Path]) -> bool:
+def _has_remote_lookup(path: _Path, variables: dict[str, Any], seen: set[_Path]) -> bool:
     """Return whether a value has a lookup other than env or file, in itself or in a variable that it names."""
     if path in seen:
         return False
@@ -55,13 +55,16 @@ def _has_remote_lookup(path: _Path, variables: Mapping[str, Any], seen: set[_Pat
 
 
 def _texts_at(path: _Path, value: Any) -> Iterator[str]:
-    """Yield the texts from which the part of a value at ``path`` is made. An encrypted value is no text."""
+    """Yield the texts from which the part of a value at ``path`` is made.
+
+    Other mappings than ``dict`` are not read, because ``hostvars`` evaluates what it returns.
+    """
     if isinstance(value, str):
         yield value
-    elif isinstance(value, Mapping) and path:
+    elif isinstance(value, dict) and path:
         yield from _texts_at(path[1:], value.get(path[0]))
-    elif isinstance(value, Mapping | list):
-        for inner in value.values() if isinstance(value, Mapping) else value:
+    elif isinstance(value, dict | list):
+        for inner in value.values() if isinstance(value, dict) else value:
             yield from _texts_at((), inner)
 
 

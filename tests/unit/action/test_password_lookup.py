@@ -5,8 +5,10 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
+from unittest.mock import MagicMock
 
 import pytest
 
@@ -53,6 +55,12 @@ def test_a_lookup_is_found_and_only_the_variable_is_named(variables: dict[str, A
 )
 def test_other_passwords_get_no_notice(variables: dict[str, Any]) -> None:
     assert password_lookup_notice([variables]) == ""
+
+
+def test_hostvars_is_not_read_because_it_would_evaluate_the_lookup() -> None:
+    hostvars = MagicMock(spec=Mapping)
+    assert password_lookup_notice([{"ansible_password": "{{ hostvars.dc1.password }}", "hostvars": hostvars}]) == ""
+    assert hostvars.mock_calls == []
 
 
 @pytest.mark.ci
