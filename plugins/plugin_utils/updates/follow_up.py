@@ -12,7 +12,7 @@ from typing import Any
 from ..formats.host import Exchange, HostFacts
 from ..formats.update import FinalLevel, Update
 from ..wording.advice import APPLY, Command, advise
-from . import security
+from . import levels, security
 from .catalogue_age import age_warning, missed_patch_tuesday
 from .harmful import describe_harm
 from .kinds import kind_of
@@ -24,6 +24,7 @@ from .serviced import describe_left_out_cu
 from .task_updates import article_names
 from .unclear_rows import describe_unclear_exchange
 from .verdict import windows_doubts
+from .windows_notices import SURVIVED_RESTART
 
 Entries = Mapping[str, Update]
 # V: each of Microsoft's posts on a security update advises it.
@@ -40,6 +41,31 @@ def follow_up_tasks(exchange: Exchange, keys: Sequence[str], catalogue: Entries)
     tasks = list(dict.fromkeys(texts))
     if builds and exchange["role"] != "tools":
         tasks.append(HEALTH_CHECKER)
+    return tasks
+
+
+def restart_tasks(hosts: Mapping[str, HostFacts], planned: Collection[str], catalogue: Entries) -> list[str]:
+    """Return a task for each server that has an update of the run, and awaits a restart that the plan does not make.
+
+    Somebody may have run Setup there between two runs. ``planned``: the servers that have steps. Since Exchange 2013
+    a restart is mostly pending for Windows' own updates, so it is only named beside the update of another server.
+    """
+    tasks = []
+    for host, facts in sorted(hosts.items()):
+        exchange = facts.get("exchange")
+        if host in planned or not exchange or not exchange.get("pending_restart"):
+            continue
+        if security.is_modern(exchange) and (
+            not planned or facts.get("windows_restart") or facts.get(SURVIVED_RESTART)
+        ):
+            continue
+        updates = [catalogue[key] for key in facts["installations"] if key in catalogue]
+        packaged = [update for update in updates if kind_of(update).has_package and levels.applies(update, exchange)]
+        if any(levels.has_update(update, levels.Level.of(exchange)) for update in packaged):
+            tasks.append(
+                f"{host}: It has its update, but a restart is pending, which this run does not make. If somebody has "
+                "run Setup there, check its log, and restart the server."
+            )
     return tasks
 
 

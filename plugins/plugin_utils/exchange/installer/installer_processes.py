@@ -33,8 +33,13 @@ def is_still_running(session: Session, installer: Installer) -> bool:
     return installer.returns_early and bool(running_programs(session, installer))
 
 
-def wait_for_processes(session: Session, installer: Installer, timeout: float) -> None:
-    """Wait until none of the installer's programs runs. Raises WaitTimeout, but ends no program."""
+def wait_for_processes(
+    session: Session, installer: Installer, timeout: float, tolerate: tuple[type[Exception], ...] = ()
+) -> None:
+    """Wait until none of the installer's programs runs. Raises WaitTimeout, but ends no program.
+
+    ``tolerate``: errors that count as "not yet", beside a lost connection.
+    """
     checks_needed = _CHECKS_WITHOUT_PROGRAM if installer.returns_early else 1
     checks_without_program = 0
 
@@ -50,7 +55,7 @@ def wait_for_processes(session: Session, installer: Installer, timeout: float) -
         have_ended,
         what=f"{', '.join(installer.update['processes'])} of {installer.key} to end",
         timeout=max(timeout, 60.0),
-        tolerate=CONNECTION_ERRORS,
+        tolerate=(*CONNECTION_ERRORS, *tolerate),
     )
 
 

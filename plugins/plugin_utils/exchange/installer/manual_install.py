@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import replace
 from functools import partial
@@ -16,6 +17,7 @@ from ...hosts.boot_times import has_restarted_since, read_boot_stamp
 from ...hosts.errors import CommandFailed, HostError, Unreadable, WaitTimeout
 from ...hosts.lost_contact import CONNECTION_ERRORS
 from ...hosts.restart import RESTART_SECONDS, SETTLE_SECONDS, settle
+from ...hosts.session import Session
 from ...updates.broken_updates import describe_broken_update
 from ..maintenance import incomplete_recovery
 from ..maintenance.running_installers import has_open_installation
@@ -102,8 +104,10 @@ class ManualInstall:
         mark_paths = marks.find(session, installer, self._task.before) if needs_proof(installer, attempt) else []
         log = describe_operators_log(session, installer)
         try:
-            self._wait_for_result(attempt, watch, mark_paths)
-            installer_processes.wait_for_processes(session, installer, self._task.limit.remaining_seconds)
+            has_result = self._wait_for_result(attempt, watch, mark_paths)
+            # WMI has shown that result, so it is only missing while Windows restarts.
+            tolerate = (Unreadable,) if has_result else ()
+            installer_processes.wait_for_processes(session, installer, self._task.limit.remaining_seconds, tolerate)
         except WaitTimeout as timeout:
             status, has_run = self._read_status_after_timeout(attempt)
             if status in ("succeeded", "failed"):
@@ -131,8 +135,8 @@ class ManualInstall:
         except HostError:
             return None, False
 
-    def _wait_for_result(self, attempt: Attempt, watch: SetupWatch, mark_paths: list[str]) -> None:
-        """Wait until the host shows a result, or the operator reports a failure."""
+    def _wait_for_result(self, attempt: Attempt, watch: SetupWatch, mark_paths: list[str]) -> bool:
+        """Wait until the host shows a result. Return False if the operator reports a failure instead."""
         session = self._session
         task = self._task
 
@@ -164,19 +168,15 @@ class ManualInstall:
             with suppress(HostError):
                 if not has_open_installation(session):
                     installer_backup.enable_services(session, task.installer)
+            return False
+        return True
 
     def _finish(self, attempt: Attempt, watch: SetupWatch) -> Verdict:
         """Judge a Setup that has ended, and save the verdict. Its operator may have answered Yes to the restart."""
         session = self._session
-        wait = partial(
-            session.wait,
-            what=f"{session.host} to come back after the installation",
-            timeout=RESTART_SECONDS,
-            tolerate=CONNECTION_ERRORS,
-        )
-        # These are two waits, because saving deletes the report that the verdict rests on.
-        verdict: Verdict = wait(lambda: self._judge(attempt, watch))
-        verdict = wait(lambda: self._save(attempt, verdict))
+        # These are repeated separately, because saving deletes the report that the verdict rests on.
+        verdict = _despite_restarts(session, partial(self._judge, attempt, watch))
+        verdict = _despite_restarts(session, partial(self._save, attempt, verdict))
         outcome = verdict.outcome
         if outcome.success and outcome.restart_required and attempt.terminal_services and not self._logon.is_console:
             session.progress(f"the server needs a restart after {self._installer.title}: {self._logon.restart_reason}")
@@ -232,3 +232,17 @@ class ManualInstall:
         what, remedy = describe_broken_update(broken_jobs.half_installed_by_operator(session, installer.key))
         outcome = replace(verdict.outcome, restart_required=False)
         return replace(verdict, outcome=outcome.with_mark(what, remedy))
+
+
+def _despite_restarts(session: Session, act: Callable[[], Verdict]) -> Verdict:
+    """Return the result of an act. If the server goes down meanwhile, wait until it is back, and repeat the act."""
+    what = f"{session.host} to come back after the installation"
+
+    def act_or_wait() -> Verdict | None:
+        with suppress(*CONNECTION_ERRORS):
+            return act()
+        # The service that returns the boot time starts later than the logon.
+        session.wait(session.boot_time, what=what, timeout=RESTART_SECONDS, tolerate=(*CONNECTION_ERRORS, Unreadable))
+        return None
+
+    return session.wait(act_or_wait, what=what, timeout=RESTART_SECONDS)

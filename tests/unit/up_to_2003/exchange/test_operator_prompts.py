@@ -11,7 +11,7 @@ import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.installer import Installer
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.manual_install import _describe_call
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.setup_prompt import describe_call
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers.exchange_info import read_exchange
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.caller import Caller
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Unreachable
@@ -34,7 +34,7 @@ def session() -> LabSession:
 
 def setup_prompt(session: LabSession, update: str, caller: str, **facts: Any) -> str:
     session.caller = CALLERS[caller]
-    call = _describe_call(session, Installer(load()[update], "C:"), read_exchange(session) | facts, None, "")
+    call = describe_call(session, Installer(load()[update], "C:"), read_exchange(session) | facts, None, "")
     return " ".join([*call.steps, *call.troubleshooting])
 
 
@@ -55,7 +55,7 @@ def test_a_prompt_promises_what_its_caller_does(session: LabSession, caller: str
 
 @pytest.mark.parametrize(("update", "promise"), [(SP2, "that it stopped"), ("exchange55-sp4", "that ran before")])
 def test_only_exchange_55_is_started_after_a_failed_setup(session: LabSession, update: str, promise: str) -> None:
-    call = _describe_call(session, Installer(load()[update], "C:"), read_exchange(session), None, "")
+    call = describe_call(session, Installer(load()[update], "C:"), read_exchange(session), None, "")
     assert promise in call.reaction_to_failure
 
 
