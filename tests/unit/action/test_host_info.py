@@ -62,6 +62,7 @@ def test_the_facts_say_what_the_single_readings_say(name: str) -> None:
     found = facts_of(one, lookback=192, settle=60)
     assert found["failed"] is False and found["changed"] is False
     single = on(many, exchange_info.ActionModule, {"updates": [SP2]})
+    assert found["exchange"].pop("uptime") > 0
     for key in ("exchange", "packages", "installations", "note", "notices", "msg"):
         assert found[key] == single[key], key
     clustered = on(many, cluster_info.ActionModule, {"settle": 60})["cluster"] if name == "n1" else None
@@ -162,7 +163,12 @@ def test_an_unreadable_cluster_is_reported_with_the_other_facts(monkeypatch: pyt
             "(to wait longer, raise the task's option settle).",
         ),
         ("2000", "online_pending", 3000, None),
-        ("2000", "online_pending", 20000, "timed out after 3 h 45 min waiting for EVS1 to come online."),
+        (
+            "2000",
+            "online_pending",
+            20000,
+            "timed out after 4 h waiting for EVS1 to come online (to wait longer, raise the task's option database_timeout).",
+        ),
         # An unknown keyword may be in another language. The plan says what to check.
         ("2000", "unknown", 3000, None),
     ],
