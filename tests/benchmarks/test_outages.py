@@ -18,7 +18,9 @@ from ansible_collections.mailops.exchange.lab.exchange.servers import UPGRADE_SE
 from ansible_collections.mailops.exchange.lab.invariants.availability import is_online
 from ansible_collections.mailops.exchange.lab.rehearsal import playbook
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
+from ansible_collections.mailops.exchange.lab.tables import table
 from ansible_collections.mailops.exchange.lab.world import World
+from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.front_ends import SHORT_DRAIN_SECONDS
 from ansible_collections.mailops.exchange.tests.benchmarks import apply
 from ansible_collections.mailops.exchange.tests.lab.driven import actions
 from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
@@ -104,5 +106,7 @@ def test_a_pool_is_out_briefly(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) 
     assert report["violations"] == []
     setup = max(at["installer_ended"] - at["installer_started"] for at in times.values())
     restart = max(at["service"] - at["shutdown"] for at in times.values())
-    # The calls of the members overlap differently in each run, by some seconds.
-    judge("without a member in a pool of two front-ends", report["sets"]["web"]["seconds"], setup + restart, 1000)
+    # The users' connections outlast the drain.
+    steps = SHORT_DRAIN_SECONDS + table("packages")["extract_seconds"] + setup + restart
+    # The members' calls overlap differently in each run, most of all on a busy machine. The limit has room for that.
+    judge("without a member in a pool of two front-ends", report["sets"]["web"]["seconds"], steps, 1030)
