@@ -37,11 +37,18 @@ def groups(count: int) -> dict[str, Any]:
 def looks(folder: Path, count: int, monkeypatch: pytest.MonkeyPatch) -> float:
     """Return how often a server's tasks read ``exchange_roll_facts`` in check mode, on average."""
     asked: Counter[str] = Counter()
+    being_evaluated: list[str] = []
     find = Scope._find
 
     def counted(scope: Scope, name: str) -> Any:
-        asked[name] += 1
-        return find(scope, name)
+        # The end of a run depends on all servers. Ansible itself gives it their saved results, without a variable.
+        if "exchange_roll_due_at_end" not in being_evaluated:
+            asked[name] += 1
+        being_evaluated.append(name)
+        try:
+            return find(scope, name)
+        finally:
+            being_evaluated.pop()
 
     with monkeypatch.context() as patched, bench(groups(count), folder, imitated=True) as lab:
         patched.setattr(Scope, "_find", counted)
@@ -52,5 +59,6 @@ def looks(folder: Path, count: int, monkeypatch: pytest.MonkeyPatch) -> float:
 
 
 def test_no_server_looks_through_all_others(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    few, many = (looks(tmp_path / str(count), count, monkeypatch) for count in (1, 4))
-    assert many <= few + 1
+    # A single DAG would skip the conditions for a wave of several servers.
+    few, many = (looks(tmp_path / str(count), count, monkeypatch) for count in (2, 4))
+    assert many <= few + 0.5
