@@ -25,8 +25,8 @@ if TYPE_CHECKING:
     from ..windows.host import Host, Process
     from ..world import Context
 
-#: Seconds between two things that he does.
-_PAUSE = 180.0
+#: Minutes between two things that he does.
+_PAUSE = 3
 #: Seconds for which he lets the run wait after a good Setup, before he deletes the mark.
 _PATIENCE = 600.0
 #: Seconds after which a late operator comes if no run withdraws its call, as after a kill.
@@ -112,7 +112,7 @@ class SetupVisit:
         self._before_setup()
         self._first_try()
         if Habit.TRIES_AGAIN in self._habits and not self._has_succeeded:
-            self._clock.sleep(_PAUSE)
+            self._pause()
             self._work_at(self._host, partial(self._follow_prompt, self._install))
         if self._failure:
             self._report(self._failure)
@@ -126,10 +126,10 @@ class SetupVisit:
     def _before_setup(self) -> None:
         if Habit.COMES_LATE in self._habits:
             self._clock.wait_until(lambda: not self._is_still_called(), _LATEST)
-            self._clock.sleep(_PAUSE)
+            self._pause()
         if Habit.RESTARTS_FIRST in self._habits:
             self._restart()
-            self._clock.sleep(_PAUSE)
+            self._pause()
         if Habit.OTHER_SERVER_FIRST in self._habits and (other := self._other_server()):
             self._work_at(other, partial(self._install_uncalled, other, self._key))
         if Habit.BOTH_SERVERS_AT_ONCE in self._habits and (other := self._other_server()):
@@ -238,6 +238,11 @@ class SetupVisit:
         return code
 
     # -- before and after
+
+    def _pause(self) -> None:
+        """Do nothing for a while. The clock leaps to the next event, so a run would miss a pause in one piece."""
+        for _minute in range(_PAUSE):
+            self._clock.sleep(60)
 
     def _other_server(self) -> Host | None:
         """Return the first other server that has the same version, and so needs the same update."""

@@ -42,7 +42,7 @@ class Situation:
     is_uncalled: bool = False
     """A Setup runs before its call, so a follow-up task has to name its log."""
     may_leave_the_restart: bool = False
-    """No run has a step for a server after its Setup. The last lines have to say that its restart is pending."""
+    """No run is responsible for the last Setup of a server. The last lines have to say that its restart is pending."""
 
 
 SITUATIONS = {
@@ -79,7 +79,11 @@ SITUATIONS = {
         ran_in_vain=True,
     ),
     "runs_wrong_package": Situation(
-        watched="5.5 2003 2003_hotfix", killed="2003", habits="runs_wrong_package", stops=1, setups=2, ran_in_vain=True
+        watched="5.5 2003_hotfix", killed="2003", habits="runs_wrong_package", stops=1, setups=2, ran_in_vain=True
+    ),
+    # The old service pack asks for a restart, so the check pending_restart refuses the second run.
+    "installs_the_old_service_pack": Situation(
+        watched="2003", habits="runs_wrong_package", stops=2, setups=2, ran_in_vain=True
     ),
     "comes_late": Situation(watched="5.5 2003 2003_cluster 2003_pool se", killed="2003", habits="comes_late", stops=1),
     # -- a second try
@@ -98,7 +102,9 @@ SITUATIONS = {
         setups=2,
     ),
     # Only a run that has looked between the two tries can tell whose failure the log has.
-    "tries_again_unwatched": Situation(killed="2003 2003_hotfix", habits="tries_again", fault=FAILS, stops=1, setups=2),
+    "tries_again_unwatched": Situation(
+        killed="2003 2003_hotfix", habits="tries_again", fault=FAILS, stops=1, setups=2, may_leave_the_restart=True
+    ),
     # The first try has disabled the services, and the second one leaves them so.
     "tries_again_with_disabled_services": Situation(watched="se", habits="tries_again", fault=FAILS, stops=1, setups=3),
     "tries_again_after_a_failed_step": Situation(
@@ -133,7 +139,9 @@ SITUATIONS = {
         setups=2,
         may_leave_the_restart=True,
     ),
-    "runs_later_update": Situation(watched="se", killed="se", habits="runs_later_update"),
+    "runs_later_update": Situation(watched="se", habits="runs_later_update"),
+    # The next run returns the server to service, and asks for the later update to be specified.
+    "runs_later_update_unwatched": Situation(killed="se", habits="runs_later_update", stops=1),
     # -- proof
     "without_events": Situation(watched="2003 2003_hotfix se", killed="2003 se", writes_events=False),
     "overlooks_the_mark": Situation(

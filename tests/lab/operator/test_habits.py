@@ -35,7 +35,7 @@ RELEASE = [
     "clock_is_corrected_during_a_job-se-watched",
     "leaves-5.5-watched",
     "logs_off_during_the_repeat-2003-watched",
-    "runs_wrong_package-2003-watched",
+    "runs_wrong_package-2003_hotfix-watched",
     "comes_late-2003_pool-watched",
     "other_server_first-se_dag-watched",
     "passive_node_first-5.5_cluster-watched",

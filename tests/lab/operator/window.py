@@ -32,6 +32,7 @@ TIMEOUT = 1800
 _MOST_RUNS = 4
 _DELETE = re.compile(r"delete (?:the folder )?(\w:\\\S*\w)")
 _RESTART = re.compile(r"(\w+): pending_restart: .*\s+What to do: Restart the server")
+_SPECIFY = re.compile(r"or specify (exchange[\w-]+)")
 _RUN_THE_PACKAGE = re.compile(r"Run the update's package on (\w+)")
 
 
@@ -134,6 +135,8 @@ class Window:
             self.pass_minutes(30)
             self._do_handwork(screen)
             command = screen.command or "apply"
+            if named := _SPECIFY.search(screen.last_lines):
+                command += f" -e mailops_exchange_update={named[1]}"
         raise AssertionError(f"the advice leads to no end:\n{self.screens[-1].last_lines}")
 
     def _do_handwork(self, screen: Screen) -> None:
