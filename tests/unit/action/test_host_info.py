@@ -167,7 +167,8 @@ def test_an_unreadable_cluster_is_reported_with_the_other_facts(monkeypatch: pyt
             "2000",
             "online_pending",
             20000,
-            "timed out after 4 h waiting for EVS1 to come online (to wait longer, raise the task's option database_timeout).",
+            "timed out after 4 h waiting for EVS1 to come online "
+            "(to wait longer, raise the task's option database_timeout).",
         ),
         # An unknown keyword may be in another language. The plan says what to check.
         ("2000", "unknown", 3000, None),
