@@ -14,6 +14,7 @@ bugfixes:
     apply - a server that got its update after the plan, without a call, is restarted, and a follow-up task names the log of that
     Setup.
   - apply - a follow-up task names a server that has got its update by hand, and still awaits a restart.
+  - update_install - an operator can repeat a cumulative update that has broken off.
   - apply - an unanswered call no longer switches off the backup check, and an old report of a failure no longer stops a later run.
   - apply - a correction of a server's clock no longer counts as a restart, which could skip a restart or fail a good Setup.
   - >-

@@ -37,17 +37,25 @@ def back_up_configuration(session: Session, installer: Installer, exchange: Exch
 
 
 def save_services(session: Session, installer: Installer) -> None:
-    """Save a snapshot of the services. After a failed setup, enable them instead, because the next one needs that."""
+    """Save a snapshot of the services before a job, unless there is one, and prepare them for its installer."""
     if not installer.kind.stops_services:
         return
     snapshot = service_snapshot.ServiceSnapshot(session)
     if snapshot.has_only_retries:
         write_entries(session, {SERVICES: service_snapshot.take_snapshot(session)})
-    else:
-        services = snapshot.enable()
-        if installer.kind.result_source == "setup":
-            _start_one_service(session, services)
+    prepare_services(session, installer, snapshot)
+
+
+def prepare_services(
+    session: Session, installer: Installer, snapshot: service_snapshot.ServiceSnapshot | None = None
+) -> None:
+    """Undo what a failed installer has done to the services, because the next one needs them."""
+    if not installer.kind.stops_services:
+        return
+    snapshot = snapshot or service_snapshot.ServiceSnapshot(session)
+    services = {} if snapshot.has_only_retries else snapshot.enable()
     if installer.kind.result_source == "setup":
+        _start_one_service(session, services)
         service_snapshot.delete_setup_state_files(session)
 
 

@@ -78,6 +78,7 @@ class ManualInstall:
             # A killed run may have left an answer file, which no operator needs.
             unattended_setup.forget(session, installer)
             self._package = self._task.prove_package()
+            installer_backup.prepare_services(session, installer)
             # Reports on an earlier call say nothing about this one.
             forget_reports(session, self._options.terminal)
         attempt = replace(

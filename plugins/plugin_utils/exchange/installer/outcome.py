@@ -323,7 +323,8 @@ def _expected_level(update: Update) -> str:
 def _actual_level(update: Update, exchange: Exchange) -> str:
     kind = kind_of(update)
     if kind.is_shown_by_build:
-        return f"build {exchange['build']}"
+        unfinished = ", but Setup has not finished it" if exchange.get("unfinished_setup") else ""
+        return f"build {exchange['build']}{unfinished}"
     if kind.shown_by == "hotfix":
         return ", ".join(exchange["hotfixes"]) or "no hotfix"
     return f"service pack {exchange['service_pack']} (build {exchange['build']})"
