@@ -19,7 +19,8 @@ options:
         It does nothing if no operator is needed.
       - V(made) waits for the operator that an earlier task has called.
       - To report a failed attempt, the operator creates one of the two files named in the call, either C(FAILED.txt) on
-        the host or a file next to the change record. The task then fails immediately.
+        the host or a file next to the change record. The task then fails immediately. Prefer the file on the host,
+        because the playbook C(verify) and the plan read only that one.
     type: str
     choices:
       - wait

@@ -46,6 +46,7 @@ options:
     description:
       - Boot time from M(mailops.exchange.exchange_info) or M(mailops.exchange.update_install). The host is restarted
         only if it has not restarted since. If it does not respond, the task waits, because it may be starting.
+      - If the server's clock was corrected by more than 30 seconds since that time was read, this counts as a restart.
     type: str
   cluster_node:
     description:
