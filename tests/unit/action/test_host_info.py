@@ -73,7 +73,7 @@ def test_the_facts_say_what_the_single_readings_say(name: str) -> None:
     facts = on(many, preflight_facts.ActionModule, {})["facts"]
     assert still(found["gate_facts"]) == still(facts) and abs(found["gate_facts"]["drift"]) < 5
     assert found["exchange55"] is None and found["rotation"] is None
-    assert len(one.lines) <= len(many.lines) - 6
+    assert len(one.lines) <= len(many.lines) - 5
 
 
 def test_other_server_roles_are_detected() -> None:

@@ -104,7 +104,10 @@ def judge(
         outcome = replace(outcome, success=False, problems=[*outcome.problems, *store_problems])
     if evidence.job.restart_since:
         outcome = replace(outcome, restart_required=False)
-    return Verdict(outcome, evidence, before, after, has_restarted=evidence.job.restart_since)
+    # Windows may have restarted since the job was read.
+    started_boot = evidence.job.started_boot
+    has_restarted = bool(started_boot and has_restarted_since(session, started_boot, after["boot_time"]))
+    return Verdict(outcome, evidence, before, after, has_restarted=has_restarted)
 
 
 def _judge_operator(
@@ -175,7 +178,10 @@ def close(session: Session, installer: Installer, attempt: Attempt | None, verdi
     if not (verdict.outcome.success and verdict.outcome.restart_required):
         attempts.forget(session, installer.key)
     elif attempt.is_open:
-        stamp = read_boot_stamp(session, verdict.after["boot_time"]) if verdict.has_restarted else attempt.boot_stamp
+        stamp = attempt.boot_stamp
+        if verdict.has_restarted and attempt.stage == "operator":
+            # That restart came before Setup.
+            stamp = read_boot_stamp(session, verdict.after["boot_time"])
         attempts.save(session, installer.key, Attempt(stamp, "restart_due"))
 
 

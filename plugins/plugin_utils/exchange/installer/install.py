@@ -463,8 +463,8 @@ def _result(installer: Installer, verdict: Verdict) -> InstallOutcome:
     state = verdict.evidence.job
     log_was_written = verdict.evidence.log_was_written
     boot_time = verdict.after["boot_time"]
-    if verdict.has_restarted and not outcome.restart_required:
-        # That restart also serves the installers before this one.
+    if verdict.has_restarted and (state.started_boot or not outcome.restart_required):
+        # No further restart is needed, neither for this installer nor for those before it.
         boot_time = boot_time_of(state.started_boot or verdict.before["boot_time"])
     return {
         "changed": True,

@@ -132,6 +132,9 @@ class ManualInstall:
             return status, is_new or attempts.has_log_changed(session, attempt)
         except Unreadable:
             # An installer of a modern Exchange stops WMI, and may leave it disabled.
+            with suppress(HostError):
+                if has_open_installation(session):
+                    return "running", True
             return None, self._installer.kind.stops_services
         except HostError:
             return None, False

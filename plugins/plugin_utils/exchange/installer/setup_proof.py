@@ -55,7 +55,10 @@ def is_proved(session: Session, installer: Installer, attempt: Attempt, exchange
         return True
     if read_success_time(session, installer, attempt) is not None:
         return True
-    return not marks.find(session, installer, exchange)
+    if marks.find(session, installer, exchange):
+        return False
+    # The pack of a suite has no mark if Exchange had its level before, and the rest shows only after the restart.
+    return installer.is_installed_on(exchange) or attempts.has_log_changed(session, attempt)
 
 
 def read_success_time(session: Session, installer: Installer, attempt: Attempt) -> float | None:

@@ -10,10 +10,12 @@ try counts, and a restart before Setup does not replace the one after it.
 from __future__ import annotations
 
 from collections.abc import Mapping
+from contextlib import suppress
 from dataclasses import replace
 
 from ...hosts import logs
 from ...hosts.boot_times import has_restarted_since, read_boot_stamp
+from ...hosts.errors import CommandFailed
 from ...hosts.session import Session
 from ..servers.exchange_info import read_version_facts
 from ..state_files import attempts
@@ -77,8 +79,10 @@ class SetupWatch:
     def _count_lines(self) -> Mapping[str, int]:
         """Return the length of each log. Some channels have to fetch a whole log for that, so they check it first."""
         paths = list(self._attempt.log_positions)
-        stamps = [self._session.file_stamp(path) for path in paths]
-        if paths and (not all(stamps) or stamps != self._counted_stamps):
-            self._counted_positions = dict(zip(paths, logs.line_counts(self._session, paths), strict=True))
-            self._counted_stamps = stamps
+        # Setup may keep others from reading its log. The next check tries again.
+        with suppress(CommandFailed):
+            stamps = [self._session.file_stamp(path) for path in paths]
+            if paths and (not all(stamps) or stamps != self._counted_stamps):
+                self._counted_positions = dict(zip(paths, logs.line_counts(self._session, paths), strict=True))
+                self._counted_stamps = stamps
         return self._counted_positions

@@ -11,9 +11,11 @@ import pytest
 
 from ansible_collections.mailops.exchange.plugins.action import update_install
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer import install
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.job_install import JobInstall
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.operator_call import OperatorCalled
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.boot_times import read_boot_stamp
-from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import WaitTimeout
+from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import CommandFailed, WaitTimeout
+from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.jobs import JobState
 from ansible_collections.mailops.exchange.tests.unit.action.runner import on
 from ansible_collections.mailops.exchange.tests.unit.up_to_2003.exchange.attended_server import (
     FAILED_STEP,
@@ -110,6 +112,43 @@ def test_nothing_else_proves_a_repeat(sign: str) -> None:
     assert f"delete {MARK}" in timeout.value.remedy
     assert server.host.files.exists(MARK)
     assert server.observe()["attempt"] == "waiting"
+
+
+def test_a_suite_whose_exchange_is_up_to_date_waits_for_its_operator() -> None:
+    server = Server(attended=False, service_pack=2)
+    server.update = {
+        **server.update,
+        "restart": "always",
+        "result": {**server.update["result"], "suite_service_pack": 1},
+    }
+    with pytest.raises(WaitTimeout):
+        server.by_operator(60)
+
+
+def test_a_log_that_is_locked_meanwhile_does_not_end_the_wait(monkeypatch: pytest.MonkeyPatch) -> None:
+    server = Server(HOTFIX, attended=False, service_pack=2)
+
+    def locked(paths: object) -> None:
+        raise CommandFailed("the file is in use")
+
+    after(server, 30, lambda: monkeypatch.setattr(server.session, "count_lines", locked))
+    after(server, 120, lambda: server.host.hotfixes.append("KB912442"))
+    assert server.by_operator(SHORT)["success"]
+
+
+def test_a_restart_right_after_a_job_is_not_made_again(monkeypatch: pytest.MonkeyPatch) -> None:
+    server = Server(setup={"minutes": 1, "exit_code": 3010})
+    first_boot = server.session.boot_time()
+    finish = JobInstall.finish
+
+    def restart_and_finish(job: JobInstall, state: JobState) -> object:
+        server.host.shutdown()
+        server.session.clock.sleep(1200)
+        return finish(job, state)
+
+    monkeypatch.setattr(JobInstall, "finish", restart_and_finish)
+    assert server.by_command()["boot_time"] == first_boot != server.session.boot_time()
+    assert not server.observe()["restart_pending"]
 
 
 def test_a_timeout_without_any_setup_asks_for_an_operator() -> None:
