@@ -18,7 +18,7 @@ from ansible_collections.mailops.exchange.tests.lab.driven.scopes import Scope
 NOT_COUNTED = {
     # It depends on all servers. Ansible itself gives it their saved results, and only the imitation needs variables.
     "exchange_roll_due_at_end",
-    # It reads the server's own facts, also as the condition of a loop over the servers of its wave.
+    # It reads the server's own facts, also as the condition of a loop over its partners.
     "exchange_roll_under_way",
 }
 
