@@ -1,7 +1,12 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Replay a capture: each of its servers listens on a loopback address, and an inventory points there."""
+"""Replay a capture: each of its servers listens on a loopback address, and an inventory points there.
+
+A request that the capture does not have is answered with an error that says so, and ``stop`` lists them (also in
+``unanswered.txt``). What only a later release than that of the capture asks for counts as not there: a state file of a
+run, a setting that somebody has made.
+"""
 
 from __future__ import annotations
 

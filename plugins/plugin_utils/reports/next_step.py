@@ -5,6 +5,16 @@
 
 No other message says which playbook to run. ``command_line`` and ``next_step_text`` write the step.
 A step changes no server that neither the operator's own command nor the step's sentence names.
+
+The next step does no more than the operator has asked for:
+
+* An interrupted ``apply`` or ``reinstall`` is advised unchanged. After any other command, ``apply`` gets a ``--limit``
+  for the servers that have to return; up to Exchange 2003, with their whole cluster or pool. If a step updates further
+  servers, it names them.
+* After a limit, the last lines name the other servers, and a successful ``verify`` is followed by one for all servers.
+* Beside an approved digest, the step has the approved servers, or is ``maintenance=left``, or a new ``plan``.
+* If ``maintenance`` could not return its server, the step is ``maintenance=left``, so that no update begins.
+* The timer's mail advises its service, which has no limit, and says so.
 """
 
 from __future__ import annotations

@@ -6,6 +6,12 @@
 
 The planner signs the steps. ``cover_content`` then replaces the second half of each digest by the seal, a hash of what
 the steps run. So a digest alone shows which of the two has changed. Releases before 1.2.0 had no seal.
+
+When a release lets the hash cover more, its result must always differ from the old one, even if there is nothing more
+to cover. Otherwise a new approval would look like an old one, and a file that is added later would pass as "not
+covered". A run that is approved by an old digest keeps the old hashes in its plan, so that its reruns find that plan
+(``rolling/content.py``). A corrected built-in command is hashed in its old form (``digest_command``). So is the
+``log.path`` that a site's ``log`` erased up to 1.9.0 (``digest_log_path``).
 """
 
 from __future__ import annotations

@@ -1,7 +1,14 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Decide in a user's play whether the role of a topology fails on a host, and whether that host ends the run."""
+"""Decide in a user's play whether the role of a topology fails on a host, and whether that host ends the run.
+
+The role has to fail, so that the user's ``rescue`` and ``always`` run. It cannot know whether it is rescued, and if it
+is not, no later play runs. So the last server of the batch to leave the role ends the run first
+(``tasks/run/early_end.yml``). The other servers are not in the batch, so it runs the same task files for each of them,
+by ``tasks/run/end_other.yml``. A server that an earlier run has left out of service cannot be returned that way, which
+is why ``start_run`` does it before the play.
+"""
 
 from __future__ import annotations
 

@@ -4,6 +4,10 @@
 """Compare the settings of a user's play with those from which an earlier play has made the plan.
 
 Variables of one play do not reach another. So a setting that only one of them has may be ignored, or half used.
+
+``start_run``, the user's play and ``finish_run`` share no variables, and facts would leak into a second import. So the
+plan's result has digests of its settings, and the role compares its own with them. A setting's row in
+``settings/table.py`` says which parts read it.
 """
 
 from __future__ import annotations

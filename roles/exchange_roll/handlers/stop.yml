@@ -3,6 +3,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # For tasks/run/stop.yml. These run after the rescue and always of the user's blocks.
+#
+# After a rescue, a handler with `meta: end_play` keeps the next batch from beginning. Two more handlers put that off
+# until the `post_tasks` have run. `finish_run` then only fails. If a later play is left to update a server, the handler
+# fails the batch instead, which ends the playbook. A handler cannot tell who has flushed it, so a user's own
+# `flush_handlers` makes the stop come one section early.
 
 # Ansible ends the playbook when a whole batch has failed. The run has ended, so finish_run would only fail, too.
 - name: End the playbook, so that no later play begins on a server that is not updated

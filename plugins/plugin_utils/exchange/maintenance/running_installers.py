@@ -5,6 +5,10 @@
 
 The preflight check and all guards ask ``read_installer``. Only proof counts, because an installer keeps the server out
 of service. An idle service, a user's program with an installer's name, and a reading that fails are no proof.
+
+Exchange's installers stop WMI, which lists the processes. Of the signs of an installer, only Windows Installer's mark
+can be read then. The mark counts only while that service runs, because a crash leaves it behind. Without the mark, the
+run starts WMI, and checks the processes before it enables any other service.
 """
 
 from __future__ import annotations
