@@ -45,6 +45,8 @@ RELEASE = [
     "overlooks_the_mark-se-watched",
     "half_installs-se-watched",
     "repeats-5.5-watched",
+    "logs_off-cumulative-watched",
+    "other_member_first-2003_two_servers-killed",
 ]
 #: These rows run on Ansible's own executor, and the others on its faster imitation.
 ON_ANSIBLE = ["restarts_first-2003-watched", "runs_later_update-se-watched", "leaves-5.5-watched"]
