@@ -15,6 +15,7 @@ bugfixes:
     Setup.
   - apply - a follow-up task names a server that has got its update by hand, and still awaits a restart.
   - update_install - an operator can repeat a cumulative update that has broken off.
+  - update_install - the group of Exchange 5.5 returns to its updated node if a restart after Setup has failed it over.
   - apply - an unanswered call no longer switches off the backup check, and an old report of a failure no longer stops a later run.
   - apply - a correction of a server's clock no longer counts as a restart, which could skip a restart or fail a good Setup.
   - >-

@@ -47,8 +47,9 @@ def follow_up_tasks(exchange: Exchange, keys: Sequence[str], catalogue: Entries)
 def restart_tasks(hosts: Mapping[str, HostFacts], planned: Collection[str], catalogue: Entries) -> list[str]:
     """Return a task for each server that has an update of the run, and awaits a restart that the plan does not make.
 
-    Somebody may have run Setup there between two runs. ``planned``: the servers that have steps. Since Exchange 2013
-    a restart is mostly pending for Windows' own updates, so it is only named beside the update of another server.
+    Somebody may have run Setup there between two runs. ``planned``: the servers that the plan updates or restarts.
+    Since Exchange 2013 a restart is mostly pending for Windows' own updates, so it is only named beside the update of
+    another server.
     """
     tasks = []
     for host, facts in sorted(hosts.items()):

@@ -15,7 +15,7 @@ from dataclasses import dataclass, replace
 from ...formats.host import Exchange
 from ...formats.states import UNSTARTED_PHASES, AttemptStatus
 from ...hosts import logs
-from ...hosts.boot_times import boot_epoch, has_restarted_since, read_boot_stamp
+from ...hosts.boot_times import boot_epoch, has_boot_time_changed, has_restarted_since, read_boot_stamp
 from ...hosts.jobs import JobState
 from ...hosts.session import Session
 from ..maintenance.running_installers import has_open_installation
@@ -56,6 +56,8 @@ class Verdict:
     after: Exchange
     has_restarted: bool = False
     """True if Windows has restarted since the attempt began."""
+    may_lack_restart: bool = False
+    """True if Setup needs a restart, and nothing shows whether the one that was made came before it or after it."""
 
 
 def describe_start(session: Session, installer: Installer, before: Exchange, stage: attempts.Stage) -> Attempt:
@@ -125,19 +127,27 @@ def _judge_operator(
         error = operator_call.reported_failure(computer, f"run Setup for {installer.title}", evidence.report)
         problem = {"what": error.message, "remedy": error.remedy}
         outcome = Outcome(success=False, restart_required=False, problems=[problem, *outcome.problems])
-    elif has_restarted and not (outcome.success and _has_ended_after_restart(session, installer, attempt, after)):
-        outcome = replace(outcome, restart_required=False)
     elif outcome.success and attempt.terminal_services and not evidence.ran_at_console:
         outcome = replace(outcome, restart_required=True)
-    return Verdict(outcome, evidence, before, after, has_restarted=has_restarted)
+    verdict = Verdict(outcome, evidence, before, after, has_restarted=has_restarted)
+    return _count_restart(session, installer, attempt, verdict) if has_restarted else verdict
 
 
-def _has_ended_after_restart(session: Session, installer: Installer, attempt: Attempt, after: Exchange) -> bool:
-    """Return whether Setup came after a restart, by its event, or else by files of Windows or Exchange that wait."""
+def _count_restart(session: Session, installer: Installer, attempt: Attempt, verdict: Verdict) -> Verdict:
+    """Return the verdict without its restart, unless Setup came after the one that somebody has made."""
+    outcome = verdict.outcome
+    after = verdict.after
+    served = replace(verdict, outcome=replace(outcome, restart_required=False))
+    if not (outcome.success and outcome.restart_required):
+        return served
     success_time = read_success_time(session, installer, attempt)
-    if success_time is None:
-        return bool(after["pending_restart"])
-    return success_time > boot_epoch(after["boot_time"])
+    if success_time is not None:
+        return verdict if success_time > boot_epoch(after["boot_time"]) else served
+    if after["pending_restart"]:
+        return verdict
+    # A run that was watching would have saved a restart before Setup in the attempt.
+    was_unwatched = not has_boot_time_changed(verdict.before["boot_time"], after["boot_time"])
+    return replace(served, may_lack_restart=was_unwatched)
 
 
 def _has_job_left_files(

@@ -77,6 +77,8 @@ class InstallOutcome(SetupOutcome):
     events: NotRequired[list[ServerEvent]]
     """The outage of a cluster with Exchange 5.5."""
     stop_time: NotRequired[StopTime]
+    may_lack_restart: bool
+    """As in ``Verdict``."""
     unchecked_log: NotRequired[str]
     """Where the log is of a Setup that no run has asked for."""
 
@@ -474,6 +476,7 @@ def _result(installer: Installer, verdict: Verdict) -> InstallOutcome:
         "problems": outcome.problems,
         "exit_code": state.exit_code,
         "boot_time": boot_time,
+        "may_lack_restart": verdict.may_lack_restart,
         "log_lines": verdict.evidence.lines[-50:],
         "before": verdict.before,
         "after": verdict.after,

@@ -33,7 +33,12 @@ def warn_of_earlier_restart(session: Session, update: Update, known: Iterable[Up
 
 
 def describe_omitted_restart(host: str, update: Update, outcome: InstallOutcome) -> list[str]:
-    """Return a follow-up task if Setup has asked for a restart, but the update's procedure has none, as in 5.5."""
+    """Return a follow-up task if Setup may lack its restart, or asks for one that its procedure lacks, as in 5.5."""
+    if outcome.get("may_lack_restart"):
+        return [
+            f"{host}: Somebody has restarted the server while no run was watching. If that was before Setup of "
+            f"{update['title']}, restart it again in a maintenance window."
+        ]
     if update["restart"] != "never" or not outcome["success"]:
         return []
     meaning = None if outcome["exit_code"] is None else update["exit_codes"].get(outcome["exit_code"])

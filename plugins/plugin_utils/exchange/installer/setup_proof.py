@@ -24,7 +24,7 @@ from . import marks, windows_installer
 from .installer import Installer
 
 _SETUP_SUCCEEDED = 1001
-"""Event of MSExchangeSetup [V for Exchange 2010, its help; I for 2003]. It never outweighs a failure in the log."""
+"""Event of MSExchangeSetup [V for Exchange 2010, its help; I for others]. It never outweighs a failure in the log."""
 _HOTFIX_INSTALLED = 4377
 """Event of NtServicePack, which names the hotfix [V for a hotfix of Server 2003, a published event]."""
 
@@ -69,10 +69,8 @@ def read_success_time(session: Session, installer: Installer, attempt: Attempt) 
         return None
     if installer.kind.is_security_update:
         return windows_installer.installed_at(session, installer.update, since)
-    if not session.is_legacy:
-        return None
     try:
-        if installer.kind.is_service_pack:
+        if installer.kind.is_service_pack or installer.kind.is_cumulative_update:
             events = session.events("Application", source="MSExchangeSetup", ids=[_SETUP_SUCCEEDED], since=since)
         else:
             number = hotfix_number(installer.update).lstrip("KBQ")

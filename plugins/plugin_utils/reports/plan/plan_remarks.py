@@ -38,7 +38,8 @@ def add_follow_up_tasks(
     due_anyway = follow_up.unapproved_articles(approved, plan) if approved else []
     due_anyway += windows_notices.follow_up_tasks(hosts)
     due_anyway += follow_up.supplied_update_tasks(plan["final"]["hosts"], catalogue)
-    due_anyway += follow_up.restart_tasks(hosts, plan["turns"], catalogue)
+    planned_hosts = {step["host"] for step in plan["steps"] if step["step"] in ("install_update", "restart_host")}
+    due_anyway += follow_up.restart_tasks(hosts, planned_hosts, catalogue)
     hosts_by_update = planned_hosts_by_update(plan)
     planned_articles = {(host, str(catalogue[key]["kb"])) for key, names in hosts_by_update.items() for host in names}
     left_out_notices = windows_notices.notices(hosts, planned_articles)

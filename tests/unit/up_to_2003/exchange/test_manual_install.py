@@ -188,6 +188,20 @@ def test_a_restart_before_setup_changes_only_the_boot_time_for_the_next_one() ->
     assert server.observe()["restart_pending"]
 
 
+@pytest.mark.parametrize("has_event", [True, False])
+def test_an_unwatched_restart_in_an_unknown_order_is_named(has_event: bool) -> None:
+    server = Server(attended=False)
+    server.call(0)
+    server.host.shutdown()
+    server.session.clock.sleep(1200)
+    server.host.service_pack = 2
+    if has_event:
+        log_success(server)
+    result = server.evaluate()
+    assert result["restart_required"] is has_event
+    assert ("restart it again" in " ".join(result["due"])) is not has_event
+
+
 def test_a_restart_after_setup_is_awaited_and_serves_earlier_installers_too() -> None:
     server = Server(setup={"minutes": 1, "exit_code": 3010})
     first_boot = server.session.boot_time()
@@ -195,6 +209,7 @@ def test_a_restart_after_setup_is_awaited_and_serves_earlier_installers_too() ->
     result = server.by_operator()
     assert result["success"]
     assert not result["restart_required"]
+    assert not result["may_lack_restart"]
     assert result["boot_time"] == first_boot != server.session.boot_time()
 
 

@@ -269,7 +269,7 @@ def restore_group(session: Session, group: str, update: Update, first_owner: str
     original_node = state.find_node(first_owner) if is_hotfix and first_owner else None
     try:
         if original_node is not None and original_node != current.owner:
-            events += _move_back(session, name, original_node, seconds_left(session.clock, started, timeout))
+            events += move_back(session, name, original_node, seconds_left(session.clock, started, timeout))
         change = operations.bring_online(session, name, seconds_left(session.clock, started, timeout))
     except HostError as error:
         error.typed_details["events"] = [*events, *error.typed_details.get("events", [])]
@@ -278,7 +278,7 @@ def restore_group(session: Session, group: str, update: Update, first_owner: str
     return _online_result(name, before, after, [*events, *change["events"]], changed=True)
 
 
-def _move_back(session: Session, name: str, original_node: str, timeout: float) -> list[ServerEvent]:
+def move_back(session: Session, name: str, original_node: str, timeout: float) -> list[ServerEvent]:
     """Move the offline group back to its original node. A failure is reported, but raises no error."""
     events: list[ServerEvent] = []
     try:

@@ -26,7 +26,7 @@ from ....hosts.timeouts import at_least, remainder
 from ...cluster import operations
 from ...cluster.run_and_wait import STABLE_READINGS, TRANSIENT_ERRORS
 from ...cluster.state_reader import read_cluster
-from .cluster55 import find_exchange_group, read_when_ready, services_of
+from .cluster55 import find_exchange_group, move_back, read_when_ready, services_of
 
 
 class Outage:
@@ -92,7 +92,7 @@ def install_during_outage(
     """Run ``install.install``, record the outage of the group, and wait for its end.
 
     The result, and the details of an error, also contain ``events``. If a successful setup leaves the group offline, it
-    is brought online on its current node. Raises CommandFailed if that fails.
+    is brought online on this node. Raises CommandFailed if that fails.
     """
     started = session.clock.now()
     try:
@@ -101,7 +101,11 @@ def install_during_outage(
             outage.begin(started)
         seconds_left = at_least(remainder(timeout, session.clock.now() - started), 600.0)
         if not _wait_until_online(session, outage, seconds_left) and result["success"]:
-            session.progress(f"Setup has left {outage.group} offline; bringing it online on its current node")
+            this_node = computer_name(session)
+            if read_when_ready(session).groups[outage.group].owner.casefold() != this_node.casefold():
+                # A restart has failed it over to a node whose older programs cannot open the upgraded databases.
+                move_back(session, outage.group, this_node, seconds_left)
+            session.progress(f"Setup has left {outage.group} offline; bringing it online")
             with explain_failures(session, str(update["product"])):
                 operations.bring_online(session, outage.group, seconds_left)
             outage.end()
