@@ -11,6 +11,7 @@ the outage are recorded, and the group is checked afterwards.
 from __future__ import annotations
 
 from collections.abc import Sequence
+from contextlib import suppress
 from typing import Any
 
 from ....exchange.installer.install import InstallOutcome, install
@@ -20,7 +21,7 @@ from ....formats.host import CLUSTER_SERVICE
 from ....formats.states import ResourceState
 from ....formats.update import Update
 from ....hosts.computer import computer_name
-from ....hosts.errors import ConnectionLost, HostError, Unreachable, WaitTimeout
+from ....hosts.errors import CommandFailed, ConnectionLost, HostError, Refused, Unreachable, WaitTimeout
 from ....hosts.session import Session
 from ....hosts.timeouts import at_least, remainder
 from ...cluster import operations
@@ -32,9 +33,11 @@ from .cluster55 import find_exchange_group, move_back, read_when_ready, services
 class Outage:
     """Start and end of the group's outage, as shown by the states of its services on this node."""
 
-    def __init__(self, session: Session, group: str, services: Sequence[str]) -> None:
+    def __init__(self, session: Session, group: str, services: Sequence[str], other_groups: Sequence[str] = ()) -> None:
         """Begin without an outage. ``services``: those behind the group's resources."""
         self.group = group
+        self.other_groups = other_groups
+        """The other groups that this node owns before Setup."""
         self._session = session
         self._services = list(services)
         self._last_seen_running: float | None = None
@@ -101,10 +104,7 @@ def install_during_outage(
             outage.begin(started)
         seconds_left = at_least(remainder(timeout, session.clock.now() - started), 600.0)
         if not _wait_until_online(session, outage, seconds_left) and result["success"]:
-            this_node = computer_name(session)
-            if read_when_ready(session).groups[outage.group].owner.casefold() != this_node.casefold():
-                # A restart has failed it over to a node whose older programs cannot open the upgraded databases.
-                move_back(session, outage.group, this_node, seconds_left)
+            _undo_failover(session, outage, seconds_left)
             session.progress(f"Setup has left {outage.group} offline; bringing it online")
             with explain_failures(session, str(update["product"])):
                 operations.bring_online(session, outage.group, seconds_left)
@@ -126,7 +126,21 @@ def outage_to_watch(session: Session) -> Outage | None:
     group = find_exchange_group(state.to_dict()) if state.service == "running" else None
     if group is None or state.groups[group].owner.casefold() != computer_name(session).casefold():
         return None
-    return Outage(session, group, services_of(state, group))
+    owner = state.groups[group].owner
+    other_groups = [name for name, other in state.groups.items() if name != group and other.owner == owner]
+    return Outage(session, group, services_of(state, group), other_groups)
+
+
+def _undo_failover(session: Session, outage: Outage, timeout: float) -> None:
+    """Move the groups back that a restart has failed over. The other node's programs cannot open upgraded databases."""
+    this_node = computer_name(session)
+    if read_when_ready(session).groups[outage.group].owner.casefold() == this_node.casefold():
+        return
+    move_back(session, outage.group, this_node, timeout)
+    for group in outage.other_groups:
+        # If it stays, the step that stops the other node's Cluster service says so. Mail must not wait for that.
+        with suppress(CommandFailed, Refused):
+            operations.move_group(session, group, this_node, timeout)
 
 
 def _wait_until_online(session: Session, outage: Outage, timeout: float) -> bool:
