@@ -313,6 +313,8 @@ class CumulativeSetup(Installation):
         host.files.delete(_NOTES)
         self._world.emit("exchange_setup", host=host, offline=False)
         self._end(completed=True)
+        # Microsoft lists this event for Exchange 2010. That later versions still write it is an assumption [U].
+        self._log_event("Application", "MSExchangeSetup", 1001, "information", "Exchange Setup completed successfully.")
         return SUCCESS[0]
 
     # -- the log

@@ -42,7 +42,9 @@ class Situation:
     is_uncalled: bool = False
     """A Setup runs before its call, so a follow-up task has to name its log."""
     may_leave_the_restart: bool = False
-    """No run is responsible for the last Setup of a server. The last lines have to say that its restart is pending."""
+    """No run can tell that a restart is due to its own Setup. The last lines have to ask for it then."""
+    leaves_the_call: bool = False
+    """No later run has the update of the call, so its file stays on the server."""
 
 
 SITUATIONS = {
@@ -56,9 +58,13 @@ SITUATIONS = {
         killed="2000 2003 2003_hotfix se cumulative",
         habits="restarts_first",
     ),
+    # Nothing shows whether his restart came before Setup or after it.
+    "restarts_first_without_events": Situation(
+        killed="cumulative", habits="restarts_first", writes_events=False, may_leave_the_restart=True
+    ),
     "answers_yes": Situation(
         watched="5.5 5.5_cluster 2000 2000_cluster 2003 2003_hotfix 2003_cluster 2003_pool se se_dag cumulative",
-        killed="5.5 2003 se",
+        killed="5.5 2003 se cumulative",
         habits="answers_yes",
     ),
     "restarts_twice": Situation(watched="2003 se", habits="restarts_first answers_yes"),
@@ -141,7 +147,7 @@ SITUATIONS = {
     ),
     "runs_later_update": Situation(watched="se", habits="runs_later_update"),
     # The next run returns the server to service, and asks for the later update to be specified.
-    "runs_later_update_unwatched": Situation(killed="se", habits="runs_later_update", stops=1),
+    "runs_later_update_unwatched": Situation(killed="se", habits="runs_later_update", stops=1, leaves_the_call=True),
     # -- proof
     "without_events": Situation(watched="2003 2003_hotfix se", killed="2003 se", writes_events=False),
     "overlooks_the_mark": Situation(

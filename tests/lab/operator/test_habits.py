@@ -11,6 +11,7 @@ from pathlib import Path
 
 import pytest
 
+from ansible_collections.mailops.exchange.lab.exchange.operator_prompt import NOTE
 from ansible_collections.mailops.exchange.lab.exchange.operator_setup import Habit
 from ansible_collections.mailops.exchange.tests.lab.driven.administrator import unavailable
 from ansible_collections.mailops.exchange.tests.lab.operator.estates import ESTATES
@@ -108,7 +109,8 @@ def assert_done_is_true(played: Window, situation: Situation, last_lines: str) -
     # Windows starts some of its own services with a delay.
     played.pass_minutes(5)
     assert unavailable(played.lab) == []
-    assert [file for host in played.world.hosts.values() for file in files_of_attempts(host)] == []
+    files = {file for host in played.world.hosts.values() for file in files_of_attempts(host)}
+    assert files <= ({NOTE.lower()} if situation.leaves_the_call else set())
     if situation.is_uncalled:
         assert re.search(r"\\[\w ]*\.log|\\Logging\\", last_lines), "no follow-up task names the log"
     else:

@@ -200,6 +200,8 @@ def test_a_failed_step_is_known_until_a_setup_succeeds() -> None:
         ("exchange55-kb894689", True, "NtServicePack", []),
         (OCTOBER, True, "MsiInstaller", [1040, 1022, 1042]),
         (OCTOBER, False, "MsiInstaller", []),
+        (CU15, True, "MSExchangeSetup", [1001]),
+        (CU15, False, "MSExchangeSetup", []),
     ],
 )
 def test_which_events_an_installer_writes(key: str, events: bool, source: str, ids: list[int]) -> None:
