@@ -51,7 +51,7 @@ def test_the_rerun_repeats_setup(tmp_path: Path, topology: str, host: str) -> No
 @pytest.mark.parametrize(("method", "repair"), [("command", "manual"), ("operator", "rerun")])
 def test_verify_fails_until_setup_is_repaired(tmp_path: Path, method: str, repair: str) -> None:
     with failing(tmp_path, "2003 server", "s1", mailops_exchange_setup_method=method) as lab:
-        assert STATE_FILE in lab.run().record["problems"][-1]["remedy"]
+        assert STATE_FILE in lab.run().record["problems"][1]["remedy"]
         verdict = lab.run("verify").record["verdicts"]["s1"]
         assert (verdict["fails"], verdict["reasons"][0]["code"]) == (True, "unfinished")
         if repair == "manual":

@@ -52,7 +52,7 @@ def test_a_late_failure_stops_once_and_takes_no_repaired_node_out(tmp_path: Path
         stopped = lab.run()
         assert (stopped.outcome, stopped.status) == ("stopped", 2)
         assert ATTEMPT in " ".join(stopped.plan["notices"])
-        assert MARK in stopped.record["problems"][-1]["remedy"]
+        assert MARK in stopped.record["problems"][1]["remedy"]
         assert not {"stop_cluster_service", "move_group", "install_update"} & {step[1] for step in stopped.steps}
         assert service(lab.world.hosts["n2"], SCANNER) == RUNS
 
