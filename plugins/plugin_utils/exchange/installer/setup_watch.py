@@ -41,8 +41,11 @@ class SetupWatch:
         self._counted_stamps: list[str | None] = []
 
     def attempt_to_judge(self, *, is_shown: bool) -> Attempt:
-        """Return the attempt as of that moment. Earlier lines of the log still count if the update is missing."""
-        return replace(self._attempt, log_positions=self._quiet_positions) if is_shown else self._attempt
+        """Return the attempt as of that moment. Earlier lines of the log count unless a later try has the update."""
+        later_try = replace(self._attempt, log_positions=self._quiet_positions)
+        if is_shown and later_try != self._attempt and attempts.has_log_changed(self._session, later_try):
+            return later_try
+        return self._attempt
 
     def has_result(self) -> bool:
         """Check the server once. Return whether it has the update, or shows it after a failure."""

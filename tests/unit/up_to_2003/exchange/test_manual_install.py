@@ -72,6 +72,7 @@ def test_a_second_try_counts_unless_the_first_may_still_have_run(returns_early: 
     server = Server(HOTFIX, attended=False, service_pack=2)
     server.update = {**server.update, "returns_early": returns_early}
     after(server, 60, lambda: server.host.files.write(HOTFIX_LOG, HOTFIX_FAILED))
+    after(server, 180, lambda: server.host.files.append(HOTFIX_LOG, b"Hotfix started\r\n"))
     after(server, 180, lambda: server.host.hotfixes.append("KB912442"))
     assert server.by_operator(SHORT)["success"] is succeeds
 
