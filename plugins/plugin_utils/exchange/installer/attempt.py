@@ -15,7 +15,14 @@ from dataclasses import dataclass, replace
 from ...formats.host import Exchange
 from ...formats.states import UNSTARTED_PHASES, AttemptStatus
 from ...hosts import logs
-from ...hosts.boot_times import boot_epoch, has_boot_time_changed, has_restarted_since, read_boot_stamp
+from ...hosts.boot_times import (
+    boot_epoch,
+    boot_stamp,
+    has_boot_time_changed,
+    has_restarted_since,
+    read_boot_stamp,
+    read_uptime,
+)
 from ...hosts.jobs import JobState
 from ...hosts.session import Session
 from ..maintenance.running_installers import has_open_installation
@@ -63,9 +70,12 @@ class Verdict:
 def describe_start(session: Session, installer: Installer, before: Exchange, stage: attempts.Stage) -> Attempt:
     """Return the attempt that begins now."""
     counts_files = stage == "operator" or restarts_for_pending_files(installer.update)
+    boot_time = before["boot_time"]
+    uptime = read_uptime(session, boot_time)
     return Attempt(
-        read_boot_stamp(session, before["boot_time"]),
+        boot_stamp(boot_time, uptime),
         stage,
+        called_at=0 if uptime is None else int(boot_epoch(boot_time)) + uptime,
         service_pack=before["service_pack"] or 0,
         was_shown=shows_update(installer, before),
         was_restart_pending=bool(before["pending_restart"]),

@@ -87,7 +87,6 @@ class ManualInstall:
             stops_exchange=setup_prompt.operator_stops_exchange(installer, before),
             log_positions=read_log_positions(session, installer),
             scanners=self._scanners.start_types,
-            called_at=int(session.local_time()),
         )
         # The build of a security update that has broken off is not that of an earlier installation.
         if installer.kind.is_security_update and (not attempt.was_shown or (unanswered and unanswered.about)):
@@ -103,7 +102,6 @@ class ManualInstall:
         session = self._session
         installer = self._installer
         mark_paths = marks.find(session, installer, self._task.before) if needs_proof(installer, attempt) else []
-        log = describe_operators_log(session, installer)
         try:
             has_result = self._wait_for_result(attempt, watch, mark_paths)
             # WMI has shown that result, so it is only missing while Windows restarts.
@@ -118,7 +116,9 @@ class ManualInstall:
                 timeout.details.update(ErrorDetails(goes_on=True))
                 raise
             if has_run:
-                timeout.remedy = setup_prompt.advice_after_vain_setup(installer, log, mark_paths)
+                with suppress(HostError):
+                    log = describe_operators_log(session, installer)
+                    timeout.remedy = setup_prompt.advice_after_vain_setup(installer, log, mark_paths)
             withdraw_call(session, installer.folder)
             raise
 

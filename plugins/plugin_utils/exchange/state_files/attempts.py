@@ -47,7 +47,7 @@ class Attempt:
     scanners: Mapping[str, StartType] = field(default_factory=dict)
     """The mail scanners that the prompt stops, with their start types."""
     called_at: int = 0
-    """The server's time at the operator's call, in epoch seconds. Release 1.9.0 does not save it."""
+    """The server's time at the call or the job's start, in epoch seconds. Release 1.9.0 does not save it."""
     about: str = ""
     """Build and KB article of a security update that the server lacked, for runs without its catalogue entry."""
 
