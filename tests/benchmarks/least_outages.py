@@ -17,9 +17,9 @@ from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / ".cache" / "tree"))
 
-from ansible_collections.mailops.exchange.tests.unit.rolling.least_outages import cases, fewest
-from ansible_collections.mailops.exchange.tests.unit.rolling.plans_and_ways import planned
-from ansible_collections.mailops.exchange.tests.unit.rolling.support import FOR_SP2, SP2
+from ansible_collections.mailops.exchange.tests.support.data.least_outages import cases, fewest
+from ansible_collections.mailops.exchange.tests.support.data.planned_outages import planned
+from ansible_collections.mailops.exchange.tests.support.data.planner_world import FOR_SP2, SP2
 
 NODES, SERVERS = 4, 4
 

@@ -87,7 +87,7 @@ def figures(asked: Sequence[Asked]) -> tuple[int, int, int]:
 def measure(size: int, folder: Path) -> dict[str, tuple[int, int, int]]:
     """Run both playbooks, and return their figures."""
     from ansible_collections.mailops.exchange.lab.estate.loader import complete
-    from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
+    from ansible_collections.mailops.exchange.tests.support.playbooks.bench import bench
 
     estate = complete(organization(size))
     with bench(estate, folder) as lab, contextlib.redirect_stdout(io.StringIO()):
@@ -106,7 +106,7 @@ def measure_large_dag(folder: Path) -> tuple[int, float]:
     """Update one member of a DAG of 16. Return its cmdlets, and the lab's seconds for entering maintenance mode."""
     from ansible_collections.mailops.exchange.lab.estate.loader import complete
     from ansible_collections.mailops.exchange.tests.benchmarks.large_dags import MOST_MEMBERS, large_dags
-    from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
+    from ansible_collections.mailops.exchange.tests.support.playbooks.bench import bench
 
     estate = large_dags(MOST_MEMBERS)
     for name, host in estate["hosts"].items():

@@ -22,8 +22,8 @@ from ansible_collections.mailops.exchange.lab.tables import table
 from ansible_collections.mailops.exchange.lab.world import World
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.front_ends import SHORT_DRAIN_SECONDS
 from ansible_collections.mailops.exchange.tests.benchmarks import apply
-from ansible_collections.mailops.exchange.tests.lab.driven import actions
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
+from ansible_collections.mailops.exchange.tests.support.playbooks import real_actions
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import bench
 
 POLL_INTERVAL = 10
 """The collection's default. Other runs against the lab check less often."""
@@ -77,7 +77,7 @@ def test_a_virtual_server_is_offline_briefly(
 ) -> None:
     # Time passes when the run sleeps, and not also when the lab takes a repeated question for a wait.
     monkeypatch.setattr(polling.PollDetector, "put", lambda *arguments, **options: polling.Asks.ANEW)
-    monkeypatch.setattr(actions, "POLL", POLL_INTERVAL)
+    monkeypatch.setattr(real_actions, "POLL", POLL_INTERVAL)
     nodes = {name: {**SERVER, "cluster": "mail", "channel": channel} for name in ("n1", "n2")}
     cluster = {"quorum": {"owner": "n1"}, "virtual_servers": {"EVS1": {"owner": "n1", "preferred_owners": ["n1"]}}}
     estate = complete({**ESTATE, "hosts": nodes, "clusters": {"mail": cluster}})

@@ -20,8 +20,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installe
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.console import output as console
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.console.service_control import parse_dependents
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.scrub import scrub
-from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
-from ansible_collections.mailops.exchange.tests.unit.rolling.support import SP2, World
+from ansible_collections.mailops.exchange.tests.support.data.defaults import make_plan
+from ansible_collections.mailops.exchange.tests.support.data.planner_world import SP2, World
 
 pytestmark = pytest.mark.ci
 

@@ -30,7 +30,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.run_folder 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.ansible_winrm_options import value_for
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.transport import Endpoint
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.session import WindowsSession
-from ansible_collections.mailops.exchange.tests.lab.driven.in_process import InProcess
+from ansible_collections.mailops.exchange.tests.support.playbooks.in_process import InProcess
 
 _OVER_THE_WIRE = SimpleNamespace(connect=lambda connection, host: None, working=nullcontext)
 

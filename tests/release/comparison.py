@@ -21,7 +21,7 @@ from typing import Any
 from unittest.mock import patch
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, bench
 
 Answers = dict[str, Any]
 """By keys such as ``verify: exit``. The values are plain JSON."""

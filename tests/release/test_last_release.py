@@ -20,9 +20,9 @@ from ansible_collections.mailops.exchange.lab.rehearsal.run import write_judgeme
 from ansible_collections.mailops.exchange.lab.rehearsal.running_tasks import RunningTasks
 from ansible_collections.mailops.exchange.lab.rehearsal.settle import settle
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
-from ansible_collections.mailops.exchange.tests.lab.driven.topologies import ESTATES, extra
-from ansible_collections.mailops.exchange.tests.lab.support import LIMIT, ROOT
 from ansible_collections.mailops.exchange.tests.release.history import commit_of, export, last_version
+from ansible_collections.mailops.exchange.tests.support.estates.topologies import ESTATES, extra
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import LIMIT, ROOT
 
 VERSION = last_version(ROOT)
 COMMIT = commit_of(ROOT, VERSION)

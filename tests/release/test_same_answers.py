@@ -11,10 +11,10 @@ from pathlib import Path
 
 import pytest
 
-from ansible_collections.mailops.exchange.tests.lab.support import ROOT
 from ansible_collections.mailops.exchange.tests.release.comparison import all_rows, ask, unlisted_differences
 from ansible_collections.mailops.exchange.tests.release.history import commit_of, last_version
 from ansible_collections.mailops.exchange.tests.release.last_release import LastRelease
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import ROOT
 
 VERSION = last_version(ROOT)
 ROWS = all_rows()

@@ -8,9 +8,9 @@ from __future__ import annotations
 from pathlib import Path
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
-from ansible_collections.mailops.exchange.tests.lab.driven.judge import final_as_planned
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
-from ansible_collections.mailops.exchange.tests.lab.driven.topologies import ESTATES, extra
+from ansible_collections.mailops.exchange.tests.support.estates.topologies import ESTATES, extra
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.predictions import final_as_planned
 
 
 def test_the_cluster_of_the_article_is_updated_as_planned(tmp_path: Path) -> None:

@@ -27,7 +27,7 @@ from _pytest.runner import runtestprotocol
 ROOT = Path(__file__).resolve().parents[2]
 SOURCES = ROOT / "plugins/plugin_utils"
 TABLES = {
-    "exchange/guards/client_cover.py": "guards/test_client_guard.py",
+    "exchange/guards/client_cover.py": "guards/test_client_cover.py",
     "exchange/guards/installers.py": "guards/test_installations.py",
     "exchange/guards/outage.py": "guards/test_outage.py",
     "exchange/guards/return_to_service.py": "guards/test_installations.py",
@@ -43,7 +43,7 @@ TABLES = {
     "up_to_2003/cluster/operations.py": "up_to_2003/cluster/test_group_tables.py",
     "up_to_2003/cluster/owners.py": "up_to_2003/cluster/test_owners.py",
     "up_to_2003/cluster/run_and_wait.py": "up_to_2003/cluster/test_run_and_wait.py",
-    "up_to_2003/cluster/service.py": "up_to_2003/cluster/test_service_tables.py",
+    "up_to_2003/cluster/service.py": "up_to_2003/cluster/test_service.py",
 }
 """File -> its tests in tests/unit."""
 OTHER_BOUNDARY = {ast.Lt: ast.LtE, ast.LtE: ast.Lt, ast.Gt: ast.GtE, ast.GtE: ast.Gt}

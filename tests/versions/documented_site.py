@@ -10,7 +10,7 @@ from typing import Any
 
 import yaml
 
-from ansible_collections.mailops.exchange.tests.unit.project.guide_files import files_of
+from ansible_collections.mailops.exchange.tests.support.playbooks.guide_files import files_of
 
 ESTATE: dict[str, Any] = {"speed": 0, "update": "exchange-2026-10-su", "hosts": {"ex1": {"product": "se"}}}
 # What leads to the lab in place of a server: ports, its clock, and a logon without Kerberos.

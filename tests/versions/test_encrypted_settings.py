@@ -18,7 +18,7 @@ from typing import Any
 import pytest
 import yaml
 
-from ansible_collections.mailops.exchange.tests.lab.support import LIMIT, serving
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import LIMIT, serving
 from ansible_collections.mailops.exchange.tests.versions.cores import ENVIRONMENTS, NEWEST, OLDEST
 from ansible_collections.mailops.exchange.tests.versions.documented_site import ESTATE, as_the_docs_say
 

@@ -14,7 +14,7 @@ from pathlib import Path
 
 import pytest
 
-from ansible_collections.mailops.exchange.tests.lab.support import LIMIT, ROOT, weather
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import LIMIT, ROOT, weather
 from ansible_collections.mailops.exchange.tests.versions.cores import ENVIRONMENTS, LEAST
 
 TOOLS = ENVIRONMENTS / LEAST / "bin"

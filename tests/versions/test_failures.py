@@ -17,12 +17,14 @@ import pytest
 import yaml
 
 from ansible_collections.mailops.exchange.lab.rehearsal.inventory import CATALOGUE
-from ansible_collections.mailops.exchange.tests.lab.driven.topologies import ESTATES, extra
-from ansible_collections.mailops.exchange.tests.lab.fault_cases import NAMED_ROWS, for_a_person, read_row
-from ansible_collections.mailops.exchange.tests.lab.hook_tasks import AROUND
-from ansible_collections.mailops.exchange.tests.lab.hook_tasks import hooks as say_hooks
-from ansible_collections.mailops.exchange.tests.lab.manual_playbooks import DAG_IN_BLOCK, LONG_FORM
-from ansible_collections.mailops.exchange.tests.lab.site_tasks import (
+from ansible_collections.mailops.exchange.tests.support.estates.for_recovery import ALONE, FAILED, OCTOBER
+from ansible_collections.mailops.exchange.tests.support.estates.topologies import ESTATES, extra
+from ansible_collections.mailops.exchange.tests.support.faults.fault_cases import NAMED_ROWS, for_a_person, read_row
+from ansible_collections.mailops.exchange.tests.support.playbooks.hook_tasks import AROUND
+from ansible_collections.mailops.exchange.tests.support.playbooks.hook_tasks import hooks as say_hooks
+from ansible_collections.mailops.exchange.tests.support.playbooks.manual_playbooks import DAG_IN_BLOCK, LONG_FORM
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import Serving, rehearse, serving, write
+from ansible_collections.mailops.exchange.tests.support.playbooks.site_tasks import (
     DAG,
     FAILS,
     hidden,
@@ -30,8 +32,6 @@ from ansible_collections.mailops.exchange.tests.lab.site_tasks import (
     patching_role,
     site_tool,
 )
-from ansible_collections.mailops.exchange.tests.lab.support import Serving, rehearse, serving, write
-from ansible_collections.mailops.exchange.tests.lab.ways_back import ALONE, FAILED, OCTOBER
 from ansible_collections.mailops.exchange.tests.versions.cores import ENVIRONMENTS, LEAST, NEWEST
 
 pytestmark = pytest.mark.parametrize("core", [LEAST, NEWEST])

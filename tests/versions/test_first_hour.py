@@ -16,7 +16,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from ansible_collections.mailops.exchange.tests.lab.support import LIMIT, serving
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import LIMIT, serving
 from ansible_collections.mailops.exchange.tests.versions.cores import CORES, ENVIRONMENTS
 from ansible_collections.mailops.exchange.tests.versions.documented_site import ESTATE, as_the_docs_say
 

@@ -9,8 +9,8 @@ from pathlib import Path
 
 import pytest
 
-from ansible_collections.mailops.exchange.tests.lab.driven.topologies import ESTATES
-from ansible_collections.mailops.exchange.tests.lab.support import rehearse, two_nodes
+from ansible_collections.mailops.exchange.tests.support.estates.topologies import ESTATES
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import rehearse, two_nodes
 from ansible_collections.mailops.exchange.tests.versions.cores import ENVIRONMENTS, LEAST, NEWEST
 
 pytestmark = pytest.mark.parametrize("core", [LEAST, NEWEST])

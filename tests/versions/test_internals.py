@@ -13,7 +13,7 @@ from textwrap import indent
 import pytest
 
 from ansible.parsing.vault import VaultLib, VaultSecret
-from ansible_collections.mailops.exchange.tests.lab.support import LIMIT
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import LIMIT
 from ansible_collections.mailops.exchange.tests.versions.cores import CORES, ENVIRONMENTS
 
 PROBE = Path(__file__).with_name("internals_probe.py").read_text(encoding="utf-8")

@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from ansible_collections.mailops.exchange.tests.lab.support import LIMIT
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import LIMIT
 from ansible_collections.mailops.exchange.tests.versions.cores import ENVIRONMENTS, LEAST, REFUSED
 
 OWN = "- {hosts: all, gather_facts: false, tasks: [mailops.exchange.exchange_info: {}]}"

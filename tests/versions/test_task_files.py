@@ -12,7 +12,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from ansible_collections.mailops.exchange.tests.lab.support import LIMIT, ROOT
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import LIMIT, ROOT
 from ansible_collections.mailops.exchange.tests.versions.cores import ENVIRONMENTS, NEWEST, OLDEST
 
 STEPS = sorted(f"steps/{path.stem}" for path in (ROOT / "roles/exchange_roll/tasks/steps").glob("*.yml"))

@@ -20,7 +20,7 @@ import yaml
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.lab.rehearsal.inventory import write_files
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
-from ansible_collections.mailops.exchange.tests.lab.support import LIMIT
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import LIMIT
 from ansible_collections.mailops.exchange.tests.versions.cores import ENVIRONMENTS, NEWEST, OLDEST
 
 TEMPLATE, RESULT = "{{ 6 * 7000 }}", "42000"

@@ -13,7 +13,7 @@ from typing import Any
 import pytest
 import yaml
 
-from ansible_collections.mailops.exchange.tests.lab.support import LIMIT
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import LIMIT
 from ansible_collections.mailops.exchange.tests.versions.cores import ENVIRONMENTS, NEWEST, OLDEST
 
 SECRET = "Geheim-4711"

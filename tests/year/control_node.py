@@ -31,11 +31,11 @@ from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.first_inventory import (
     CONFIGURATION_WITH_INVENTORY,
 )
-from ansible_collections.mailops.exchange.tests.lab.new_update import COLLECTION
-from ansible_collections.mailops.exchange.tests.lab.support import LIMIT, lead_to_lab, write
-from ansible_collections.mailops.exchange.tests.unit.files.programs import Authority, cabinet, program
-from ansible_collections.mailops.exchange.tests.unit.timer.relay import Relay, attachments_of, body_of
-from ansible_collections.mailops.exchange.tests.unit.timer.service_runner import PATH, ServiceRun
+from ansible_collections.mailops.exchange.tests.support.data.signed_packages import Authority, cabinet, program
+from ansible_collections.mailops.exchange.tests.support.estates.new_update import COLLECTION
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import LIMIT, lead_to_lab, write
+from ansible_collections.mailops.exchange.tests.support.playbooks.timer_service import PATH, ServiceRun
+from ansible_collections.mailops.exchange.tests.support.services.mail_relay import Relay, attachments_of, body_of
 from ansible_collections.mailops.exchange.tests.year.servers import SecurityUpdate
 from ansible_collections.mailops.exchange.tests.year.units import Units
 

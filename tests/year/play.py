@@ -21,7 +21,7 @@ from pathlib import Path
 import yaml
 
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
-from ansible_collections.mailops.exchange.tests.unit.timer.relay import Relay
+from ansible_collections.mailops.exchange.tests.support.services.mail_relay import Relay
 from ansible_collections.mailops.exchange.tests.year import on_call, rules
 from ansible_collections.mailops.exchange.tests.year.control_node import ROOT, CommandFailed, ControlNode, Mail
 from ansible_collections.mailops.exchange.tests.year.months import (

@@ -16,8 +16,8 @@ from ansible_collections.mailops.exchange.lab.invariants.restrictions import res
 from ansible_collections.mailops.exchange.lab.rehearsal.settle import settle
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.plugin_utils.dag.manual_commands import end_maintenance_commands
-from ansible_collections.mailops.exchange.tests.lab.driven import administrator
-from ansible_collections.mailops.exchange.tests.lab.new_update import OLD
+from ansible_collections.mailops.exchange.tests.support.estates.new_update import OLD
+from ansible_collections.mailops.exchange.tests.support.faults import administrator
 from ansible_collections.mailops.exchange.tests.year.months import MEMBERS, MONTHS, SERVERS, SINGLE, Mishap, Month
 
 DAY = 86400.0

@@ -11,7 +11,7 @@ from datetime import datetime
 from pathlib import Path
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.timer.units import UNITS_FOLDER
-from ansible_collections.mailops.exchange.tests.unit.timer.service_runner import PATH
+from ansible_collections.mailops.exchange.tests.support.playbooks.timer_service import PATH
 
 _FOUR_WEEKS = 28 * 86400
 

@@ -34,5 +34,5 @@
 
     - name: Each server's steps ran in the order of the plan
       ansible.builtin.command:
-        argv: ["{{ ansible_playbook_python }}", "{{ project }}/tests/lab/step_order.py", "{{ folder }}/record.json"]
+        argv: ["{{ ansible_playbook_python }}", "{{ project }}/tests/support/playbooks/step_order.py", "{{ folder }}/record.json"]
       changed_when: false

@@ -15,7 +15,7 @@ from ansible_collections.mailops.exchange.plugins.action import (
     server_check,
     server_maintenance,
 )
-from ansible_collections.mailops.exchange.tests.lab.actions.three_members import (
+from ansible_collections.mailops.exchange.tests.support.estates.three_members import (
     DATABASES,
     active,
     estate,

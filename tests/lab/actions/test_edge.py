@@ -21,8 +21,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_fi
     MAINTENANCE,
     write_entries,
 )
-from ansible_collections.mailops.exchange.tests.unit.action.runner import run
-from ansible_collections.mailops.exchange.tests.unit.action.small_estates import session_to
+from ansible_collections.mailops.exchange.tests.support.estates.modern import session_to
+from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import run
 
 pytestmark = pytest.mark.ci
 

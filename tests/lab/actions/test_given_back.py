@@ -25,9 +25,9 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_fi
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import WaitTimeout
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.session import Session
-from ansible_collections.mailops.exchange.tests.lab.actions.single_server import asked, estate, perform, server
-from ansible_collections.mailops.exchange.tests.unit.action.runner import run
-from ansible_collections.mailops.exchange.tests.unit.action.small_estates import session_to
+from ansible_collections.mailops.exchange.tests.support.estates.modern import session_to
+from ansible_collections.mailops.exchange.tests.support.estates.single_server import asked, estate, perform, server
+from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import run
 
 pytestmark = pytest.mark.ci
 

@@ -13,7 +13,7 @@ from ansible_collections.mailops.exchange.plugins.action import database_move
 from ansible_collections.mailops.exchange.plugins.plugin_utils.cmdlets.cmdlet_errors import NoAnswer
 from ansible_collections.mailops.exchange.plugins.plugin_utils.cmdlets.shell import ExchangeShell
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import ConnectionLost, WaitTimeout
-from ansible_collections.mailops.exchange.tests.lab.actions.three_members import active, estate, perform
+from ansible_collections.mailops.exchange.tests.support.estates.three_members import active, estate, perform
 
 pytestmark = pytest.mark.ci
 

@@ -12,9 +12,9 @@ import pytest
 
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.action import server_maintenance
-from ansible_collections.mailops.exchange.tests.lab.actions import three_members
-from ansible_collections.mailops.exchange.tests.lab.actions.single_server import estate, perform, server
-from ansible_collections.mailops.exchange.tests.lab.driven.administrator import MONTH, STATE_FILE
+from ansible_collections.mailops.exchange.tests.support.estates import three_members
+from ansible_collections.mailops.exchange.tests.support.estates.single_server import estate, perform, server
+from ansible_collections.mailops.exchange.tests.support.faults.administrator import MONTH, STATE_FILE
 
 pytestmark = pytest.mark.ci
 

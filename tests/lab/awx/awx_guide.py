@@ -14,8 +14,8 @@ import pytest
 import yaml
 
 from ansible_collections.mailops.exchange.tests.lab.awx.awx_api import TOKEN, Awx
-from ansible_collections.mailops.exchange.tests.lab.awx.awx_jobs import TOOLS, User
-from ansible_collections.mailops.exchange.tests.lab.support import LIMIT, ROOT
+from ansible_collections.mailops.exchange.tests.support.playbooks.awx_jobs import TOOLS, User
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import LIMIT, ROOT
 
 GUIDE = ROOT / "docs/awx.md"
 MODULES = ROOT / ".cache/tree/ansible_collections/awx/awx"

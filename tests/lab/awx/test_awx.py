@@ -37,7 +37,7 @@ from ansible_collections.mailops.exchange.tests.lab.awx.awx_guide import (
     of_the_guide,
     set_up,
 )
-from ansible_collections.mailops.exchange.tests.lab.awx.awx_jobs import (
+from ansible_collections.mailops.exchange.tests.support.playbooks.awx_jobs import (
     PROJECT,
     SHOWN,
     TOOLS,
@@ -47,8 +47,8 @@ from ansible_collections.mailops.exchange.tests.lab.awx.awx_jobs import (
     User,
     answered,
 )
-from ansible_collections.mailops.exchange.tests.lab.support import LIMIT, ROOT, serving, two_nodes
-from ansible_collections.mailops.exchange.tests.unit.hosts.front import Front
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import LIMIT, ROOT, serving, two_nodes
+from ansible_collections.mailops.exchange.tests.support.sessions.reverse_proxy import Front
 
 TEAMS = {kind: [user.team] for kind, user in USERS.items()}
 RELEASES = ROOT / "tests/lab/awx_releases"

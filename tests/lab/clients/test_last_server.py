@@ -15,10 +15,10 @@ import pytest
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.last_lines.summary import summary
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.report import render
-from ansible_collections.mailops.exchange.tests.lab.driven.administrator import server, type_commands, unavailable
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, Ended, bench
-from ansible_collections.mailops.exchange.tests.lab.own_tasks import site, task
-from ansible_collections.mailops.exchange.tests.lab.readings.faulty_estates import fail_reading, stop_service
+from ansible_collections.mailops.exchange.tests.support.estates.faulty import fail_reading, stop_service
+from ansible_collections.mailops.exchange.tests.support.faults.administrator import server, type_commands, unavailable
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, Ended, bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.user_tasks import site, task
 
 UPDATED = {"product": "se", "build": "15.2.2562.56"}
 NO_OUTLOOK = {"components": {"MapiProxy": {"HealthAPI": "Inactive"}}}

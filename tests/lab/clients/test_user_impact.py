@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import bench
 
 COMPONENTS = ("MapiProxy", "OwaProxy", "ActiveSyncProxy", "ImapProxy", "FrontendTransport")
 LAB_NAMES = {"Microsoft-Server-ActiveSync": "activesync"}

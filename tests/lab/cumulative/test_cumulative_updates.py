@@ -16,9 +16,9 @@ import pytest
 from ansible_collections.mailops.exchange.lab.estate.loader import complete, load_estate
 from ansible_collections.mailops.exchange.lab.windows import content
 from ansible_collections.mailops.exchange.plugins.plugin_utils.files import signatures
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, bench
-from ansible_collections.mailops.exchange.tests.lab.support import ESTATES
-from ansible_collections.mailops.exchange.tests.unit.files.programs import medium
+from ansible_collections.mailops.exchange.tests.support.data.signed_packages import medium
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import ESTATES
 
 COPY = r"C:\Windows\mailops\exchange2019-cu15\medium"
 BUILDS = {"exchange_cu": "15.2.1748.55", "dag_cu": "15.2.1748.55"}

@@ -9,8 +9,8 @@ from pathlib import Path
 from typing import Any
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete, load_estate
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, Ended, bench
-from ansible_collections.mailops.exchange.tests.lab.support import ESTATES
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, Ended, bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import ESTATES
 
 PREPARED = ("ex1", "prepare_directory", "exchangese-rtm", True)
 LOG = r"C:\ExchangeSetupLogs\ExchangeSetup.log"

@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Any
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, Ended, bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, Ended, bench
 
 OWA, EWS = r"FrontEnd\HttpProxy\owa\web.config", r"ClientAccess\exchweb\ews\web.config"
 ROOT, SAVED = r"C:\Program Files\Microsoft\Exchange Server\V15", r"C:\Windows\mailops\configuration\15.2.1544.25"

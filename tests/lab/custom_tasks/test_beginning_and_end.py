@@ -11,11 +11,19 @@ from typing import Any
 import pytest
 import yaml
 
-from ansible_collections.mailops.exchange.tests.lab.driven.administrator import left_behind, unavailable
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, Ended
-from ansible_collections.mailops.exchange.tests.lab.hook_tasks import hooks, printed
-from ansible_collections.mailops.exchange.tests.lab.manual_playbooks import LONG_FORM
-from ansible_collections.mailops.exchange.tests.lab.site_tasks import (
+from ansible_collections.mailops.exchange.tests.support.estates.for_recovery import (
+    ALONE,
+    FAILED,
+    OCTOBER,
+    installations,
+    lab_of,
+)
+from ansible_collections.mailops.exchange.tests.support.faults.administrator import left_behind, unavailable
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, Ended
+from ansible_collections.mailops.exchange.tests.support.playbooks.hook_tasks import hooks, printed
+from ansible_collections.mailops.exchange.tests.support.playbooks.manual_playbooks import LONG_FORM
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import write
+from ansible_collections.mailops.exchange.tests.support.playbooks.site_tasks import (
     DAG,
     FAILS,
     TOOL,
@@ -23,14 +31,6 @@ from ansible_collections.mailops.exchange.tests.lab.site_tasks import (
     imports,
     patching_role,
     site_tool,
-)
-from ansible_collections.mailops.exchange.tests.lab.support import write
-from ansible_collections.mailops.exchange.tests.lab.ways_back import (
-    ALONE,
-    FAILED,
-    OCTOBER,
-    installations,
-    lab_of,
 )
 
 

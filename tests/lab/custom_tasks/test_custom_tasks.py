@@ -15,12 +15,18 @@ from typing import Any
 import pytest
 
 from ansible.errors import AnsibleError
-from ansible_collections.mailops.exchange.tests.lab.driven import topologies
-from ansible_collections.mailops.exchange.tests.lab.driven.administrator import server, unavailable, wait
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, Ended
-from ansible_collections.mailops.exchange.tests.lab.reruns.bad_nights import in_three_hours
-from ansible_collections.mailops.exchange.tests.lab.support import write
-from ansible_collections.mailops.exchange.tests.lab.ways_back import ALONE, FAILED, installations, interrupt, lab_of
+from ansible_collections.mailops.exchange.tests.support.estates import topologies
+from ansible_collections.mailops.exchange.tests.support.estates.for_recovery import (
+    ALONE,
+    FAILED,
+    installations,
+    interrupt,
+    lab_of,
+)
+from ansible_collections.mailops.exchange.tests.support.estates.for_reruns import in_three_hours
+from ansible_collections.mailops.exchange.tests.support.faults.administrator import server, unavailable, wait
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, Ended
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import write
 
 Tasks = list[dict[str, Any]]
 HOOKS = (

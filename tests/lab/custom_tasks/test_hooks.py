@@ -16,11 +16,11 @@ import pytest
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.plugins.action import organization_info
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import HostError
-from ansible_collections.mailops.exchange.tests.lab.driven import topologies
-from ansible_collections.mailops.exchange.tests.lab.driven.administrator import maintain
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Ended, bench
-from ansible_collections.mailops.exchange.tests.lab.hook_tasks import AROUND, balancer, hooks, printed
-from ansible_collections.mailops.exchange.tests.lab.support import write
+from ansible_collections.mailops.exchange.tests.support.estates import topologies
+from ansible_collections.mailops.exchange.tests.support.faults.administrator import maintain
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Ended, bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.hook_tasks import AROUND, balancer, hooks, printed
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import write
 
 STATE_FILE = r"C:\Windows\mailops\roll\hooks.json"
 ENDING = ("after_installation", *AROUND[3:])

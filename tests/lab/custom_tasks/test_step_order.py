@@ -14,10 +14,10 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
-from ansible_collections.mailops.exchange.tests.lab.driven.stand_ins import run_plays
-from ansible_collections.mailops.exchange.tests.lab.step_order import out_of_order
-from ansible_collections.mailops.exchange.tests.lab.support import rehearse, two_nodes, write
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import rehearse, two_nodes, write
+from ansible_collections.mailops.exchange.tests.support.playbooks.stand_ins import run_plays
+from ansible_collections.mailops.exchange.tests.support.playbooks.step_order import out_of_order
 
 MEMBER = {"role": "front_end", "load_balanced": "web", "hotfixes": ["KB831464"]}
 

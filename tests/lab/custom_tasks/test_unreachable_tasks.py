@@ -13,7 +13,7 @@ import sys
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.mailops.exchange.tests.lab.support import write
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import write
 
 
 def say(text: str) -> dict[str, Any]:

@@ -18,14 +18,14 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.last_line
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.final_locations import (
     list_final_locations,
 )
-from ansible_collections.mailops.exchange.tests.lab.actions import three_members as actions
-from ansible_collections.mailops.exchange.tests.lab.dags.ordinary_estates import (
+from ansible_collections.mailops.exchange.tests.support.estates import three_members as actions
+from ansible_collections.mailops.exchange.tests.support.estates.ordinary_dags import (
     assert_done,
     estate,
     members,
     with_limits,
 )
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, Ended, bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, Ended, bench
 
 SETS_DAG = "Set-DatabaseAvailabilityGroup"
 TWO = {"Staff": {"copies": ["mx1", "mx2"]}, "Sales": {"copies": ["mx2", "mx1"]}}

@@ -10,10 +10,10 @@ import shlex
 from pathlib import Path
 
 from ansible_collections.mailops.exchange.lab.powershell.dag_cmdlets import DAG_CMDLETS
-from ansible_collections.mailops.exchange.tests.lab.driven.administrator import after, organization, server
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench
-from ansible_collections.mailops.exchange.tests.lab.guards.situations import PAIR, dag, estate
-from ansible_collections.mailops.exchange.tests.lab.states.terminal import type_command
+from ansible_collections.mailops.exchange.tests.support.estates.for_guards import PAIR, dag, estate
+from ansible_collections.mailops.exchange.tests.support.faults.administrator import after, organization, server
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.operator_terminal import type_command
 
 TRIO = dag(3, A=["ex1", "ex2"], B=["ex1", "ex2"], C=["ex3", "ex1"])
 

@@ -12,15 +12,15 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan import NoPlan
-from ansible_collections.mailops.exchange.tests.unit.dag.groups import active_on, database, plain
-from ansible_collections.mailops.exchange.tests.unit.rolling.fewest_rounds import (
+from ansible_collections.mailops.exchange.tests.support.data.dag_facts import active_on, database, plain
+from ansible_collections.mailops.exchange.tests.support.data.fewest_rounds import (
     Group,
     any_group,
     fewest,
     fewest_moves,
     fewest_of_many,
 )
-from ansible_collections.mailops.exchange.tests.unit.rolling.world_dags import DagWorld
+from ansible_collections.mailops.exchange.tests.support.data.planner_dags import DagWorld
 
 
 def world_of(group: Group) -> DagWorld:

@@ -21,10 +21,10 @@ from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.action import dag_hold, dag_info, database_move, server_maintenance
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.run_folder import RunFacts
 from ansible_collections.mailops.exchange.tests.benchmarks import sizes
-from ansible_collections.mailops.exchange.tests.lab.actions.three_members import estate, group, perform
-from ansible_collections.mailops.exchange.tests.lab.driven.actions import Actions, Killed
-from ansible_collections.mailops.exchange.tests.lab.driven.winrm_messages import handed_over
-from ansible_collections.mailops.exchange.tests.lab.support import serving
+from ansible_collections.mailops.exchange.tests.support.estates.three_members import estate, group, perform
+from ansible_collections.mailops.exchange.tests.support.playbooks.real_actions import Actions, Killed
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import serving
+from ansible_collections.mailops.exchange.tests.support.sessions.winrm_messages import handed_over
 
 STATUS = "Get-MailboxDatabaseCopyStatus"
 LIFTS = "Set-DatabaseAvailabilityGroup -Identity DAG1 -PreferenceMoveFrequency 0."

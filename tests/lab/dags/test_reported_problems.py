@@ -11,14 +11,14 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.lab.powershell.mail import TodayReceiver
-from ansible_collections.mailops.exchange.tests.lab.dags.ordinary_estates import (
+from ansible_collections.mailops.exchange.tests.support.estates.ordinary_dags import (
     SECURITY,
     assert_done,
     check,
     estate,
     members,
 )
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import bench
 
 
 @pytest.mark.parametrize(("percent", "result"), [(80, "passed"), (88.9, "failed"), (93, "warning")])

@@ -11,8 +11,8 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, Ended, bench
-from ansible_collections.mailops.exchange.tests.lab.driven.topologies import ESTATES
+from ansible_collections.mailops.exchange.tests.support.estates.topologies import ESTATES
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, Ended, bench
 
 ESTATE: dict[str, Any] = {"speed": 0, **ESTATES["availability group"]}
 

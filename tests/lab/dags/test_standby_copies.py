@@ -12,10 +12,10 @@ import pytest
 
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.action import server_maintenance
-from ansible_collections.mailops.exchange.tests.lab.actions.three_members import perform
-from ansible_collections.mailops.exchange.tests.lab.dags.ordinary_estates import assert_done, check, estate
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
-from ansible_collections.mailops.exchange.tests.lab.driven.winrm_messages import handed_over
+from ansible_collections.mailops.exchange.tests.support.estates.ordinary_dags import assert_done, check, estate
+from ansible_collections.mailops.exchange.tests.support.estates.three_members import perform
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import bench
+from ansible_collections.mailops.exchange.tests.support.sessions.winrm_messages import handed_over
 
 SETTING = "mailops_exchange_standby_copies"
 

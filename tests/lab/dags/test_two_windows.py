@@ -11,9 +11,9 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import load_estate
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, bench
-from ansible_collections.mailops.exchange.tests.lab.plans.closing_window import END, OPEN, close_window_after
-from ansible_collections.mailops.exchange.tests.lab.support import ESTATES
+from ansible_collections.mailops.exchange.tests.support.faults.closing_window import END, OPEN, close_window_after
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import ESTATES
 
 
 def estate() -> dict[str, Any]:

@@ -19,8 +19,8 @@ from ansible_collections.mailops.exchange.lab.powershell.cmdlets import CMDLETS
 from ansible_collections.mailops.exchange.lab.protocols import soap
 from ansible_collections.mailops.exchange.plugins.action import server_maintenance
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.session import WindowsSession
-from ansible_collections.mailops.exchange.tests.lab.actions.three_members import estate, group, perform
-from ansible_collections.mailops.exchange.tests.unit.hosts.lab_support import TODAY, begin, opened
+from ansible_collections.mailops.exchange.tests.support.estates.three_members import estate, group, perform
+from ansible_collections.mailops.exchange.tests.support.sessions.winrm_lab import TODAY, begin, opened
 
 DAG = "Get-DatabaseAvailabilityGroup"
 TYPE = "{http://www.w3.org/2001/XMLSchema-instance}type"

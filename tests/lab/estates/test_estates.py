@@ -12,9 +12,9 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.tests.lab.driven.as_rehearsed import rehearse
-from ansible_collections.mailops.exchange.tests.lab.support import ESTATES, Run, two_nodes
-from ansible_collections.mailops.exchange.tests.lab.support import rehearse as by_ansible
+from ansible_collections.mailops.exchange.tests.support.playbooks.quick_rehearsal import rehearse
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import ESTATES, Run, two_nodes
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import rehearse as by_ansible
 
 
 def assert_done(run: Run) -> None:

@@ -14,10 +14,10 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import load_estate
-from ansible_collections.mailops.exchange.tests.lab.driven.estates import Case
-from ansible_collections.mailops.exchange.tests.lab.driven.judge import try_estate
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
-from ansible_collections.mailops.exchange.tests.lab.support import ESTATES
+from ansible_collections.mailops.exchange.tests.support.estates.random_up_to_2003 import Case
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.predictions import try_estate
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import ESTATES
 
 LEVELS = {"5.5": 4, "2000": 3, "2003": 2}
 BUILDS = {"2013": "15.0.1497.48", "2016": "15.1.2507.77", "2019": "15.2.1748.55", "se": "15.2.2562.56"}

@@ -13,10 +13,10 @@ from pathlib import Path
 import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import load_estate
-from ansible_collections.mailops.exchange.tests.lab.driven.estates import UPGRADE, Case
-from ansible_collections.mailops.exchange.tests.lab.driven.judge import try_estate
-from ansible_collections.mailops.exchange.tests.lab.estates.example_estates import EXAMPLES, ONLY_REHEARSED
-from ansible_collections.mailops.exchange.tests.lab.support import ESTATES, rehearse
+from ansible_collections.mailops.exchange.tests.support.estates.example_estates import EXAMPLES, ONLY_REHEARSED
+from ansible_collections.mailops.exchange.tests.support.estates.random_up_to_2003 import UPGRADE, Case
+from ansible_collections.mailops.exchange.tests.support.playbooks.predictions import try_estate
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import ESTATES, rehearse
 
 #: The virtual server is offline before the run. Plan and record count that outage, and the referee does not.
 OFFLINE_AT_FIRST = ("nodes_updated",)

@@ -9,7 +9,7 @@ nothing left to do. If the first run is interrupted (killed at some call, or sto
 of check mode, and the next run fulfils all of the above.
 
 This has to be fast enough for hundreds of estates, so the imitation of Ansible runs the playbooks and roles
-(``driven/conductor.py``). Hosts are reached without a network, by command lines or by the messages of SMB and remote
+(``imitated_ansible.py``). Hosts are reached without a network, by command lines or by the messages of SMB and remote
 procedure calls, and in some estates over the real wire. So an estate of Exchange 2003 takes one or two CPU seconds, one
 of 2000 or 5.5 two to six, and one of 2016 and later ten and more.
 
@@ -23,9 +23,9 @@ from pathlib import Path
 
 import pytest
 
-from ansible_collections.mailops.exchange.tests.lab.driven.cases import case, product_of, smaller
-from ansible_collections.mailops.exchange.tests.lab.driven.estates import Case
-from ansible_collections.mailops.exchange.tests.lab.driven.judge import Broken, try_case
+from ansible_collections.mailops.exchange.tests.support.estates.random_up_to_2003 import Case
+from ansible_collections.mailops.exchange.tests.support.estates.random_versions import case, product_of, smaller
+from ansible_collections.mailops.exchange.tests.support.playbooks.predictions import Broken, try_case
 
 #: Maximum number of attempts to find a smaller failing case.
 SHRINKS = 25

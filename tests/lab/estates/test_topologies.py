@@ -11,9 +11,9 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.tests.lab.driven.topologies import ESTATES, QUICK
-from ansible_collections.mailops.exchange.tests.lab.support import Run, rehearse
-from ansible_collections.mailops.exchange.tests.lab.unaided import unaided
+from ansible_collections.mailops.exchange.tests.support.estates.topologies import ESTATES, QUICK
+from ansible_collections.mailops.exchange.tests.support.estates.without_defaults import unaided
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import Run, rehearse
 
 
 def estate_of(name: str) -> dict[str, Any]:

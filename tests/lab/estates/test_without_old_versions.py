@@ -11,7 +11,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.tests.lab.support import ROOT, rehearse
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import ROOT, rehearse
 
 OLD = Path("plugins/plugin_utils/up_to_2003")
 

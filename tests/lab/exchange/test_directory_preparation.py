@@ -21,7 +21,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installe
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import CommandFailed, WaitTimeout
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.session import WindowsSession
-from ansible_collections.mailops.exchange.tests.unit.action.small_estates import session_to
+from ansible_collections.mailops.exchange.tests.support.estates.modern import session_to
 
 pytestmark = pytest.mark.ci
 

@@ -28,7 +28,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.cluste
     move_group,
     stop_cluster_service,
 )
-from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import CLUSTER, LabSession, world_of
+from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import CLUSTER, LabSession, world_of
 
 pytestmark = pytest.mark.ci
 

@@ -26,7 +26,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors impo
     Unreadable,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.scenario_export import machines
-from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabSession, world_of
+from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import LabSession, world_of
 
 pytestmark = pytest.mark.ci
 

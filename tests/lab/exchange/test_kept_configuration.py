@@ -15,7 +15,7 @@ from ansible_collections.mailops.exchange.lab.estate.loader import load_estate
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.lab.windows.host import Host
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance import configuration_backup
-from ansible_collections.mailops.exchange.tests.unit.action.small_estates import session_to
+from ansible_collections.mailops.exchange.tests.support.estates.modern import session_to
 
 pytestmark = pytest.mark.ci
 

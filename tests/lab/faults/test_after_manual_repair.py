@@ -18,9 +18,9 @@ import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.lab.powershell.active_manager import carry_out
-from ansible_collections.mailops.exchange.tests.lab.driven import administrator
-from ansible_collections.mailops.exchange.tests.lab.driven.administrator import MONTH, organization, server
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, Ended, bench
+from ansible_collections.mailops.exchange.tests.support.faults import administrator
+from ansible_collections.mailops.exchange.tests.support.faults.administrator import MONTH, organization, server
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, Ended, bench
 
 OCTOBER, NOVEMBER = "exchangese-rtm-kb5128895", "exchangese-rtm-kb5133453"
 PACKAGES = {NOVEMBER: {"kind": "security_update", "product": "se", "build": "15.2.2562.57"}}

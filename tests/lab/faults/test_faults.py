@@ -16,10 +16,15 @@ from pathlib import Path
 import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
-from ansible_collections.mailops.exchange.tests.lab.driven.judge import final_as_planned
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
-from ansible_collections.mailops.exchange.tests.lab.driven.topologies import ESTATES, SIDE_BY_SIDE, extra
-from ansible_collections.mailops.exchange.tests.lab.fault_cases import NAMED_ROWS, all_rows, for_a_person, read_row
+from ansible_collections.mailops.exchange.tests.support.estates.topologies import ESTATES, SIDE_BY_SIDE, extra
+from ansible_collections.mailops.exchange.tests.support.faults.fault_cases import (
+    NAMED_ROWS,
+    all_rows,
+    for_a_person,
+    read_row,
+)
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.predictions import final_as_planned
 
 
 @pytest.mark.explore(rows=all_rows, release=NAMED_ROWS)

@@ -14,8 +14,8 @@ import pytest
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.lab.protocols.winrm import WinrmServer
 from ansible_collections.mailops.exchange.lab.world import Call, World
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, bench
-from ansible_collections.mailops.exchange.tests.lab.driven.topologies import ESTATES, extra
+from ansible_collections.mailops.exchange.tests.support.estates.topologies import ESTATES, extra
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, bench
 
 
 def judged(lab: Bench) -> tuple[list[str], set[int]]:

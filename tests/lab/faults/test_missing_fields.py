@@ -14,9 +14,9 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
-from ansible_collections.mailops.exchange.tests.lab.driven.administrator import wait
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, bench
-from ansible_collections.mailops.exchange.tests.lab.driven.topologies import ESTATES, QUICK, extra
+from ansible_collections.mailops.exchange.tests.support.estates.topologies import ESTATES, QUICK, extra
+from ansible_collections.mailops.exchange.tests.support.faults.administrator import wait
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, bench
 
 Field = tuple[str, ...]
 """The name of a file, and the keys that lead to a field in it."""

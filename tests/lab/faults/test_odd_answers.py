@@ -15,7 +15,7 @@ from urllib.parse import quote
 
 import pytest
 
-from ansible_collections.mailops.exchange.tests.lab.driven.odd_answers import TODAY, Fault, drive, undisturbed
+from ansible_collections.mailops.exchange.tests.support.faults.odd_answers import TODAY, Fault, drive, undisturbed
 
 
 def odd_answers(name: str) -> dict[str, Fault]:

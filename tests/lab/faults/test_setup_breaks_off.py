@@ -15,7 +15,7 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, bench
 
 OLD, NEW = "15.2.1544.25", "15.2.1748.10"
 #: Stage at which setup fails -> the server's build afterwards, and whether it serves until the next run.

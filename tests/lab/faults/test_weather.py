@@ -11,10 +11,10 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete, load_estate
-from ansible_collections.mailops.exchange.tests.lab.driven import topologies
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
-from ansible_collections.mailops.exchange.tests.lab.estates.example_estates import EXAMPLES, ONLY_REHEARSED
-from ansible_collections.mailops.exchange.tests.lab.support import ESTATES
+from ansible_collections.mailops.exchange.tests.support.estates import topologies
+from ansible_collections.mailops.exchange.tests.support.estates.example_estates import EXAMPLES, ONLY_REHEARSED
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import ESTATES
 
 WEATHERS = range(101, 131)
 

@@ -16,9 +16,9 @@ from unittest.mock import patch
 import requests
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import SteppedClock
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench
 
-from . import kdc
+from ...support.services import kdc
 from .slapd import ADDRESS, free_port
 
 REALM = "CONTOSO.EXAMPLE"

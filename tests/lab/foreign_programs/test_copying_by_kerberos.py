@@ -15,7 +15,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors impo
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.copying import CopyingSession
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.transport import Endpoint
 
-from . import kdc
+from ...support.services import kdc
 from .samba import ADDRESS, Samba, missing, samba
 
 pytest.importorskip("gssapi", reason="Kerberos' libraries are not there (make kerberos)")

@@ -23,9 +23,9 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors impo
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.session import WinrmSession
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings import kerberos_file
 
-from ...unit.lab.exchange_site import PASSWORD, Site, served
-from ...unit.lab.wire_clients import make
-from . import kdc
+from ...support.estates.exchange_site import PASSWORD, Site, served
+from ...support.services import kdc
+from ...support.sessions.wire_clients import make
 from .slapd import free_port
 
 pytest.importorskip("gssapi", reason="Kerberos' libraries are not there (make kerberos)")

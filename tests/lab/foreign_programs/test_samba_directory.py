@@ -27,7 +27,7 @@ from ansible_collections.mailops.exchange.tests.lab.foreign_programs.samba_direc
     domain_controller,
     missing,
 )
-from ansible_collections.mailops.exchange.tests.unit.action.runner import run
+from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import run
 
 pytestmark = pytest.mark.skipif(bool(missing()), reason=missing())
 

@@ -33,7 +33,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.rpc.share import Share
 from ansible_collections.mailops.exchange.tests.lab.foreign_programs.samba import ADDRESS, Samba, missing, samba
 from ansible_collections.mailops.exchange.tests.lab.foreign_programs.smb_proxy import Between
-from ansible_collections.mailops.exchange.tests.unit.hosts import lab_support
+from ansible_collections.mailops.exchange.tests.support.sessions import winrm_lab
 
 pytestmark = pytest.mark.skipif(bool(missing()), reason=f"not installed: {', '.join(missing())} (Debian package samba)")
 
@@ -216,7 +216,7 @@ def test_a_package_of_the_control_node_is_staged(
     server: Samba, package: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """The test uses the connection like an action. The lab is the host, and Samba replaces its Server service."""
-    lab = lab_support.begin(tmp_path, system=lab_support.TODAY)
+    lab = winrm_lab.begin(tmp_path, system=winrm_lab.TODAY)
     host, copy = lab.world.hosts["n1"], CopyingSession.put_file
     (server.drive / "updates").mkdir()
 

@@ -32,7 +32,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.director
     DirectoryError,
 )
 from ansible_collections.mailops.exchange.tests.lab.foreign_programs.slapd import program, slapd
-from ansible_collections.mailops.exchange.tests.unit.action.runner import run
+from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import run
 
 pytestmark = pytest.mark.skipif(program("slapd") is None, reason="slapd is not installed (Debian package slapd)")
 

@@ -12,7 +12,7 @@ from pathlib import Path
 import pytest
 
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
-from ansible_collections.mailops.exchange.tests.unit.lab.smb_clients import host, make, run, samba
+from ansible_collections.mailops.exchange.tests.support.sessions.smb_clients import host, make, run, samba
 
 NT1 = "--option=clientminprotocol=NT1"
 #: impacket's programs accept only the ports 139 and 445, so this check is removed.

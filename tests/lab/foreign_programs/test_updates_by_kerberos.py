@@ -12,9 +12,9 @@ import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.kerberos import has_ticket
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import bench
 
-from . import kdc
+from ...support.services import kdc
 from .kerberos_lab import domain_of
 
 pytest.importorskip("gssapi", reason="Kerberos' libraries are not there (make kerberos)")

@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from ansible_collections.mailops.exchange.tests.lab.guards.situations import (
+from ansible_collections.mailops.exchange.tests.support.estates.for_guards import (
     PAIR,
     RESTART,
     SINGLE,
@@ -17,9 +17,9 @@ from ansible_collections.mailops.exchange.tests.lab.guards.situations import (
     interrupt,
     report,
 )
-from ansible_collections.mailops.exchange.tests.lab.manual_playbooks import DAG_WITH_ROLE, MODULES_ALONE
-from ansible_collections.mailops.exchange.tests.lab.own_tasks import task
-from ansible_collections.mailops.exchange.tests.lab.support import write
+from ansible_collections.mailops.exchange.tests.support.playbooks.manual_playbooks import DAG_WITH_ROLE, MODULES_ALONE
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import write
+from ansible_collections.mailops.exchange.tests.support.playbooks.user_tasks import task
 
 FORCED = {"mailops_exchange_rehearsal": "true"}
 

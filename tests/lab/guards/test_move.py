@@ -9,17 +9,9 @@ from pathlib import Path
 
 import pytest
 
-from ansible_collections.mailops.exchange.tests.lab.driven.administrator import (
-    organization,
-    unavailable,
-)
-from ansible_collections.mailops.exchange.tests.lab.guards.situations import (
-    ENTER,
-    broken_rules,
-    dag,
-    estate,
-)
-from ansible_collections.mailops.exchange.tests.lab.own_tasks import CLUSTER
+from ansible_collections.mailops.exchange.tests.support.estates.for_guards import ENTER, broken_rules, dag, estate
+from ansible_collections.mailops.exchange.tests.support.faults.administrator import organization, unavailable
+from ansible_collections.mailops.exchange.tests.support.playbooks.user_tasks import CLUSTER
 
 
 def test_a_failed_failover_test_is_the_last_move(tmp_path: Path) -> None:

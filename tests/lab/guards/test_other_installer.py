@@ -11,11 +11,7 @@ import pytest
 
 from ansible_collections.mailops.exchange.lab.windows import installer_service
 from ansible_collections.mailops.exchange.lab.windows.environment import SYSTEM
-from ansible_collections.mailops.exchange.tests.lab.driven.administrator import (
-    after,
-    unavailable,
-)
-from ansible_collections.mailops.exchange.tests.lab.guards.situations import (
+from ansible_collections.mailops.exchange.tests.support.estates.for_guards import (
     ENTER,
     LEAVE,
     NOT_APPROVED,
@@ -29,7 +25,8 @@ from ansible_collections.mailops.exchange.tests.lab.guards.situations import (
     is_out,
     report,
 )
-from ansible_collections.mailops.exchange.tests.lab.own_tasks import task
+from ansible_collections.mailops.exchange.tests.support.faults.administrator import after, unavailable
+from ansible_collections.mailops.exchange.tests.support.playbooks.user_tasks import task
 
 SCANNED = {**SINGLE, "hosts": {"ex2": {**SERVER, "services": {"ScanMail_Master": "running"}}}}
 ROLLED_BACK = {"host": "ex2", "on": "install", "do": "services_disabled"}

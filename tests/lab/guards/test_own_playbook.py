@@ -12,12 +12,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.tests.lab.driven.administrator import (
-    disable,
-    organization,
-    type_commands,
-)
-from ansible_collections.mailops.exchange.tests.lab.guards.situations import (
+from ansible_collections.mailops.exchange.tests.support.estates.for_guards import (
     COPY,
     INSTALL,
     LEAVE,
@@ -28,8 +23,9 @@ from ansible_collections.mailops.exchange.tests.lab.guards.situations import (
     estate,
     watch_restarts,
 )
-from ansible_collections.mailops.exchange.tests.lab.own_tasks import task
-from ansible_collections.mailops.exchange.tests.lab.support import TOOLS, serving
+from ansible_collections.mailops.exchange.tests.support.faults.administrator import disable, organization, type_commands
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import TOOLS, serving
+from ansible_collections.mailops.exchange.tests.support.playbooks.user_tasks import task
 
 ACTS = pytest.mark.parametrize("tasks", [[COPY, INSTALL], [RESTART]], ids=["install", "restart"])
 MODES = pytest.mark.parametrize("check", [False, True], ids=["real", "check mode"])

@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.guards import return_to_service
-from ansible_collections.mailops.exchange.tests.lab.guards.situations import (
+from ansible_collections.mailops.exchange.tests.support.estates.for_guards import (
     COPY,
     ENTER,
     INSTALL,
@@ -24,7 +24,7 @@ from ansible_collections.mailops.exchange.tests.lab.guards.situations import (
     estate,
     install_by_hand,
 )
-from ansible_collections.mailops.exchange.tests.lab.own_tasks import CLUSTER, task
+from ansible_collections.mailops.exchange.tests.support.playbooks.user_tasks import CLUSTER, task
 
 
 def test_a_restart_of_a_member_that_serves_users(tmp_path: Path) -> None:

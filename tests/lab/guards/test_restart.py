@@ -10,14 +10,7 @@ from pathlib import Path
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.report import render
-from ansible_collections.mailops.exchange.tests.lab.driven.administrator import (
-    after,
-    disable,
-    server,
-    unavailable,
-    wait,
-)
-from ansible_collections.mailops.exchange.tests.lab.guards.situations import (
+from ansible_collections.mailops.exchange.tests.support.estates.for_guards import (
     NOT_APPROVED,
     PAIR,
     SINGLE,
@@ -30,7 +23,14 @@ from ansible_collections.mailops.exchange.tests.lab.guards.situations import (
     report,
     watch_restarts,
 )
-from ansible_collections.mailops.exchange.tests.lab.support import write
+from ansible_collections.mailops.exchange.tests.support.faults.administrator import (
+    after,
+    disable,
+    server,
+    unavailable,
+    wait,
+)
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import write
 
 
 @pytest.mark.parametrize(

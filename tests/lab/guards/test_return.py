@@ -10,14 +10,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.tests.lab.driven.administrator import (
-    PLACE,
-    left_behind,
-    type_commands,
-    unavailable,
-    wait,
-)
-from ansible_collections.mailops.exchange.tests.lab.guards.situations import (
+from ansible_collections.mailops.exchange.tests.support.estates.for_guards import (
     EDGE,
     ENTER,
     INSTALL,
@@ -35,7 +28,14 @@ from ansible_collections.mailops.exchange.tests.lab.guards.situations import (
     is_out,
     report,
 )
-from ansible_collections.mailops.exchange.tests.lab.own_tasks import task
+from ansible_collections.mailops.exchange.tests.support.faults.administrator import (
+    PLACE,
+    left_behind,
+    type_commands,
+    unavailable,
+    wait,
+)
+from ansible_collections.mailops.exchange.tests.support.playbooks.user_tasks import task
 
 CU = "exchange2019-cu15"
 CRASH = {"host": "ex2", "on": "install", "do": "crash"}

@@ -13,7 +13,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
-from ansible_collections.mailops.exchange.tests.lab.support import LIMIT, ROOT
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import LIMIT, ROOT
 
 LAB = sys.executable, "-m", "lab"
 

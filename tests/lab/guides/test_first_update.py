@@ -15,7 +15,13 @@ import yaml
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.first_inventory import (
     CONFIGURATION_WITHOUT_INVENTORY,
 )
-from ansible_collections.mailops.exchange.tests.lab.support import LIMIT, ROOT, lead_to_lab, serving, write
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import (
+    LIMIT,
+    ROOT,
+    lead_to_lab,
+    serving,
+    write,
+)
 
 UPDATE = "exchange-2026-10-su"
 MEMBERS = ["ex1", "ex2", "ex3"]

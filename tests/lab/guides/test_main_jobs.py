@@ -16,18 +16,22 @@ from pathlib import Path
 
 import pytest
 
-from ansible_collections.mailops.exchange.tests.lab import new_update
-from ansible_collections.mailops.exchange.tests.lab.guides.example_site import (
+from ansible_collections.mailops.exchange.tests.support.data.signed_packages import needs_osslsigncode
+from ansible_collections.mailops.exchange.tests.support.estates import new_update
+from ansible_collections.mailops.exchange.tests.support.estates.without_defaults import unaided
+from ansible_collections.mailops.exchange.tests.support.playbooks.example_site import (
     CLUSTER_EXAMPLE,
     EXAMPLES_PAGE,
     ExampleSite,
 )
-from ansible_collections.mailops.exchange.tests.lab.support import LIMIT, ROOT, Serving, merge, serving, two_nodes
-from ansible_collections.mailops.exchange.tests.lab.unaided import unaided
-from ansible_collections.mailops.exchange.tests.unit.files.programs import needs_osslsigncode
-from ansible_collections.mailops.exchange.tests.unit.project.guide_files import (
-    assert_printed,
-    printed_commands,
+from ansible_collections.mailops.exchange.tests.support.playbooks.guide_files import assert_printed, printed_commands
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import (
+    LIMIT,
+    ROOT,
+    Serving,
+    merge,
+    serving,
+    two_nodes,
 )
 
 COLLECTION = f".ansible/collections/{new_update.COLLECTION}"

@@ -24,7 +24,7 @@ from pathlib import Path
 
 import pytest
 
-from ansible_collections.mailops.exchange.tests.lab.support import LIMIT, ROOT
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import LIMIT, ROOT
 
 FLAGGED = ("secretsdump.py", "psexec.py", "ntlmrelayx*")
 """Some of impacket's programs. A part of each is in its package ``examples``."""

@@ -13,7 +13,8 @@ from pathlib import Path
 import pytest
 import yaml
 
-from ansible_collections.mailops.exchange.tests.lab.new_update import (
+from ansible_collections.mailops.exchange.tests.support.data.signed_packages import needs_osslsigncode
+from ansible_collections.mailops.exchange.tests.support.estates.new_update import (
     COLLECTION,
     ESTATE,
     FILE,
@@ -21,8 +22,7 @@ from ansible_collections.mailops.exchange.tests.lab.new_update import (
     download,
     installed,
 )
-from ansible_collections.mailops.exchange.tests.lab.support import LIMIT, lead_to_lab, serving
-from ansible_collections.mailops.exchange.tests.unit.files.programs import needs_osslsigncode
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import LIMIT, lead_to_lab, serving
 
 __all__ = ["installed"]
 

@@ -11,8 +11,8 @@ import subprocess
 from pathlib import Path
 
 from ansible_collections.mailops.exchange.tests.lab.guides.practice import LAB, practice_shell, type_commands
-from ansible_collections.mailops.exchange.tests.lab.support import ESTATES, LIMIT, ROOT
-from ansible_collections.mailops.exchange.tests.unit.project.guide_files import assert_printed
+from ansible_collections.mailops.exchange.tests.support.playbooks.guide_files import assert_printed
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import ESTATES, LIMIT, ROOT
 
 MONTH = "sed -i 's/exchange-newest-su/[exchange-newest-su, windows-updates]/' inventory.yml"
 

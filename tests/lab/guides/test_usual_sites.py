@@ -13,7 +13,7 @@ import pytest
 import yaml
 
 from ansible_collections.mailops.exchange.tests.lab.guides.practice import practice_shell, type_command, type_commands
-from ansible_collections.mailops.exchange.tests.lab.support import ESTATES
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import ESTATES
 
 CONFIRM_OF_THE_GUIDE = "ansible-playbook mailops.exchange.confirm -e update=KB9900100 -e backup=system_state"
 BACKUPS = ("backup_databases", "backup_system_state")

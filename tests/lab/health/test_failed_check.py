@@ -8,13 +8,9 @@ from __future__ import annotations
 from pathlib import Path
 
 from ansible_collections.mailops.exchange.lab.estate.dags import first_database
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
-from ansible_collections.mailops.exchange.tests.lab.driven.topologies import QUICK
-from ansible_collections.mailops.exchange.tests.lab.health.damaged_estates import (
-    estate,
-    problems,
-    updated,
-)
+from ansible_collections.mailops.exchange.tests.support.estates.damaged import estate, problems, updated
+from ansible_collections.mailops.exchange.tests.support.estates.topologies import QUICK
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import bench
 
 
 def test_a_rerun_leaves_the_last_good_server_alone_until_a_run_has_passed_the_failure(tmp_path: Path) -> None:

@@ -12,7 +12,7 @@ import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.plugins.action.server_check import ActionModule
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import bench
 
 ESTATE = {"speed": 0, "update": "exchange-2026-10-su", "hosts": {"ex1": {"product": "2019"}}}
 

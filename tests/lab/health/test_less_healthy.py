@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import bench
 
 ESTATE = {
     "update": "exchange-2026-10-su",

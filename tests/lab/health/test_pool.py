@@ -10,17 +10,17 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.tests.lab.driven.administrator import STATE_FILE, after
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
-from ansible_collections.mailops.exchange.tests.lab.driven.topologies import QUICK
-from ansible_collections.mailops.exchange.tests.lab.health.damaged_estates import (
+from ansible_collections.mailops.exchange.tests.support.estates.damaged import (
     estate,
     in_pool,
     problems,
     repair_web,
     updated,
 )
-from ansible_collections.mailops.exchange.tests.lab.states.terminal import BEFORE_WINDOW, type_command
+from ansible_collections.mailops.exchange.tests.support.estates.topologies import QUICK
+from ansible_collections.mailops.exchange.tests.support.faults.administrator import STATE_FILE, after
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.operator_terminal import BEFORE_WINDOW, type_command
 
 NLB: dict[str, Any] = {"load_balanced": "owa", "balancer": "nlb"}
 

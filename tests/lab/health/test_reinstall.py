@@ -11,10 +11,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.tests.lab.driven.administrator import PLACE, after, server, wait
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
-from ansible_collections.mailops.exchange.tests.lab.driven.topologies import QUICK
-from ansible_collections.mailops.exchange.tests.lab.health.damaged_estates import (
+from ansible_collections.mailops.exchange.tests.support.estates.damaged import (
     UPDATED,
     estate,
     in_pool,
@@ -23,8 +20,11 @@ from ansible_collections.mailops.exchange.tests.lab.health.damaged_estates impor
     repair_web,
     updated,
 )
-from ansible_collections.mailops.exchange.tests.lab.own_play.plays import playbook
-from ansible_collections.mailops.exchange.tests.lab.states.terminal import TOMORROW, cancel_the_wait
+from ansible_collections.mailops.exchange.tests.support.estates.topologies import QUICK
+from ansible_collections.mailops.exchange.tests.support.faults.administrator import PLACE, after, server, wait
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.operator_terminal import TOMORROW, cancel_the_wait
+from ansible_collections.mailops.exchange.tests.support.playbooks.own_plays import playbook
 
 ROLLS_BACK = {"host": "ex1", "on": "install", "do": "services_disabled", "code": 1603}
 

@@ -12,8 +12,8 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, Ended, bench
-from ansible_collections.mailops.exchange.tests.lab.health.damaged_estates import in_pool, problems
+from ansible_collections.mailops.exchange.tests.support.estates.damaged import in_pool, problems
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, Ended, bench
 
 SP2 = "exchange2003-sp2"
 STORE = "MSExchangeIS"

@@ -16,8 +16,8 @@ from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.account_options import Account
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.session import Session
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.session import WindowsSession
-from ansible_collections.mailops.exchange.tests.unit.gates.on_the_lab import session_to
-from ansible_collections.mailops.exchange.tests.unit.hosts.lab_support import begin, opened
+from ansible_collections.mailops.exchange.tests.support.sessions.preflight_on_lab import session_to
+from ansible_collections.mailops.exchange.tests.support.sessions.winrm_lab import begin, opened
 
 FOLDER = r"C:\work"
 

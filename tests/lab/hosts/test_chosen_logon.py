@@ -21,8 +21,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors impo
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.jobs import Job
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm import session as winrm
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.transport import Connection
-from ansible_collections.mailops.exchange.tests.unit.hosts.front import Front
-from ansible_collections.mailops.exchange.tests.unit.hosts.lab_support import OLD, TODAY, begin
+from ansible_collections.mailops.exchange.tests.support.sessions.reverse_proxy import Front
+from ansible_collections.mailops.exchange.tests.support.sessions.winrm_lab import OLD, TODAY, begin
 
 pytestmark = pytest.mark.ci
 

@@ -16,7 +16,7 @@ from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import CommandFailed
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.copying import CopyingSession
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.session import Endpoint
-from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabClock
+from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import LabClock
 
 pytestmark = pytest.mark.ci
 

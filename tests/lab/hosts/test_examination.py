@@ -11,9 +11,9 @@ import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts import host_checks
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.models import Output
-from ansible_collections.mailops.exchange.tests.unit.action.runner import FakeSession
-from ansible_collections.mailops.exchange.tests.unit.hosts import lab_support
-from ansible_collections.mailops.exchange.tests.unit.up_to_2003.hosts.rpc_support import lab_of, leftovers, opened
+from ansible_collections.mailops.exchange.tests.support.sessions import winrm_lab
+from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import FakeSession
+from ansible_collections.mailops.exchange.tests.support.sessions.rpc_lab import lab_of, leftovers, opened
 
 pytestmark = pytest.mark.ci
 
@@ -41,9 +41,9 @@ def test_the_programs_of_each_windows(tmp_path: Path, kind: str, language: str, 
 
 
 def test_by_winrm_the_programs_are_needed(tmp_path: Path) -> None:
-    lab = lab_support.begin(tmp_path)
+    lab = winrm_lab.begin(tmp_path)
     try:
-        with lab_support.opened(lab) as session:
+        with winrm_lab.opened(lab) as session:
             found = host_checks.tools(session)
             assert (found.result, "asks Windows itself" in found.seen) == ("ok", False)
     finally:

@@ -17,7 +17,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.session imp
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.requests import Request
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.session import WindowsSession
 from ansible_collections.mailops.exchange.tests.lab.hosts.counted_job import FOLDER, runs, start
-from ansible_collections.mailops.exchange.tests.unit.hosts.lab_support import OLD, TODAY, begin, opened
+from ansible_collections.mailops.exchange.tests.support.sessions.winrm_lab import OLD, TODAY, begin, opened
 
 pytestmark = pytest.mark.ci
 

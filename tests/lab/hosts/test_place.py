@@ -20,7 +20,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors impo
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.run_folder import RunFacts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.session import WindowsSession
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.rpc.session import open_files
-from ansible_collections.mailops.exchange.tests.unit.hosts.lab_support import OLD, TODAY, begin, opened
+from ansible_collections.mailops.exchange.tests.support.sessions.winrm_lab import OLD, TODAY, begin, opened
 
 pytestmark = pytest.mark.ci
 

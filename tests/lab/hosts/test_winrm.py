@@ -33,7 +33,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors impo
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.restart import restart_and_wait
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.session import WinrmSession
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.transport import redirect_library_logs
-from ansible_collections.mailops.exchange.tests.unit.hosts.lab_support import begin, opened
+from ansible_collections.mailops.exchange.tests.support.sessions.winrm_lab import begin, opened
 
 pytestmark = pytest.mark.ci
 

@@ -44,7 +44,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.jobs import
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.process_names import running_on
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.restart import RESTART_SECONDS, restart_and_wait
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.session import WindowsSession
-from ansible_collections.mailops.exchange.tests.unit.hosts.lab_support import TODAY, begin, opened
+from ansible_collections.mailops.exchange.tests.support.sessions.winrm_lab import TODAY, begin, opened
 
 pytestmark = pytest.mark.ci
 

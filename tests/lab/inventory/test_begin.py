@@ -22,8 +22,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.first_in
     CONFIGURATION_WITHOUT_INVENTORY,
 )
 
-from ...unit.hosts.name_server import name_server
-from ..support import LIMIT, ROOT, serving
+from ...support.playbooks.rehearsal import LIMIT, ROOT, serving
+from ...support.services.name_server import name_server
 
 ESTATE: dict[str, Any] = {
     "speed": 0,

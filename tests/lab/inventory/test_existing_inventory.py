@@ -23,10 +23,10 @@ from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.lab.rehearsal.inventory import AUTHORITY, inventory, write_files
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 
-from ..foreign_programs import kdc
-from ..powershell.engine import program
-from ..powershell.windows import with_powershell
-from ..support import LIMIT, ROOT, write
+from ...support.playbooks.rehearsal import LIMIT, ROOT, write
+from ...support.services import kdc
+from ...support.services.powershell_engine import program
+from ...support.services.powershell_windows import with_powershell
 
 for library in ("gssapi", "krb5", "kerberos"):
     pytest.importorskip(library, reason="Kerberos' libraries are not there (make kerberos)")

@@ -12,8 +12,8 @@ import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.last_lines.summary import summary
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, bench
-from ansible_collections.mailops.exchange.tests.lab.driven.topologies import BY_TOOL, ESTATES, QUICK, WEB
+from ansible_collections.mailops.exchange.tests.support.estates.topologies import BY_TOOL, ESTATES, QUICK, WEB
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, bench
 
 PREFIX = "mailops_exchange_"
 NEVER_LEFT_OUT = {

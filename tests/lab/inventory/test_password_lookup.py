@@ -8,8 +8,8 @@ from __future__ import annotations
 from pathlib import Path
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
-from ansible_collections.mailops.exchange.tests.lab.driven.topologies import ESTATES
+from ansible_collections.mailops.exchange.tests.support.estates.topologies import ESTATES
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import bench
 
 
 def test_the_plan_shows_the_notice_and_refuses_nothing(tmp_path: Path) -> None:

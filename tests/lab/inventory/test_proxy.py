@@ -20,8 +20,8 @@ from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.lab.rehearsal.inventory import CATALOGUE
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.doctor import environment_proxy
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
-from ansible_collections.mailops.exchange.tests.lab.driven.win_updates import PSRP
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.win_updates import PSRP
 
 ESTATE = {"speed": 0, "weather": "calm", "update": "windows-updates", "hosts": {"ex1": {"product": "se"}}}
 

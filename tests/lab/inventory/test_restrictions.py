@@ -11,8 +11,8 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
-from ansible_collections.mailops.exchange.tests.lab.guards.situations import PAIR, SERVER, SINGLE, interrupt
+from ansible_collections.mailops.exchange.tests.support.estates.for_guards import PAIR, SERVER, SINGLE, interrupt
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import bench
 
 START = "mailops_exchange_start_after"
 LATER = f"{datetime.now(UTC) + timedelta(days=3):%A} 22:00"

@@ -16,10 +16,10 @@ import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.plugins.plugin_utils.run import start_question
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
-from ansible_collections.mailops.exchange.tests.lab.guards.situations import PAIR, SERVER, SINGLE, interrupt
-from ansible_collections.mailops.exchange.tests.lab.inventory.person import PROMPT, person_at_terminal, starts
-from ansible_collections.mailops.exchange.tests.lab.support import LIMIT, TOOLS, serving, write
+from ansible_collections.mailops.exchange.tests.support.estates.for_guards import PAIR, SERVER, SINGLE, interrupt
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.person import PROMPT, person_at_terminal, starts
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import LIMIT, TOOLS, serving, write
 
 ASK = {"mailops_exchange_ask": True}
 TOMORROW = {"mailops_exchange_start_after": f"{datetime.now(UTC) + timedelta(days=1):%Y-%m-%d %H:%M} UTC"}

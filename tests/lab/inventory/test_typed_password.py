@@ -12,8 +12,8 @@ from typing import Any
 import pytest
 import yaml
 
-from ansible_collections.mailops.exchange.tests.lab.awx.awx_jobs import Jobs
-from ansible_collections.mailops.exchange.tests.lab.support import Run, rehearse, serving
+from ansible_collections.mailops.exchange.tests.support.playbooks.awx_jobs import Jobs
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import Run, rehearse, serving
 
 # The Edge Transport server comes first. It sends the requests that concern all servers, but belongs to no domain.
 MIXED: dict[str, Any] = {

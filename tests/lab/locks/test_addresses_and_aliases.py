@@ -11,9 +11,7 @@ from pathlib import Path
 import pytest
 
 from ansible_collections.mailops.exchange.lab.rehearsal.inventory import statements
-from ansible_collections.mailops.exchange.tests.lab.driven.administrator import PLACE, after, type_commands, unavailable
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench
-from ansible_collections.mailops.exchange.tests.lab.guards.situations import (
+from ansible_collections.mailops.exchange.tests.support.estates.for_guards import (
     PAIR,
     SERVER,
     SU,
@@ -22,8 +20,15 @@ from ansible_collections.mailops.exchange.tests.lab.guards.situations import (
     interrupt,
     is_out,
 )
-from ansible_collections.mailops.exchange.tests.lab.states.arrangements import server_in
-from ansible_collections.mailops.exchange.tests.lab.states.terminal import type_command
+from ansible_collections.mailops.exchange.tests.support.faults.administrator import (
+    PLACE,
+    after,
+    type_commands,
+    unavailable,
+)
+from ansible_collections.mailops.exchange.tests.support.faults.arrangements import server_in
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.operator_terminal import type_command
 
 LOCK = rf"{PLACE}\roll\run.json"
 STANDALONE = {"update": SU, "hosts": {"ex1": SERVER, "ex2": SERVER}}

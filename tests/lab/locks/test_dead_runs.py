@@ -14,10 +14,10 @@ from pathlib import Path
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import run_identity
-from ansible_collections.mailops.exchange.tests.lab.driven.administrator import PLACE, after, unavailable, wait
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench
-from ansible_collections.mailops.exchange.tests.lab.guards.situations import SINGLE, estate, is_out
-from ansible_collections.mailops.exchange.tests.lab.states.terminal import BEFORE_WINDOW, type_command
+from ansible_collections.mailops.exchange.tests.support.estates.for_guards import SINGLE, estate, is_out
+from ansible_collections.mailops.exchange.tests.support.faults.administrator import PLACE, after, unavailable, wait
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.operator_terminal import BEFORE_WINDOW, type_command
 
 LOCK = rf"{PLACE}\roll\run.json"
 

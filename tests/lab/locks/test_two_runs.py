@@ -21,9 +21,15 @@ import pytest
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files import lock_file
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record import out_of_service
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, Ended, bench
-from ansible_collections.mailops.exchange.tests.lab.driven.relay import Relay
-from ansible_collections.mailops.exchange.tests.lab.driven.topologies import BY_TOOL, ESTATES, QUICK, WEB, WINDOWS_2000
+from ansible_collections.mailops.exchange.tests.support.estates.topologies import (
+    BY_TOOL,
+    ESTATES,
+    QUICK,
+    WEB,
+    WINDOWS_2000,
+)
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, Ended, bench
+from ansible_collections.mailops.exchange.tests.support.sessions.relay import Relay
 
 UPDATE = "exchange-2026-10-su"
 QUICKLY = {"product": "2019", "setup": {"minutes": 3}}

@@ -12,11 +12,11 @@ import pytest
 
 from ansible_collections.mailops.exchange.lab.rehearsal.inventory import statements
 from ansible_collections.mailops.exchange.lab.windows.host import Host
-from ansible_collections.mailops.exchange.tests.lab.driven.administrator import after, kill, unavailable
 from ansible_collections.mailops.exchange.tests.lab.operator.estates import ESTATES
 from ansible_collections.mailops.exchange.tests.lab.operator.table import FAILS
 from ansible_collections.mailops.exchange.tests.lab.operator.window import window
-from ansible_collections.mailops.exchange.tests.lab.up_to_2003.unwatched import SCANNER, at_first_setup
+from ansible_collections.mailops.exchange.tests.support.faults.administrator import after, kill, unavailable
+from ansible_collections.mailops.exchange.tests.support.faults.unwatched_setup import SCANNER, at_first_setup
 
 DAY = 24 * 60
 AT_THE_FIRST_CALL = {"habits_at_calls": [1]}

@@ -13,11 +13,11 @@ import pytest
 
 from ansible_collections.mailops.exchange.lab.exchange.operator_prompt import NOTE
 from ansible_collections.mailops.exchange.lab.exchange.operator_setup import Habit
-from ansible_collections.mailops.exchange.tests.lab.driven.administrator import unavailable
 from ansible_collections.mailops.exchange.tests.lab.operator.estates import ESTATES
 from ansible_collections.mailops.exchange.tests.lab.operator.table import ROWS, Situation
 from ansible_collections.mailops.exchange.tests.lab.operator.window import Window, window
-from ansible_collections.mailops.exchange.tests.lab.up_to_2003.unwatched import files_of_attempts
+from ansible_collections.mailops.exchange.tests.support.faults.administrator import unavailable
+from ansible_collections.mailops.exchange.tests.support.faults.unwatched_setup import files_of_attempts
 
 CI = [
     "restarts_first-2003-watched",

@@ -14,8 +14,8 @@ from ansible_collections.mailops.exchange.lab.rehearsal.inventory import CATALOG
 from ansible_collections.mailops.exchange.lab.windows.content import recognise
 from ansible_collections.mailops.exchange.tests.lab.operator.estates import ESTATES, SP2
 from ansible_collections.mailops.exchange.tests.lab.operator.window import window
-from ansible_collections.mailops.exchange.tests.lab.own_tasks import Site, task
-from ansible_collections.mailops.exchange.tests.lab.up_to_2003.unwatched import at_first_setup
+from ansible_collections.mailops.exchange.tests.support.faults.unwatched_setup import at_first_setup
+from ansible_collections.mailops.exchange.tests.support.playbooks.user_tasks import Site, task
 
 ON_THE_CONTROL_NODE = {"package": {"on_control_node": True}}
 DOWNLOAD = r"C:\Downloads\E3SP2ENG.EXE"

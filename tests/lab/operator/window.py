@@ -20,13 +20,17 @@ from ansible_collections.mailops.exchange.lab.exchange.operator_prompt import NO
 from ansible_collections.mailops.exchange.lab.exchange.operator_setup import at_console
 from ansible_collections.mailops.exchange.lab.windows.files import Entry
 from ansible_collections.mailops.exchange.lab.windows.host import Host
-from ansible_collections.mailops.exchange.tests.lab.driven.administrator import kill, wait
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, bench
-from ansible_collections.mailops.exchange.tests.lab.driven.topologies import BY_TOOL, QUICK
 from ansible_collections.mailops.exchange.tests.lab.operator.estates import Estate
 from ansible_collections.mailops.exchange.tests.lab.operator.table import STEP_FAILS
-from ansible_collections.mailops.exchange.tests.lab.states.terminal import Screen, do_handwork, type_command
-from ansible_collections.mailops.exchange.tests.lab.up_to_2003.unwatched import at_first_setup
+from ansible_collections.mailops.exchange.tests.support.estates.topologies import BY_TOOL, QUICK
+from ansible_collections.mailops.exchange.tests.support.faults.administrator import kill, wait
+from ansible_collections.mailops.exchange.tests.support.faults.unwatched_setup import at_first_setup
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.operator_terminal import (
+    Screen,
+    do_handwork,
+    type_command,
+)
 
 TIMEOUT = 1800
 _MOST_RUNS = 4

@@ -13,8 +13,8 @@ from typing import Any
 
 import yaml
 
-from ansible_collections.mailops.exchange.tests.lab.driven import topologies
-from ansible_collections.mailops.exchange.tests.lab.own_tasks import CLUSTER, DAG, Site, estate
+from ansible_collections.mailops.exchange.tests.support.estates import topologies
+from ansible_collections.mailops.exchange.tests.support.playbooks.user_tasks import CLUSTER, DAG, Site, estate
 
 MEMBER, ACTIVE, PASSIVE = (DAG, "ex1"), (CLUSTER, "n1"), (CLUSTER, "n2")
 UPDATED = {**CLUSTER, "hosts": {**CLUSTER["hosts"], "n2": {"cluster": "mail", "service_pack": 2}}}, "n2"

@@ -23,16 +23,16 @@ from unittest.mock import patch
 from jinja2 import Environment, StrictUndefined
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.results import plain
-from ansible_collections.mailops.exchange.tests.lab.driven.actions import Actions
-from ansible_collections.mailops.exchange.tests.lab.driven.conductor import variables_of
-from ansible_collections.mailops.exchange.tests.lab.driven.direct_calls import DirectCalls
 from ansible_collections.mailops.exchange.tests.lab.own_play.examples import (
     WHERE,
     at_site,
     examples,
     provide_files_and_vault,
 )
-from ansible_collections.mailops.exchange.tests.lab.own_tasks import site
+from ansible_collections.mailops.exchange.tests.support.playbooks.imitated_ansible import variables_of
+from ansible_collections.mailops.exchange.tests.support.playbooks.real_actions import Actions
+from ansible_collections.mailops.exchange.tests.support.playbooks.user_tasks import site
+from ansible_collections.mailops.exchange.tests.support.sessions.direct_calls import DirectCalls
 
 OURS = "mailops.exchange."
 Vary = Callable[[dict[str, Any]], dict[str, Any]]

@@ -10,7 +10,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.tests.lab.own_tasks import CLUSTER, DAG, estate, site, task
+from ansible_collections.mailops.exchange.tests.support.playbooks.user_tasks import CLUSTER, DAG, estate, site, task
 
 SP2, SU, SP4 = "exchange2003-sp2", "exchange-2026-10-su", "exchange55-sp4"
 ATTENDANT = "Exchange System Attendant (EVS1)"

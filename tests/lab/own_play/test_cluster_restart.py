@@ -8,7 +8,7 @@ from __future__ import annotations
 import pytest
 import yaml
 
-from ansible_collections.mailops.exchange.tests.lab.own_tasks import CLUSTER, site, task
+from ansible_collections.mailops.exchange.tests.support.playbooks.user_tasks import CLUSTER, site, task
 
 RESTART = task("host_restart", reason="Maintenance")
 OFFLINE = {**task("cluster_group", name="EVS1", state="offline"), "run_once": True}

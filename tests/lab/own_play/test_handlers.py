@@ -10,10 +10,10 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.tests.lab.hook_tasks import printed
-from ansible_collections.mailops.exchange.tests.lab.own_play.plays import ESTATES, playbook, problems, say
-from ansible_collections.mailops.exchange.tests.lab.support import write
-from ansible_collections.mailops.exchange.tests.lab.ways_back import lab_of
+from ansible_collections.mailops.exchange.tests.support.estates.for_recovery import lab_of
+from ansible_collections.mailops.exchange.tests.support.playbooks.hook_tasks import printed
+from ansible_collections.mailops.exchange.tests.support.playbooks.own_plays import ESTATES, playbook, problems, say
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import write
 
 ROLE = "exchange2003_server"
 

@@ -15,11 +15,22 @@ from typing import Any
 import pytest
 import yaml
 
-from ansible_collections.mailops.exchange.tests.lab.driven import topologies
-from ansible_collections.mailops.exchange.tests.lab.manual_playbooks import KB_328839, LONG_FORM, MODULES_ALONE
-from ansible_collections.mailops.exchange.tests.lab.own_tasks import CLUSTER, Played, site, task
-from ansible_collections.mailops.exchange.tests.lab.own_tasks import DAG as SCANNED_DAG
-from ansible_collections.mailops.exchange.tests.lab.support import LIMIT, ROOT, TOOLS, Run, serving, write
+from ansible_collections.mailops.exchange.tests.support.estates import topologies
+from ansible_collections.mailops.exchange.tests.support.playbooks.manual_playbooks import (
+    KB_328839,
+    LONG_FORM,
+    MODULES_ALONE,
+)
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import (
+    LIMIT,
+    ROOT,
+    TOOLS,
+    Run,
+    serving,
+    write,
+)
+from ansible_collections.mailops.exchange.tests.support.playbooks.user_tasks import CLUSTER, Played, site, task
+from ansible_collections.mailops.exchange.tests.support.playbooks.user_tasks import DAG as SCANNED_DAG
 
 JSON_CALLBACK = """
 import json

@@ -13,7 +13,6 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.tests.lab.driven.administrator import unavailable
 from ansible_collections.mailops.exchange.tests.lab.own_play.examples import (
     WHERE,
     at_site,
@@ -21,8 +20,9 @@ from ansible_collections.mailops.exchange.tests.lab.own_play.examples import (
     examples,
     provide_files_and_vault,
 )
-from ansible_collections.mailops.exchange.tests.lab.own_tasks import site
-from ansible_collections.mailops.exchange.tests.lab.support import ROOT, merge
+from ansible_collections.mailops.exchange.tests.support.faults.administrator import unavailable
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import ROOT, merge
+from ansible_collections.mailops.exchange.tests.support.playbooks.user_tasks import site
 
 PAIRS = {
     ("cluster_group", 0),

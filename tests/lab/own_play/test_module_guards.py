@@ -9,7 +9,7 @@ import pytest
 
 from ansible_collections.mailops.exchange.lab.rehearsal.inventory import UPGRADE
 from ansible_collections.mailops.exchange.lab.windows import installer_service
-from ansible_collections.mailops.exchange.tests.lab.own_tasks import CLUSTER, site, task
+from ansible_collections.mailops.exchange.tests.support.playbooks.user_tasks import CLUSTER, site, task
 
 SP2 = "exchange2003-sp2"
 HOTFIXES = ["exchange2003-kb912442", "exchange2003-kb931832"]

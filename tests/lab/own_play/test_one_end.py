@@ -12,12 +12,17 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.tests.lab.dags.ordinary_estates import with_limits
-from ansible_collections.mailops.exchange.tests.lab.driven.administrator import left_behind
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, bench
-from ansible_collections.mailops.exchange.tests.lab.hook_tasks import hooks, printed
-from ansible_collections.mailops.exchange.tests.lab.own_play.plays import TWO_DAGS, playbook, problems, setup_fails
-from ansible_collections.mailops.exchange.tests.lab.ways_back import FAILED, lab_of
+from ansible_collections.mailops.exchange.tests.support.estates.for_recovery import FAILED, lab_of
+from ansible_collections.mailops.exchange.tests.support.estates.ordinary_dags import with_limits
+from ansible_collections.mailops.exchange.tests.support.faults.administrator import left_behind
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.hook_tasks import hooks, printed
+from ansible_collections.mailops.exchange.tests.support.playbooks.own_plays import (
+    TWO_DAGS,
+    playbook,
+    problems,
+    setup_fails,
+)
 
 MEMBERS = ["mx1", "mx2", "mx3"]
 SETS_DAG = "Set-DatabaseAvailabilityGroup"

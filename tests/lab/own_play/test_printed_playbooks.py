@@ -11,7 +11,7 @@ from pathlib import Path
 
 import yaml
 
-from ansible_collections.mailops.exchange.tests.lab.manual_playbooks import ALL
+from ansible_collections.mailops.exchange.tests.support.playbooks.manual_playbooks import ALL
 from ansible_collections.mailops.exchange.tests.utils.role_pages import specs_of
 
 

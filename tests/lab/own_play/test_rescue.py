@@ -11,10 +11,11 @@ from typing import Any
 import pytest
 import yaml
 
-from ansible_collections.mailops.exchange.tests.lab.driven.administrator import left_behind, unavailable
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, Ended
-from ansible_collections.mailops.exchange.tests.lab.hook_tasks import hooks, printed
-from ansible_collections.mailops.exchange.tests.lab.own_play.plays import (
+from ansible_collections.mailops.exchange.tests.support.estates.for_recovery import FAILED, installations, lab_of
+from ansible_collections.mailops.exchange.tests.support.faults.administrator import left_behind, unavailable
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, Ended
+from ansible_collections.mailops.exchange.tests.support.playbooks.hook_tasks import hooks, printed
+from ansible_collections.mailops.exchange.tests.support.playbooks.own_plays import (
     BATCHES,
     CLUSTER,
     DAG,
@@ -27,8 +28,7 @@ from ansible_collections.mailops.exchange.tests.lab.own_play.plays import (
     say,
     setup_fails,
 )
-from ansible_collections.mailops.exchange.tests.lab.support import merge, write
-from ansible_collections.mailops.exchange.tests.lab.ways_back import FAILED, installations, lab_of
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import merge, write
 
 FAILS_AGAIN = {"ansible.builtin.fail": {"msg": "The update has failed."}}
 

@@ -12,11 +12,17 @@ import pytest
 import yaml
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.next_step import Cause
-from ansible_collections.mailops.exchange.tests.lab.driven import topologies
-from ansible_collections.mailops.exchange.tests.lab.driven.administrator import after, left_behind, unavailable, wait
-from ansible_collections.mailops.exchange.tests.lab.hook_tasks import hooks, printed
-from ansible_collections.mailops.exchange.tests.lab.manual_playbooks import LONG_FORM, README_CLUSTER
-from ansible_collections.mailops.exchange.tests.lab.own_play.plays import (
+from ansible_collections.mailops.exchange.tests.support.estates import topologies
+from ansible_collections.mailops.exchange.tests.support.estates.for_recovery import FAILED, installations, lab_of
+from ansible_collections.mailops.exchange.tests.support.faults.administrator import (
+    after,
+    left_behind,
+    unavailable,
+    wait,
+)
+from ansible_collections.mailops.exchange.tests.support.playbooks.hook_tasks import hooks, printed
+from ansible_collections.mailops.exchange.tests.support.playbooks.manual_playbooks import LONG_FORM, README_CLUSTER
+from ansible_collections.mailops.exchange.tests.support.playbooks.own_plays import (
     BATCHES,
     CLUSTER,
     DAG,
@@ -33,8 +39,7 @@ from ansible_collections.mailops.exchange.tests.lab.own_play.plays import (
     playbook,
     problems,
 )
-from ansible_collections.mailops.exchange.tests.lab.support import merge, write
-from ansible_collections.mailops.exchange.tests.lab.ways_back import FAILED, installations, lab_of
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import merge, write
 
 DELEGATED = {"role": "mailops.exchange.exchange2003_cluster"}
 

@@ -11,10 +11,16 @@ from typing import Any
 import pytest
 import yaml
 
-from ansible_collections.mailops.exchange.tests.lab.driven.administrator import left_behind, unavailable
-from ansible_collections.mailops.exchange.tests.lab.hook_tasks import hooks, printed
-from ansible_collections.mailops.exchange.tests.lab.manual_playbooks import LONG_FORM
-from ansible_collections.mailops.exchange.tests.lab.own_play.plays import (
+from ansible_collections.mailops.exchange.tests.support.estates.for_recovery import (
+    FAILED,
+    OCTOBER,
+    installations,
+    lab_of,
+)
+from ansible_collections.mailops.exchange.tests.support.faults.administrator import left_behind, unavailable
+from ansible_collections.mailops.exchange.tests.support.playbooks.hook_tasks import hooks, printed
+from ansible_collections.mailops.exchange.tests.support.playbooks.manual_playbooks import LONG_FORM
+from ansible_collections.mailops.exchange.tests.support.playbooks.own_plays import (
     DAG,
     FINISH,
     PLAY,
@@ -23,8 +29,7 @@ from ansible_collections.mailops.exchange.tests.lab.own_play.plays import (
     own_output,
     problems,
 )
-from ansible_collections.mailops.exchange.tests.lab.support import write
-from ansible_collections.mailops.exchange.tests.lab.ways_back import FAILED, OCTOBER, installations, lab_of
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import write
 
 OVER = {"mailops_exchange_stop_after": "2020-01-01 00:00"}
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.mailops.exchange.tests.lab.support import serving, write
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import serving, write
 
 ESTATE = {
     "update": "windows2019-kb5066586",

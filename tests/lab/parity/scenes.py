@@ -15,18 +15,16 @@ from ansible_collections.mailops.exchange.lab.windows import installer_service
 from ansible_collections.mailops.exchange.lab.windows.environment import SYSTEM
 from ansible_collections.mailops.exchange.lab.windows.host import Host
 from ansible_collections.mailops.exchange.plugins.plugin_utils.timer import run_folder
-from ansible_collections.mailops.exchange.tests.lab.driven.administrator import disable, wait
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Ended
-from ansible_collections.mailops.exchange.tests.lab.guards.situations import (
+from ansible_collections.mailops.exchange.tests.support.estates.for_guards import (
     ENTER,
     RESTART,
     WINDOW_ENDED,
     report,
     watch_restarts,
 )
-from ansible_collections.mailops.exchange.tests.lab.inventory.person import person_at_terminal, starts
-from ansible_collections.mailops.exchange.tests.lab.own_tasks import task
-from ansible_collections.mailops.exchange.tests.lab.parity.stage import (
+from ansible_collections.mailops.exchange.tests.support.faults.administrator import disable, wait
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Ended
+from ansible_collections.mailops.exchange.tests.support.playbooks.parity_stage import (
     HOSTS,
     STORE,
     UPDATES,
@@ -35,7 +33,9 @@ from ansible_collections.mailops.exchange.tests.lab.parity.stage import (
     has_changed,
     last_lines,
 )
-from ansible_collections.mailops.exchange.tests.lab.states.truth import false_statements
+from ansible_collections.mailops.exchange.tests.support.playbooks.person import person_at_terminal, starts
+from ansible_collections.mailops.exchange.tests.support.playbooks.truth import false_statements
+from ansible_collections.mailops.exchange.tests.support.playbooks.user_tasks import task
 
 Scene = Callable[[Stage], None]
 SCENES: dict[Scene, tuple[int, ...]] = {}

@@ -9,8 +9,8 @@ from pathlib import Path
 
 import pytest
 
-from ansible_collections.mailops.exchange.tests.lab.parity.stage import Stage
-from ansible_collections.mailops.exchange.tests.lab.parity.table import Topology
+from ansible_collections.mailops.exchange.tests.support.data.parity_table import Topology
+from ansible_collections.mailops.exchange.tests.support.playbooks.parity_stage import Stage
 
 
 @pytest.mark.parametrize("is_started", [False, True], ids=["service stopped", "service started"])

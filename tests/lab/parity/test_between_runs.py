@@ -10,10 +10,10 @@ from pathlib import Path
 
 import pytest
 
-from ansible_collections.mailops.exchange.tests.lab.driven.administrator import disable, wait
-from ansible_collections.mailops.exchange.tests.lab.parity.stage import HOSTS, Stage, last_lines
-from ansible_collections.mailops.exchange.tests.lab.parity.table import Topology
-from ansible_collections.mailops.exchange.tests.unit.lab.world_builder import install
+from ansible_collections.mailops.exchange.tests.support.data.parity_table import Topology
+from ansible_collections.mailops.exchange.tests.support.estates.world_builder import install
+from ansible_collections.mailops.exchange.tests.support.faults.administrator import disable, wait
+from ansible_collections.mailops.exchange.tests.support.playbooks.parity_stage import HOSTS, Stage, last_lines
 
 AUTOMATIC = {"state": "running", "start_type": "auto"}
 MANUAL = {**AUTOMATIC, "start_type": "manual"}

@@ -9,9 +9,9 @@ from pathlib import Path
 
 import pytest
 
-from ansible_collections.mailops.exchange.tests.lab.driven.administrator import wait
-from ansible_collections.mailops.exchange.tests.lab.parity.stage import Stage, last_lines
-from ansible_collections.mailops.exchange.tests.lab.parity.table import Topology
+from ansible_collections.mailops.exchange.tests.support.data.parity_table import Topology
+from ansible_collections.mailops.exchange.tests.support.faults.administrator import wait
+from ansible_collections.mailops.exchange.tests.support.playbooks.parity_stage import Stage, last_lines
 
 FAULTS = {
     "mail": {"cluster": "mail", "on": "mail EVS1", "do": "stay", "times": 99},

@@ -9,9 +9,9 @@ from pathlib import Path
 
 import pytest
 
-from ansible_collections.mailops.exchange.tests.lab.own_tasks import task
-from ansible_collections.mailops.exchange.tests.lab.parity.stage import Stage
-from ansible_collections.mailops.exchange.tests.lab.parity.table import Topology
+from ansible_collections.mailops.exchange.tests.support.data.parity_table import Topology
+from ansible_collections.mailops.exchange.tests.support.playbooks.parity_stage import Stage
+from ansible_collections.mailops.exchange.tests.support.playbooks.user_tasks import task
 
 
 @pytest.mark.parametrize("version", ["2003", "2000"])

@@ -11,8 +11,13 @@ from pathlib import Path
 import pytest
 
 from ansible_collections.mailops.exchange.tests.lab.parity.scenes import SCENES, Scene
-from ansible_collections.mailops.exchange.tests.lab.parity.stage import Stage
-from ansible_collections.mailops.exchange.tests.lab.parity.table import SITUATIONS, TOPOLOGIES, Topology, exemption
+from ansible_collections.mailops.exchange.tests.support.data.parity_table import (
+    SITUATIONS,
+    TOPOLOGIES,
+    Topology,
+    exemption,
+)
+from ansible_collections.mailops.exchange.tests.support.playbooks.parity_stage import Stage
 
 PLAYS = [
     pytest.param(scene, topology, id=f"{scene.__name__}-{topology}")

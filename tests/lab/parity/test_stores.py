@@ -9,9 +9,9 @@ from pathlib import Path
 
 import pytest
 
-from ansible_collections.mailops.exchange.tests.lab.guards.situations import report
-from ansible_collections.mailops.exchange.tests.lab.parity.stage import Stage
-from ansible_collections.mailops.exchange.tests.lab.parity.table import Topology
+from ansible_collections.mailops.exchange.tests.support.data.parity_table import Topology
+from ansible_collections.mailops.exchange.tests.support.estates.for_guards import report
+from ansible_collections.mailops.exchange.tests.support.playbooks.parity_stage import Stage
 
 SINGLE, CLUSTER = Topology("2003", "single"), Topology("2003", "cluster")
 

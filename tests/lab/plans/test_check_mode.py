@@ -12,12 +12,12 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete, load_estate
-from ansible_collections.mailops.exchange.tests.lab.driven import as_rehearsed as driven
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
-from ansible_collections.mailops.exchange.tests.lab.driven.topologies import ESTATES, QUICK
-from ansible_collections.mailops.exchange.tests.lab.own_tasks import estate as example_estate
-from ansible_collections.mailops.exchange.tests.lab.plans.closing_window import CLOSED, END
-from ansible_collections.mailops.exchange.tests.lab.support import ROOT, serving, two_nodes
+from ansible_collections.mailops.exchange.tests.support.estates.topologies import ESTATES, QUICK
+from ansible_collections.mailops.exchange.tests.support.faults.closing_window import CLOSED, END
+from ansible_collections.mailops.exchange.tests.support.playbooks import quick_rehearsal as driven
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import ROOT, serving, two_nodes
+from ansible_collections.mailops.exchange.tests.support.playbooks.user_tasks import estate as example_estate
 
 SERVER = ESTATES["today's server"]
 SITUATIONS: dict[str, tuple[dict[str, Any], dict[str, Any]]] = {

@@ -10,8 +10,8 @@ from pathlib import Path
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.schedule import make_schedule
-from ansible_collections.mailops.exchange.tests.lab.parity.stage import Stage
-from ansible_collections.mailops.exchange.tests.lab.parity.table import Topology
+from ansible_collections.mailops.exchange.tests.support.data.parity_table import Topology
+from ansible_collections.mailops.exchange.tests.support.playbooks.parity_stage import Stage
 
 
 @pytest.mark.parametrize(("product", "saved_seconds"), [("2003", 240), ("2000", 0)])

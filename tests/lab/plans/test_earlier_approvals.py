@@ -13,8 +13,8 @@ import pytest
 import yaml
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Ended, bench
-from ansible_collections.mailops.exchange.tests.lab.driven.topologies import ESTATES, NT4
+from ansible_collections.mailops.exchange.tests.support.estates.topologies import ESTATES, NT4
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Ended, bench
 
 pytestmark = pytest.mark.ci
 

@@ -12,8 +12,8 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
-from ansible_collections.mailops.exchange.tests.lab.driven.scopes import Scope
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.scopes import Scope
 
 NOT_COUNTED = {
     # It depends on all servers. Ansible itself gives it their saved results, and only the imitation needs variables.

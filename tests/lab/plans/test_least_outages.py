@@ -14,16 +14,16 @@ from itertools import islice
 
 import pytest
 
-from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
-from ansible_collections.mailops.exchange.tests.unit.rolling.least_outages import (
+from ansible_collections.mailops.exchange.tests.support.data.defaults import make_plan
+from ansible_collections.mailops.exchange.tests.support.data.least_outages import (
     alone,
     cases,
     estate_of,
     fewest,
     fewest_and_home,
 )
-from ansible_collections.mailops.exchange.tests.unit.rolling.plans_and_ways import OPTIONS, differing, way
-from ansible_collections.mailops.exchange.tests.unit.rolling.support import HOTFIX, SP3_2000
+from ansible_collections.mailops.exchange.tests.support.data.planned_outages import OPTIONS, differing, way
+from ansible_collections.mailops.exchange.tests.support.data.planner_world import HOTFIX, SP3_2000
 
 
 def fewest_outages(*owners: str, nodes: str, updated: int = 0) -> int | None:

@@ -11,8 +11,8 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
-from ansible_collections.mailops.exchange.tests.lab.support import merge, rehearse
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import merge, rehearse
 
 WEB = {"role": "front_end", "load_balanced": "web"}
 HOTFIX = "exchange2003-kb912442"

@@ -9,7 +9,7 @@ import json
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
-from ansible_collections.mailops.exchange.tests.lab.support import rehearse, serving, two_nodes
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import rehearse, serving, two_nodes
 
 PLACES = ("run", "wave", "turn", "installation")
 

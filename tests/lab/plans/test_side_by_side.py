@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from ansible_collections.mailops.exchange.tests.lab.support import rehearse, two_nodes
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import rehearse, two_nodes
 
 # The virtual server is taken offline by many remote procedure calls while an installation runs on another server.
 MINUTES = 23

@@ -15,8 +15,7 @@ import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.report import render
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, Ended, bench
-from ansible_collections.mailops.exchange.tests.lab.plans.closing_window import (
+from ansible_collections.mailops.exchange.tests.support.faults.closing_window import (
     CLOSED,
     CU,
     END,
@@ -24,7 +23,8 @@ from ansible_collections.mailops.exchange.tests.lab.plans.closing_window import 
     close_window,
     close_window_after,
 )
-from ansible_collections.mailops.exchange.tests.lab.support import write
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, Ended, bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import write
 
 PLACES = [f"{when}_{what}" for what in ("run", "wave", "turn", "installation") for when in ("before", "after")]
 SU = {"update": "exchange-2026-10-su", "speed": 0, "hosts": {"ex1": {"product": "2019"}, "ex2": {"product": "2019"}}}

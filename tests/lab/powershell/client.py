@@ -25,7 +25,7 @@ from pypsrp.exceptions import WinRMError, WSManFaultError
 from pypsrp.shell import SignalCode, WinRS
 from pypsrp.wsman import OptionSet, WSMan
 
-from .engine import LIMIT, QUIET, program
+from ...support.services.powershell_engine import LIMIT, QUIET, program
 from .session import NOBODY, PACKET
 
 _NAMESPACE = "http://schemas.microsoft.com/powershell"

@@ -15,8 +15,8 @@ from ansible_collections.mailops.exchange.lab.powershell.shells import Shells
 from ansible_collections.mailops.exchange.lab.protocols import soap
 from ansible_collections.mailops.exchange.lab.protocols.soap import Message
 
-from ...unit.lab.exchange_site import Site, served
-from .engine import Engine
+from ...support.estates.exchange_site import Site, served
+from ...support.services.powershell_engine import Engine
 from .session import POOL, Session
 
 

@@ -22,7 +22,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.models impo
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.transport import Endpoint
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.session import WindowsSession
 
-from .engine import QUIET, program
+from ...support.services.powershell_engine import QUIET, program
 
 _MODULES = Path(__file__).parent / "modules"
 _OWN = "'Get-Missing', 'Get-Noted', 'Get-Received', 'Start-Work', 'Test-Behaviour', 'Test-Work', "

@@ -25,8 +25,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.cmdlets.shell imp
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers import cmdlet_rights
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import ConnectionLost
 
-from ...unit.lab.exchange_site import ADMIN, PASSWORD, Site, served
-from .engine import Engine, program
+from ...support.estates.exchange_site import ADMIN, PASSWORD, Site, served
+from ...support.services.powershell_engine import Engine, program
 from .exchange import RealShells, answering
 from .local import local_server
 

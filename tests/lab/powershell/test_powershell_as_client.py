@@ -12,9 +12,9 @@ from typing import Any
 import pytest
 from pypsrp.wsman import WSMan
 
-from ...unit.lab.exchange_site import ADMIN, PASSWORD, Site, served
+from ...support.estates.exchange_site import ADMIN, PASSWORD, Site, served
+from ...support.services.powershell_engine import program
 from .client import carried
-from .engine import program
 
 pytestmark = pytest.mark.skipif(program() is None, reason="no pwsh (make powershell, or PowerShell 7 on the PATH)")
 

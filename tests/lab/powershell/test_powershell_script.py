@@ -19,7 +19,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.cmdlets.local_she
 from ansible_collections.mailops.exchange.plugins.plugin_utils.cmdlets.shell import ExchangeShell
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import ConnectionLost
 
-from .engine import program
+from ...support.services.powershell_engine import program
 from .local import Server, Task, local_server
 
 pytestmark = pytest.mark.skipif(program() is None, reason="no pwsh (make powershell, or PowerShell 7 on the PATH)")

@@ -10,7 +10,7 @@ import time
 import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import bench
 
 SU = {"speed": 0, "weather": "calm", "update": "exchange-2026-10-su"}
 WINDOW = {"mailops_exchange_stop_after": "+6h"}

@@ -14,8 +14,8 @@ import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete, load_estate
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import lockout_guard
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Ended, bench
-from ansible_collections.mailops.exchange.tests.lab.support import ESTATES
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Ended, bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import ESTATES
 
 OF_THE_MOMENT = re.compile(r"\d+(\.\d+)? (s|seconds|minutes|hours|MB)\b")
 # Fields of statements, for gates that a statement opens.

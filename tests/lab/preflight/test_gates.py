@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 import yaml
 
-from ansible_collections.mailops.exchange.tests.lab.support import ESTATES, Run, serving, two_nodes
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import ESTATES, Run, serving, two_nodes
 
 # tests/lab/preflight/test_gate_consequences.py covers further ways to close a gate (gate_package-missing.yml).
 CLOSED = sorted(path.stem.removeprefix("gate_") for path in ESTATES.glob("gate_*.yml") if "-" not in path.stem)

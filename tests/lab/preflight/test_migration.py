@@ -8,7 +8,7 @@ from __future__ import annotations
 import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import bench
 
 SE = {"product": "se"}
 PARKED = {"product": "2016", "components": {"ServerWideOffline": {"Maintenance": "Inactive"}}}

@@ -17,8 +17,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.readiness.stored_
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.last_lines.summary import MOST_PROBLEMS, summary
 from ansible_collections.mailops.exchange.plugins.plugin_utils.timer.run_folder import VARIABLE
 from ansible_collections.mailops.exchange.plugins.plugin_utils.timer.schedule import format_moment, make_schedule
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
-from ansible_collections.mailops.exchange.tests.lab.support import serving
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import serving
 
 NEWEST, WINDOWS = "exchange-newest-su", "windows-updates"
 DOWNLOADED, OFFERED = "KB9900100", "KB9900200"

@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Any
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Ended, bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Ended, bench
 
 
 def told(run: Ended, gate: str) -> list[tuple[str, str]]:

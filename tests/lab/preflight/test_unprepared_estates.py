@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from ansible_collections.mailops.exchange.tests.unit.gates.on_the_lab import example, judged, running
+from ansible_collections.mailops.exchange.tests.support.sessions.preflight_on_lab import example, judged, running
 
 OLD = (
     "exchange2000_single",

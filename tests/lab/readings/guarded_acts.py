@@ -9,9 +9,9 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from ansible_collections.mailops.exchange.tests.lab.driven.administrator import organization, server, wait
-from ansible_collections.mailops.exchange.tests.lab.guards.situations import ENTER, LEAVE, PAIR, RESTART, SINGLE
-from ansible_collections.mailops.exchange.tests.lab.own_tasks import CLUSTER, Site, task
+from ansible_collections.mailops.exchange.tests.support.estates.for_guards import ENTER, LEAVE, PAIR, RESTART, SINGLE
+from ansible_collections.mailops.exchange.tests.support.faults.administrator import organization, server, wait
+from ansible_collections.mailops.exchange.tests.support.playbooks.user_tasks import CLUSTER, Site, task
 
 
 @dataclass(frozen=True)

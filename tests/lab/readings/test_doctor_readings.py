@@ -13,7 +13,7 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.lab.protocols import wmi, wmi_tasks
-from ansible_collections.mailops.exchange.tests.lab.guards.situations import EDGE, PAIR, SINGLE, estate
+from ansible_collections.mailops.exchange.tests.support.estates.for_guards import EDGE, PAIR, SINGLE, estate
 
 PROGRAMS = (
     r"\b(reg query|sc q\w+|schtasks /query(?: /v)?|certutil -hashfile|net localgroup|findstr|find|dir|type|for)\b"

@@ -13,16 +13,10 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.tests.lab.driven import topologies
-from ansible_collections.mailops.exchange.tests.lab.driven.administrator import (
-    STATE_FILE,
-    disable,
-    organization,
-    server,
-    unavailable,
-)
-from ansible_collections.mailops.exchange.tests.lab.guards.situations import ENTER, LEAVE, PAIR, SINGLE, estate
-from ansible_collections.mailops.exchange.tests.lab.readings.faulty_estates import (
+from ansible_collections.mailops.exchange.tests.lab.readings.guarded_acts import ACTS
+from ansible_collections.mailops.exchange.tests.lab.readings.letter_case import SPELLINGS, other_letter_case
+from ansible_collections.mailops.exchange.tests.support.estates import topologies
+from ansible_collections.mailops.exchange.tests.support.estates.faulty import (
     ESTATES,
     SU,
     UPDATED,
@@ -30,8 +24,14 @@ from ansible_collections.mailops.exchange.tests.lab.readings.faulty_estates impo
     run_checks,
     usual_results,
 )
-from ansible_collections.mailops.exchange.tests.lab.readings.guarded_acts import ACTS
-from ansible_collections.mailops.exchange.tests.lab.readings.letter_case import SPELLINGS, other_letter_case
+from ansible_collections.mailops.exchange.tests.support.estates.for_guards import ENTER, LEAVE, PAIR, SINGLE, estate
+from ansible_collections.mailops.exchange.tests.support.faults.administrator import (
+    STATE_FILE,
+    disable,
+    organization,
+    server,
+    unavailable,
+)
 
 SERVER = {"product": "se", "services": {"SNMP": "running", "HealthService": "running"}}
 UPDATES = {

@@ -12,9 +12,7 @@ import pytest
 from ansible_collections.mailops.exchange.lab.exchange.security_updates import SecurityUpdate
 from ansible_collections.mailops.exchange.lab.windows import installer_service
 from ansible_collections.mailops.exchange.lab.windows.environment import SYSTEM
-from ansible_collections.mailops.exchange.tests.lab.driven.administrator import after, disable, unavailable, wait
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, Ended
-from ansible_collections.mailops.exchange.tests.lab.guards.situations import (
+from ansible_collections.mailops.exchange.tests.support.estates.for_guards import (
     ENTER,
     LEAVE,
     PACKAGE,
@@ -27,6 +25,8 @@ from ansible_collections.mailops.exchange.tests.lab.guards.situations import (
     report,
     watch_restarts,
 )
+from ansible_collections.mailops.exchange.tests.support.faults.administrator import after, disable, unavailable, wait
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, Ended
 
 AGENT = r'msiexec.exe /i "C:\Temp\Monitoring Agent.msi" PASSWORD=secret'
 PATCH = r"msiexec.exe /p C:\Temp\su.msp"

@@ -8,7 +8,7 @@ from __future__ import annotations
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.model import gates
-from ansible_collections.mailops.exchange.tests.lab.readings.faulty_estates import (
+from ansible_collections.mailops.exchange.tests.support.estates.faulty import (
     ESTATES,
     fail_reading,
     lab_of,

@@ -9,9 +9,9 @@ from pathlib import Path
 
 import pytest
 
-from ansible_collections.mailops.exchange.tests.lab.guards.situations import ENTER, LEAVE, PAIR, estate, is_out
-from ansible_collections.mailops.exchange.tests.lab.readings.faulty_estates import fail_reading
 from ansible_collections.mailops.exchange.tests.lab.readings.guarded_acts import ACTS
+from ansible_collections.mailops.exchange.tests.support.estates.faulty import fail_reading
+from ansible_collections.mailops.exchange.tests.support.estates.for_guards import ENTER, LEAVE, PAIR, estate, is_out
 
 CASES = [(name, reading) for name, act in ACTS.items() for reading in act.readings]
 

@@ -8,8 +8,8 @@ from __future__ import annotations
 import re
 import shlex
 
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, Ended
-from ansible_collections.mailops.exchange.tests.lab.support import ROOT
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, Ended
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import ROOT
 
 
 def code_blocks(page: str, language: str) -> list[str]:

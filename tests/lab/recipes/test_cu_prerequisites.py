@@ -11,12 +11,12 @@ from typing import Any
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.lab.rehearsal.inventory import CATALOGUE
-from ansible_collections.mailops.exchange.tests.lab.driven.administrator import unavailable
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
-from ansible_collections.mailops.exchange.tests.lab.driven.topologies import QUICK
 from ansible_collections.mailops.exchange.tests.lab.recipes.pages import commands, problems, run_command
 from ansible_collections.mailops.exchange.tests.lab.recipes.windows_modules import windows_modules
-from ansible_collections.mailops.exchange.tests.lab.support import ROOT
+from ansible_collections.mailops.exchange.tests.support.estates.topologies import QUICK
+from ansible_collections.mailops.exchange.tests.support.faults.administrator import unavailable
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import ROOT
 
 PAGE = "cu-prerequisites.md"
 LACKS = {"ex1": ["vc2013", "url_rewrite", "framework"], "ex2": ["url_rewrite"], "ex3": []}

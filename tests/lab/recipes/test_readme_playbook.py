@@ -8,14 +8,14 @@ from __future__ import annotations
 import re
 from pathlib import Path
 
-from ansible_collections.mailops.exchange.tests.lab.guides.example_site import (
+from ansible_collections.mailops.exchange.tests.support.estates.without_defaults import unaided
+from ansible_collections.mailops.exchange.tests.support.playbooks.example_site import (
     CLUSTER_EXAMPLE,
     EXAMPLES_PAGE,
     ExampleSite,
 )
-from ansible_collections.mailops.exchange.tests.lab.support import ROOT, serving, two_nodes
-from ansible_collections.mailops.exchange.tests.lab.unaided import unaided
-from ansible_collections.mailops.exchange.tests.unit.project.guide_files import printed_commands
+from ansible_collections.mailops.exchange.tests.support.playbooks.guide_files import printed_commands
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import ROOT, serving, two_nodes
 
 FAILED_SETUP = {"host": "n2", "on": "install", "do": "exit", "code": 1603, "times": 1}
 

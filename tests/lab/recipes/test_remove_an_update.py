@@ -15,10 +15,10 @@ import yaml
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.lab.exchange.programs import set_exchange_files
-from ansible_collections.mailops.exchange.tests.lab.driven.administrator import unavailable
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, bench
-from ansible_collections.mailops.exchange.tests.lab.driven.topologies import QUICK
 from ansible_collections.mailops.exchange.tests.lab.recipes.pages import code_blocks, commands, problems, run_command
+from ansible_collections.mailops.exchange.tests.support.estates.topologies import QUICK
+from ansible_collections.mailops.exchange.tests.support.faults.administrator import unavailable
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, bench
 
 PAGE = "remove-an-update.md"
 MEMBERS = ["ex1", "ex2"]

@@ -21,8 +21,8 @@ from ansible.utils.plugin_docs import read_docstring
 from ansible_collections.mailops.exchange.lab.errors import Win32Error
 from ansible_collections.mailops.exchange.lab.exchange.programs import set_exchange_files
 from ansible_collections.mailops.exchange.lab.windows.host import Host
-from ansible_collections.mailops.exchange.tests.lab.driven import in_process
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench
+from ansible_collections.mailops.exchange.tests.support.playbooks import in_process
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench
 
 Result = dict[str, Any]
 COLLECTION = "ansible.windows."

@@ -21,7 +21,7 @@ from typing import Any
 import pytest
 import yaml
 
-from ..support import LIMIT, ROOT, Run, Serving, serving
+from ...support.playbooks.rehearsal import LIMIT, ROOT, Run, Serving, serving
 
 CAPTURES = sorted(ROOT.glob("tests/lab/captures/*.capture"))
 #: Servers, databases, a site and a domain whose names are ordinary words, parts of others, or not ASCII. The last two

@@ -14,7 +14,7 @@ from ansible_collections.mailops.exchange.lab.rehearsal.confinement import read_
 from ansible_collections.mailops.exchange.lab.rehearsal.inventory import inventory
 from ansible_collections.mailops.exchange.lab.rehearsal.run import Request, rehearse
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
-from ansible_collections.mailops.exchange.tests.lab.support import write
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import write
 
 ESTATE = {"speed": 0, "weather": "calm", "update": "exchange-2026-10-su", "hosts": {"ex1": {"product": "se"}}}
 ACCOUNT = ("ansible_user", "ansible_password")

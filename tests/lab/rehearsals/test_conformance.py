@@ -24,7 +24,7 @@ from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.lab.invariants.leftovers import NOTHING
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 
-from ..support import LIMIT, ROOT, write
+from ...support.playbooks.rehearsal import LIMIT, ROOT, write
 
 SERVICES = "-k test_services_are_stopped"
 

@@ -21,9 +21,9 @@ from ansible_collections.mailops.exchange.lab.estate.loader import complete, loa
 from ansible_collections.mailops.exchange.lab.estate.resolved_gates import resolve_gates
 from ansible_collections.mailops.exchange.plugins.action import dress_rehearsal
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.approval import plan_differences
-from ansible_collections.mailops.exchange.tests.lab.driven.cases import case
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Ended, bench
-from ansible_collections.mailops.exchange.tests.lab.support import ESTATES, serving, write
+from ansible_collections.mailops.exchange.tests.support.estates.random_versions import case
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Ended, bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import ESTATES, serving, write
 
 #: The balancer's hooks use other collections, and a cluster that does not report its quorum cannot be read.
 NOT_DRIVEN = {"exchange2013", "front_ends_hardware", "gate_quorum"}

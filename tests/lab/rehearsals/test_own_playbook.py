@@ -11,7 +11,7 @@ import sys
 import pytest
 
 from ansible_collections.mailops.exchange.lab.cli import main
-from ansible_collections.mailops.exchange.tests.lab.support import LIMIT, ROOT, write
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import LIMIT, ROOT, write
 
 ESTATE = {
     "speed": 0,

@@ -24,10 +24,10 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.recording
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.runbook import runbook
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.schedule import make_schedule
 from ansible_collections.mailops.exchange.tests.lab.reports.callback_site import PLUGINS, prepared, say, site
-from ansible_collections.mailops.exchange.tests.unit.dag.groups import plain
-from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
-from ansible_collections.mailops.exchange.tests.unit.rolling.support import SP2, World, two_nodes
-from ansible_collections.mailops.exchange.tests.unit.rolling.world_dags import DagWorld
+from ansible_collections.mailops.exchange.tests.support.data.dag_facts import plain
+from ansible_collections.mailops.exchange.tests.support.data.defaults import make_plan
+from ansible_collections.mailops.exchange.tests.support.data.planner_dags import DagWorld
+from ansible_collections.mailops.exchange.tests.support.data.planner_world import SP2, World, two_nodes
 
 __all__ = ["site"]
 

@@ -12,7 +12,7 @@ from pathlib import Path
 import pexpect
 import pytest
 
-from ansible_collections.mailops.exchange.tests.lab.support import LIMIT, TOOLS, write
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import LIMIT, TOOLS, write
 
 HANGING_CALLBACK = """
 import os, time

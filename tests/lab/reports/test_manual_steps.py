@@ -14,7 +14,7 @@ import yaml
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.next_step import checks_to_offer, next_step
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.times import seconds_between
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import bench
 
 BY_HAND = {"mailops_exchange_setup_method": "operator"}
 OF_2003 = {"hotfixes": ["KB831464"]}

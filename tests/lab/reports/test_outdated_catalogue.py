@@ -15,8 +15,6 @@ import yaml
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.guide_file import as_text
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
-from ansible_collections.mailops.exchange.tests.lab.driven.win_updates import real_plugin
 from ansible_collections.mailops.exchange.tests.lab.reports.verdicts import (
     CU,
     MSU,
@@ -26,8 +24,10 @@ from ansible_collections.mailops.exchange.tests.lab.reports.verdicts import (
     estate,
     problems,
 )
-from ansible_collections.mailops.exchange.tests.lab.windows_updates.monthly_updates import kill_when
-from ansible_collections.mailops.exchange.tests.unit.exchange import guide
+from ansible_collections.mailops.exchange.tests.support.data import update_guide
+from ansible_collections.mailops.exchange.tests.support.estates.monthly_updates import kill_when
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.win_updates import real_plugin
 
 SERVER = {"product": "se", "os": "server2022", "build": "15.2.2562.58", "update_source": "wsus", "windows_updates": []}
 JUNE = "exchangese-rtm-kb5999905"
@@ -53,10 +53,10 @@ def findings(run, check):
 
 
 def test_in_june_2027_a_wsus_site_is_missing_something_and_then_patched(tmp_path, monkeypatch):
-    guide.set_today(monkeypatch)
+    update_guide.set_today(monkeypatch)
     builds = tmp_path / "builds.yml"
-    with guide.service(guide.half_year()) as (address, _requests):
-        assert guide.refresh(address, builds)["changed"]
+    with update_guide.service(update_guide.half_year()) as (address, _requests):
+        assert update_guide.refresh(address, builds)["changed"]
     with real_plugin(site(JUNE, windows_revision=6500), tmp_path) as lab:
         run = lab.run("verify", extra=settings([NEWEST, WINDOWS], builds))
         assert (run.status, codes(run)) == (2, ["newer", "old_windows"])
@@ -71,9 +71,9 @@ def test_in_june_2027_a_wsus_site_is_missing_something_and_then_patched(tmp_path
 
 
 def test_the_file_voids_no_approval_and_what_it_knows_is_named(tmp_path, monkeypatch):
-    guide.set_today(monkeypatch)
+    update_guide.set_today(monkeypatch)
     builds = tmp_path / "builds.yml"
-    builds.write_text(as_text(guide.guide_of(guide.half_year())))
+    builds.write_text(as_text(update_guide.guide_of(update_guide.half_year())))
     with real_plugin(estate(windows_updates=[{"kb": CU}]), tmp_path) as lab:
         digest = lab.run("plan", extra=settings([NEWEST, WINDOWS])).plan["digest"]
         run = lab.run(extra={**settings([NEWEST, WINDOWS], builds), "approved_plan": digest})
@@ -83,7 +83,7 @@ def test_the_file_voids_no_approval_and_what_it_knows_is_named(tmp_path, monkeyp
 
 
 def test_apply_names_the_catalogues_age_and_a_package_for_another_cu(tmp_path, monkeypatch, capsys):
-    guide.set_today(monkeypatch)
+    update_guide.set_today(monkeypatch)
     (tmp_path / "other.msp").touch()
     entry = {"result": {"build": "15.2.2956.12"}, "package": {"path": str(tmp_path / "other.msp"), "sha256": "a" * 64}}
     (tmp_path / "site.yml").write_text(yaml.safe_dump({"other": entry}))
@@ -95,7 +95,7 @@ def test_apply_names_the_catalogues_age_and_a_package_for_another_cu(tmp_path, m
 
 
 def test_the_doctor_names_the_catalogues_age(tmp_path, monkeypatch, capsys):
-    guide.set_today(monkeypatch)
+    update_guide.set_today(monkeypatch)
     with bench(estate(), tmp_path) as lab:
         run = lab.run("doctor")
     assert "Patch Tuesday of 2027-06-08" in " ".join([*capsys.readouterr().out.split(), *run.said])
@@ -147,9 +147,9 @@ def test_an_approved_run_that_is_killed_before_that_restart_is_finished(tmp_path
 
 def test_the_playbook_as_a_user_runs_it(tmp_path):
     days = (datetime.now(UTC).date() - timedelta(back) for back in range(100, -1, -1))
-    rows = [*guide.JUNE, (guide.WINDOWS, "9900106", "10.0.20348.6600")]
-    documents = {f"{day:%Y-%b}": guide.document(f"{day:%Y-%b}", rows, revised=day) for day in days}
-    with guide.service(documents) as (address, _requests):
+    rows = [*update_guide.JUNE, (update_guide.WINDOWS, "9900106", "10.0.20348.6600")]
+    documents = {f"{day:%Y-%b}": update_guide.document(f"{day:%Y-%b}", rows, revised=day) for day in days}
+    with update_guide.service(documents) as (address, _requests):
         command = ["ansible-playbook", "mailops.exchange.catalogue", "-e", f"catalogue_source={address}"]
         environment = {**os.environ, "no_proxy": "*", "PWD": str(tmp_path)}
         environment["ANSIBLE_CALLBACKS_ENABLED"] = "mailops.exchange.change_record"

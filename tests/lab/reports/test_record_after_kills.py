@@ -21,8 +21,8 @@ from ansible_collections.mailops.exchange.lab.invariants.availability import Out
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.final_state import new_articles
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.report import render
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.times import seconds_between
-from ansible_collections.mailops.exchange.tests.lab.driven import topologies
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, Ended, bench
+from ansible_collections.mailops.exchange.tests.support.estates import topologies
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, Ended, bench
 
 SCHEMA = Path(__file__).parents[3] / "docs/record.schema.json"
 SU = "exchange-2026-10-su"

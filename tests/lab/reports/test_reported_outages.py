@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, bench
 
 STORE = "MSExchangeIS"
 #: Maximum error in seconds: an outage is reported from the command that starts it to the next check after its end.

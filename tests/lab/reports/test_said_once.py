@@ -8,8 +8,8 @@ from __future__ import annotations
 import pytest
 import yaml
 
-from ansible_collections.mailops.exchange.tests.lab.guards.situations import SERVER, SU
-from ansible_collections.mailops.exchange.tests.lab.support import ESTATES, ROOT, serving
+from ansible_collections.mailops.exchange.tests.support.estates.for_guards import SERVER, SU
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import ESTATES, ROOT, serving
 
 
 def test_the_plan_is_shown_once_and_verify_has_none(tmp_path, monkeypatch):

@@ -8,9 +8,9 @@ from __future__ import annotations
 import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
-from ansible_collections.mailops.exchange.tests.lab.driven.topologies import QUICK
-from ansible_collections.mailops.exchange.tests.lab.guards.situations import PAIR, SERVER, SU
+from ansible_collections.mailops.exchange.tests.support.estates.for_guards import PAIR, SERVER, SU
+from ansible_collections.mailops.exchange.tests.support.estates.topologies import QUICK
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import bench
 
 MIXED = {"update": SU, "hosts": {"ex1": {**SERVER, "product": "2019"}, "ex2": SERVER}}
 

@@ -19,8 +19,6 @@ from ansible_collections.mailops.exchange.plugins.action import patch_report
 from ansible_collections.mailops.exchange.plugins.plugin_utils.files import signatures
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.last_lines.summary import summary
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.report import render
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
-from ansible_collections.mailops.exchange.tests.lab.driven.win_updates import real_plugin
 from ansible_collections.mailops.exchange.tests.lab.reports.verdicts import (
     CU,
     DIRECTORY,
@@ -33,7 +31,13 @@ from ansible_collections.mailops.exchange.tests.lab.reports.verdicts import (
     estate,
     problems,
 )
-from ansible_collections.mailops.exchange.tests.unit.files.programs import Authority, needs_osslsigncode, program
+from ansible_collections.mailops.exchange.tests.support.data.signed_packages import (
+    Authority,
+    needs_osslsigncode,
+    program,
+)
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.win_updates import real_plugin
 
 BUILDS = {"KB5128895": 56, "KB5133453": 57, "KB5999901": 200, "KB5999902": 201}
 """Microsoft's security updates for Exchange SE RTM. The collection knows those up to 58."""

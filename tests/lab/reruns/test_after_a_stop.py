@@ -14,8 +14,8 @@ import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.failure_status import estate_status_lines
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Ended, bench
-from ansible_collections.mailops.exchange.tests.lab.driven.topologies import QUICK
+from ansible_collections.mailops.exchange.tests.support.estates.topologies import QUICK
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Ended, bench
 
 ALONE: dict[str, Any] = {"speed": 0, "update": "exchange-2026-10-su", "hosts": {"ex1": {"product": "2019"}}}
 EDGE: dict[str, Any] = {**ALONE, "hosts": {"ex1": {"product": "2019", "role": "edge"}}}

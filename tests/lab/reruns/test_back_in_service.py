@@ -17,12 +17,8 @@ import pytest
 
 from ansible_collections.mailops.exchange.lab.errors import Win32Error
 from ansible_collections.mailops.exchange.lab.rehearsal.inventory import CATALOGUE
-from ansible_collections.mailops.exchange.tests.lab.driven import topologies
-from ansible_collections.mailops.exchange.tests.lab.driven.administrator import after, maintain, unavailable
-from ansible_collections.mailops.exchange.tests.lab.plans.closing_window import CU
-from ansible_collections.mailops.exchange.tests.lab.reruns.bad_nights import SITES, in_three_hours
-from ansible_collections.mailops.exchange.tests.lab.support import ROOT, merge, write
-from ansible_collections.mailops.exchange.tests.lab.ways_back import (
+from ansible_collections.mailops.exchange.tests.support.estates import topologies
+from ansible_collections.mailops.exchange.tests.support.estates.for_recovery import (
     ALONE,
     FAILED,
     OCTOBER,
@@ -32,7 +28,11 @@ from ansible_collections.mailops.exchange.tests.lab.ways_back import (
     interrupt,
     lab_of,
 )
-from ansible_collections.mailops.exchange.tests.lab.windows_updates.monthly_updates import site_tool
+from ansible_collections.mailops.exchange.tests.support.estates.for_reruns import SITES, in_three_hours
+from ansible_collections.mailops.exchange.tests.support.estates.monthly_updates import site_tool
+from ansible_collections.mailops.exchange.tests.support.faults.administrator import after, maintain, unavailable
+from ansible_collections.mailops.exchange.tests.support.faults.closing_window import CU
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import ROOT, merge, write
 
 
 @pytest.mark.ci

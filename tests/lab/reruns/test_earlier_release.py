@@ -16,15 +16,15 @@ import pytest
 from ansible_collections.mailops.exchange.lab.estate.loader import complete, load_estate
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.legacy_folder import ROOT
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.session import WindowsSession
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, bench
-from ansible_collections.mailops.exchange.tests.lab.driven.moments import (
+from ansible_collections.mailops.exchange.tests.support.faults.moments import (
     Moment,
     after_setup,
     during_setup,
     in_maintenance,
     run_until,
 )
-from ansible_collections.mailops.exchange.tests.lab.support import ESTATES
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import ESTATES
 
 PLACE = r"C:\Windows\mailops"
 #: Estates, with the moment at which the first run is killed. The first releases had another folder.

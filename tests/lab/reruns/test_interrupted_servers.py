@@ -15,8 +15,8 @@ import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.last_lines.summary import summary
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, bench
-from ansible_collections.mailops.exchange.tests.lab.driven.topologies import ESTATES, extra
+from ansible_collections.mailops.exchange.tests.support.estates.topologies import ESTATES, extra
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, bench
 
 UPDATE = "exchange-2026-10-su"
 UPDATED = "15.2.1748.55"

@@ -9,8 +9,8 @@ from contextlib import contextmanager
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.runbook import LATE_COPIES
-from ansible_collections.mailops.exchange.tests.lab.driven.administrator import after, unavailable, wait
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
+from ansible_collections.mailops.exchange.tests.support.faults.administrator import after, unavailable, wait
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import bench
 
 HOSTS = ("ex1", "ex2", "ex3")
 ONE_BY_ONE = {"update": "exchange-2026-10-su", "hosts": {name: {"product": "se"} for name in HOSTS}}

@@ -14,10 +14,21 @@ import pytest
 from ansible_collections.mailops.exchange.lab.errors import Win32Error
 from ansible_collections.mailops.exchange.lab.protocols.winrm import WinrmServer
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.last_lines.summary import summary
-from ansible_collections.mailops.exchange.tests.lab.driven import administrator
-from ansible_collections.mailops.exchange.tests.lab.driven.administrator import STATE_FILE, after, left_behind, server
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Ended
-from ansible_collections.mailops.exchange.tests.lab.reruns.bad_nights import SE, SITES, UPDATED, in_three_hours, lab_of
+from ansible_collections.mailops.exchange.tests.support.estates.for_reruns import (
+    SE,
+    SITES,
+    UPDATED,
+    in_three_hours,
+    lab_of,
+)
+from ansible_collections.mailops.exchange.tests.support.faults import administrator
+from ansible_collections.mailops.exchange.tests.support.faults.administrator import (
+    STATE_FILE,
+    after,
+    left_behind,
+    server,
+)
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Ended
 
 MEMBERS = ["m1", "m2", "m3"]
 DAG = {"members": MEMBERS, "databases": {"Staff": {"copies": MEMBERS}}}

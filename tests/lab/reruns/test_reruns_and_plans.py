@@ -12,10 +12,16 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.callback.change_record import CallbackModule
-from ansible_collections.mailops.exchange.tests.lab.driven.administrator import after, server, wait
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import _Recorder
-from ansible_collections.mailops.exchange.tests.lab.hook_tasks import balancer
-from ansible_collections.mailops.exchange.tests.lab.reruns.bad_nights import SE, SITES, UPDATED, in_three_hours, lab_of
+from ansible_collections.mailops.exchange.tests.support.estates.for_reruns import (
+    SE,
+    SITES,
+    UPDATED,
+    in_three_hours,
+    lab_of,
+)
+from ansible_collections.mailops.exchange.tests.support.faults.administrator import after, server, wait
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import _Recorder
+from ansible_collections.mailops.exchange.tests.support.playbooks.hook_tasks import balancer
 
 POOL = {name: {**SE, "load_balanced": "owa", "balancer": "nlb"} for name in ("web1", "web2")}
 

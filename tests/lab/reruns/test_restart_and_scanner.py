@@ -12,10 +12,7 @@ import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.last_lines.summary import summary
-from ansible_collections.mailops.exchange.tests.lab.driven.administrator import after, unavailable, wait
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, Ended, bench
-from ansible_collections.mailops.exchange.tests.lab.reruns.bad_nights import SE
-from ansible_collections.mailops.exchange.tests.lab.ways_back import (
+from ansible_collections.mailops.exchange.tests.support.estates.for_recovery import (
     ALONE,
     FAILED,
     ROLES,
@@ -23,7 +20,10 @@ from ansible_collections.mailops.exchange.tests.lab.ways_back import (
     interrupt,
     lab_of,
 )
-from ansible_collections.mailops.exchange.tests.lab.windows_updates.monthly_updates import Seen, site_tool
+from ansible_collections.mailops.exchange.tests.support.estates.for_reruns import SE
+from ansible_collections.mailops.exchange.tests.support.estates.monthly_updates import Seen, site_tool
+from ansible_collections.mailops.exchange.tests.support.faults.administrator import after, unavailable, wait
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, Ended, bench
 
 SCANNED = {**ALONE, "hosts": {"post": {**SE, "services": {"ScanMail_Master": "running"}}}}
 STANDING = {"mailops_exchange_overrides": [{"gate": "backup_system_state", "reason": "The backup team watches it."}]}

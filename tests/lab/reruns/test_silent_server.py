@@ -12,11 +12,11 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.tests.lab.driven.administrator import after, maintain, unavailable, wait
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, Ended
-from ansible_collections.mailops.exchange.tests.lab.hook_tasks import AROUND, hooks, printed
-from ansible_collections.mailops.exchange.tests.lab.reruns.bad_nights import SE, SITES, in_three_hours, lab_of
-from ansible_collections.mailops.exchange.tests.lab.support import merge, serving, write
+from ansible_collections.mailops.exchange.tests.support.estates.for_reruns import SE, SITES, in_three_hours, lab_of
+from ansible_collections.mailops.exchange.tests.support.faults.administrator import after, maintain, unavailable, wait
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, Ended
+from ansible_collections.mailops.exchange.tests.support.playbooks.hook_tasks import AROUND, hooks, printed
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import merge, serving, write
 
 ENTER = """
 - hosts: oslo

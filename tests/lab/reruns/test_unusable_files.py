@@ -13,9 +13,7 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.lab.rehearsal.inventory import CATALOGUE
-from ansible_collections.mailops.exchange.tests.lab.driven.administrator import after, unavailable
-from ansible_collections.mailops.exchange.tests.lab.reruns.bad_nights import SE, in_three_hours
-from ansible_collections.mailops.exchange.tests.lab.ways_back import (
+from ansible_collections.mailops.exchange.tests.support.estates.for_recovery import (
     ALONE,
     FAILED,
     OCTOBER,
@@ -25,6 +23,8 @@ from ansible_collections.mailops.exchange.tests.lab.ways_back import (
     interrupt,
     lab_of,
 )
+from ansible_collections.mailops.exchange.tests.support.estates.for_reruns import SE, in_three_hours
+from ansible_collections.mailops.exchange.tests.support.faults.administrator import after, unavailable
 
 NEXT = "packages/Exchange2019-KB5999901-x64-en"
 #: What happens to the files -> how, and a word of the message.

@@ -8,8 +8,8 @@ from __future__ import annotations
 import re
 from fnmatch import fnmatch
 
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench
-from ansible_collections.mailops.exchange.tests.lab.support import ROOT
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import ROOT
 
 PLACE = r"C:\Windows\mailops"
 PAGE = (ROOT / "docs/security.md").read_text(encoding="utf-8")

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from ansible_collections.mailops.exchange.tests.lab.support import serving
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import serving
 
 
 def test_maintenance_ends_and_begins_again(tmp_path: Path) -> None:

@@ -14,12 +14,12 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.lab.rehearsal.inventory import CATALOGUE
-from ansible_collections.mailops.exchange.tests.lab.driven.administrator import after, unavailable
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, Ended
-from ansible_collections.mailops.exchange.tests.lab.hook_tasks import balancer
-from ansible_collections.mailops.exchange.tests.lab.support import write
-from ansible_collections.mailops.exchange.tests.lab.ways_back import ALONE, FAILED, installations, lab_of
-from ansible_collections.mailops.exchange.tests.unit.files.programs import program
+from ansible_collections.mailops.exchange.tests.support.data.signed_packages import program
+from ansible_collections.mailops.exchange.tests.support.estates.for_recovery import ALONE, FAILED, installations, lab_of
+from ansible_collections.mailops.exchange.tests.support.faults.administrator import after, unavailable
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, Ended
+from ansible_collections.mailops.exchange.tests.support.playbooks.hook_tasks import balancer
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import write
 
 KEY, FILE = "exchangese-rtm-kb5128895", "ExchangeSubscriptionEdition-KB5128895-x64-en.exe"
 OTHER = [{"ansible.builtin.debug": {"msg": "not approved"}}]

@@ -24,13 +24,13 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors impo
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm import session as winrm_session
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi import requests
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.session import WindowsSession
-from ansible_collections.mailops.exchange.tests.lab.driven import administrator
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, bench
 from ansible_collections.mailops.exchange.tests.lab.security.kept_files import kept
-from ansible_collections.mailops.exchange.tests.lab.support import ROOT, serving
-from ansible_collections.mailops.exchange.tests.unit.action.runner import StandingClock
-from ansible_collections.mailops.exchange.tests.unit.exchange.lab_forest import forest
-from ansible_collections.mailops.exchange.tests.unit.hosts.lab_support import TODAY, begin, opened
+from ansible_collections.mailops.exchange.tests.support.estates.forest import forest
+from ansible_collections.mailops.exchange.tests.support.faults import administrator
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import ROOT, serving
+from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import StandingClock
+from ansible_collections.mailops.exchange.tests.support.sessions.winrm_lab import TODAY, begin, opened
 
 ESTATE = {"speed": 0, "weather": "calm", "update": "exchange-2026-10-su", "hosts": {"ex1": {"product": "se"}}}
 POWERSHELL = "powershell.exe"

@@ -11,8 +11,8 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Ended, bench
-from ansible_collections.mailops.exchange.tests.lab.support import ESTATES, merge
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Ended, bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import ESTATES, merge
 
 WEB = {"role": "front_end", "load_balanced": "web"}
 MEMBERS = {"fe1", "fe2", "fe3"}

@@ -15,9 +15,9 @@ import yaml
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.lab.rehearsal.inventory import CATALOGUE
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, bench
-from ansible_collections.mailops.exchange.tests.lab.driven.topologies import ESTATES
-from ansible_collections.mailops.exchange.tests.lab.support import merge, write
+from ansible_collections.mailops.exchange.tests.support.estates.topologies import ESTATES
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import merge, write
 
 SERVERS = ["5.5 server", "2000 server", "2003 server", "today's server"]
 

@@ -14,9 +14,9 @@ import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import RehearsalClock
-from ansible_collections.mailops.exchange.tests.lab.driven.administrator import unavailable
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, bench
-from ansible_collections.mailops.exchange.tests.lab.driven.topologies import QUICK
+from ansible_collections.mailops.exchange.tests.support.estates.topologies import QUICK
+from ansible_collections.mailops.exchange.tests.support.faults.administrator import unavailable
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, bench
 
 NAME = "ex1.contoso.example"
 ESTATE = {

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from ansible_collections.mailops.exchange.tests.lab.support import ESTATES, rehearse
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import ESTATES, rehearse
 
 
 def test_somebody_always_takes_the_mail_that_comes_in(tmp_path: Path) -> None:

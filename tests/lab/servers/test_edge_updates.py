@@ -14,7 +14,7 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, bench
 
 DONE = {"edge1": "15.2.1748.55"}
 

@@ -10,7 +10,7 @@ from typing import Any
 
 import yaml
 
-from ansible_collections.mailops.exchange.tests.lab.support import ESTATES, rehearse
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import ESTATES, rehearse
 
 LAST = "15.0.1497.48"
 

@@ -11,8 +11,8 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import load_estate
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
-from ansible_collections.mailops.exchange.tests.lab.support import ESTATES
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import ESTATES
 
 LOCAL = {"mailops_exchange_cmdlets": "local"}
 

@@ -12,7 +12,7 @@ from typing import Any
 import yaml
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import bench
 
 ESTATE: dict[str, Any] = {
     **yaml.safe_load((Path(__file__).parents[3] / "lab/estates/exchange_se.yml").read_text(encoding="utf-8")),

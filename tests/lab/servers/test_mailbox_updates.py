@@ -12,9 +12,9 @@ import pytest
 import yaml
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete, load_estate
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, bench
-from ansible_collections.mailops.exchange.tests.lab.driven.moments import in_maintenance, run_until
-from ansible_collections.mailops.exchange.tests.lab.support import ESTATES
+from ansible_collections.mailops.exchange.tests.support.faults.moments import in_maintenance, run_until
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import ESTATES
 
 
 def estate(name: str = "exchange_se") -> dict[str, Any]:

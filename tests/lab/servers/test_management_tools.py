@@ -11,9 +11,9 @@ from __future__ import annotations
 from pathlib import Path
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
-from ansible_collections.mailops.exchange.tests.lab.driven.as_rehearsed import rehearse
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
-from ansible_collections.mailops.exchange.tests.lab.support import ESTATES
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.quick_rehearsal import rehearse
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import ESTATES
 
 BROKEN = [{"host": "adm1", "on": "install", "do": "services_disabled"}]
 TWO = {"adm1": {"product": "2019", "role": "tools"}, "ex1": {"product": "2019"}}

@@ -11,8 +11,8 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
-from ansible_collections.mailops.exchange.tests.lab.driven.topologies import QUICK
+from ansible_collections.mailops.exchange.tests.support.estates.topologies import QUICK
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import bench
 
 OCTOBER = {"speed": 0, "update": "exchange-2026-10-su"}
 HOST = "MSExchangeServiceHost"

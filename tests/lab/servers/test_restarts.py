@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, Ended, bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, Ended, bench
 
 HOTFIX = "exchange2003-kb912442"
 WEB = {"role": "front_end", "load_balanced": "web", "setup": {"exit_code": 1641}}

@@ -12,10 +12,10 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
-from ansible_collections.mailops.exchange.tests.lab.driven.as_rehearsed import rehearse
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
-from ansible_collections.mailops.exchange.tests.lab.support import Run, merge, serving, two_nodes
-from ansible_collections.mailops.exchange.tests.lab.support import rehearse as by_ansible
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.quick_rehearsal import rehearse
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import Run, merge, serving, two_nodes
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import rehearse as by_ansible
 
 SERVICES = {"SNMP": "running", "TrendServer": "running", "UPS": {"state": "stopped", "start_type": "auto"}}
 

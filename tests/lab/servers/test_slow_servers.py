@@ -13,15 +13,15 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
-from ansible_collections.mailops.exchange.tests.lab.driven import delays
-from ansible_collections.mailops.exchange.tests.lab.driven.administrator import (
+from ansible_collections.mailops.exchange.tests.support.faults import delays
+from ansible_collections.mailops.exchange.tests.support.faults.administrator import (
     PLACE,
     after,
     maintain,
     server,
     unavailable,
 )
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, Ended, bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, Ended, bench
 
 SU = "exchange-2026-10-su"
 CU = "exchange2019-cu15"

@@ -11,8 +11,7 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.lab.powershell import estate as lab_estate
-from ansible_collections.mailops.exchange.tests.lab.driven.administrator import after, server, unavailable
-from ansible_collections.mailops.exchange.tests.lab.guards.situations import (
+from ansible_collections.mailops.exchange.tests.support.estates.for_guards import (
     PAIR,
     SINGLE,
     SU,
@@ -21,6 +20,7 @@ from ansible_collections.mailops.exchange.tests.lab.guards.situations import (
     interrupt,
     report,
 )
+from ansible_collections.mailops.exchange.tests.support.faults.administrator import after, server, unavailable
 
 LAST_SU = "exchange-2023-03-su"
 CU = "exchange2013-cu23"

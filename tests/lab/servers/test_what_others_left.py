@@ -4,7 +4,7 @@
 """A run meets a scheduled restart, a restored snapshot, or a failed witness."""
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import bench
 
 SERVER = {"product": "se", "setup": {"exit_code": 3010}}
 SINGLE = {"speed": 0, "update": "exchange-2026-10-su", "hosts": {"ex1": SERVER}}

@@ -16,13 +16,19 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
-from ansible_collections.mailops.exchange.tests.lab.driven.administrator import after, kill, server, unavailable, wait
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
-from ansible_collections.mailops.exchange.tests.lab.driven.topologies import ESTATES, QUICK, extra
-from ansible_collections.mailops.exchange.tests.lab.guards.situations import PAIR, SERVER, SINGLE, SU
-from ansible_collections.mailops.exchange.tests.lab.health import damaged_estates
-from ansible_collections.mailops.exchange.tests.lab.states.arrangements import server_in
-from ansible_collections.mailops.exchange.tests.lab.states.obedient_operator import Operator
+from ansible_collections.mailops.exchange.tests.support.estates import damaged
+from ansible_collections.mailops.exchange.tests.support.estates.for_guards import PAIR, SERVER, SINGLE, SU
+from ansible_collections.mailops.exchange.tests.support.estates.topologies import ESTATES, QUICK, extra
+from ansible_collections.mailops.exchange.tests.support.faults.administrator import (
+    after,
+    kill,
+    server,
+    unavailable,
+    wait,
+)
+from ansible_collections.mailops.exchange.tests.support.faults.arrangements import server_in
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.obedient_operator import Operator
 
 PATCHED = {**SERVER, "build": "15.2.2562.56"}
 PILOT_IS_DONE = {"update": SU, "hosts": {"ex1": SERVER, "ex2": PATCHED}}
@@ -151,7 +157,7 @@ def test_the_update_reaches_the_partner_that_it_may_repair(tmp_path: Path) -> No
         screen = operator.type("apply")
         assert screen.command == "apply --limit ex2"
         operator.obey(screen)
-        assert damaged_estates.updated(operator.lab) == ["ex2"]
+        assert damaged.updated(operator.lab) == ["ex2"]
 
 
 def test_a_rejected_password_is_said_once(tmp_path: Path) -> None:
@@ -185,17 +191,17 @@ def test_awx_is_ready_with_the_advised_answer(tmp_path: Path) -> None:
 
 
 def test_awx_reinstalls_and_names_the_member_that_is_still_due(tmp_path: Path) -> None:
-    with bench(damaged_estates.estate("ex1", "ex2", dag=True), tmp_path, extra=QUICK) as lab:
+    with bench(damaged.estate("ex1", "ex2", dag=True), tmp_path, extra=QUICK) as lab:
         operator = Operator(lab)
         stopped = operator.launch("apply")
-        (waiting,) = {"ex1", "ex2"} - set(damaged_estates.updated(lab))
-        damaged_estates.repair_web(lab)
+        (waiting,) = {"ex1", "ex2"} - set(damaged.updated(lab))
+        damaged.repair_web(lab)
         cured = operator.obey(stopped)
         assert f"Still to be updated: {waiting}." in cured.heading and "template verify" in cured.heading
 
 
 def test_the_digest_of_the_first_installation_does_not_approve_the_second(tmp_path: Path) -> None:
-    with bench(damaged_estates.estate("ex2"), tmp_path, extra=QUICK) as lab:
+    with bench(damaged.estate("ex2"), tmp_path, extra=QUICK) as lab:
         operator = Operator(lab)
         digest = approve(operator, tmp_path).partition("=")[2]
         lab._inventory["all"]["children"]["exchange_servers"]["vars"]["mailops_exchange_approved_plan"] = digest
@@ -203,7 +209,7 @@ def test_the_digest_of_the_first_installation_does_not_approve_the_second(tmp_pa
         refused = operator.type("reinstall --limit ex2")
         assert (refused.run.outcome, refused.command) == ("refused", stopped.command)
         checked = operator.obey(stopped)
-        damaged_estates.repair_web(lab)
+        damaged.repair_web(lab)
         cured = operator.obey(checked)
         assert cured.run.record["approved_digest"] == checked.run.plan["digest"] != digest
         assert operator.obey(cured).run.status == 0

@@ -16,11 +16,11 @@ from pathlib import Path
 import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
-from ansible_collections.mailops.exchange.tests.lab.driven.administrator import wait
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, Ended, bench
-from ansible_collections.mailops.exchange.tests.lab.driven.topologies import CALLS, ESTATES, SIDE_BY_SIDE, extra
-from ansible_collections.mailops.exchange.tests.lab.states.terminal import TOMORROW, cancel_the_wait
-from ansible_collections.mailops.exchange.tests.lab.states.truth import false_statements
+from ansible_collections.mailops.exchange.tests.support.estates.topologies import CALLS, ESTATES, SIDE_BY_SIDE, extra
+from ansible_collections.mailops.exchange.tests.support.faults.administrator import wait
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, Ended, bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.operator_terminal import TOMORROW, cancel_the_wait
+from ansible_collections.mailops.exchange.tests.support.playbooks.truth import false_statements
 
 FAULTS = {"kill": 10, "refuse": 2, "crash": 2}
 """Kind of stop -> how many moments of each topology get it."""

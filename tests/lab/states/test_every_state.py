@@ -12,11 +12,11 @@ from pathlib import Path
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.server_state import ServerState
-from ansible_collections.mailops.exchange.tests.lab.driven.administrator import server, unavailable, wait
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench
-from ansible_collections.mailops.exchange.tests.lab.guards.situations import broken_rules
-from ansible_collections.mailops.exchange.tests.lab.states.arrangements import PLACES, STATES, server_in
-from ansible_collections.mailops.exchange.tests.lab.states.terminal import (
+from ansible_collections.mailops.exchange.tests.support.estates.for_guards import broken_rules
+from ansible_collections.mailops.exchange.tests.support.faults.administrator import server, unavailable, wait
+from ansible_collections.mailops.exchange.tests.support.faults.arrangements import PLACES, STATES, server_in
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.operator_terminal import (
     AFTER_WINDOW,
     BEFORE_WINDOW,
     Screen,

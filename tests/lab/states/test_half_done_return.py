@@ -8,7 +8,9 @@ from __future__ import annotations
 import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
-from ansible_collections.mailops.exchange.tests.lab.driven.administrator import (
+from ansible_collections.mailops.exchange.tests.support.estates.for_guards import PACKAGE, PAIR, SINGLE
+from ansible_collections.mailops.exchange.tests.support.estates.topologies import QUICK
+from ansible_collections.mailops.exchange.tests.support.faults.administrator import (
     MONTH,
     kill,
     left_behind,
@@ -16,10 +18,8 @@ from ansible_collections.mailops.exchange.tests.lab.driven.administrator import 
     unavailable,
     wait,
 )
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
-from ansible_collections.mailops.exchange.tests.lab.driven.topologies import QUICK
-from ansible_collections.mailops.exchange.tests.lab.guards.situations import PACKAGE, PAIR, SINGLE
-from ansible_collections.mailops.exchange.tests.lab.states.terminal import BEFORE_WINDOW, type_command
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.operator_terminal import BEFORE_WINDOW, type_command
 
 NOVEMBER = "exchangese-rtm-kb5133453"
 PACKAGES = {NOVEMBER: {"kind": "security_update", "product": "se", "build": "15.2.2562.57"}}

@@ -11,17 +11,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from ansible_collections.mailops.exchange.tests.lab.driven.administrator import (
-    PLACE,
-    after,
-    kill,
-    organization,
-    server,
-    unavailable,
-    wait,
-)
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench
-from ansible_collections.mailops.exchange.tests.lab.guards.situations import (
+from ansible_collections.mailops.exchange.tests.support.estates.for_guards import (
     PAIR,
     SERVER,
     SINGLE,
@@ -33,8 +23,18 @@ from ansible_collections.mailops.exchange.tests.lab.guards.situations import (
     report,
     watch_restarts,
 )
-from ansible_collections.mailops.exchange.tests.lab.states.arrangements import server_in
-from ansible_collections.mailops.exchange.tests.lab.states.terminal import (
+from ansible_collections.mailops.exchange.tests.support.faults.administrator import (
+    PLACE,
+    after,
+    kill,
+    organization,
+    server,
+    unavailable,
+    wait,
+)
+from ansible_collections.mailops.exchange.tests.support.faults.arrangements import server_in
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.operator_terminal import (
     BEFORE_WINDOW,
     TOMORROW,
     cancel_the_wait,

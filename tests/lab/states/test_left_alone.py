@@ -9,10 +9,10 @@ from pathlib import Path
 
 import pytest
 
-from ansible_collections.mailops.exchange.tests.lab.driven.administrator import organization, unavailable
-from ansible_collections.mailops.exchange.tests.lab.guards.situations import SERVER, SU, estate
-from ansible_collections.mailops.exchange.tests.lab.states.arrangements import server_in
-from ansible_collections.mailops.exchange.tests.lab.states.terminal import BEFORE_WINDOW, type_command
+from ansible_collections.mailops.exchange.tests.support.estates.for_guards import SERVER, SU, estate
+from ansible_collections.mailops.exchange.tests.support.faults.administrator import organization, unavailable
+from ansible_collections.mailops.exchange.tests.support.faults.arrangements import server_in
+from ansible_collections.mailops.exchange.tests.support.playbooks.operator_terminal import BEFORE_WINDOW, type_command
 
 PATCHED = {**SERVER, "build": "15.2.2562.56"}
 OFF = dict.fromkeys(

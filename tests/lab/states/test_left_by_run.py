@@ -10,18 +10,7 @@ from pathlib import Path
 import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
-from ansible_collections.mailops.exchange.tests.lab.driven.administrator import (
-    MONTH,
-    after,
-    kill,
-    server,
-    type_commands,
-    unavailable,
-    wait,
-)
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, bench
-from ansible_collections.mailops.exchange.tests.lab.driven.topologies import ESTATES, extra
-from ansible_collections.mailops.exchange.tests.lab.guards.situations import (
+from ansible_collections.mailops.exchange.tests.support.estates.for_guards import (
     EDGE,
     PAIR,
     SINGLE,
@@ -30,9 +19,24 @@ from ansible_collections.mailops.exchange.tests.lab.guards.situations import (
     interrupt,
     watch_restarts,
 )
-from ansible_collections.mailops.exchange.tests.lab.states.arrangements import server_in
-from ansible_collections.mailops.exchange.tests.lab.states.terminal import AFTER_WINDOW, BEFORE_WINDOW, type_command
-from ansible_collections.mailops.exchange.tests.lab.states.truth import false_statements
+from ansible_collections.mailops.exchange.tests.support.estates.topologies import ESTATES, extra
+from ansible_collections.mailops.exchange.tests.support.faults.administrator import (
+    MONTH,
+    after,
+    kill,
+    server,
+    type_commands,
+    unavailable,
+    wait,
+)
+from ansible_collections.mailops.exchange.tests.support.faults.arrangements import server_in
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.operator_terminal import (
+    AFTER_WINDOW,
+    BEFORE_WINDOW,
+    type_command,
+)
+from ansible_collections.mailops.exchange.tests.support.playbooks.truth import false_statements
 
 
 def kill_when_stopped(lab: Bench, host: str, service: str) -> None:

@@ -12,7 +12,16 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance import configuration_backup
-from ansible_collections.mailops.exchange.tests.lab.driven.administrator import (
+from ansible_collections.mailops.exchange.tests.support.estates.for_guards import (
+    EDGE,
+    PAIR,
+    SERVER,
+    SU,
+    dag,
+    estate,
+    report,
+)
+from ansible_collections.mailops.exchange.tests.support.faults.administrator import (
     after,
     maintain,
     server,
@@ -20,8 +29,7 @@ from ansible_collections.mailops.exchange.tests.lab.driven.administrator import 
     unavailable,
     wait,
 )
-from ansible_collections.mailops.exchange.tests.lab.guards.situations import EDGE, PAIR, SERVER, SU, dag, estate, report
-from ansible_collections.mailops.exchange.tests.lab.states.terminal import type_command
+from ansible_collections.mailops.exchange.tests.support.playbooks.operator_terminal import type_command
 
 PATCHED = {**SERVER, "build": "15.2.2562.56"}
 BY_SETUP = {

@@ -9,8 +9,8 @@ import os
 import subprocess
 from pathlib import Path
 
-from ansible_collections.mailops.exchange.tests.lab.guards.situations import SINGLE
-from ansible_collections.mailops.exchange.tests.lab.support import LIMIT, TOOLS, serving
+from ansible_collections.mailops.exchange.tests.support.estates.for_guards import SINGLE
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import LIMIT, TOOLS, serving
 
 
 def test_the_only_server_does_not_come_back_from_its_restart(tmp_path: Path) -> None:

@@ -16,8 +16,8 @@ from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.lab.rehearsal.inventory import write_files
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.plugin_utils.timer.mail_settings import MAIL_FILE
-from ansible_collections.mailops.exchange.tests.unit.timer.relay import Relay
-from ansible_collections.mailops.exchange.tests.unit.timer.site import Site
+from ansible_collections.mailops.exchange.tests.support.playbooks.timer_site import Site
+from ansible_collections.mailops.exchange.tests.support.services.mail_relay import Relay
 
 ESTATE = {"speed": 0, "weather": "calm", "update": "exchange-2026-10-su", "hosts": {"ex1": {"product": "se"}}}
 RERUN = "systemctl start --no-block exchange@apply\n"

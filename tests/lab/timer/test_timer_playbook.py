@@ -16,8 +16,8 @@ import pytest
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.first_inventory import (
     CONFIGURATION_WITH_INVENTORY,
 )
-from ansible_collections.mailops.exchange.tests.lab.support import LIMIT, ROOT, TOOLS, write
-from ansible_collections.mailops.exchange.tests.unit.timer.relay import Relay, body_of
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import LIMIT, ROOT, TOOLS, write
+from ansible_collections.mailops.exchange.tests.support.services.mail_relay import Relay, body_of
 
 PASSWORD = "s3cret {{ ä }} '#"
 GROUP = "group_vars/exchange_servers"

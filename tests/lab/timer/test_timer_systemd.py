@@ -17,9 +17,9 @@ import yaml
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.first_inventory import (
     CONFIGURATION_WITH_INVENTORY,
 )
-from ansible_collections.mailops.exchange.tests.lab.support import ROOT, serving, write
 from ansible_collections.mailops.exchange.tests.lab.timer.container import ACCOUNT, CAN_BOOT, booted, wait_until
-from ansible_collections.mailops.exchange.tests.unit.timer.relay import Relay, attachments_of, body_of
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import ROOT, serving, write
+from ansible_collections.mailops.exchange.tests.support.services.mail_relay import Relay, attachments_of, body_of
 
 pytestmark = pytest.mark.skipif(not CAN_BOOT, reason="systemd-nspawn boots systemd, and needs root")
 

@@ -31,14 +31,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchan
     upgrade,
     verify,
 )
-from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import CLUSTER, LabSession, world_of
-from ansible_collections.mailops.exchange.tests.unit.up_to_2003.exchange.lab2000 import (
-    SP3,
-    Setup,
-    cluster,
-    lab_of,
-    opened,
-)
+from ansible_collections.mailops.exchange.tests.support.estates.exchange2000 import SP3, Setup, cluster, lab_of, opened
+from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import CLUSTER, LabSession, world_of
 
 UPGRADE_FAILS = {"cluster": "mail", "on": "upgrade EVS1", "do": "error", "code": "c1037b44"}
 

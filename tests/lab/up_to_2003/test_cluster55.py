@@ -27,10 +27,10 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchan
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.installer.exchange55_outage import (
     Outage,
 )
-from ansible_collections.mailops.exchange.tests.unit.action.runner import FakeSession
-from ansible_collections.mailops.exchange.tests.unit.up_to_2003.cluster.lab55 import FIX, SP4
-from ansible_collections.mailops.exchange.tests.unit.up_to_2003.cluster.lab55 import cluster55 as running
-from ansible_collections.mailops.exchange.tests.unit.up_to_2003.hosts.rpc_support import Breaks, Cut
+from ansible_collections.mailops.exchange.tests.support.estates.exchange55_cluster import FIX, SP4
+from ansible_collections.mailops.exchange.tests.support.estates.exchange55_cluster import cluster55 as running
+from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import FakeSession
+from ansible_collections.mailops.exchange.tests.support.sessions.rpc_lab import Breaks, Cut
 
 # -- obstacles to an installation
 

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Rare problems of Exchange 2003 clusters, found by trying many estates and mishaps.
 
-The real playbooks and roles run in this process (see driven/), without a network.
+The real playbooks and roles run in this process (``bench``), without a network.
 """
 
 from __future__ import annotations
@@ -16,7 +16,7 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, Ended, bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, Ended, bench
 
 UPGRADE = {
     "mailops_exchange_upgrade_method": "command",

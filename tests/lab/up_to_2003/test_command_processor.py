@@ -23,8 +23,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.session imp
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm import session as winrm
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.session import WindowsSession
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.rpc import session as rpc
-from ansible_collections.mailops.exchange.tests.unit.gates.on_the_lab import judged, running
-from ansible_collections.mailops.exchange.tests.unit.gates.support import row
+from ansible_collections.mailops.exchange.tests.support.data.preflight_facts import row
+from ansible_collections.mailops.exchange.tests.support.sessions.preflight_on_lab import judged, running
 
 pytestmark = pytest.mark.ci
 

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Exchange 2000: every topology of the article in every language, and the effects of failures.
 
-Except for one rehearsal with Ansible, the real playbooks and roles run in this process (see driven/). They use the real
+Except for one rehearsal with Ansible, the real playbooks and roles run in this process (``bench``). They use the real
 wire, because these servers are reached by SMB and RPC.
 """
 
@@ -18,8 +18,8 @@ import pytest
 import yaml
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, Ended, bench
-from ansible_collections.mailops.exchange.tests.lab.support import ESTATES, merge, rehearse
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, Ended, bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import ESTATES, merge, rehearse
 
 LANGUAGES = ["en", "it", "de"]
 # Reading back packages takes most of the time, and other tests cover it.

@@ -16,12 +16,12 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete, load_estate
-from ansible_collections.mailops.exchange.tests.lab.driven.as_rehearsed import rehearse
-from ansible_collections.mailops.exchange.tests.lab.driven.estates import Case
-from ansible_collections.mailops.exchange.tests.lab.driven.judge import try_case, try_estate
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Ended, bench
-from ansible_collections.mailops.exchange.tests.lab.driven.moments import at_command, during_setup
-from ansible_collections.mailops.exchange.tests.lab.support import ESTATES, Run, merge
+from ansible_collections.mailops.exchange.tests.support.estates.random_up_to_2003 import Case
+from ansible_collections.mailops.exchange.tests.support.faults.moments import at_command, during_setup
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Ended, bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.predictions import try_case, try_estate
+from ansible_collections.mailops.exchange.tests.support.playbooks.quick_rehearsal import rehearse
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import ESTATES, Run, merge
 
 SP4, FIX = "exchange55-sp4", "exchange55-kb894689"
 FULL = {

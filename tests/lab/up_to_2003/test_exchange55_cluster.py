@@ -15,13 +15,13 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import load_estate
-from ansible_collections.mailops.exchange.tests.lab.driven.as_rehearsed import rehearse
-from ansible_collections.mailops.exchange.tests.lab.driven.estates import Case
-from ansible_collections.mailops.exchange.tests.lab.driven.judge import try_estate
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, Ended, bench
-from ansible_collections.mailops.exchange.tests.lab.driven.moments import at_command, during_setup
-from ansible_collections.mailops.exchange.tests.lab.support import ESTATES
-from ansible_collections.mailops.exchange.tests.unit.up_to_2003.exchange.support55 import end, on_host
+from ansible_collections.mailops.exchange.tests.support.estates.exchange55 import end, on_host
+from ansible_collections.mailops.exchange.tests.support.estates.random_up_to_2003 import Case
+from ansible_collections.mailops.exchange.tests.support.faults.moments import at_command, during_setup
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, Ended, bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.predictions import try_estate
+from ansible_collections.mailops.exchange.tests.support.playbooks.quick_rehearsal import rehearse
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import ESTATES
 
 PACK, HOTFIX = "exchange55_cluster", "exchange55_cluster_hotfix"
 RUNS = "C:\\WINNT\\mailops\\run"

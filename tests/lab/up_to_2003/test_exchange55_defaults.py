@@ -13,9 +13,9 @@ import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.lab.exchange.addons import set_program
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
-from ansible_collections.mailops.exchange.tests.lab.driven.moments import at_command, fault_at
-from ansible_collections.mailops.exchange.tests.unit.up_to_2003.exchange.support55 import ANSWERS, SP4, on_host
+from ansible_collections.mailops.exchange.tests.support.estates.exchange55 import ANSWERS, SP4, on_host
+from ansible_collections.mailops.exchange.tests.support.faults.moments import at_command, fault_at
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import bench
 
 SERVER = {"os": "nt4", "service_pack": 3}
 

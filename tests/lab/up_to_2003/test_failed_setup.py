@@ -12,9 +12,9 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, bench
-from ansible_collections.mailops.exchange.tests.lab.driven.topologies import ESTATES, extra
-from ansible_collections.mailops.exchange.tests.lab.support import write
+from ansible_collections.mailops.exchange.tests.support.estates.topologies import ESTATES, extra
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import write
 
 FAULT = {"on": "install", "do": "component_fails", "times": 1}
 STATE_FILE = r"C:\WINDOWS\mailops\exchange2003-sp2-failed.txt"

@@ -14,9 +14,9 @@ from itertools import islice
 
 import pytest
 
-from ansible_collections.mailops.exchange.tests.unit.rolling.least_outages import cases, fewest
-from ansible_collections.mailops.exchange.tests.unit.rolling.plans_and_ways import differing, way
-from ansible_collections.mailops.exchange.tests.unit.rolling.support import FOR_SP2, SP2
+from ansible_collections.mailops.exchange.tests.support.data.least_outages import cases, fewest
+from ansible_collections.mailops.exchange.tests.support.data.planned_outages import differing, way
+from ansible_collections.mailops.exchange.tests.support.data.planner_world import FOR_SP2, SP2
 
 
 @pytest.mark.parametrize("servers", [1, 2, 3, 4])

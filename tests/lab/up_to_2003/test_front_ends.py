@@ -13,9 +13,17 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.tests.lab.driven import as_rehearsed
-from ansible_collections.mailops.exchange.tests.lab.driven.moments import at_command, during_setup
-from ansible_collections.mailops.exchange.tests.lab.support import ESTATES, LIMIT, ROOT, Run, merge, rehearse, serving
+from ansible_collections.mailops.exchange.tests.support.faults.moments import at_command, during_setup
+from ansible_collections.mailops.exchange.tests.support.playbooks import quick_rehearsal
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import (
+    ESTATES,
+    LIMIT,
+    ROOT,
+    Run,
+    merge,
+    rehearse,
+    serving,
+)
 
 WEB: dict[str, Any] = {"role": "front_end", "load_balanced": "web"}
 
@@ -167,7 +175,7 @@ MOMENTS = {
 @pytest.mark.explore(release=["leaving the pool"])
 @pytest.mark.parametrize("moment", MOMENTS)
 def test_a_run_that_was_killed_is_finished_by_the_next(tmp_path: Path, moment: str) -> None:
-    run = as_rehearsed.rehearse(tmp_path, web(), at=MOMENTS[moment], do="kill")
+    run = quick_rehearsal.rehearse(tmp_path, web(), at=MOMENTS[moment], do="kill")
     assert run.status == 0, run.output[-3000:]
     assert (run.record["outcome"], run.referee["violations"]) == ("done", [])
     assert run.referee["installations"] == {"fe1": 1, "fe2": 1, "mbx1": 1}

@@ -12,8 +12,8 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Ended, bench
-from ansible_collections.mailops.exchange.tests.lab.driven.topologies import ESTATES, QUICK
+from ansible_collections.mailops.exchange.tests.support.estates.topologies import ESTATES, QUICK
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Ended, bench
 
 ESTATE = {**ESTATES["5.5 server"], "speed": 0, "weather": "calm", "packages": {"exchange55-sp4": {"by_hand": True}}}
 EXPECT_STORE = """

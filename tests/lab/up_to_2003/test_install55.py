@@ -17,8 +17,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors impo
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.exchange55 import (
     services as services55,
 )
-from ansible_collections.mailops.exchange.tests.lab.driven import delays
-from ansible_collections.mailops.exchange.tests.unit.up_to_2003.exchange.support55 import (
+from ansible_collections.mailops.exchange.tests.support.estates.exchange55 import (
     FIX,
     SP4,
     account,
@@ -29,7 +28,8 @@ from ansible_collections.mailops.exchange.tests.unit.up_to_2003.exchange.support
     staged,
     update_of,
 )
-from ansible_collections.mailops.exchange.tests.unit.up_to_2003.hosts.rpc_support import Breaks, Cut
+from ansible_collections.mailops.exchange.tests.support.faults import delays
+from ansible_collections.mailops.exchange.tests.support.sessions.rpc_lab import Breaks, Cut
 
 pytestmark = pytest.mark.ci
 

@@ -13,8 +13,8 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, bench
-from ansible_collections.mailops.exchange.tests.lab.driven.topologies import QUICK
+from ansible_collections.mailops.exchange.tests.support.estates.topologies import QUICK
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, bench
 
 
 def lab_of(folder: Path, update: str, fault: str = "", **host: Any) -> AbstractContextManager[Bench]:

@@ -10,9 +10,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench
-from ansible_collections.mailops.exchange.tests.lab.support import write
-from ansible_collections.mailops.exchange.tests.lab.up_to_2003.unwatched import (
+from ansible_collections.mailops.exchange.tests.support.faults.unwatched_setup import (
     FILE_SCANNER,
     SCANNER,
     SHORT_WAIT,
@@ -22,6 +20,8 @@ from ansible_collections.mailops.exchange.tests.lab.up_to_2003.unwatched import 
     night,
     pass_time,
 )
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import write
 
 MARK = r"C:\WINDOWS\mailops\exchange2003-sp2-failed.txt"
 ATTEMPT = r"C:\WINDOWS\mailops\exchange2003-sp2\by-hand.txt"

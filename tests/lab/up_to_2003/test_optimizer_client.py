@@ -34,7 +34,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchan
     OPTIMIZER_FILE,
     read_optimizer_state,
 )
-from ansible_collections.mailops.exchange.tests.unit.up_to_2003.exchange.support55 import (
+from ansible_collections.mailops.exchange.tests.support.estates.exchange55 import (
     ANSWERS,
     FULL,
     SP4,
@@ -44,7 +44,7 @@ from ansible_collections.mailops.exchange.tests.unit.up_to_2003.exchange.support
     lab_of,
     opened,
 )
-from ansible_collections.mailops.exchange.tests.unit.up_to_2003.hosts.rpc_support import Breaks, Cut
+from ansible_collections.mailops.exchange.tests.support.sessions.rpc_lab import Breaks, Cut
 
 pytestmark = pytest.mark.ci
 

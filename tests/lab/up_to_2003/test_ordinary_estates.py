@@ -11,8 +11,8 @@ import pytest
 import yaml
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
-from ansible_collections.mailops.exchange.tests.lab.driven.topologies import ESTATES, NT4
+from ansible_collections.mailops.exchange.tests.support.estates.topologies import ESTATES, NT4
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import bench
 
 SP2 = {"update": "exchange2003-sp2", "speed": 0, "weather": "calm"}
 

@@ -14,8 +14,8 @@ from ansible_collections.mailops.exchange.lab.estate.loader import load_estate
 from ansible_collections.mailops.exchange.lab.exchange import installers_55
 from ansible_collections.mailops.exchange.lab.programs import net
 from ansible_collections.mailops.exchange.lab.wording import load_texts
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, bench
-from ansible_collections.mailops.exchange.tests.lab.support import ESTATES
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import ESTATES
 
 SOON = {"mailops_exchange_group_timeout": 400}
 

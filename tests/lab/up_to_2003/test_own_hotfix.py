@@ -12,8 +12,8 @@ import yaml
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.lab.rehearsal.inventory import CATALOGUE
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
-from ansible_collections.mailops.exchange.tests.lab.driven.moments import run_until
+from ansible_collections.mailops.exchange.tests.support.faults.moments import run_until
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import bench
 
 NODE = {"os": "2000", "service_pack": 3, "cluster": "mail"}
 GROUPS = {"EVS1": {"owner": "n1", "database_minutes": 40}, "EVS2": {"owner": "n2"}}

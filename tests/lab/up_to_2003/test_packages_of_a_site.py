@@ -13,10 +13,10 @@ import yaml
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.lab.rehearsal.inventory import CATALOGUE
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, bench
-from ansible_collections.mailops.exchange.tests.lab.driven.rpc_sessions import DirectRpcSession
-from ansible_collections.mailops.exchange.tests.lab.support import serving, write
-from ansible_collections.mailops.exchange.tests.unit.up_to_2003.exchange.support55 import on_host
+from ansible_collections.mailops.exchange.tests.support.estates.exchange55 import on_host
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import serving, write
+from ansible_collections.mailops.exchange.tests.support.sessions.rpc_sessions import DirectRpcSession
 
 SP2 = "exchange2003-sp2"
 SP4 = "exchange55-sp4"

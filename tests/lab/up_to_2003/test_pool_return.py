@@ -16,9 +16,9 @@ import yaml
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.lab.rehearsal.inventory import CATALOGUE
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.last_lines.summary import summary
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, Ended, bench
-from ansible_collections.mailops.exchange.tests.lab.driven.moments import run_until
-from ansible_collections.mailops.exchange.tests.lab.driven.topologies import QUICK, WEB
+from ansible_collections.mailops.exchange.tests.support.estates.topologies import QUICK, WEB
+from ansible_collections.mailops.exchange.tests.support.faults.moments import run_until
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, Ended, bench
 
 SP2 = "exchange2003-sp2"
 BOTH = ["fe1", "fe2"]

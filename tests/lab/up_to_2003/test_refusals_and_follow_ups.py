@@ -6,8 +6,8 @@
 from __future__ import annotations
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
-from ansible_collections.mailops.exchange.tests.lab.driven.topologies import ESTATES, NT4
+from ansible_collections.mailops.exchange.tests.support.estates.topologies import ESTATES, NT4
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import bench
 
 
 def lab_of(estate, folder):

@@ -14,14 +14,8 @@ import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer import install
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import ConnectionLost, Unreachable
-from ansible_collections.mailops.exchange.tests.unit.up_to_2003.hosts.installing import (
-    KINDS,
-    calls_of,
-    chosen,
-    cut,
-    site,
-)
-from ansible_collections.mailops.exchange.tests.unit.up_to_2003.hosts.rpc_support import Cut
+from ansible_collections.mailops.exchange.tests.support.estates.installing import KINDS, calls_of, chosen, cut, site
+from ansible_collections.mailops.exchange.tests.support.sessions.rpc_lab import Cut
 
 #: A row interrupts one of so many calls.
 STRIDE = 43

@@ -24,13 +24,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors impo
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.jobs import Job
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.rpc import commands as rpc_commands
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.rpc import services as rpc_services
-from ansible_collections.mailops.exchange.tests.unit.up_to_2003.hosts.rpc_support import (
-    Breaks,
-    Cut,
-    lab_of,
-    leftovers,
-    opened,
-)
+from ansible_collections.mailops.exchange.tests.support.sessions.rpc_lab import Breaks, Cut, lab_of, leftovers, opened
 
 FOLDER = "C:\\mailops\\exchange2003-sp2"
 JOB = [

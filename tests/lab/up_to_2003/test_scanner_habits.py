@@ -11,8 +11,12 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
-from ansible_collections.mailops.exchange.tests.lab.up_to_2003.unwatched import SCANNER, kill_during_setup, pass_time
+from ansible_collections.mailops.exchange.tests.support.faults.unwatched_setup import (
+    SCANNER,
+    kill_during_setup,
+    pass_time,
+)
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import bench
 
 SP2 = "exchange2003-sp2"
 HOTFIX = "exchange2003-kb912442"

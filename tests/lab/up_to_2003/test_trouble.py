@@ -10,9 +10,9 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.tests.lab.driven.as_rehearsed import rehearse
-from ansible_collections.mailops.exchange.tests.lab.driven.moments import at_command, during_setup
-from ansible_collections.mailops.exchange.tests.lab.support import Run, two_nodes
+from ansible_collections.mailops.exchange.tests.support.faults.moments import at_command, during_setup
+from ansible_collections.mailops.exchange.tests.support.playbooks.quick_rehearsal import rehearse
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import Run, two_nodes
 
 
 def installations(run: Run) -> dict[str, int]:

@@ -11,9 +11,9 @@ import yaml
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.lab.rehearsal.inventory import CATALOGUE
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
-from ansible_collections.mailops.exchange.tests.lab.driven.topologies import ESTATES, NT4
-from ansible_collections.mailops.exchange.tests.lab.support import merge, write
+from ansible_collections.mailops.exchange.tests.support.estates.topologies import ESTATES, NT4
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import merge, write
 
 CORE_SERVICES = ("MSExchangeSA", "MSExchangeDS", "MSExchangeIS", "MSExchangeMTA")
 

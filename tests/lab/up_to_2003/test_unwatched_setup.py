@@ -11,8 +11,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench
-from ansible_collections.mailops.exchange.tests.lab.up_to_2003.unwatched import (
+from ansible_collections.mailops.exchange.tests.support.faults.unwatched_setup import (
     FILE_SCANNER,
     SCANNER,
     SHORT_WAIT,
@@ -21,6 +20,7 @@ from ansible_collections.mailops.exchange.tests.lab.up_to_2003.unwatched import 
     night,
     pass_time,
 )
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench
 
 TOPOLOGIES = [f"{version} {shape}" for version in ("2003", "2000") for shape in ("server", "cluster", "front ends")]
 TOPOLOGIES += ["5.5 server", "5.5 cluster"]

@@ -12,13 +12,8 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Ended, bench
-from ansible_collections.mailops.exchange.tests.lab.windows_updates.monthly_updates import (
-    MONTH,
-    Seen,
-    kill_when,
-    site_tool,
-)
+from ansible_collections.mailops.exchange.tests.support.estates.monthly_updates import MONTH, Seen, kill_when, site_tool
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Ended, bench
 
 SU = "exchange-2026-10-su"
 SERVER = {"product": "2019"}

@@ -15,8 +15,6 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.tests.lab.driven import win_updates
-from ansible_collections.mailops.exchange.tests.lab.windows_updates.monthly_updates import Seen
 from ansible_collections.mailops.exchange.tests.lab.windows_updates.windows_update_estates import (
     CU,
     LATER,
@@ -24,6 +22,8 @@ from ansible_collections.mailops.exchange.tests.lab.windows_updates.windows_upda
     server,
     serves,
 )
+from ansible_collections.mailops.exchange.tests.support.estates.monthly_updates import Seen
+from ansible_collections.mailops.exchange.tests.support.playbooks import win_updates
 
 Report = dict[str, Any]
 

@@ -13,9 +13,6 @@ import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.lab.exchange import registry_views
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Ended, bench
-from ansible_collections.mailops.exchange.tests.lab.driven.win_updates import real_plugin
-from ansible_collections.mailops.exchange.tests.lab.windows_updates.monthly_updates import MONTH, Seen, kill_when
 from ansible_collections.mailops.exchange.tests.lab.windows_updates.windows_update_estates import (
     CU,
     LATER,
@@ -23,6 +20,9 @@ from ansible_collections.mailops.exchange.tests.lab.windows_updates.windows_upda
     server,
     serves,
 )
+from ansible_collections.mailops.exchange.tests.support.estates.monthly_updates import MONTH, Seen, kill_when
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Ended, bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.win_updates import real_plugin
 
 DEFINITIONS = "KB2267602"
 

@@ -13,7 +13,7 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import bench
 
 WANTED = [{"kb": f"KB990010{number}"} for number in range(1, 4)]
 NEVER = [

@@ -8,7 +8,7 @@ from __future__ import annotations
 from typing import Any
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench
 
 CU, OTHER, LATER = "KB9900101", "KB9900104", "KB9900105"
 

@@ -5,10 +5,10 @@
 
 from __future__ import annotations
 
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench
-from ansible_collections.mailops.exchange.tests.lab.guards.situations import PAIR, interrupt
-from ansible_collections.mailops.exchange.tests.lab.states.terminal import next_step
 from ansible_collections.mailops.exchange.tests.release.comparison import Command, Row
+from ansible_collections.mailops.exchange.tests.support.estates.for_guards import PAIR, interrupt
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.operator_terminal import next_step
 
 
 def follow_the_advice(lab: Bench) -> None:

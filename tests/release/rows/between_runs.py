@@ -7,9 +7,9 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench
-from ansible_collections.mailops.exchange.tests.lab.driven.topologies import NT4, WINDOWS_2000
 from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, Row
+from ansible_collections.mailops.exchange.tests.support.estates.topologies import NT4, WINDOWS_2000
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench
 
 WITH_POP3 = {"services": {"POP3Svc": {"state": "running", "start_type": "auto"}}, "setup": {"exit_code": 3010}}
 FRONT_END = {**WINDOWS_2000, **WITH_POP3, "role": "front_end", "load_balanced": "web"}

@@ -7,8 +7,8 @@ from __future__ import annotations
 
 from typing import Any
 
-from ansible_collections.mailops.exchange.tests.lab.guards.situations import PAIR, SERVER
 from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, USUAL, Row
+from ansible_collections.mailops.exchange.tests.support.estates.for_guards import PAIR, SERVER
 
 COMMANDS = {"ready": USUAL["ready"], **APPLY}
 

@@ -7,8 +7,8 @@ from __future__ import annotations
 
 from typing import Any
 
-from ansible_collections.mailops.exchange.tests.lab.guards.situations import PAIR, SERVER, SINGLE
 from ansible_collections.mailops.exchange.tests.release.comparison import USUAL, Command, Row
+from ansible_collections.mailops.exchange.tests.support.estates.for_guards import PAIR, SERVER, SINGLE
 
 READY = {"ready": USUAL["ready"]}
 

@@ -7,10 +7,10 @@ from __future__ import annotations
 
 from typing import Any
 
-from ansible_collections.mailops.exchange.tests.lab.driven.administrator import server
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench
-from ansible_collections.mailops.exchange.tests.lab.guards.situations import PAIR, SERVER, SINGLE, SU, interrupt
 from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, USUAL, Command, Row
+from ansible_collections.mailops.exchange.tests.support.estates.for_guards import PAIR, SERVER, SINGLE, SU, interrupt
+from ansible_collections.mailops.exchange.tests.support.faults.administrator import server
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench
 
 PATCHED = {**SERVER, "build": "15.2.2562.56"}
 FRONT_END = "MSExchangeFrontEndTransport"

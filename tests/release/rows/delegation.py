@@ -9,8 +9,8 @@ from pathlib import Path
 
 import yaml
 
-from ansible_collections.mailops.exchange.tests.lab.own_tasks import task
 from ansible_collections.mailops.exchange.tests.release.comparison import Command, Row
+from ansible_collections.mailops.exchange.tests.support.playbooks.user_tasks import task
 
 PLAYBOOK = Path("site.yml")
 SP2 = "exchange2003-sp2"

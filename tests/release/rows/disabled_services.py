@@ -5,8 +5,8 @@
 
 from __future__ import annotations
 
-from ansible_collections.mailops.exchange.tests.lab.guards.situations import SERVER, SU
 from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, USUAL, Row
+from ansible_collections.mailops.exchange.tests.support.estates.for_guards import SERVER, SU
 
 COMMANDS = {"verify": USUAL["verify"], **APPLY}
 RETIRED = {"mailops_exchange_overrides": [{"gate": "services_enabled", "hosts": ["ex2"], "reason": "It is retired."}]}

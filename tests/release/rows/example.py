@@ -9,8 +9,8 @@ from dataclasses import replace
 
 import yaml
 
-from ansible_collections.mailops.exchange.tests.lab.support import ESTATES
 from ansible_collections.mailops.exchange.tests.release.comparison import Intended, Row
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import ESTATES
 
 ROWS = {
     file.stem: Row(yaml.safe_load(file.read_text(encoding="utf-8")))

@@ -5,8 +5,8 @@
 
 from __future__ import annotations
 
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench
 from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, USUAL, Command, Row
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench
 
 BREAKS = {"protocols": {"owa": 500}}
 SERVER = {"product": "se"}

@@ -10,10 +10,8 @@ from typing import Any
 from ansible_collections.mailops.exchange.lab.exchange.security_updates import SecurityUpdate
 from ansible_collections.mailops.exchange.lab.windows import installer_service
 from ansible_collections.mailops.exchange.lab.windows.environment import SYSTEM
-from ansible_collections.mailops.exchange.tests.lab.driven.administrator import after, put_back, server, wait
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench
-from ansible_collections.mailops.exchange.tests.lab.driven.topologies import ESTATES, extra
-from ansible_collections.mailops.exchange.tests.lab.guards.situations import (
+from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, USUAL, Command, Row
+from ansible_collections.mailops.exchange.tests.support.estates.for_guards import (
     PACKAGE,
     PAIR,
     SERVER,
@@ -21,7 +19,9 @@ from ansible_collections.mailops.exchange.tests.lab.guards.situations import (
     SU,
     interrupt,
 )
-from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, USUAL, Command, Row
+from ansible_collections.mailops.exchange.tests.support.estates.topologies import ESTATES, extra
+from ansible_collections.mailops.exchange.tests.support.faults.administrator import after, put_back, server, wait
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench
 
 PATCHED = {**SERVER, "build": "15.2.2562.56"}
 WEEK = 7 * 86400.0

@@ -8,11 +8,11 @@ from __future__ import annotations
 from collections.abc import Callable
 from dataclasses import replace
 
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench
-from ansible_collections.mailops.exchange.tests.lab.driven.topologies import ESTATES
-from ansible_collections.mailops.exchange.tests.lab.own_tasks import CLUSTER, task
 from ansible_collections.mailops.exchange.tests.release.comparison import Command, Row
 from ansible_collections.mailops.exchange.tests.release.rows.modules import SERVER, row
+from ansible_collections.mailops.exchange.tests.support.estates.topologies import ESTATES
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.user_tasks import CLUSTER, task
 
 STOP = task("cluster_service", state="stopped")
 THREE_NODES = {**CLUSTER, "hosts": {**CLUSTER["hosts"], "n3": {"cluster": "mail"}}}

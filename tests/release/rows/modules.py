@@ -10,9 +10,9 @@ from typing import Any
 
 import yaml
 
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench
-from ansible_collections.mailops.exchange.tests.lab.own_tasks import CLUSTER, DAG, task
 from ansible_collections.mailops.exchange.tests.release.comparison import Command, Row
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.user_tasks import CLUSTER, DAG, task
 
 PLAYBOOK = Path("site.yml")
 SP2 = "exchange2003-sp2"

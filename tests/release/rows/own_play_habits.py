@@ -10,8 +10,8 @@ from typing import Any
 
 import yaml
 
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench
 from ansible_collections.mailops.exchange.tests.release.comparison import Command, Row
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench
 
 OCTOBER = "exchange-2026-10-su"
 ESTATE = {"update": OCTOBER, "hosts": {"ex1": {"product": "2019", "setup": {"minutes": 2}}}}

@@ -12,8 +12,8 @@ from typing import Any
 import yaml
 
 from ansible_collections.mailops.exchange.lab.rehearsal.inventory import CATALOGUE
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench
 from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, USUAL, Command, Row
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench
 
 SP2 = "exchange2003-sp2"
 FIX = "exchange55-kb899999"

@@ -5,8 +5,8 @@
 
 from __future__ import annotations
 
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench
 from ansible_collections.mailops.exchange.tests.release.comparison import Command, Row
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench
 
 ESTATE = {"update": "exchange2003-sp2", "mail_test": "mailtest@contoso.example", "hosts": {"mbx1": {}, "mbx2": {}}}
 NO_MAIL = [{"host": "mbx1", "on": "mail", "do": "stay", "times": 99}]

@@ -5,8 +5,8 @@
 
 from __future__ import annotations
 
-from ansible_collections.mailops.exchange.tests.lab.driven.cases import case
 from ansible_collections.mailops.exchange.tests.release.comparison import Row
+from ansible_collections.mailops.exchange.tests.support.estates.random_versions import case
 
 _CASES = map(case, (0, 1, 2, 3, 4, 6, 9, 14, 15, 22))
 ROWS = {str(each.seed): Row({"seed": each.seed + 1, **each.written}, settings=each.extra) for each in _CASES}

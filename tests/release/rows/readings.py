@@ -7,9 +7,9 @@ from __future__ import annotations
 
 from ansible_collections.mailops.exchange.lab.windows import installer_service
 from ansible_collections.mailops.exchange.lab.windows.environment import SYSTEM
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench
-from ansible_collections.mailops.exchange.tests.lab.guards.situations import PAIR, SINGLE
 from ansible_collections.mailops.exchange.tests.release.comparison import Command, Row
+from ansible_collections.mailops.exchange.tests.support.estates.for_guards import PAIR, SINGLE
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench
 
 PREFLIGHT = {"preflight": Command("preflight")}
 DOCTOR = {"doctor": Command("doctor", limit=["ex2"])}

@@ -7,9 +7,9 @@ from __future__ import annotations
 
 from typing import Any
 
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench
-from ansible_collections.mailops.exchange.tests.lab.guards.situations import SERVER, SU
 from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, Row
+from ansible_collections.mailops.exchange.tests.support.estates.for_guards import SERVER, SU
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench
 
 SERVICES = ("MSExchangeTransport", "MSExchangeFrontEndTransport", "W3SVC")
 PARTNER = {**SERVER, "build": "15.2.2562.56", "start_types": dict.fromkeys(SERVICES, "manual")}

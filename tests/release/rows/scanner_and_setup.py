@@ -7,9 +7,9 @@ from __future__ import annotations
 
 from typing import Any
 
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench
-from ansible_collections.mailops.exchange.tests.lab.driven.topologies import ESTATES, extra
 from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, USUAL, Row
+from ansible_collections.mailops.exchange.tests.support.estates.topologies import ESTATES, extra
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench
 
 FOLDER = r"C:\WINDOWS\mailops\exchange2003-sp2"
 APPLY_AND_VERIFY = {**APPLY, "verify": USUAL["verify"]}

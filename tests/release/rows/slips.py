@@ -5,8 +5,8 @@
 
 from __future__ import annotations
 
-from ansible_collections.mailops.exchange.tests.lab.guards.situations import SINGLE
 from ansible_collections.mailops.exchange.tests.release.comparison import Command, Row
+from ansible_collections.mailops.exchange.tests.support.estates.for_guards import SINGLE
 
 PAST = "2020-01-01 22:00"
 

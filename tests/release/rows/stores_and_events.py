@@ -5,9 +5,9 @@
 
 from __future__ import annotations
 
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench
-from ansible_collections.mailops.exchange.tests.lab.driven.topologies import ESTATES, extra
 from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, USUAL, Row
+from ansible_collections.mailops.exchange.tests.support.estates.topologies import ESTATES, extra
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench
 
 SERVER, CLUSTER = ESTATES["2003 server"], ESTATES["2003 cluster"]
 READY = {"ready": USUAL["ready"]}

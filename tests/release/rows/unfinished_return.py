@@ -5,10 +5,10 @@
 
 from __future__ import annotations
 
-from ansible_collections.mailops.exchange.tests.lab.driven.administrator import after, disable, put_back, wait
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench
-from ansible_collections.mailops.exchange.tests.lab.guards.situations import SERVER, SINGLE, interrupt
 from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, USUAL, Command, Row
+from ansible_collections.mailops.exchange.tests.support.estates.for_guards import SERVER, SINGLE, interrupt
+from ansible_collections.mailops.exchange.tests.support.faults.administrator import after, disable, put_back, wait
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench
 
 BUILD = "15.2.2562.56"
 PATCHED = {**SINGLE, "hosts": {"ex2": {**SERVER, "build": BUILD}}}

@@ -5,8 +5,8 @@
 
 from __future__ import annotations
 
-from ansible_collections.mailops.exchange.tests.lab.guards.situations import SERVER, SINGLE, SU
 from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, Command, Row
+from ansible_collections.mailops.exchange.tests.support.estates.for_guards import SERVER, SINGLE, SU
 
 PARKED = {"product": "2016", "components": {"ServerWideOffline": {"Maintenance": "Inactive"}}}
 MIGRATION = {"update": SU, "hosts": {"ex1": SERVER, "old": PARKED}}

@@ -20,8 +20,8 @@ from ansible.template import Templar
 from ansible.vars.hostvars import HostVars
 from ansible.vars.manager import VariableManager
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.custom_tasks.task_files import ROOT
-from ansible_collections.mailops.exchange.tests.unit.action.runner import make
-from ansible_collections.mailops.exchange.tests.unit.rolling.support import World
+from ansible_collections.mailops.exchange.tests.support.data.planner_world import World
+from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import make
 
 UPDATE = "exchange2003-sp2"
 

@@ -17,8 +17,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import pl
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.rehearsal_report import report_path
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.saved_plans import unpack
 from ansible_collections.mailops.exchange.plugins.plugin_utils.run.plan_text import pack
-from ansible_collections.mailops.exchange.tests.unit.action.runner import run
-from ansible_collections.mailops.exchange.tests.unit.rolling.support import World, two_nodes
+from ansible_collections.mailops.exchange.tests.support.data.planner_world import World, two_nodes
+from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import run
 
 ACTION = importlib.import_module("ansible_collections.mailops.exchange.plugins.action.rolling_plan")
 

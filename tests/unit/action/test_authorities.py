@@ -15,7 +15,7 @@ from cryptography.hazmat.primitives.serialization import Encoding, pkcs7
 from ansible import constants
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.folders import authorities
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Refused
-from ansible_collections.mailops.exchange.tests.unit.hosts.authority import Authority
+from ansible_collections.mailops.exchange.tests.support.services.certificate_authority import Authority
 
 PEM = Authority().pem
 CERTIFICATE = x509.load_pem_x509_certificate(PEM)

@@ -16,7 +16,7 @@ from ansible.plugins.loader import connection_loader
 from ansible_collections.mailops.exchange.plugins.action.carry_out import ActionModule
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.cmdlets import shell_for
 
-from .runner import FakeSession, make, run
+from ...support.sessions.action_runner import FakeSession, make, run
 
 SHELL = {
     "cmdlets": "remote",

@@ -14,9 +14,9 @@ import yaml
 
 from ansible_collections.mailops.exchange.plugins.action.update_package import ActionModule
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
-from ansible_collections.mailops.exchange.tests.unit.action.runner import make
+from ansible_collections.mailops.exchange.tests.support.data.planner_dags import DagWorld
+from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import make
 from ansible_collections.mailops.exchange.tests.unit.action.site import Site, servers
-from ansible_collections.mailops.exchange.tests.unit.rolling.world_dags import DagWorld
 
 SERVICE_PACK = "exchange2003-sp2"
 SECURITY_UPDATE = "exchange2019-cu15-kb5128896"

@@ -15,7 +15,18 @@ import pytest
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import guide_sources
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.guide_file import as_text
 
-from ..exchange.guide import JUNE, RTM, TUESDAYS, WINDOWS, document, guide_of, half_year, refresh, service, set_today
+from ...support.data.update_guide import (
+    JUNE,
+    RTM,
+    TUESDAYS,
+    WINDOWS,
+    document,
+    guide_of,
+    half_year,
+    refresh,
+    service,
+    set_today,
+)
 
 pytestmark = pytest.mark.ci
 

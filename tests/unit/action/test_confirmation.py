@@ -23,7 +23,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.confirmat
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts import rehearsal
 from ansible_collections.mailops.exchange.plugins.plugin_utils.readiness.stored_confirmations import FILE
 
-from .runner import make
+from ...support.sessions.action_runner import make
 
 KB = "KB5999901"
 

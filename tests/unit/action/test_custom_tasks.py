@@ -22,8 +22,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.run.places import
     Strategy,
     strategy_of,
 )
+from ansible_collections.mailops.exchange.tests.support.data.planner_dags import two_groups
 from ansible_collections.mailops.exchange.tests.unit.action.site import Site, servers
-from ansible_collections.mailops.exchange.tests.unit.rolling.world_dags import two_groups
 
 PAUSE = {"ansible.builtin.pause": {"seconds": 1}}
 END = {"meta": "end_host"}

@@ -17,7 +17,7 @@ from ansible.vars.manager import VariableManager
 from ansible_collections.mailops.exchange.plugins.action import directory_preparation
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import delegation
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.spec import PREFIX
-from ansible_collections.mailops.exchange.tests.unit.action.runner import make
+from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import make
 
 ACCOUNT = {"setup_user": r"CONTOSO\play", "setup_password": "of-the-play"}
 DIRECTORY = {"directory": {"uri": "ldap://dc1"}, "directory_controllers": ["dc2"]}

@@ -29,9 +29,9 @@ from ansible_collections.mailops.exchange.plugins.action import (
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.kerberos import is_kerberos_chosen
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.directory.controller import Directory
-from ansible_collections.mailops.exchange.tests.unit.settings.directory_servers import server
+from ansible_collections.mailops.exchange.tests.support.services.directory_servers import server
 
-from .runner import make
+from ...support.sessions.action_runner import make
 
 CHOSEN = {"mailops_exchange_transport": "kerberos"}
 NOT_TRIED = "NTLM is not tried because Kerberos is chosen"

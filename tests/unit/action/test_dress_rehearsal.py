@@ -15,9 +15,9 @@ import pytest
 
 from ansible_collections.mailops.exchange.plugins.action import dress_rehearsal
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.schedule import make_schedule
-from ansible_collections.mailops.exchange.tests.unit.action.runner import run
-from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
-from ansible_collections.mailops.exchange.tests.unit.rolling.support import SP2, two_nodes
+from ansible_collections.mailops.exchange.tests.support.data.defaults import make_plan
+from ansible_collections.mailops.exchange.tests.support.data.planner_world import SP2, two_nodes
+from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import run
 
 LAB = """
 import json, os, sys

@@ -12,8 +12,8 @@ from hypothesis import strategies as st
 from ansible_collections.mailops.exchange.plugins.action import cluster_info, exchange_info
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.builds import Build, parse_build
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.directory.entries import is_at_version
-from ansible_collections.mailops.exchange.tests.unit.action.runner import on
-from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import CLUSTER, LabSession, world_of
+from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import on
+from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import CLUSTER, LabSession, world_of
 
 SP1 = [7226, "7226", 7226.6, "7226.6", "6.5.7226", "6.5.7226.6"]
 OTHERS = [7638, "7638.2", "6.5.7638.2", "6.0.7226.6", "15.2.1748.55"]

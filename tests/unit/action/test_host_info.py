@@ -31,9 +31,9 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.facts.shared_read
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import read_host_facts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Unreadable
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.cluster import state_reader as cluster_read
-from ansible_collections.mailops.exchange.tests.unit.action.runner import on
-from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import CLUSTER, LabSession, world_of
-from ansible_collections.mailops.exchange.tests.unit.gates.on_the_lab import example, running, session_to
+from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import on
+from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import CLUSTER, LabSession, world_of
+from ansible_collections.mailops.exchange.tests.support.sessions.preflight_on_lab import example, running, session_to
 
 pytestmark = pytest.mark.ci
 

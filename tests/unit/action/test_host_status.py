@@ -21,9 +21,9 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.sessi
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.session import WindowsSession
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.failure_status import estate_status_lines
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.record import Record
-from ansible_collections.mailops.exchange.tests.unit.action.runner import FakeConnection, make
-from ansible_collections.mailops.exchange.tests.unit.gates.on_the_lab import running, session_to, written
-from ansible_collections.mailops.exchange.tests.unit.rolling.complete import plan_with_virtual_servers
+from ansible_collections.mailops.exchange.tests.support.data.defaults import plan_with_virtual_servers
+from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import FakeConnection, make
+from ansible_collections.mailops.exchange.tests.support.sessions.preflight_on_lab import running, session_to, written
 
 AT = "2026-11-22T02:41:00.000Z"
 # Every Exchange version and connection, with a stopped service, a server that is down, and a group that is offline.

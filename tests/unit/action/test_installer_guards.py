@@ -17,7 +17,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installe
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files import lock_file
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Refused
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.jobs import Job
-from ansible_collections.mailops.exchange.tests.unit.action.small_estates import lab_of, session_to, unchanged
+from ansible_collections.mailops.exchange.tests.support.estates.modern import lab_of, session_to, unchanged
 
 SECURITY, CUMULATIVE = "exchange2019-cu15-kb5128896", "exchange2019-cu15"
 ACCOUNT = r"CONTOSO\exsetup"

@@ -14,8 +14,8 @@ import pytest
 from ansible_collections.mailops.exchange.lab.faults import Faults
 from ansible_collections.mailops.exchange.lab.powershell.organization import Tracked
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
-from ansible_collections.mailops.exchange.tests.unit.action.mail_runner import on
-from ansible_collections.mailops.exchange.tests.unit.gates.on_the_lab import running, written
+from ansible_collections.mailops.exchange.tests.support.sessions.mail_runner import on
+from ansible_collections.mailops.exchange.tests.support.sessions.preflight_on_lab import running, written
 
 ESTATE = """
 mail_test: mailtest@contoso.example

@@ -18,12 +18,7 @@ from ansible_collections.mailops.exchange.lab.powershell.organization import Ser
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.action import server_maintenance
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance import dag_member
-from ansible_collections.mailops.exchange.tests.unit.action.small_estates import (
-    dag,
-    lab_of,
-    perform,
-    unchanged,
-)
+from ansible_collections.mailops.exchange.tests.support.estates.modern import dag, lab_of, perform, unchanged
 
 pytestmark = pytest.mark.ci
 

@@ -28,9 +28,9 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.fa
     StatusCollector,
     estate_status_lines,
 )
-from ansible_collections.mailops.exchange.tests.unit.action.small_estates import session_to
+from ansible_collections.mailops.exchange.tests.support.estates.modern import session_to
 
-from .runner import run
+from ...support.sessions.action_runner import run
 
 pytestmark = pytest.mark.ci
 

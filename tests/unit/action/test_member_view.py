@@ -11,7 +11,7 @@ import pytest
 
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.action import server_maintenance
-from ansible_collections.mailops.exchange.tests.unit.action.small_estates import lab_of, perform, unchanged
+from ansible_collections.mailops.exchange.tests.support.estates.modern import lab_of, perform, unchanged
 
 pytestmark = pytest.mark.ci
 

@@ -13,7 +13,7 @@ import pytest
 from ansible_collections.mailops.exchange.plugins.action import first_inventory as module
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Refused
 
-from .runner import FakeConnection, FakeSession
+from ...support.sessions.action_runner import FakeConnection, FakeSession
 
 LISTED = {
     "contoso.example": {"dc1.contoso.example", "dc2.contoso.example"},

@@ -21,7 +21,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.specifica
     specification,
 )
 
-from .runner import make
+from ...support.sessions.action_runner import make
 
 NAMES = sorted(path.stem for path in (Path(__file__).parents[3] / "plugins" / "modules").glob("[a-z]*.py"))
 ALIASES = [(module, alias, option) for module in NAMES for alias, option in option_aliases(module).items()]

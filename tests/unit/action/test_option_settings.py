@@ -20,7 +20,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.specifica
     specification,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.spec import PREFIX, settings
-from ansible_collections.mailops.exchange.tests.unit.action.runner import make
+from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import make
 from ansible_collections.mailops.exchange.tests.unit.action.specifications import NAMES, PLUGINS
 
 EVS = {"group": "EVS1", "update": "exchange2003-sp2"}

@@ -14,8 +14,8 @@ from ansible_collections.mailops.exchange.plugins.action import server_maintenan
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.setup_log import read_setup_log
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance.dag_member import _has_passed
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers import event_errors
-from ansible_collections.mailops.exchange.tests.unit.action.small_estates import dag, lab_of, perform, session_to
-from ansible_collections.mailops.exchange.tests.unit.cmdlets.serialised import sent
+from ansible_collections.mailops.exchange.tests.support.data.serialised_objects import sent
+from ansible_collections.mailops.exchange.tests.support.estates.modern import dag, lab_of, perform, session_to
 
 pytestmark = pytest.mark.ci
 

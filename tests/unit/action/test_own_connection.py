@@ -20,7 +20,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.action im
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.ansible_winrm_options import value_for
 
-from .runner import make
+from ...support.sessions.action_runner import make
 
 ACCOUNT = {"inventory_hostname": "ex1", "ansible_user": "CONTOSO\\exadmin", "ansible_password": "secret"}
 TEMPLAR: Any = SimpleNamespace(template=lambda value: value, copy_with_new_env=lambda **unused: TEMPLAR)

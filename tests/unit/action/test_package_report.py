@@ -15,8 +15,8 @@ import pytest
 from ansible_collections.mailops.exchange.plugins.action import package_report
 from ansible_collections.mailops.exchange.plugins.plugin_utils.files import signatures
 
-from ..exchange.guide import run_on_control_node
-from ..files.programs import medium, program
+from ...support.data.signed_packages import medium, program
+from ...support.data.update_guide import run_on_control_node
 
 NAME = "ExchangeSubscriptionEdition-KB5128895-x64-en.exe"
 TITLE = "Security Update for Exchange Server Subscription Edition RTM (KB5128895)"

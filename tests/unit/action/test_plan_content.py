@@ -23,8 +23,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.content i
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.digest import verified_digests
 from ansible_collections.mailops.exchange.plugins.plugin_utils.run.plan_text import pack
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.updates import with_required
+from ansible_collections.mailops.exchange.tests.support.data.defaults import make_plan
 from ansible_collections.mailops.exchange.tests.unit.action.site import UPDATE, Site, servers
-from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
 
 pytestmark = pytest.mark.ci
 

@@ -13,7 +13,7 @@ import pytest
 
 from ansible_collections.mailops.exchange.plugins.action import rolling_plan
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.data_format import no_plan, no_step, read_turn
-from ansible_collections.mailops.exchange.tests.unit.action.runner import run
+from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import run
 
 
 def returns(value: Any) -> Any:

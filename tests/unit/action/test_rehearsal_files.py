@@ -16,7 +16,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts import rehe
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Refused
 from ansible_collections.mailops.exchange.plugins.plugin_utils.timer import run_folder
 from ansible_collections.mailops.exchange.plugins.plugin_utils.timer.file_changes import WantedFile, write_changes
-from ansible_collections.mailops.exchange.tests.unit.exchange.guide import (
+from ansible_collections.mailops.exchange.tests.support.data.update_guide import (
     half_year,
     refresh,
     run_on_control_node,

@@ -14,10 +14,10 @@ import pytest
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.action import exchange_info, update_install
-from ansible_collections.mailops.exchange.tests.lab.driven.winrm_messages import handed_over
-from ansible_collections.mailops.exchange.tests.unit.action.small_estates import session_to
+from ansible_collections.mailops.exchange.tests.support.estates.modern import session_to
+from ansible_collections.mailops.exchange.tests.support.sessions.winrm_messages import handed_over
 
-from .runner import run
+from ...support.sessions.action_runner import run
 
 pytestmark = pytest.mark.ci
 

@@ -15,7 +15,7 @@ from ansible_collections.mailops.exchange.plugins.filter.run import remote_shell
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Refused
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.server_names import KEY, contradiction
 
-from .runner import make
+from ...support.sessions.action_runner import make
 
 IP, FULL, SHORT, UPN = "192.0.2.1", "ex1.contoso.example", r"CONTOSO\exadmin", "exadmin@contoso.example"
 LONG = "exchange-server-01.contoso.example"

@@ -44,9 +44,9 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.trans
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.winrm_errors import translate
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.spec import PREFIX
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.rpc import library, smb
-from ansible_collections.mailops.exchange.tests.unit.action.runner import FakeSession, make, run
+from ansible_collections.mailops.exchange.tests.support.estates.exchange2003 import node_session, run_task
+from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import FakeSession, make, run
 from ansible_collections.mailops.exchange.tests.unit.action.specifications import PLUGINS
-from ansible_collections.mailops.exchange.tests.unit.modules.servers import node_session, run_task
 
 MOVE = {"name": "EVS1", "node": "N2"}
 COMMAND = "Restart-Service MSExchangeTransport"

@@ -12,10 +12,10 @@ import pytest
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.specification import specification
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.unused_options import UNUSED
 from ansible_collections.mailops.exchange.plugins.plugin_utils.wording.upgrade_command import UNUSED_UPGRADE_COMMAND
-from ansible_collections.mailops.exchange.tests.unit.action.runner import make
+from ansible_collections.mailops.exchange.tests.support.data.planner_world import two_nodes
+from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import make
 from ansible_collections.mailops.exchange.tests.unit.action.site import Site
 from ansible_collections.mailops.exchange.tests.unit.action.specifications import PLUGINS
-from ansible_collections.mailops.exchange.tests.unit.rolling.support import two_nodes
 
 EVS = {"group": "EVS1", "update": "exchange2003-sp2"}
 SERVING = {**EVS, "state": "serving"}

@@ -9,7 +9,7 @@ from typing import Any
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.cmdlets.remote_shell import Endpoint, RemoteShell
 from ansible_collections.mailops.exchange.plugins.plugin_utils.cmdlets.shell import ExchangeShell
-from ansible_collections.mailops.exchange.tests.unit.lab.exchange_site import ADMIN, PASSWORD, Site
+from ansible_collections.mailops.exchange.tests.support.estates.exchange_site import ADMIN, PASSWORD, Site
 
 DRAIN = {"Component": "HubTransport", "Requester": "Maintenance", "State": "Draining"}
 

@@ -16,7 +16,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.cmdlets.result_fi
     fields,
     parse_results,
 )
-from ansible_collections.mailops.exchange.tests.unit.hosts.odd_fields import check, good
+from ansible_collections.mailops.exchange.tests.support.faults.odd_fields import check, good
 
 EVERY = [(cmdlet, name) for cmdlet, table in fields().items() for name in table]
 

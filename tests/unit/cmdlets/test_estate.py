@@ -21,7 +21,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.cmdlets.remote_sh
 from ansible_collections.mailops.exchange.plugins.plugin_utils.cmdlets.shell import ExchangeShell
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Unreachable
 
-from ..action.runner import run
+from ...support.sessions.action_runner import run
 
 HOSTS = {
     "ex1": {"product": "se", "build": "15.2.2562.46", "components": {"HubTransport": {"Sidelined": "Inactive"}}},

@@ -16,8 +16,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.cmdlets.shell imp
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import ConnectionLost, Unreachable
 from ansible_collections.mailops.exchange.tests.unit.cmdlets.lab_shell import DRAIN, endpoint
 
-from ..hosts.front import Front
-from ..lab.exchange_site import ADMIN, Site, served
+from ...support.estates.exchange_site import ADMIN, Site, served
+from ...support.sessions.reverse_proxy import Front
 
 PAGES = {
     "empty": b"",

@@ -31,7 +31,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.cmdlets.result_fi
 from ansible_collections.mailops.exchange.plugins.plugin_utils.cmdlets.shell import ExchangeShell
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import ReadOnlyViolation
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.session import WindowsSession
-from ansible_collections.mailops.exchange.tests.unit.action.small_estates import session_to
+from ansible_collections.mailops.exchange.tests.support.estates.modern import session_to
 
 pytestmark = pytest.mark.ci
 

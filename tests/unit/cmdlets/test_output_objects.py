@@ -15,7 +15,7 @@ from psrpcore.types import PSCryptoProvider, deserialize, serialize
 from ansible_collections.mailops.exchange.lab.powershell import objects
 from ansible_collections.mailops.exchange.plugins.plugin_utils.capture import answer_entries
 from ansible_collections.mailops.exchange.plugins.plugin_utils.cmdlets import output_objects, psrp, values
-from ansible_collections.mailops.exchange.tests.unit.cmdlets.serialised import PROPERTIES, fragment
+from ansible_collections.mailops.exchange.tests.support.data.serialised_objects import PROPERTIES, fragment
 
 KIND = "Microsoft.Exchange.Management.SystemConfigurationTasks.DatabaseCopyStatusEntry"
 

@@ -38,7 +38,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors impo
 )
 from ansible_collections.mailops.exchange.tests.unit.cmdlets.lab_shell import DRAIN, endpoint, shell
 
-from ..lab.exchange_site import ADMIN, NOW, READER, Site, served
+from ...support.estates.exchange_site import ADMIN, NOW, READER, Site, served
 
 pytestmark = pytest.mark.ci
 

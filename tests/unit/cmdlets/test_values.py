@@ -16,11 +16,7 @@ from psrpcore.types import PSDict, PSList, PSNoteProperty, PSObject, PSQueue
 
 from ansible_collections.mailops.exchange.lab.powershell import objects
 from ansible_collections.mailops.exchange.plugins.plugin_utils.cmdlets import psrp, values
-from ansible_collections.mailops.exchange.tests.unit.cmdlets.serialised import (
-    PROPERTIES,
-    fragment,
-    sent,
-)
+from ansible_collections.mailops.exchange.tests.support.data.serialised_objects import PROPERTIES, fragment, sent
 
 
 @settings(max_examples=60, deadline=None, derandomize=True)

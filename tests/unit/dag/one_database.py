@@ -8,7 +8,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.dag.state import Dag
-from ansible_collections.mailops.exchange.tests.unit.dag.groups import database, plain
+from ansible_collections.mailops.exchange.tests.support.data.dag_facts import database, plain
 
 DOWN = {"node": "down"}
 LOST = {"node": "down", "dead": True}

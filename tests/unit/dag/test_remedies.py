@@ -13,7 +13,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.dag.maintenance_c
 from ansible_collections.mailops.exchange.plugins.plugin_utils.dag.state import Dag
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.dag import DagFacts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.incoming import read_as
-from ansible_collections.mailops.exchange.tests.unit.dag.groups import database, member, plain
+from ansible_collections.mailops.exchange.tests.support.data.dag_facts import database, member, plain
 
 DOWN = {"up": False, "node": "down"}
 

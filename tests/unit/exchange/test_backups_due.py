@@ -18,8 +18,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_fi
 from ansible_collections.mailops.exchange.plugins.plugin_utils.facts.shared_reads import newest_backups
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Unreadable
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.models import Event
-from ansible_collections.mailops.exchange.tests.unit.action.runner import make
-from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabSession, world_of
+from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import make
+from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import LabSession, world_of
 
 SP2 = "exchange2003-sp2"
 PRIV = "C:\\Program Files\\Exchsrvr\\mdbdata\\priv1.edb"

@@ -30,7 +30,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.console.out
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Unreadable
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.models import RegistryReading
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.server_state import server_state
-from ansible_collections.mailops.exchange.tests.unit.action.small_estates import dag, lab_of, perform
+from ansible_collections.mailops.exchange.tests.support.estates.modern import dag, lab_of, perform
 
 WIDE = "ServerWideOffline"
 HUB = "HubTransport"

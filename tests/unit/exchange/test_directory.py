@@ -43,8 +43,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.cumulativ
     DIRECTORY_PARTS,
     unprepared_parts,
 )
-from ansible_collections.mailops.exchange.tests.unit.action.runner import FakeSession, StandingClock
-from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import CLUSTER
+from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import FakeSession, StandingClock
+from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import CLUSTER
 
 USER = "exadmin@contoso.example"
 

@@ -19,8 +19,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.director
     ConnectionBroken,
     DirectoryError,
 )
-from ansible_collections.mailops.exchange.tests.unit.action.runner import StandingClock
-from ansible_collections.mailops.exchange.tests.unit.exchange.lab_forest import forest
+from ansible_collections.mailops.exchange.tests.support.estates.forest import forest
+from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import StandingClock
 
 pytestmark = pytest.mark.ci
 

@@ -25,7 +25,20 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.files import limi
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Refused
 from ansible_collections.mailops.exchange.tests.utils.add_releases import with_releases
 
-from .guide import CU1, CU2, FEBRUARY, JUNE, RTM, SINCE, TUESDAYS, WEDNESDAY, WINDOWS, document, guide_of, half_year
+from ...support.data.update_guide import (
+    CU1,
+    CU2,
+    FEBRUARY,
+    JUNE,
+    RTM,
+    SINCE,
+    TUESDAYS,
+    WEDNESDAY,
+    WINDOWS,
+    document,
+    guide_of,
+    half_year,
+)
 
 USUAL = guide_of(half_year())
 SWAPPED = [(RTM, "5999903", "15.02.2956.010"), (CU1, "5999903", "15.02.2562.062")]

@@ -16,7 +16,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogu
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer import medium, medium_hashes
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.console.channel_defaults import Source
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import CommandFailed, Refused, Unreachable
-from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabSession, world_of
+from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import LabSession, world_of
 
 FOLDER = r"C:\Windows\mailops\exchange2019-cu15"
 SHARE, HERE = r"\\files\cu15\Setup.exe", "/srv/cu15.iso"

@@ -23,8 +23,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors impo
     ConnectionLost,
     Refused,
 )
-from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import CLUSTER, LabSession, world_of
-from ansible_collections.mailops.exchange.tests.unit.rolling.complete import complete_update
+from ansible_collections.mailops.exchange.tests.support.data.defaults import complete_update
+from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import CLUSTER, LabSession, world_of
 
 SHARE = "\\\\dc1\\updates\\"
 PACKAGE = SHARE + "E3SP2ENG.EXE"

@@ -20,7 +20,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installe
 from ansible_collections.mailops.exchange.plugins.plugin_utils.files.package_inspection import PackageInfo
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Refused
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.security import build_numbers, newest_keys
-from ansible_collections.mailops.exchange.tests.unit.rolling.complete import complete_update
+from ansible_collections.mailops.exchange.tests.support.data.defaults import complete_update
 
 KNOWN = load()
 # August and October 2026 for Exchange 2019 CU15, and an update that no catalogue will have.

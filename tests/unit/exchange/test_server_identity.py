@@ -15,7 +15,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_fi
     write_entries,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.session import WindowsSession
-from ansible_collections.mailops.exchange.tests.unit.hosts.lab_support import TODAY, begin, opened
+from ansible_collections.mailops.exchange.tests.support.sessions.winrm_lab import TODAY, begin, opened
 
 
 def test_the_state_file_does_not_choose_the_server(tmp_path: Path) -> None:

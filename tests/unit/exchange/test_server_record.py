@@ -23,7 +23,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_fi
     write_entries,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Unreadable
-from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import CLUSTER, LabSession, world_of
+from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import CLUSTER, LabSession, world_of
 
 #: The notes of a member that the code of commit 2356237f was updating when its run was killed.
 NOTES = json.loads((Path(__file__).parents[2] / "lab" / "first_format" / "notes-member.json").read_text("utf-8"))

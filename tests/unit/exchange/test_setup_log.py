@@ -19,7 +19,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installe
     next_attempt_advice,
     phrases,
 )
-from ansible_collections.mailops.exchange.tests.unit.exchange.setup_logs import DISABLED, HEAD, INSTALLING, log
+from ansible_collections.mailops.exchange.tests.support.data.setup_logs import DISABLED, HEAD, INSTALLING, log
 
 PREREQUISITES = """
 Evaluated [Rule:RebootPending] [HasException:False] [Value:"True"] [ParentValue:"<NULL>"]

@@ -37,7 +37,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.save
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings import values
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.unreadable_inventory import explain_empty_group
-from ansible_collections.mailops.exchange.tests.unit.rolling.world_dags import two_groups
+from ansible_collections.mailops.exchange.tests.support.data.planner_dags import two_groups
 
 ALIASES = "a0: &a0 {x: y}\n" + "".join(f"a{n + 1}: &a{n + 1} [{f'*a{n}, ' * 9}]\n" for n in range(9))
 

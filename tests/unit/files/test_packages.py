@@ -24,7 +24,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.files import medi
 from ansible_collections.mailops.exchange.plugins.plugin_utils.files.installer_packages import open_package
 from ansible_collections.mailops.exchange.plugins.plugin_utils.files.limits import GB
 from ansible_collections.mailops.exchange.plugins.plugin_utils.files.package_inspection import examine, examine_medium
-from ansible_collections.mailops.exchange.tests.unit.files.programs import (
+from ansible_collections.mailops.exchange.tests.support.data.signed_packages import (
     MD5,
     OLDER_SHA1,
     SHA1,

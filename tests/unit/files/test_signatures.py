@@ -13,7 +13,7 @@ from cryptography import x509
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.files import signatures
 from ansible_collections.mailops.exchange.plugins.plugin_utils.files.file_metadata import labels
-from ansible_collections.mailops.exchange.tests.unit.files.programs import (
+from ansible_collections.mailops.exchange.tests.support.data.signed_packages import (
     Authority,
     cabinet,
     needs_msibuild,

@@ -17,7 +17,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.estate im
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import no_facts, read_host_facts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.incoming import WrongForm
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.saved_progress import saved_progress
-from ansible_collections.mailops.exchange.tests.unit.action.runner import run
+from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import run
 
 WRONG = {"exchange": {"hotfixes": "KB1"}}
 

@@ -7,9 +7,9 @@ from __future__ import annotations
 
 from typing import Any
 
+from ansible_collections.mailops.exchange.tests.support.data.preflight_facts import failing, judged
 from ansible_collections.mailops.exchange.tests.unit.gates.modern_estate import KNOWN, SIGNED, STATEMENTS
 from ansible_collections.mailops.exchange.tests.unit.gates.modern_estate import estate as of_today
-from ansible_collections.mailops.exchange.tests.unit.gates.support import failing, judged
 
 EVERYTHING = ["vc2012", "vc2013", "ucma", "url_rewrite", "cluster_tool"]
 NEW, OLD = 528449, 461814

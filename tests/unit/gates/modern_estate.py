@@ -11,8 +11,8 @@ from typing import Any
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue import load as catalogue
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.kinds import kind_of
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.security import newest_keys
-from ansible_collections.mailops.exchange.tests.unit.gates.support import NOW, exchange
-from ansible_collections.mailops.exchange.tests.unit.gates.support import estate as of_2003
+from ansible_collections.mailops.exchange.tests.support.data.preflight_facts import NOW, exchange
+from ansible_collections.mailops.exchange.tests.support.data.preflight_facts import estate as of_2003
 
 KNOWN = catalogue.load([])
 OCTOBER = ("exchangese-rtm-kb5128895", "exchange2019-cu15-kb5128896")

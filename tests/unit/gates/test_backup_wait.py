@@ -11,7 +11,7 @@ import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.backup_wait import backups_to_wait_for, deadline
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings import dates, window
-from ansible_collections.mailops.exchange.tests.unit.gates.support import estate, view_of
+from ansible_collections.mailops.exchange.tests.support.data.preflight_facts import estate, view_of
 
 RUNNING = {"id": "backup_running", "result": "failed", "overridden": None}
 CLOCK = {**RUNNING, "id": "clock"}

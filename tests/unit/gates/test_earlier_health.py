@@ -18,7 +18,14 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.earlier_hea
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.readiness.answer import Findings, assess
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.kinds import kind_of
-from ansible_collections.mailops.exchange.tests.unit.gates.support import estate, exchange, judged, row, single, view_of
+from ansible_collections.mailops.exchange.tests.support.data.preflight_facts import (
+    estate,
+    exchange,
+    judged,
+    row,
+    single,
+    view_of,
+)
 
 KNOWN = catalogue.load([])
 PACKAGE = {"path": r"\\dc1\updates\SU.msp", "file": "SU.msp", "sha256": "0" * 64, "size": 1000, "verify": "sha256"}

@@ -9,13 +9,13 @@ from pathlib import Path
 
 import pytest
 
-from ansible_collections.mailops.exchange.tests.unit.gates.on_the_lab import (
+from ansible_collections.mailops.exchange.tests.support.data.preflight_facts import failing, row
+from ansible_collections.mailops.exchange.tests.support.sessions.preflight_on_lab import (
     judged,
     running,
     session_to,
     written,
 )
-from ansible_collections.mailops.exchange.tests.unit.gates.support import failing, row
 
 pytestmark = pytest.mark.ci
 

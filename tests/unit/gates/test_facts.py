@@ -25,9 +25,9 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.console imp
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Refused, Unreachable, Unreadable
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.models import Output
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.session import Endpoint, WinrmSession
-from ansible_collections.mailops.exchange.tests.unit.action.runner import FakeSession, run
-from ansible_collections.mailops.exchange.tests.unit.gates import on_the_lab
-from ansible_collections.mailops.exchange.tests.unit.gates.support import RELEASE_NOTES, estate
+from ansible_collections.mailops.exchange.tests.support.data.preflight_facts import RELEASE_NOTES, estate
+from ansible_collections.mailops.exchange.tests.support.sessions import preflight_on_lab
+from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import FakeSession, run
 
 pytestmark = pytest.mark.ci
 
@@ -172,7 +172,9 @@ def test_facts_are_the_same_in_every_language(tmp_path: Path, language: str) -> 
 
 
 def test_the_certificates_with_which_iis_serves_exchange(tmp_path: Path) -> None:
-    with on_the_lab.running(tmp_path, on_the_lab.written("language: de\nhosts: {ex1: {product: se}}")) as lab:
+    with preflight_on_lab.running(
+        tmp_path, preflight_on_lab.written("language: de\nhosts: {ex1: {product: se}}")
+    ) as lab:
         registry = lab.world.hosts["ex1"].registry
         for name, thumbprint in {
             "10.1.2.3:443": "0A" * 20,
@@ -181,17 +183,17 @@ def test_the_certificates_with_which_iis_serves_exchange(tmp_path: Path) -> None
         }.items():
             registry.set(f"{WEB_KEY}\\{name}", "SslCertHash", "REG_BINARY", bytes.fromhex(thumbprint))
         (organization,) = lab.organizations.values()
-        with on_the_lab.session_to(lab, "ex1") as session:
+        with preflight_on_lab.session_to(lab, "ex1") as session:
             found = read_facts(session)
         assert found["web_certificates"] == sorted(["0A" * 20, organization.servers["ex1"].certificate_for("IIS")])
         registry.delete(WEB_KEY)
-        with on_the_lab.session_to(lab, "ex1") as session:
+        with preflight_on_lab.session_to(lab, "ex1") as session:
             assert read_facts(session)["web_certificates"] == []
 
 
 def test_iis_bindings_to_a_deleted_certificate_are_listed(tmp_path: Path) -> None:
     stores = r"HKLM\SOFTWARE\Microsoft\SystemCertificates"
-    with on_the_lab.running(tmp_path, on_the_lab.written("hosts: {ex1: {product: se}}")) as lab:
+    with preflight_on_lab.running(tmp_path, preflight_on_lab.written("hosts: {ex1: {product: se}}")) as lab:
         registry = lab.world.hosts["ex1"].registry
         (organization,) = lab.organizations.values()
 
@@ -201,7 +203,7 @@ def test_iis_bindings_to_a_deleted_certificate_are_listed(tmp_path: Path) -> Non
                 registry.set(f"{key}\\{name}", "SslCertStoreName", "REG_SZ", store)
 
         def read() -> list[str] | None:
-            with on_the_lab.session_to(lab, "ex1") as session:
+            with preflight_on_lab.session_to(lab, "ex1") as session:
                 found: list[str] | None = read_facts(session)["lost_web_certificates"]
             return found
 
@@ -240,7 +242,10 @@ def test_the_transport_agents_of_other_makers(tmp_path: Path) -> None:
     settings = f"{{'TransportRoles\\Shared\\agents.config': {{agents: {agents}}}}}"
     server = f"{{product: '2019', build: 15.2.1544.25, site_settings: {settings}}}"
     text = f"update: exchange2019-cu15\nhosts: {{ex1: {server}}}"
-    with on_the_lab.running(tmp_path, on_the_lab.written(text)) as lab, on_the_lab.session_to(lab, "ex1") as session:
+    with (
+        preflight_on_lab.running(tmp_path, preflight_on_lab.written(text)) as lab,
+        preflight_on_lab.session_to(lab, "ex1") as session,
+    ):
         updates = [load([])["exchange2019-cu15"]]
         exchange = {"product": "2019", "build": "15.2.1544.25", "role": "mailbox"}
         found = setup_prerequisites.read(session, exchange, updates)

@@ -10,7 +10,14 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.run import directory
-from ansible_collections.mailops.exchange.tests.unit.gates.support import HOTFIX, SP4, estate, node, single, view_of
+from ansible_collections.mailops.exchange.tests.support.data.preflight_facts import (
+    HOTFIX,
+    SP4,
+    estate,
+    node,
+    single,
+    view_of,
+)
 
 NO_ROLES = 'mailops_exchange_directory: {uri: "ldap://dc1"}'
 NO_POOL = "mailops_exchange_load_balanced: web"

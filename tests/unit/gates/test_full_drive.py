@@ -10,7 +10,7 @@ from typing import Any
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.doctor import checks as doctor
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue import load as catalogue
 from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.disks import disk_space
-from ansible_collections.mailops.exchange.tests.unit.gates.support import estate, exchange, view_of
+from ansible_collections.mailops.exchange.tests.support.data.preflight_facts import estate, exchange, view_of
 
 FULL: Any = {"C:": {"free": 2**20, "for": ["system", "exchange"]}}
 UPDATE = "exchangese-rtm-kb5128895"

@@ -9,8 +9,8 @@ from typing import Any
 
 import pytest
 
+from ansible_collections.mailops.exchange.tests.support.data.preflight_facts import failing, judged
 from ansible_collections.mailops.exchange.tests.unit.gates.modern_estate import STATEMENTS, estate
-from ansible_collections.mailops.exchange.tests.unit.gates.support import failing, judged
 
 
 def rows(**databases: dict[str, Any]) -> list[tuple[str, str]]:

@@ -7,8 +7,8 @@ from __future__ import annotations
 
 import pytest
 
+from ansible_collections.mailops.exchange.tests.support.data.preflight_facts import judged
 from ansible_collections.mailops.exchange.tests.unit.gates.modern_estate import STATEMENTS, at, estate
-from ansible_collections.mailops.exchange.tests.unit.gates.support import judged
 
 
 @pytest.mark.parametrize("kind", ["incremental", "differential"])

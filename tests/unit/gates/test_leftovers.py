@@ -11,8 +11,8 @@ import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
 from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.manual_cleanup import manual_cleanup
-from ansible_collections.mailops.exchange.tests.unit.gates.support import view_of
-from ansible_collections.mailops.exchange.tests.unit.updates.installed_builds import server
+from ansible_collections.mailops.exchange.tests.support.data.installed_builds import server
+from ansible_collections.mailops.exchange.tests.support.data.preflight_facts import view_of
 
 WRAPPERS = {"name": "DisableBlockSharedAndUserMailboxHeaders", "parameters": []}
 GRAPH = {"name": "EnableRouteThroughMSGraphFeature", "parameters": ["Enabled=False"]}

@@ -9,10 +9,10 @@ from typing import Any
 
 import pytest
 
+from ansible_collections.mailops.exchange.tests.support.data.preflight_facts import judged, row
 from ansible_collections.mailops.exchange.tests.unit.gates.cumulative_estate import CU15, RUNNING, closed
 from ansible_collections.mailops.exchange.tests.unit.gates.cumulative_estate import estate as for_setup
 from ansible_collections.mailops.exchange.tests.unit.gates.modern_estate import STATEMENTS, estate
-from ansible_collections.mailops.exchange.tests.unit.gates.support import judged, row
 
 
 def beside(*, alone: bool = False) -> dict[str, Any]:

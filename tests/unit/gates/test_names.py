@@ -13,9 +13,9 @@ import pytest
 from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.judge import judge
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.duplicate_hosts import DUPLICATE_HOSTS_REMEDY
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.problems import NoPlan
-from ansible_collections.mailops.exchange.tests.unit.gates.support import estate, view_of
-from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
-from ansible_collections.mailops.exchange.tests.unit.rolling.support import SP2, World, two_nodes
+from ansible_collections.mailops.exchange.tests.support.data.defaults import make_plan
+from ansible_collections.mailops.exchange.tests.support.data.planner_world import SP2, World, two_nodes
+from ansible_collections.mailops.exchange.tests.support.data.preflight_facts import estate, view_of
 
 
 def rows(given: dict[str, Any]) -> list[tuple[str, str, str]]:

@@ -15,7 +15,14 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installe
     answer_files_on_control_node,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.diagnosis import Finding
-from ansible_collections.mailops.exchange.tests.unit.gates.support import SP2, estate, failing, judged, row, view_of
+from ansible_collections.mailops.exchange.tests.support.data.preflight_facts import (
+    SP2,
+    estate,
+    failing,
+    judged,
+    row,
+    view_of,
+)
 
 KEY = SP2["id"]
 PATH = SP2["package"]["path"]

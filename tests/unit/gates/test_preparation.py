@@ -9,9 +9,9 @@ from typing import Any
 
 import pytest
 
+from ansible_collections.mailops.exchange.tests.support.data.preflight_facts import judged, row
 from ansible_collections.mailops.exchange.tests.unit.gates.cumulative_estate import CU15, estate
 from ansible_collections.mailops.exchange.tests.unit.gates.modern_estate import STATEMENTS
-from ansible_collections.mailops.exchange.tests.unit.gates.support import judged, row
 
 HOME = "contoso.example"
 OLD, NEW = ({"schema": 17003, "organization": number, "domain": 13243} for number in (16762, 16763))

@@ -10,7 +10,7 @@ from typing import Any
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.record import GATE_KEYS, Record
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.report import gate_rows, render
-from ansible_collections.mailops.exchange.tests.unit.gates.support import estate, judged
+from ansible_collections.mailops.exchange.tests.support.data.preflight_facts import estate, judged
 
 BEGIN = "2026-11-22T21:00:00.000Z"
 

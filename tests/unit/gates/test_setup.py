@@ -9,6 +9,7 @@ from typing import Any
 
 import pytest
 
+from ansible_collections.mailops.exchange.tests.support.data.preflight_facts import judged, row
 from ansible_collections.mailops.exchange.tests.unit.gates.cumulative_estate import (
     CU15,
     CU23,
@@ -22,7 +23,6 @@ from ansible_collections.mailops.exchange.tests.unit.gates.cumulative_estate imp
 )
 from ansible_collections.mailops.exchange.tests.unit.gates.modern_estate import STATEMENTS
 from ansible_collections.mailops.exchange.tests.unit.gates.modern_estate import estate as of_today
-from ansible_collections.mailops.exchange.tests.unit.gates.support import judged, row
 
 
 def said(given: dict[str, Any], gate: str = "prerequisites", host: str = "ex1") -> str:

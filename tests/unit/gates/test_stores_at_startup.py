@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.tests.unit.gates.support import estate, judged
+from ansible_collections.mailops.exchange.tests.support.data.preflight_facts import estate, judged
 
 CASES = {
     "server": ("MBX1", {}, ["mbx1"]),

@@ -12,7 +12,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.terminal import brief, table
-from ansible_collections.mailops.exchange.tests.unit.gates.support import SP2, estate, judged
+from ansible_collections.mailops.exchange.tests.support.data.preflight_facts import SP2, estate, judged
 
 
 def test_the_full_table_has_failures_first_and_one_line_for_each_passed_check() -> None:

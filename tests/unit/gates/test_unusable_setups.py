@@ -12,7 +12,13 @@ import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer import answer_file
 from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.model import TrialNeeds
-from ansible_collections.mailops.exchange.tests.unit.gates.support import estate, failing, judged, row, view_of
+from ansible_collections.mailops.exchange.tests.support.data.preflight_facts import (
+    estate,
+    failing,
+    judged,
+    row,
+    view_of,
+)
 
 
 def refused_hosts(given: dict[str, Any]) -> set[str]:

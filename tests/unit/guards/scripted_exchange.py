@@ -9,7 +9,7 @@ from types import SimpleNamespace
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.cmdlets.shell import ExchangeShell
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Unreadable
-from ansible_collections.mailops.exchange.tests.unit.action.runner import StandingClock
+from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import StandingClock
 
 
 class ScriptedShell(ExchangeShell):

@@ -24,7 +24,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_fi
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.update import unknown_update
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Refused
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.jobs import Job
-from ansible_collections.mailops.exchange.tests.unit.action.small_estates import lab_of, session_to
+from ansible_collections.mailops.exchange.tests.support.estates.modern import lab_of, session_to
 
 BUILD, LATER_BUILD = "15.2.1748.10", "15.2.1748.26"
 

@@ -19,7 +19,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.models impo
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.registry_fields import Key
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.session import Session
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.session import WindowsSession
-from ansible_collections.mailops.exchange.tests.unit.action.runner import StandingClock
+from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import StandingClock
 from ansible_collections.mailops.exchange.tests.unit.guards.scripted_exchange import (
     ScriptedShell,
     component_states,

@@ -12,9 +12,9 @@ import pytest
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.guards.pool_cover import check_a_member_stays
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Refused
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.front_ends import pool_members_to_read
-from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
-from ansible_collections.mailops.exchange.tests.unit.rolling.entries import SP2, SP3_2000
-from ansible_collections.mailops.exchange.tests.unit.rolling.support import two_nodes
+from ansible_collections.mailops.exchange.tests.support.data.catalogue_entries import SP2, SP3_2000
+from ansible_collections.mailops.exchange.tests.support.data.defaults import make_plan
+from ansible_collections.mailops.exchange.tests.support.data.planner_world import two_nodes
 
 
 def reading(state, start_type="auto"):

@@ -17,7 +17,7 @@ import pytest
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.directory.controller import Directory
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import HostError
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.session import Endpoint, WinrmSession
-from ansible_collections.mailops.exchange.tests.unit.hosts.authority import Authority
+from ansible_collections.mailops.exchange.tests.support.services.certificate_authority import Authority
 
 
 @contextmanager

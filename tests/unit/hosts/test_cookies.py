@@ -13,8 +13,8 @@ import pytest
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import Clock
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.transport import Connection, Endpoint
 
-from ..lab.exchange_site import ADMIN, PASSWORD, served
-from .front import Front
+from ...support.estates.exchange_site import ADMIN, PASSWORD, served
+from ...support.sessions.reverse_proxy import Front
 
 
 class Tying(Front):

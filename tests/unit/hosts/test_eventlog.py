@@ -19,9 +19,9 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.dates impor
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Refused, Unreadable
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.session import Output
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.typed_fields import NotKnown
-from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import CLUSTER, LabSession, world_of
+from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import CLUSTER, LabSession, world_of
 
-from .lab_support import begin, opened
+from ...support.sessions.winrm_lab import begin, opened
 
 # This is the form of `wmic ... /value`: lines end with CR CR LF, names are in alphabetical order, lists in braces.
 PRINTED = (

@@ -28,8 +28,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors impo
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.failover import FailoverCluster
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.session import WinrmSession
-from ansible_collections.mailops.exchange.tests.unit.cluster.failover_lab import cluster_of
-from ansible_collections.mailops.exchange.tests.unit.hosts.lab_support import opened
+from ansible_collections.mailops.exchange.tests.support.sessions.failover_lab import cluster_of
+from ansible_collections.mailops.exchange.tests.support.sessions.winrm_lab import opened
 
 
 def test_the_cluster_state_is_read_and_changed() -> None:

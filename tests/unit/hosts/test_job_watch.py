@@ -9,7 +9,7 @@ import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.job_watch import JobWatch
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.session import Output
-from ansible_collections.mailops.exchange.tests.unit.hosts.scripted_session import Scripted
+from ansible_collections.mailops.exchange.tests.support.sessions.scripted_session import Scripted
 
 
 @pytest.mark.parametrize(("is_legacy", "seconds", "pause"), [(True, 3599, 10), (True, 3600, None), (False, 600, None)])

@@ -13,7 +13,7 @@ from ansible_collections.mailops.exchange.lab.protocols import wmi
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import CommandFailed, ConnectionLost
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.failover import FailoverCluster
-from ansible_collections.mailops.exchange.tests.unit.cluster.failover_lab import cluster_of
+from ansible_collections.mailops.exchange.tests.support.sessions.failover_lab import cluster_of
 
 
 def changes(lab: Lab) -> list[str]:

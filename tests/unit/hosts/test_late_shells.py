@@ -15,8 +15,8 @@ from ansible_collections.mailops.exchange.lab.protocols.winrm_operations import 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import ConnectionLost, Unreachable
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.session import WindowsSession
 
-from ..lab.wire_clients import make
-from .lab_support import opened
+from ...support.sessions.winrm_lab import opened
+from ...support.sessions.wire_clients import make
 
 
 @pytest.mark.ci

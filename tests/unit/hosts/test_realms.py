@@ -14,7 +14,7 @@ import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts import realms
 
-from .name_server import name_server
+from ...support.services.name_server import name_server
 
 SERVICES = {
     "_kerberos._tcp.contoso.example": "dc1.contoso.example",

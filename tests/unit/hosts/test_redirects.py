@@ -17,11 +17,11 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.cmdlets.shell imp
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Unreachable
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.diagnosis import identify
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.session import Endpoint, WinrmSession
-from ansible_collections.mailops.exchange.tests.unit.hosts.authority import Authority
+from ansible_collections.mailops.exchange.tests.support.services.certificate_authority import Authority
 
-from ..lab.exchange_site import ADMIN, PASSWORD, Site, served
-from .front import Front
-from .lab_support import begin
+from ...support.estates.exchange_site import ADMIN, PASSWORD, Site, served
+from ...support.sessions.reverse_proxy import Front
+from ...support.sessions.winrm_lab import begin
 
 STATUSES = (301, 302, 303, 307, 308)
 

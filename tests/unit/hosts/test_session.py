@@ -36,7 +36,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.session imp
     join_lines,
     split_answers,
 )
-from ansible_collections.mailops.exchange.tests.unit.hosts.scripted_session import Scripted
+from ansible_collections.mailops.exchange.tests.support.sessions.scripted_session import Scripted
 
 
 def answers(*values: Output | Exception) -> Callable[[str], Output]:

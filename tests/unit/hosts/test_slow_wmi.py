@@ -17,7 +17,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors impo
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.models import Service
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.session import WindowsSession
 
-from .lab_support import TODAY, begin, opened
+from ...support.sessions.winrm_lab import TODAY, begin, opened
 
 
 @pytest.fixture

@@ -18,9 +18,9 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.winrm
     parse_wmi_error,
     translate,
 )
-from ansible_collections.mailops.exchange.tests.unit.hosts.winrm_faults import PLUGIN, answered
+from ansible_collections.mailops.exchange.tests.support.faults.winrm_faults import PLUGIN, answered
 
-from .lab_support import TODAY, begin, opened
+from ...support.sessions.winrm_lab import TODAY, begin, opened
 
 DEEPER = """<f:WSManFault Code="2150858778"><f:Message><f:ProviderFault provider="WMI Provider">
   <f:WSManFault Code="2150858778"><f:Message>No such class. </f:Message></f:WSManFault></f:ProviderFault></f:Message>

@@ -15,7 +15,7 @@ from pypsrp.powershell import PowerShell, RunspacePool
 from pypsrp.wsman import WSMan
 
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
-from ansible_collections.mailops.exchange.tests.unit.lab.exchange_site import ADMIN, PASSWORD, Site
+from ansible_collections.mailops.exchange.tests.support.estates.exchange_site import ADMIN, PASSWORD, Site
 
 
 def listed(value: Any) -> list[str]:

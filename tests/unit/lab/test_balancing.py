@@ -14,7 +14,7 @@ from ansible_collections.mailops.exchange.lab.estate.loader import EstateError, 
 from ansible_collections.mailops.exchange.lab.rehearsal.world_factory import make_world
 from ansible_collections.mailops.exchange.lab.windows.balancing import Member
 from ansible_collections.mailops.exchange.lab.world import World
-from ansible_collections.mailops.exchange.tests.unit.lab.world_builder import START, install, rules, wait
+from ansible_collections.mailops.exchange.tests.support.estates.world_builder import START, install, rules, wait
 
 WEB: dict[str, Any] = {"role": "front_end", "load_balanced": "web"}
 

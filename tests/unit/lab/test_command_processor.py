@@ -9,7 +9,7 @@ import pytest
 
 from ansible_collections.mailops.exchange.lab.rehearsal.world_factory import make_world
 
-from .console import Console
+from ...support.sessions.console import Console
 from .exchange_shell import estate
 
 KEY = r"HKLM\SOFTWARE\Microsoft\Command Processor"

@@ -12,7 +12,7 @@ import pytest
 
 from ansible_collections.mailops.exchange.tests.unit.lab.pypsrp_client import invoke, listed, properties, refusal
 
-from .exchange_site import Site, contoso_dag, served
+from ...support.estates.exchange_site import Site, contoso_dag, served
 
 FULL = "PowerShell/?SerializationLevel=Full"
 

@@ -15,7 +15,7 @@ from ansible_collections.mailops.exchange.lab.powershell.copies import Copy, Dat
 from ansible_collections.mailops.exchange.lab.powershell.dags import Dag
 from ansible_collections.mailops.exchange.lab.powershell.error_records import Problem
 
-from .exchange_site import contoso_dag
+from ...support.estates.exchange_site import contoso_dag
 
 OLDER = (15, 1, 2507, 77)
 """Exchange 2016, which has a content index for each copy."""

@@ -15,7 +15,7 @@ from ansible_collections.mailops.exchange.lab.estate.loader import EstateError, 
 from ansible_collections.mailops.exchange.lab.estate.mishaps import draw, words
 from ansible_collections.mailops.exchange.lab.invariants.service_loss import lost_services
 from ansible_collections.mailops.exchange.lab.rehearsal.callback.lab_loopback import watch
-from ansible_collections.mailops.exchange.tests.lab.support import ESTATES, write
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import ESTATES, write
 
 
 @pytest.mark.parametrize(

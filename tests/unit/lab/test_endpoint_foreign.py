@@ -20,7 +20,7 @@ from pypsrp.exceptions import WSManFaultError
 from ansible_collections.mailops.exchange.lab.powershell.pools import Pool
 from ansible_collections.mailops.exchange.tests.unit.lab.pypsrp_client import invoke, properties, refusal
 
-from .exchange_site import ADMIN, NOW, READER, Site, contoso, served
+from ...support.estates.exchange_site import ADMIN, NOW, READER, Site, contoso, served
 
 
 @pytest.fixture(scope="module")

@@ -13,7 +13,7 @@ from ansible_collections.mailops.exchange.lab.errors import EstateError
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.lab.windows import identities, rights
 from ansible_collections.mailops.exchange.lab.windows.host import Host
-from ansible_collections.mailops.exchange.tests.unit.lab.world_builder import make
+from ansible_collections.mailops.exchange.tests.support.estates.world_builder import make
 
 
 def host_with(files: dict[str, Any], **settings: Any) -> Host:

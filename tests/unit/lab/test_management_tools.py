@@ -14,8 +14,8 @@ from ansible_collections.mailops.exchange.lab.rehearsal.world_factory import mak
 from ansible_collections.mailops.exchange.lab.windows.host import Host
 from ansible_collections.mailops.exchange.lab.world import World
 
+from ...support.estates.world_builder import install, put_setup, setup_context
 from .exchange_shell import Shell, estate
-from .world_builder import install, put_setup, setup_context
 
 V15 = r"HKLM\SOFTWARE\Microsoft\ExchangeServer\v15"
 UPGRADE = ["/mode:upgrade", "/iacceptexchangeserverlicenseterms_diagnosticdataoff"]

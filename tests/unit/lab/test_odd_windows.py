@@ -17,9 +17,9 @@ from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.lab.rehearsal.world_factory import make_world
 from ansible_collections.mailops.exchange.lab.tables import table
 from ansible_collections.mailops.exchange.lab.windows import wmi
-from ansible_collections.mailops.exchange.tests.lab.driven.topologies import ESTATES
-from ansible_collections.mailops.exchange.tests.unit.lab.console import Console
-from ansible_collections.mailops.exchange.tests.unit.lab.wire_clients import make, wsman
+from ansible_collections.mailops.exchange.tests.support.estates.topologies import ESTATES
+from ansible_collections.mailops.exchange.tests.support.sessions.console import Console
+from ansible_collections.mailops.exchange.tests.support.sessions.wire_clients import make, wsman
 from ansible_collections.mailops.exchange.tests.unit.lab.wmi_queries import NAMESPACES, WMI, question
 
 KEY = r"HKLM\SOFTWARE\Test Site"

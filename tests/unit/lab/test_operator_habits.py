@@ -12,7 +12,7 @@ import pytest
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.lab.exchange.operator_prompt import NOTE
 from ansible_collections.mailops.exchange.lab.windows.wmi import operating_system
-from ansible_collections.mailops.exchange.tests.unit.lab.world_builder import make
+from ansible_collections.mailops.exchange.tests.support.estates.world_builder import make
 
 SP2 = "exchange2003-sp2"
 SP4 = "exchange55-sp4"

@@ -9,7 +9,7 @@ import hashlib
 
 import pytest
 
-from ansible_collections.mailops.exchange.tests.unit.lab.console import Console
+from ansible_collections.mailops.exchange.tests.support.sessions.console import Console
 
 
 @pytest.fixture

@@ -10,7 +10,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from ansible_collections.mailops.exchange.lab.programs.text_filters import lines_of
-from ansible_collections.mailops.exchange.tests.unit.lab.console import Console
+from ansible_collections.mailops.exchange.tests.support.sessions.console import Console
 
 FILE = "C:\\mailops\\f.txt"
 

@@ -7,8 +7,8 @@ from __future__ import annotations
 
 import pytest
 
-from ansible_collections.mailops.exchange.tests.unit.lab.console import Console
-from ansible_collections.mailops.exchange.tests.unit.lab.world_builder import put_setup
+from ansible_collections.mailops.exchange.tests.support.estates.world_builder import put_setup
+from ansible_collections.mailops.exchange.tests.support.sessions.console import Console
 
 LOG = "C:\\Exchange Server Setup Progress.log"
 

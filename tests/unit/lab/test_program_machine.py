@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
-from ansible_collections.mailops.exchange.tests.unit.lab.console import Console
+from ansible_collections.mailops.exchange.tests.support.sessions.console import Console
 
 
 def rows(console: Console, line: str) -> list[dict[str, str]]:

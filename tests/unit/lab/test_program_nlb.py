@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabSession, world_of
+from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import LabSession, world_of
 
 
 def session(name: str = "fe1", **estate: Any) -> LabSession:

@@ -12,7 +12,7 @@ import pytest
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.lab.windows import identities, rights
 from ansible_collections.mailops.exchange.lab.windows.context import make_context
-from ansible_collections.mailops.exchange.tests.unit.lab.console import Console
+from ansible_collections.mailops.exchange.tests.support.sessions.console import Console
 
 CLOSE = 'icacls "C:\\place" /inheritance:r /grant:r "*S-1-5-18:(OI)(CI)F" /grant:r "*S-1-5-32-544:(OI)(CI)F" /q'
 

@@ -9,7 +9,7 @@ import re
 
 import pytest
 
-from ansible_collections.mailops.exchange.tests.unit.lab.console import Console
+from ansible_collections.mailops.exchange.tests.support.sessions.console import Console
 
 KEY = "HKLM\\Software\\Test"
 LONG = "HKEY_LOCAL_MACHINE\\SOFTWARE\\Test"

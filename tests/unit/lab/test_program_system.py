@@ -9,7 +9,7 @@ import csv
 
 import pytest
 
-from ansible_collections.mailops.exchange.tests.unit.lab.console import Console
+from ansible_collections.mailops.exchange.tests.support.sessions.console import Console
 
 
 @pytest.fixture

@@ -10,7 +10,7 @@ import pytest
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.lab.windows import identities
 from ansible_collections.mailops.exchange.lab.windows.context import make_context
-from ansible_collections.mailops.exchange.tests.unit.lab.console import Console
+from ansible_collections.mailops.exchange.tests.support.sessions.console import Console
 
 
 @pytest.fixture

@@ -11,7 +11,7 @@ from hypothesis import strategies as st
 
 from ansible_collections.mailops.exchange.lab.programs.wql import QueryError, parse
 
-from .console import Console
+from ...support.sessions.console import Console
 
 RECORD = {
     "Name": "C:\\x\\it's",

@@ -13,7 +13,7 @@ from ansible_collections.mailops.exchange.lab.invariants.disclosure import find_
 from ansible_collections.mailops.exchange.lab.windows import tasks
 from ansible_collections.mailops.exchange.lab.windows.file_entries import Volume
 from ansible_collections.mailops.exchange.lab.world import World
-from ansible_collections.mailops.exchange.tests.unit.lab.world_builder import make
+from ansible_collections.mailops.exchange.tests.support.estates.world_builder import make
 
 
 @pytest.fixture

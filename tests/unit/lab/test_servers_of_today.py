@@ -14,7 +14,7 @@ from ansible_collections.mailops.exchange.lab.errors import Win32Error
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.lab.windows.host import Host
 from ansible_collections.mailops.exchange.lab.world import World
-from ansible_collections.mailops.exchange.tests.unit.lab.world_builder import make, wait
+from ansible_collections.mailops.exchange.tests.support.estates.world_builder import make, wait
 
 USER = re.compile(r"WpnUserService_([0-9a-f]+)")
 

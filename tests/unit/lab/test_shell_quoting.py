@@ -13,7 +13,7 @@ from hypothesis import strategies as st
 
 from ansible_collections.mailops.exchange.lab.shell.argv import split_arguments
 from ansible_collections.mailops.exchange.lab.shell.percent import apply_modifier, expand_batch, expand_prompt
-from ansible_collections.mailops.exchange.tests.unit.lab.console import Console
+from ansible_collections.mailops.exchange.tests.support.sessions.console import Console
 
 PRINTABLE = st.text(st.characters(codec="cp437", min_codepoint=32, exclude_characters="\x7f\x1a"), max_size=60)
 TRICKY = st.text(st.sampled_from('ab &|<>()^"%!:=~*\\/7,;@.PATH'), max_size=60)

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 
-from ansible_collections.mailops.exchange.tests.unit.lab.console import Console
+from ansible_collections.mailops.exchange.tests.support.sessions.console import Console
 
 FILE = "C:\\mailops\\out.txt"
 

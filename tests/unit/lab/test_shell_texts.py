@@ -13,7 +13,7 @@ import pytest
 import yaml
 
 from ansible_collections.mailops.exchange.lab import wording
-from ansible_collections.mailops.exchange.tests.unit.lab.console import Console
+from ansible_collections.mailops.exchange.tests.support.sessions.console import Console
 
 LAB = Path(wording.__file__).parent
 SURE = {"V", "R", "U"}

@@ -13,7 +13,7 @@ from ansible_collections.mailops.exchange.lab.windows import identities, rights
 from ansible_collections.mailops.exchange.lab.windows.host import Host
 from ansible_collections.mailops.exchange.lab.windows.unprivileged_user import SID
 from ansible_collections.mailops.exchange.lab.world import World
-from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabSession, world_of
+from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import LabSession, world_of
 
 PLACE = r"C:\WINDOWS\mailops"
 CLOSED = rights.Rights(own=(rights.Ace(identities.ADMINISTRATORS, rights.FULL, 3),), protected=True)

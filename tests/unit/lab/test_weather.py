@@ -20,7 +20,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.cmdlets.shell imp
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Unreachable, Unreadable
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.cookies import Cookies
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.session import WindowsSession
-from ansible_collections.mailops.exchange.tests.unit.hosts.lab_support import opened
+from ansible_collections.mailops.exchange.tests.support.sessions.winrm_lab import opened
 
 #: Every second request; some events are rarer, so that a retry with a new shell succeeds.
 OFTEN = {weather.LATE: (7, 7), weather.UNLOADED: (3, 3)}

@@ -17,8 +17,8 @@ from cryptography.hazmat.primitives.hashes import SHA1
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.lab.rehearsal.world_factory import make_world
 
+from ...support.estates.world_builder import install
 from .exchange_shell import Shell, estate
-from .world_builder import install
 
 
 def site(**certificate: Any) -> Shell:

@@ -15,7 +15,7 @@ from pypsrp.wsman import SelectorSet
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.lab.windows import identities, rights
 from ansible_collections.mailops.exchange.lab.world import Account
-from ansible_collections.mailops.exchange.tests.unit.lab.wire_clients import make, wsman
+from ansible_collections.mailops.exchange.tests.support.sessions.wire_clients import make, wsman
 
 CIMV2 = "http://schemas.microsoft.com/wbem/wsman/1/wmi/root/cimv2/"
 CLASS = f"{CIMV2}Win32_LogicalFileSecuritySetting"

@@ -22,7 +22,14 @@ from impacket.smbconnection import SessionError
 
 from ansible_collections.mailops.exchange.lab.protocols.rpc_eventlog import pack
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
-from ansible_collections.mailops.exchange.tests.unit.lab.smb_clients import BROKEN, bind, calls, connect, host, make
+from ansible_collections.mailops.exchange.tests.support.sessions.smb_clients import (
+    BROKEN,
+    bind,
+    calls,
+    connect,
+    host,
+    make,
+)
 
 SETUP = "SOFTWARE\\Microsoft\\Exchange\\Setup"
 

@@ -14,7 +14,7 @@ from impacket.dcerpc.v5.rpcrt import DCERPC_v5, DCERPCException
 
 from ansible_collections.mailops.exchange.lab.protocols.rpc_svcctl_changes import decrypt
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
-from ansible_collections.mailops.exchange.tests.unit.lab.smb_clients import bind, calls, connect, host, make
+from ansible_collections.mailops.exchange.tests.support.sessions.smb_clients import bind, calls, connect, host, make
 
 
 @pytest.fixture

@@ -15,7 +15,7 @@ from ansible_collections.mailops.exchange.lab.protocols.smb_status import Status
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.smb.connection import SmbConnection
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.smb.errors import SmbStatus
-from ansible_collections.mailops.exchange.tests.unit.lab.smb_clients import calls, host, make, run, samba
+from ansible_collections.mailops.exchange.tests.support.sessions.smb_clients import calls, host, make, run, samba
 
 HOSTS = {"ex1": {"os": "server2022", "product": "se"}}
 

@@ -13,7 +13,14 @@ import pytest
 from impacket.dcerpc.v5 import scmr
 
 from ansible_collections.mailops.exchange.lab.rehearsal.inventory import inventory
-from ansible_collections.mailops.exchange.tests.unit.lab.smb_clients import BROKEN, bind, calls, connect, host, make
+from ansible_collections.mailops.exchange.tests.support.sessions.smb_clients import (
+    BROKEN,
+    bind,
+    calls,
+    connect,
+    host,
+    make,
+)
 
 
 @pytest.mark.parametrize(("do", "done"), [("drop", True), ("refuse", False)])

@@ -14,7 +14,7 @@ from impacket.smb import FILE_OPEN
 from impacket.smbconnection import SessionError, SMBConnection
 
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
-from ansible_collections.mailops.exchange.tests.unit.lab.smb_clients import calls, connect, host, make
+from ansible_collections.mailops.exchange.tests.support.sessions.smb_clients import calls, connect, host, make
 
 ALREADY, NO_FILE, NO_PATH, NO_NAME, NOT_EMPTY, DENIED, FULL = (
     0xC0000035,

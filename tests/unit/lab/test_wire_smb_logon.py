@@ -19,7 +19,7 @@ from impacket.smbconnection import SessionError, SMBConnection
 from ansible_collections.mailops.exchange.lab.protocols import spnego_tokens
 from ansible_collections.mailops.exchange.lab.protocols.ntlmssp import check_answer
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
-from ansible_collections.mailops.exchange.tests.unit.lab.smb_clients import connect, host, make
+from ansible_collections.mailops.exchange.tests.support.sessions.smb_clients import connect, host, make
 
 # The worked example of [MS-NLMP] 4.2: user User, domain Domain, password Password, these challenges.
 SERVER, CLIENT = bytes.fromhex("0123456789abcdef"), b"\xaa" * 8

@@ -13,7 +13,7 @@ import pytest
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.lab.windows import identities, rights
 from ansible_collections.mailops.exchange.lab.windows.file_entries import Volume
-from ansible_collections.mailops.exchange.tests.unit.lab.smb_clients import host, make, run, samba
+from ansible_collections.mailops.exchange.tests.support.sessions.smb_clients import host, make, run, samba
 
 
 @pytest.fixture(scope="module")

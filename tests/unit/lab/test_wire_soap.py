@@ -12,7 +12,7 @@ from pypsrp.exceptions import WSManFaultError
 
 from ansible_collections.mailops.exchange.lab.protocols import soap
 
-from .wire_clients import make, wsman
+from ...support.sessions.wire_clients import make, wsman
 
 ENUMERATION = "http://schemas.xmlsoap.org/ws/2004/09/enumeration"
 CLASS = "http://schemas.microsoft.com/wbem/wsman/1/wmi/root/cimv2/Win32_Service"

@@ -24,7 +24,7 @@ from winrm.exceptions import InvalidCredentialsError
 
 from ansible_collections.mailops.exchange.lab.rehearsal.inventory import write_files
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
-from ansible_collections.mailops.exchange.tests.unit.lab.wire_clients import make, run, shell, wsman
+from ansible_collections.mailops.exchange.tests.support.sessions.wire_clients import make, run, shell, wsman
 
 IDENTIFY = (
     '<s:Envelope xmlns:s="http://www.w3.org/2003/05/soap-envelope"'

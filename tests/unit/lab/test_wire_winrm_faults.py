@@ -15,7 +15,7 @@ from pypsrp.exceptions import WinRMTransportError, WSManFaultError
 from pypsrp.shell import Process, WinRS
 
 from ansible_collections.mailops.exchange.lab.protocols import winrm_shells
-from ansible_collections.mailops.exchange.tests.unit.lab.wire_clients import make, run, shell, wsman
+from ansible_collections.mailops.exchange.tests.support.sessions.wire_clients import make, run, shell, wsman
 
 
 @pytest.mark.parametrize(("do", "done"), [("drop", True), ("refuse", False)])

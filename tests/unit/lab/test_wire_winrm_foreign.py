@@ -22,8 +22,8 @@ from pypsrp.wsman import SelectorSet, WSMan
 from ansible_collections.mailops.exchange.lab.protocols import winrm_shells
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 
-from .exchange_site import ADMIN, PASSWORD, Site, served
-from .wire_clients import make, wsman
+from ...support.estates.exchange_site import ADMIN, PASSWORD, Site, served
+from ...support.sessions.wire_clients import make, wsman
 
 winrm = pytest.importorskip("winrm")
 protocol = pytest.importorskip("winrm.protocol")

@@ -15,7 +15,7 @@ from pypsrp.shell import Process, SignalCode, WinRS
 
 from ansible_collections.mailops.exchange.lab.protocols import winrm_shells
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
-from ansible_collections.mailops.exchange.tests.unit.lab.wire_clients import make, run, shell, wsman
+from ansible_collections.mailops.exchange.tests.support.sessions.wire_clients import make, run, shell, wsman
 
 
 @pytest.fixture(scope="module")

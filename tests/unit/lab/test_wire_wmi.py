@@ -13,7 +13,7 @@ from pypsrp.exceptions import WSManFaultError
 from pypsrp.wsman import SelectorSet, WSMan
 
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
-from ansible_collections.mailops.exchange.tests.unit.lab.wire_clients import make, run, shell, wsman
+from ansible_collections.mailops.exchange.tests.support.sessions.wire_clients import make, run, shell, wsman
 from ansible_collections.mailops.exchange.tests.unit.lab.wmi_queries import NAMESPACES, WMI, question
 
 SCHEDULER = "http://schemas.microsoft.com/wbem/wsman/1/wmi/root/Microsoft/Windows/TaskScheduler/PS_ScheduledTask"

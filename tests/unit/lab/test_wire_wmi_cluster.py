@@ -14,7 +14,7 @@ from pypsrp.wsman import SelectorSet, WSMan
 
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.lab.windows.failover import FailoverCluster
-from ansible_collections.mailops.exchange.tests.unit.lab.wire_clients import make, wsman
+from ansible_collections.mailops.exchange.tests.support.sessions.wire_clients import make, wsman
 from ansible_collections.mailops.exchange.tests.unit.lab.wmi_queries import question
 
 WMI = "http://schemas.microsoft.com/wbem/wsman/1/wmi/root/mscluster/"

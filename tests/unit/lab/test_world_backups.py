@@ -15,7 +15,7 @@ from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.lab.windows.eventlog import Event
 from ansible_collections.mailops.exchange.lab.windows.host import Host
 from ansible_collections.mailops.exchange.lab.world import World
-from ansible_collections.mailops.exchange.tests.unit.lab.world_builder import (
+from ansible_collections.mailops.exchange.tests.support.estates.world_builder import (
     START,
     estate,
     install,

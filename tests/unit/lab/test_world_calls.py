@@ -12,7 +12,7 @@ import pytest
 
 from ansible_collections.mailops.exchange.lab.errors import EstateError, Win32Error
 from ansible_collections.mailops.exchange.lab.world import World
-from ansible_collections.mailops.exchange.tests.unit.lab.world_builder import START, make, wait
+from ansible_collections.mailops.exchange.tests.support.estates.world_builder import START, make, wait
 
 
 @pytest.fixture

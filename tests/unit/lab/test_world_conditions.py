@@ -15,8 +15,7 @@ from ansible_collections.mailops.exchange.lab.exchange.servers import upgrade_vi
 from ansible_collections.mailops.exchange.lab.windows import tasks
 from ansible_collections.mailops.exchange.lab.windows.local_groups import local_groups
 from ansible_collections.mailops.exchange.lab.world import World
-from ansible_collections.mailops.exchange.tests.unit.lab.console import Console
-from ansible_collections.mailops.exchange.tests.unit.lab.world_builder import (
+from ansible_collections.mailops.exchange.tests.support.estates.world_builder import (
     START,
     install,
     mail,
@@ -28,6 +27,7 @@ from ansible_collections.mailops.exchange.tests.unit.lab.world_builder import (
     stop_cluster_service,
     wait,
 )
+from ansible_collections.mailops.exchange.tests.support.sessions.console import Console
 
 SKEW = 900
 

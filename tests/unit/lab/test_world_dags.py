@@ -16,7 +16,7 @@ from ansible_collections.mailops.exchange.lab.powershell.error_records import Pr
 from ansible_collections.mailops.exchange.lab.powershell.estate import organizations
 from ansible_collections.mailops.exchange.lab.world import World
 
-from .world_builder import make
+from ...support.estates.world_builder import make
 
 HOUR = 3600.0
 

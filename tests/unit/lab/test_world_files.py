@@ -11,7 +11,7 @@ from ansible_collections.mailops.exchange.lab.errors import Win32Error
 from ansible_collections.mailops.exchange.lab.windows.files import split_path
 from ansible_collections.mailops.exchange.lab.windows.host import Host
 from ansible_collections.mailops.exchange.lab.world import World
-from ansible_collections.mailops.exchange.tests.unit.lab.world_builder import make, setup_context
+from ansible_collections.mailops.exchange.tests.support.estates.world_builder import make, setup_context
 
 SHARE = "\\\\dc1\\updates"
 PACKAGE = SHARE + "\\E3SP2ENG.EXE"

@@ -9,7 +9,7 @@ from ansible_collections.mailops.exchange.lab.errors import EstateError, Win32Er
 from ansible_collections.mailops.exchange.lab.rehearsal.world_factory import make_world
 from ansible_collections.mailops.exchange.lab.windows.host import Host
 from ansible_collections.mailops.exchange.lab.world import World
-from ansible_collections.mailops.exchange.tests.unit.lab.world_builder import estate, mail, make, wait
+from ansible_collections.mailops.exchange.tests.support.estates.world_builder import estate, mail, make, wait
 
 EVS = {"virtual_servers": {"Cluster": {}, "Clust er": {}}}
 

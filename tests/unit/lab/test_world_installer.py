@@ -9,7 +9,7 @@ from ansible_collections.mailops.exchange.lab.errors import Win32Error
 from ansible_collections.mailops.exchange.lab.exchange.installations import is_program, run
 from ansible_collections.mailops.exchange.lab.windows.host import Host
 from ansible_collections.mailops.exchange.lab.world import World
-from ansible_collections.mailops.exchange.tests.unit.lab.world_builder import (
+from ansible_collections.mailops.exchange.tests.support.estates.world_builder import (
     estate,
     install,
     mail,

@@ -9,7 +9,7 @@ import pytest
 
 from ansible_collections.mailops.exchange.lab.exchange.servers import upgrade_virtual_server
 from ansible_collections.mailops.exchange.lab.world import World
-from ansible_collections.mailops.exchange.tests.unit.lab.world_builder import (
+from ansible_collections.mailops.exchange.tests.support.estates.world_builder import (
     estate,
     install,
     mail,

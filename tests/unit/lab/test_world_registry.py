@@ -8,7 +8,7 @@ import pytest
 from ansible_collections.mailops.exchange.lab.errors import Win32Error
 from ansible_collections.mailops.exchange.lab.windows.registry import Registry
 from ansible_collections.mailops.exchange.lab.world import World
-from ansible_collections.mailops.exchange.tests.unit.lab.world_builder import estate, mail, make, wait
+from ansible_collections.mailops.exchange.tests.support.estates.world_builder import estate, mail, make, wait
 
 SETUP = "HKLM\\SOFTWARE\\Microsoft\\Exchange\\Setup"
 UPDATES = "HKLM\\SOFTWARE\\Microsoft\\Updates"

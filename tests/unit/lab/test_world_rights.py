@@ -15,7 +15,7 @@ from ansible_collections.mailops.exchange.lab.windows import identities, rights
 from ansible_collections.mailops.exchange.lab.windows.files import Files, Volume
 from ansible_collections.mailops.exchange.lab.windows.host import Host
 from ansible_collections.mailops.exchange.lab.world import Account, Context, World
-from ansible_collections.mailops.exchange.tests.unit.lab.world_builder import make
+from ansible_collections.mailops.exchange.tests.support.estates.world_builder import make
 
 SCANNER, ADMIN = "CONTOSO\\scanner", "CONTOSO\\exadmin"
 PLACE = "C:\\mailops"

@@ -11,7 +11,7 @@ import pytest
 
 from ansible_collections.mailops.exchange.lab.world import World
 
-from .world_builder import estate, mail, make
+from ...support.estates.world_builder import estate, mail, make
 
 
 def nodes(product: str, **second: Any) -> World:

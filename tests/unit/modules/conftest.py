@@ -14,13 +14,13 @@ import pytest
 # pytest may load this file before the collection can be imported. So each fixture imports what it needs.
 if TYPE_CHECKING:
     from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
-    from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabSession
+    from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import LabSession
 
 
 @pytest.fixture
 def server() -> LabSession:
     """Return the standalone server mbx1, with Exchange 2003 SP1."""
-    from ansible_collections.mailops.exchange.tests.unit.modules.servers import server_session
+    from ansible_collections.mailops.exchange.tests.support.estates.exchange2003 import server_session
 
     return server_session()
 
@@ -28,7 +28,7 @@ def server() -> LabSession:
 @pytest.fixture
 def node() -> LabSession:
     """Return the node N1 of an Exchange 2003 cluster. It has the quorum and the virtual server EVS1."""
-    from ansible_collections.mailops.exchange.tests.unit.modules.servers import node_session
+    from ansible_collections.mailops.exchange.tests.support.estates.exchange2003 import node_session
 
     return node_session("n1")
 
@@ -36,7 +36,7 @@ def node() -> LabSession:
 @pytest.fixture
 def lab55(tmp_path: Path) -> Iterator[Lab]:
     """Yield a lab whose server mbx1 has Exchange 5.5, with connectors, add-ons and custom tuning."""
-    from ansible_collections.mailops.exchange.tests.unit.up_to_2003.exchange.support55 import FULL, lab_of
+    from ansible_collections.mailops.exchange.tests.support.estates.exchange55 import FULL, lab_of
 
     with lab_of(tmp_path, FULL) as started:
         yield started
@@ -45,7 +45,7 @@ def lab55(tmp_path: Path) -> Iterator[Lab]:
 @pytest.fixture(scope="module")
 def lab(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Lab]:
     """Yield one lab for all tests of a file, which describes it in ``ESTATE``."""
-    from ansible_collections.mailops.exchange.tests.unit.gates.on_the_lab import running, written
+    from ansible_collections.mailops.exchange.tests.support.sessions.preflight_on_lab import running, written
 
     with running(tmp_path_factory.mktemp("lab"), written(request.module.ESTATE)) as started:
         yield started

@@ -27,7 +27,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.reachabil
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import SteppedClock
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import ConnectionLost
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.session import Output
-from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabClock, LabSession
+from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import LabClock, LabSession
 
 #: Seconds after which a late state comes.
 LATE = 240

@@ -10,21 +10,11 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.action.adc_info import ActionModule
-from ansible_collections.mailops.exchange.tests.unit.action.small_estates import (
-    unchanged,
-)
-from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabSession
+from ansible_collections.mailops.exchange.tests.support.estates.connector import HASHES, OWN, make
+from ansible_collections.mailops.exchange.tests.support.estates.exchange2003 import machine, run_task, server_session
+from ansible_collections.mailops.exchange.tests.support.estates.modern import unchanged
+from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import LabSession
 from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import both_timeouts, failing, responds_late
-from ansible_collections.mailops.exchange.tests.unit.modules.servers import (
-    machine,
-    run_task,
-    server_session,
-)
-from ansible_collections.mailops.exchange.tests.unit.up_to_2003.exchange.connector_lab import (
-    HASHES,
-    OWN,
-    make,
-)
 
 pytestmark = pytest.mark.ci
 

@@ -20,8 +20,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.director
     DirectoryError,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.directory import schema_maps
-from ansible_collections.mailops.exchange.tests.unit.action.runner import run
-from ansible_collections.mailops.exchange.tests.unit.modules.servers import directory_options
+from ansible_collections.mailops.exchange.tests.support.estates.exchange2003 import directory_options
+from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import run
 
 pytestmark = pytest.mark.ci
 

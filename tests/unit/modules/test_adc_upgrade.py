@@ -16,8 +16,23 @@ from ansible_collections.mailops.exchange.plugins.action.adc_upgrade import Acti
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.installer.connector_setup import (
     FOLDER,
 )
-from ansible_collections.mailops.exchange.tests.unit.action.small_estates import lab_of
-from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabSession
+from ansible_collections.mailops.exchange.tests.support.estates.connector import (
+    HASHES,
+    OWN,
+    SETUP,
+    SOURCE,
+    make,
+    setups,
+)
+from ansible_collections.mailops.exchange.tests.support.estates.exchange2003 import (
+    machine,
+    run_task,
+    run_task_with_smb,
+    setup_account,
+    site_catalogue,
+)
+from ansible_collections.mailops.exchange.tests.support.estates.modern import lab_of
+from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import LabSession
 from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     LATE,
     add_fault,
@@ -27,21 +42,6 @@ from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     ignoring,
     set_service,
     take_short_steps,
-)
-from ansible_collections.mailops.exchange.tests.unit.modules.servers import (
-    machine,
-    run_task,
-    run_task_with_smb,
-    setup_account,
-    site_catalogue,
-)
-from ansible_collections.mailops.exchange.tests.unit.up_to_2003.exchange.connector_lab import (
-    HASHES,
-    OWN,
-    SETUP,
-    SOURCE,
-    make,
-    setups,
 )
 
 pytestmark = pytest.mark.ci

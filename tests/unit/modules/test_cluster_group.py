@@ -10,7 +10,12 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.action.cluster_group import ActionModule
-from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabSession
+from ansible_collections.mailops.exchange.tests.support.estates.exchange2003 import (
+    cluster_commands,
+    node_session,
+    run_task,
+)
+from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import LabSession
 from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     add_fault,
     both_timeouts,
@@ -22,7 +27,6 @@ from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     lost_connections,
     store_is_late,
 )
-from ansible_collections.mailops.exchange.tests.unit.modules.servers import cluster_commands, node_session, run_task
 
 
 def cluster_group(node: LabSession, /, *, check_mode: bool = False, **options: Any) -> dict[str, Any]:

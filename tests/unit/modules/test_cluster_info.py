@@ -10,16 +10,13 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.action.cluster_info import ActionModule
-from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabSession
+from ansible_collections.mailops.exchange.tests.support.estates.exchange2003 import run_task, server_session
+from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import LabSession
 from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     both_timeouts,
     cluster_responds_late,
     failing,
     store_is_late,
-)
-from ansible_collections.mailops.exchange.tests.unit.modules.servers import (
-    run_task,
-    server_session,
 )
 
 

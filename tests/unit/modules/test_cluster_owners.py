@@ -11,7 +11,8 @@ from unittest.mock import patch
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.action.cluster_owners import ActionModule
-from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabSession
+from ansible_collections.mailops.exchange.tests.support.estates.exchange2003 import run_task
+from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import LabSession
 from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     both_timeouts,
     cluster_responds_late,
@@ -20,9 +21,6 @@ from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     losing,
     lost_connections,
     set_service,
-)
-from ansible_collections.mailops.exchange.tests.unit.modules.servers import (
-    run_task,
 )
 
 ATTENDANT = "Exchange System Attendant (EVS1)"

@@ -11,10 +11,9 @@ import pytest
 
 from ansible_collections.mailops.exchange.plugins.action import cluster_state_file
 from ansible_collections.mailops.exchange.plugins.action.cluster_resource import ActionModule
-from ansible_collections.mailops.exchange.tests.unit.action.small_estates import (
-    unchanged,
-)
-from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabSession
+from ansible_collections.mailops.exchange.tests.support.estates.exchange2003 import cluster_commands, run_task
+from ansible_collections.mailops.exchange.tests.support.estates.modern import unchanged
+from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import LabSession
 from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     add_fault,
     both_timeouts,
@@ -25,10 +24,6 @@ from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     losing,
     lost_connections,
     store_is_late,
-)
-from ansible_collections.mailops.exchange.tests.unit.modules.servers import (
-    cluster_commands,
-    run_task,
 )
 
 KEPT_TYPES = {"IP Address", "Network Name", "Physical Disk"}

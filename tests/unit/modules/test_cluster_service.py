@@ -14,11 +14,17 @@ from ansible_collections.mailops.exchange.plugins.action.cluster_service import 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.install import job_of
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.run_folder import RunFacts
-from ansible_collections.mailops.exchange.tests.unit.action.runner import make
-from ansible_collections.mailops.exchange.tests.unit.action.small_estates import (
-    unchanged,
+from ansible_collections.mailops.exchange.tests.support.estates.exchange2003 import (
+    in_our_role,
+    machine,
+    node_session,
+    run_task,
+    setup_account,
+    site_catalogue,
 )
-from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabSession
+from ansible_collections.mailops.exchange.tests.support.estates.modern import unchanged
+from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import make
+from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import LabSession
 from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     add_fault,
     both_timeouts,
@@ -29,14 +35,6 @@ from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     later,
     losing,
     set_service,
-)
-from ansible_collections.mailops.exchange.tests.unit.modules.servers import (
-    in_our_role,
-    machine,
-    node_session,
-    run_task,
-    setup_account,
-    site_catalogue,
 )
 
 HOTFIX = "exchange2003-kb912442"

@@ -46,9 +46,9 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm impor
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.session import Endpoint, WinrmSession
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.session import WindowsSession
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.scrub import scrub
-from ansible_collections.mailops.exchange.tests.unit.action.runner import FakeSession, make
-from ansible_collections.mailops.exchange.tests.unit.action.small_estates import lab_of, unchanged
-from ansible_collections.mailops.exchange.tests.unit.exchange import guide
+from ansible_collections.mailops.exchange.tests.support.data import update_guide
+from ansible_collections.mailops.exchange.tests.support.estates.modern import lab_of, unchanged
+from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import FakeSession, make
 from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     LATE,
     failing,
@@ -608,7 +608,7 @@ def test_the_site_sets_the_disk_space_and_the_web_port() -> None:
 def test_a_catalogue_from_before_patch_tuesday_gets_a_warning(
     monkeypatch: pytest.MonkeyPatch, day: int, verdict: str | None
 ) -> None:
-    guide.set_today(monkeypatch)
+    update_guide.set_today(monkeypatch)
     monkeypatch.setattr(connection_doctor, "catalogue_date", lambda: date(2027, 6, day))
     with lab_of(hosts={"mbx2": {"product": "se"}}) as lab:
         options = {"web_port": lab.web_port, "shell": cmdlets(lab)["mailops_exchange_shell"]}

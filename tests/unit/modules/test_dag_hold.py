@@ -14,14 +14,10 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_fi
     DAG_LAYOUT,
     write_entries,
 )
-from ansible_collections.mailops.exchange.tests.lab.actions.three_members import (
-    estate,
-    group,
-    perform,
-)
-from ansible_collections.mailops.exchange.tests.unit.action.small_estates import session_to, unchanged
+from ansible_collections.mailops.exchange.tests.support.estates.exchange2003 import changes, in_our_role
+from ansible_collections.mailops.exchange.tests.support.estates.modern import session_to, unchanged
+from ansible_collections.mailops.exchange.tests.support.estates.three_members import estate, group, perform
 from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import failing_cmdlet
-from ansible_collections.mailops.exchange.tests.unit.modules.servers import changes, in_our_role
 
 pytestmark = pytest.mark.ci
 

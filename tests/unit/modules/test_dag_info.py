@@ -13,14 +13,10 @@ from ansible_collections.mailops.exchange.plugins.action import (
     dag_info,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.cmdlets.shell import ExchangeShell
-from ansible_collections.mailops.exchange.tests.lab.actions.three_members import (
-    estate,
-    group,
-    perform,
-)
-from ansible_collections.mailops.exchange.tests.unit.action.runner import make
-from ansible_collections.mailops.exchange.tests.unit.action.small_estates import dag, lab_of, shell_options, unchanged
-from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabClock
+from ansible_collections.mailops.exchange.tests.support.estates.modern import dag, lab_of, shell_options, unchanged
+from ansible_collections.mailops.exchange.tests.support.estates.three_members import estate, group, perform
+from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import make
+from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import LabClock
 from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import failing_cmdlet, passing_fault
 
 pytestmark = pytest.mark.ci

@@ -10,11 +10,8 @@ import pytest
 from ansible_collections.mailops.exchange.plugins.action import (
     database_info,
 )
-from ansible_collections.mailops.exchange.tests.lab.actions.three_members import (
-    estate,
-    perform,
-)
-from ansible_collections.mailops.exchange.tests.unit.action.small_estates import unchanged
+from ansible_collections.mailops.exchange.tests.support.estates.modern import unchanged
+from ansible_collections.mailops.exchange.tests.support.estates.three_members import estate, perform
 from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import failing_cmdlet
 
 pytestmark = pytest.mark.ci

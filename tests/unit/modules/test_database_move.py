@@ -13,21 +13,21 @@ from ansible_collections.mailops.exchange.plugins.action import (
     dag_hold,
     database_move,
 )
-from ansible_collections.mailops.exchange.tests.lab.actions.three_members import (
+from ansible_collections.mailops.exchange.tests.support.estates.exchange2003 import changes
+from ansible_collections.mailops.exchange.tests.support.estates.modern import unchanged
+from ansible_collections.mailops.exchange.tests.support.estates.three_members import (
     DATABASES,
     active,
     estate,
     group,
     perform,
 )
-from ansible_collections.mailops.exchange.tests.unit.action.small_estates import unchanged
 from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     add_fault,
     both_timeouts,
     passing_fault,
     pauses,
 )
-from ansible_collections.mailops.exchange.tests.unit.modules.servers import changes
 
 pytestmark = pytest.mark.ci
 

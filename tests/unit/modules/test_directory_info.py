@@ -18,11 +18,11 @@ from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.action import directory_info
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.directory import DirectoryFacts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.incoming import read_as
-from ansible_collections.mailops.exchange.tests.unit.action.runner import run
-from ansible_collections.mailops.exchange.tests.unit.action.small_estates import lab_of, unchanged
-from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabClock
+from ansible_collections.mailops.exchange.tests.support.estates.exchange2003 import directory_options
+from ansible_collections.mailops.exchange.tests.support.estates.modern import lab_of, unchanged
+from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import run
+from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import LabClock
 from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import LATE, both_timeouts, take_short_steps
-from ansible_collections.mailops.exchange.tests.unit.modules.servers import directory_options
 
 pytestmark = pytest.mark.ci
 

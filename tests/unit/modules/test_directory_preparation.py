@@ -15,24 +15,20 @@ from ansible_collections.mailops.exchange.lab.rehearsal.inventory import catalog
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.action.directory_preparation import ActionModule
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.directory_preparation import clear
-from ansible_collections.mailops.exchange.tests.unit.action.runner import on
-from ansible_collections.mailops.exchange.tests.unit.action.small_estates import (
-    lab_of,
-    session_to,
-    unchanged,
+from ansible_collections.mailops.exchange.tests.support.estates.exchange2003 import (
+    changes,
+    directory_options,
+    setup_account,
+    site_catalogue,
 )
+from ansible_collections.mailops.exchange.tests.support.estates.modern import lab_of, session_to, unchanged
+from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import on
 from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     both_timeouts,
     ends_late,
     failing,
     misreporting,
     take_short_steps,
-)
-from ansible_collections.mailops.exchange.tests.unit.modules.servers import (
-    changes,
-    directory_options,
-    setup_account,
-    site_catalogue,
 )
 
 pytestmark = pytest.mark.ci

@@ -15,17 +15,7 @@ from ansible_collections.mailops.exchange.lab.tables import table
 from ansible_collections.mailops.exchange.plugins.action import (
     exchange_addon,
 )
-from ansible_collections.mailops.exchange.tests.unit.action.runner import run
-from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
-    both_timeouts,
-    ends_late,
-    failing,
-    starts_late,
-    stops_late,
-    take_short_steps,
-)
-from ansible_collections.mailops.exchange.tests.unit.modules.servers import changes, site_catalogue
-from ansible_collections.mailops.exchange.tests.unit.up_to_2003.exchange.support55 import (
+from ansible_collections.mailops.exchange.tests.support.estates.exchange55 import (
     SP4,
     account,
     down,
@@ -33,6 +23,16 @@ from ansible_collections.mailops.exchange.tests.unit.up_to_2003.exchange.support
     opened,
     staged,
     update_of,
+)
+from ansible_collections.mailops.exchange.tests.support.estates.exchange2003 import changes, site_catalogue
+from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import run
+from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
+    both_timeouts,
+    ends_late,
+    failing,
+    starts_late,
+    stops_late,
+    take_short_steps,
 )
 
 pytestmark = pytest.mark.ci

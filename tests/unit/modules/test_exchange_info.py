@@ -14,12 +14,20 @@ from ansible_collections.mailops.exchange.plugins.action import cluster_state_fi
 from ansible_collections.mailops.exchange.plugins.action.exchange_info import ActionModule
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.install import job_of
-from ansible_collections.mailops.exchange.tests.unit.action.runner import on
-from ansible_collections.mailops.exchange.tests.unit.action.small_estates import (
-    lab_of,
-    session_to,
+from ansible_collections.mailops.exchange.tests.support.estates.exchange55 import opened
+from ansible_collections.mailops.exchange.tests.support.estates.exchange2003 import (
+    SP1,
+    SP2,
+    machine,
+    node_session,
+    run_task,
+    server_session,
+    setup_account,
+    site_catalogue,
 )
-from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabSession
+from ansible_collections.mailops.exchange.tests.support.estates.modern import lab_of, session_to
+from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import on
+from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import LabSession
 from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     LATE,
     both_timeouts,
@@ -30,17 +38,6 @@ from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     set_service,
     take_short_steps,
 )
-from ansible_collections.mailops.exchange.tests.unit.modules.servers import (
-    SP1,
-    SP2,
-    machine,
-    node_session,
-    run_task,
-    server_session,
-    setup_account,
-    site_catalogue,
-)
-from ansible_collections.mailops.exchange.tests.unit.up_to_2003.exchange.support55 import opened
 
 UPDATES = ["exchange2003-sp2", "exchange2003-kb912442"]
 SUITE = {"service_pack": 3, "build": 6249, "windows_service_pack": 3, "suite_service_pack": 1}

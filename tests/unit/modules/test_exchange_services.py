@@ -17,8 +17,10 @@ from ansible_collections.mailops.exchange.plugins.action import (
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.exchange55.server import (
     read_saved_services,
 )
-from ansible_collections.mailops.exchange.tests.unit.action.runner import run
-from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabSession
+from ansible_collections.mailops.exchange.tests.support.estates.exchange55 import down, lab_of, opened
+from ansible_collections.mailops.exchange.tests.support.estates.exchange2003 import changes, run_task
+from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import run
+from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import LabSession
 from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     add_fault,
     both_timeouts,
@@ -28,12 +30,6 @@ from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     starts_late,
     stops_late,
     take_short_steps,
-)
-from ansible_collections.mailops.exchange.tests.unit.modules.servers import changes, run_task
-from ansible_collections.mailops.exchange.tests.unit.up_to_2003.exchange.support55 import (
-    down,
-    lab_of,
-    opened,
 )
 
 pytestmark = pytest.mark.ci

@@ -8,12 +8,12 @@ from __future__ import annotations
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.action import host_info
-from ansible_collections.mailops.exchange.tests.unit.action.runner import on
-from ansible_collections.mailops.exchange.tests.unit.action.small_estates import lab_of
-from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import CLUSTER, LabSession
+from ansible_collections.mailops.exchange.tests.support.estates.exchange55 import opened
+from ansible_collections.mailops.exchange.tests.support.estates.exchange2003 import machine, run_task
+from ansible_collections.mailops.exchange.tests.support.estates.modern import lab_of
+from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import on
+from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import CLUSTER, LabSession
 from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import both_timeouts, responds_late, store_is_late
-from ansible_collections.mailops.exchange.tests.unit.modules.servers import machine, run_task
-from ansible_collections.mailops.exchange.tests.unit.up_to_2003.exchange.support55 import opened
 
 
 @pytest.mark.release

@@ -16,14 +16,10 @@ from ansible_collections.mailops.exchange.plugins.action.host_restart import Act
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance.running_installers import (
     IN_PROGRESS_KEY,
 )
-from ansible_collections.mailops.exchange.tests.unit.action.runner import run
-from ansible_collections.mailops.exchange.tests.unit.action.small_estates import (
-    dag,
-    lab_of,
-    session_to,
-    unchanged,
-)
-from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabSession
+from ansible_collections.mailops.exchange.tests.support.estates.exchange2003 import in_our_role, machine, run_task
+from ansible_collections.mailops.exchange.tests.support.estates.modern import dag, lab_of, session_to, unchanged
+from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import run
+from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import LabSession
 from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     LATE,
     add_fault,
@@ -36,11 +32,6 @@ from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     set_service,
     starts_late,
     take_short_steps,
-)
-from ansible_collections.mailops.exchange.tests.unit.modules.servers import (
-    in_our_role,
-    machine,
-    run_task,
 )
 
 pytestmark = pytest.mark.ci

@@ -10,13 +10,10 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.action.interfering_services import ActionModule
-from ansible_collections.mailops.exchange.tests.unit.action.runner import on
-from ansible_collections.mailops.exchange.tests.unit.action.small_estates import (
-    lab_of,
-    session_to,
-    unchanged,
-)
-from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabSession
+from ansible_collections.mailops.exchange.tests.support.estates.exchange2003 import machine, run_task, server_session
+from ansible_collections.mailops.exchange.tests.support.estates.modern import lab_of, session_to, unchanged
+from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import on
+from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import LabSession
 from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     add_fault,
     both_timeouts,
@@ -26,11 +23,6 @@ from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     pauses,
     starts_late,
     stops_late,
-)
-from ansible_collections.mailops.exchange.tests.unit.modules.servers import (
-    machine,
-    run_task,
-    server_session,
 )
 
 pytestmark = pytest.mark.ci

@@ -16,11 +16,11 @@ from ansible_collections.mailops.exchange.lab.powershell.cmdlets import CMDLETS
 from ansible_collections.mailops.exchange.lab.powershell.server import REMOVED
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.action import exchange_services
-from ansible_collections.mailops.exchange.tests.lab.actions.single_server import estate, perform, server
-from ansible_collections.mailops.exchange.tests.lab.driven import delays
-from ansible_collections.mailops.exchange.tests.lab.driven.winrm_messages import handed_over
-from ansible_collections.mailops.exchange.tests.unit.action.runner import run
-from ansible_collections.mailops.exchange.tests.unit.up_to_2003.exchange.support55 import lab_of, opened
+from ansible_collections.mailops.exchange.tests.support.estates.exchange55 import lab_of, opened
+from ansible_collections.mailops.exchange.tests.support.estates.single_server import estate, perform, server
+from ansible_collections.mailops.exchange.tests.support.faults import delays
+from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import run
+from ansible_collections.mailops.exchange.tests.support.sessions.winrm_messages import handed_over
 
 TRANSPORT = "MSExchangeTransport"
 

@@ -20,9 +20,9 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.mail_flow
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.directory.controller import Directory
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance import incomplete_recovery
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import SteppedClock
-from ansible_collections.mailops.exchange.tests.unit.action.mail_runner import RECIPIENT, on
-from ansible_collections.mailops.exchange.tests.unit.action.small_estates import shell_options
-from ansible_collections.mailops.exchange.tests.unit.gates.on_the_lab import running, session_to, written
+from ansible_collections.mailops.exchange.tests.support.estates.modern import shell_options
+from ansible_collections.mailops.exchange.tests.support.sessions.mail_runner import RECIPIENT, on
+from ansible_collections.mailops.exchange.tests.support.sessions.preflight_on_lab import running, session_to, written
 from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     LATE,
     add_fault,

@@ -8,9 +8,9 @@ from __future__ import annotations
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.action import nlb_info, nlb_node
-from ansible_collections.mailops.exchange.tests.unit.action.runner import FakeSession, on, run
+from ansible_collections.mailops.exchange.tests.support.estates.exchange2003 import machine, pool_session
+from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import FakeSession, on, run
 from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import both_timeouts, failing, responds_late
-from ansible_collections.mailops.exchange.tests.unit.modules.servers import machine, pool_session
 
 
 def test_a_front_end_is_read_as_the_plan_takes_it() -> None:

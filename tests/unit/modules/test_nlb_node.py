@@ -12,8 +12,9 @@ import pytest
 from ansible_collections.mailops.exchange.lab.programs.nlb import CONTROL
 from ansible_collections.mailops.exchange.lab.tables import table
 from ansible_collections.mailops.exchange.plugins.action import nlb_info, nlb_node
-from ansible_collections.mailops.exchange.tests.unit.action.runner import FakeSession, on, run
-from ansible_collections.mailops.exchange.tests.unit.action.small_estates import unchanged
+from ansible_collections.mailops.exchange.tests.support.estates.exchange2003 import in_our_role, pool_session
+from ansible_collections.mailops.exchange.tests.support.estates.modern import unchanged
+from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import FakeSession, on, run
 from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     LATE,
     both_timeouts,
@@ -22,7 +23,6 @@ from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     take_short_steps,
     takes_effect_late,
 )
-from ansible_collections.mailops.exchange.tests.unit.modules.servers import in_our_role, pool_session
 
 STEP = {
     "index": 3,

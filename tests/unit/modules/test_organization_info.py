@@ -24,10 +24,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers.
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.incoming import read_as
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.organization import OrganizationFacts
 from ansible_collections.mailops.exchange.tests.benchmarks import sizes
-from ansible_collections.mailops.exchange.tests.unit.action.runner import make, run
-from ansible_collections.mailops.exchange.tests.unit.action.small_estates import lab_of, shell_options
-from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabClock
-from ansible_collections.mailops.exchange.tests.unit.lab.exchange_site import (
+from ansible_collections.mailops.exchange.tests.support.estates.exchange_site import (
     ADMIN,
     PASSWORD,
     READER,
@@ -35,6 +32,9 @@ from ansible_collections.mailops.exchange.tests.unit.lab.exchange_site import (
     contoso,
     served,
 )
+from ansible_collections.mailops.exchange.tests.support.estates.modern import lab_of, shell_options
+from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import make, run
+from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import LabClock
 from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import LATE, failing_cmdlet, later
 
 pytestmark = pytest.mark.ci

@@ -14,11 +14,8 @@ import pytest
 from ansible_collections.mailops.exchange.plugins.action import exchange_info
 from ansible_collections.mailops.exchange.plugins.action.patch_report import ActionModule
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.data_format import no_step
-from ansible_collections.mailops.exchange.tests.unit.action.runner import on, run
-from ansible_collections.mailops.exchange.tests.unit.action.small_estates import (
-    lab_of,
-    session_to,
-)
+from ansible_collections.mailops.exchange.tests.support.estates.modern import lab_of, session_to
+from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import on, run
 
 pytestmark = pytest.mark.ci
 

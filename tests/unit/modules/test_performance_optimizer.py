@@ -22,7 +22,9 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchan
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.exchange55.server import (
     read_optimizer_state,
 )
-from ansible_collections.mailops.exchange.tests.unit.action.runner import run
+from ansible_collections.mailops.exchange.tests.support.estates.exchange55 import SP4, account, down, opened
+from ansible_collections.mailops.exchange.tests.support.estates.exchange2003 import changes
+from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import run
 from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     LATE,
     both_timeouts,
@@ -33,13 +35,6 @@ from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     set_service,
     starts_late,
     take_short_steps,
-)
-from ansible_collections.mailops.exchange.tests.unit.modules.servers import changes
-from ansible_collections.mailops.exchange.tests.unit.up_to_2003.exchange.support55 import (
-    SP4,
-    account,
-    down,
-    opened,
 )
 
 pytestmark = pytest.mark.ci

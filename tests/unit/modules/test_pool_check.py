@@ -12,10 +12,11 @@ import pytest
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.action import pool_check
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance import incomplete_recovery
-from ansible_collections.mailops.exchange.tests.unit.action.runner import make
-from ansible_collections.mailops.exchange.tests.unit.action.small_estates import lab_of, session_to
-from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabClock
-from ansible_collections.mailops.exchange.tests.unit.lab.world_builder import install
+from ansible_collections.mailops.exchange.tests.support.estates.exchange2003 import machine, pool_session, run_task
+from ansible_collections.mailops.exchange.tests.support.estates.modern import lab_of, session_to
+from ansible_collections.mailops.exchange.tests.support.estates.world_builder import install
+from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import make
+from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import LabClock
 from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     LATE,
     later,
@@ -23,7 +24,6 @@ from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     set_service,
     take_short_steps,
 )
-from ansible_collections.mailops.exchange.tests.unit.modules.servers import machine, pool_session, run_task
 
 
 def check_pool(lab: Lab, **options: Any) -> dict[str, Any]:

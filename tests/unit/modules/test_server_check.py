@@ -17,11 +17,12 @@ from ansible_collections.mailops.exchange.plugins.action import cluster_info, se
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.restarts import remember_restart
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance import incomplete_recovery
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers.server_health import FAILED_IN_LOG
-from ansible_collections.mailops.exchange.tests.unit.action.runner import make
-from ansible_collections.mailops.exchange.tests.unit.action.small_estates import dag, lab_of, session_to, unchanged
-from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import CLUSTER, LabSession
-from ansible_collections.mailops.exchange.tests.unit.gates.on_the_lab import running, written
-from ansible_collections.mailops.exchange.tests.unit.lab.world_builder import install
+from ansible_collections.mailops.exchange.tests.support.estates.exchange2003 import SP1, SP2, run_task
+from ansible_collections.mailops.exchange.tests.support.estates.modern import dag, lab_of, session_to, unchanged
+from ansible_collections.mailops.exchange.tests.support.estates.world_builder import install
+from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import make
+from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import CLUSTER, LabSession
+from ansible_collections.mailops.exchange.tests.support.sessions.preflight_on_lab import running, written
 from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     add_fault,
     both_timeouts,
@@ -30,7 +31,6 @@ from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     later,
     set_service,
 )
-from ansible_collections.mailops.exchange.tests.unit.modules.servers import SP1, SP2, run_task
 
 pytestmark = pytest.mark.ci
 

@@ -30,11 +30,11 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_fi
     SERVICES,
     write_entries,
 )
-from ansible_collections.mailops.exchange.tests.lab.actions import three_members
-from ansible_collections.mailops.exchange.tests.lab.actions.single_server import asked, estate, perform, server
-from ansible_collections.mailops.exchange.tests.lab.driven.winrm_messages import handed_over
-from ansible_collections.mailops.exchange.tests.unit.action import small_estates
-from ansible_collections.mailops.exchange.tests.unit.action.small_estates import dag, lab_of, unchanged
+from ansible_collections.mailops.exchange.tests.support.estates import modern, three_members
+from ansible_collections.mailops.exchange.tests.support.estates.exchange2003 import changes
+from ansible_collections.mailops.exchange.tests.support.estates.modern import dag, lab_of, unchanged
+from ansible_collections.mailops.exchange.tests.support.estates.single_server import asked, estate, perform, server
+from ansible_collections.mailops.exchange.tests.support.sessions.winrm_messages import handed_over
 from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     LATE,
     add_fault,
@@ -51,7 +51,6 @@ from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     take_short_steps,
     takes_effect_late,
 )
-from ansible_collections.mailops.exchange.tests.unit.modules.servers import changes
 
 pytestmark = pytest.mark.ci
 
@@ -233,7 +232,7 @@ def test_queues_that_drain_late_are_waited_for(timeout: int, in_time: bool) -> N
 @both_timeouts
 def test_the_queues_of_an_edge_server_are_waited_for(timeout: int, in_time: bool) -> None:
     with lab_of(hosts={"ex1": {"product": "se", "role": "edge", "queue_minutes": LATE / 60}}) as lab:
-        result = small_estates.perform(lab, server_maintenance, state="entered", queue_timeout=timeout)
+        result = modern.perform(lab, server_maintenance, state="entered", queue_timeout=timeout)
 
     assert (result["failed"], result["messages_left"] == 0) == (False, in_time)
 
@@ -287,12 +286,12 @@ def test_a_database_has_to_be_mounted_again(mounts: bool) -> None:
 @pytest.mark.release
 def test_copies_that_catch_up_late_are_waited_for(timeout: int, in_time: bool) -> None:
     with lab_of(**dag()) as lab:
-        assert not small_estates.perform(lab, server_maintenance, state="entered")["failed"]
+        assert not modern.perform(lab, server_maintenance, state="entered")["failed"]
         passing_fault(
             lab.world.hosts["ex1"], "answer Get-MailboxDatabaseCopyStatus CopyQueueLength", "other", value=500
         )
 
-        result = small_estates.perform(lab, server_maintenance, state="left", copies_timeout=timeout)
+        result = modern.perform(lab, server_maintenance, state="left", copies_timeout=timeout)
 
         assert result["failed"] is not in_time, result["msg"]
         assert not server(lab).offline
@@ -301,12 +300,12 @@ def test_copies_that_catch_up_late_are_waited_for(timeout: int, in_time: bool) -
 @pytest.mark.release
 def test_a_member_that_joins_its_cluster_late_is_waited_for() -> None:
     with lab_of(**dag()) as lab:
-        assert not small_estates.perform(lab, server_maintenance, state="entered")["failed"]
+        assert not modern.perform(lab, server_maintenance, state="entered")["failed"]
         member = lab.world.failover["DAG1"].members["ex1"]
         member.joined = False
         later(lab.world, lambda: setattr(member, "joined", True))
 
-        result = small_estates.perform(lab, server_maintenance, state="left")
+        result = modern.perform(lab, server_maintenance, state="left")
 
         assert not result["failed"] and lab.world.failover["DAG1"].state(lab.world.hosts["ex1"]) == "up"
 
@@ -314,7 +313,7 @@ def test_a_member_that_joins_its_cluster_late_is_waited_for() -> None:
 @pytest.mark.parametrize("cmdlet", ["Set-ServerComponentState", "Set-MailboxServer", "Move-ActiveMailboxDatabase"])
 def test_a_member_does_not_go_offline_after_a_failed_cmdlet(cmdlet: str) -> None:
     with lab_of(**dag()) as lab, failing_cmdlet(lab.world, cmdlet):
-        result = small_estates.perform(lab, server_maintenance, state="entered")
+        result = modern.perform(lab, server_maintenance, state="entered")
 
         assert result["failed"] and cmdlet in result["msg"]
         assert not server(lab).offline
@@ -338,7 +337,7 @@ def test_a_core_group_that_moves_late_is_waited_for() -> None:
     with lab_of(**pair) as lab:
         take_short_steps(lab.world)
 
-        assert not small_estates.perform(lab, server_maintenance, state="entered")["failed"]
+        assert not modern.perform(lab, server_maintenance, state="entered")["failed"]
         assert three_members.group(lab)["manager"] == "EX2"
 
 
@@ -351,9 +350,7 @@ def test_a_partner_that_restarts_once_more_is_waited_for() -> None:
             lab.world.hosts["ex2"].crash(comes_back=True)
             lab.world.clock.sleep(30)
 
-        result = small_estates.perform(
-            lab, server_maintenance, state="entered", servers=[lab.world.hosts["ex1"].address]
-        )
+        result = modern.perform(lab, server_maintenance, state="entered", servers=[lab.world.hosts["ex1"].address])
 
         assert not result["failed"], result["msg"]
         assert three_members.active(lab) == {"DB01": "EX2"}
@@ -366,7 +363,7 @@ def test_a_database_on_its_way_to_a_partner_is_waited_for() -> None:
             lab.world.hosts["ex2"], "answer Get-MailboxDatabaseCopyStatus Status", "other", value="Mounting", seconds=90
         )
 
-        result = small_estates.perform(lab, server_maintenance, state="entered")
+        result = modern.perform(lab, server_maintenance, state="entered")
 
     assert (result["failed"], fault.left) == (False, False), result["msg"]
 
@@ -378,7 +375,7 @@ def test_an_edge_server_that_pauses_late_is_waited_for(timeout: int, in_time: bo
         host = lab.world.hosts["ex1"]
 
         with takes_effect_late(lab.world, host.service_manager, "pause"):
-            result = small_estates.perform(lab, server_maintenance, state="entered", timeout=timeout)
+            result = modern.perform(lab, server_maintenance, state="entered", timeout=timeout)
 
         assert result["failed"] is not in_time, result["msg"]
         assert (host.services["MSExchangeTransport"].state == "paused") is in_time
@@ -388,10 +385,10 @@ def test_an_edge_server_that_pauses_late_is_waited_for(timeout: int, in_time: bo
 def test_an_edge_server_that_continues_late_is_waited_for() -> None:
     with lab_of(hosts=EDGE) as lab:
         host = lab.world.hosts["ex1"]
-        small_estates.perform(lab, server_maintenance, state="entered")
+        modern.perform(lab, server_maintenance, state="entered")
 
         with takes_effect_late(lab.world, host.service_manager, "resume"):
-            result = small_estates.perform(lab, server_maintenance, state="left")
+            result = modern.perform(lab, server_maintenance, state="left")
 
         assert (result["failed"], host.services["MSExchangeTransport"].state) == (False, "running")
 
@@ -400,10 +397,10 @@ def test_an_edge_server_that_continues_late_is_waited_for() -> None:
 @pytest.mark.parametrize(("before", "state", "verb"), [("left", "entered", "pause"), ("entered", "left", "continue")])
 def test_a_failed_command_on_an_edge_server_fails_the_task(before: str, state: str, verb: str) -> None:
     with lab_of(hosts=EDGE) as lab:
-        small_estates.perform(lab, server_maintenance, state=before)
+        modern.perform(lab, server_maintenance, state=before)
 
         with failing(f"sc {verb}"):
-            result = small_estates.perform(lab, server_maintenance, state=state)
+            result = modern.perform(lab, server_maintenance, state=state)
 
     assert result["failed"] and f"did not {verb}: error 5" in result["msg"]
 
@@ -414,12 +411,12 @@ def test_a_failed_command_on_an_edge_server_fails_the_task(before: str, state: s
 def test_a_late_service_is_waited_for_on_a_host_without_mailboxes(role: str, timeout: int, in_time: bool) -> None:
     with lab_of(hosts={"ex1": {"product": "2019", "role": role}}) as lab:
         host = lab.world.hosts["ex1"]
-        with small_estates.session_to(lab) as session:
+        with modern.session_to(lab) as session:
             write_entries(session, {SERVICES: take_snapshot(session)})
         set_service(host, "mpssvc", "stopped")
         passing_fault(host, "start mpssvc", "fail")
 
-        result = small_estates.perform(lab, server_maintenance, state="left", timeout=timeout)
+        result = modern.perform(lab, server_maintenance, state="left", timeout=timeout)
 
         assert result["failed"] is not in_time, result["msg"]
         assert host.service_running("mpssvc") is in_time
@@ -438,7 +435,7 @@ def test_a_database_that_leaves_late_is_waited_for(seconds: int, in_time: bool) 
             return []
 
         with patch.object(group, "moving", move_later):
-            result = small_estates.perform(lab, server_maintenance, state="entered")
+            result = modern.perform(lab, server_maintenance, state="entered")
 
         assert (result["failed"], server(lab).offline) == (not in_time, in_time), result["msg"]
         assert ("DB01 did not switch over" in result["msg"]) is not in_time
@@ -467,7 +464,7 @@ def test_a_local_shell_gets_some_time_to_end_by_itself(seconds: int, in_time: bo
 @pytest.mark.parametrize("method", ["pause", "move_core"])
 def test_a_member_does_not_go_offline_if_its_cluster_refuses(method: str) -> None:
     with lab_of(**dag()) as lab, denied(lab.world.failover["DAG1"], method):
-        result = small_estates.perform(lab, server_maintenance, state="entered")
+        result = modern.perform(lab, server_maintenance, state="entered")
 
         assert result["failed"] and not server(lab).offline, result["msg"]
 
@@ -475,14 +472,14 @@ def test_a_member_does_not_go_offline_if_its_cluster_refuses(method: str) -> Non
 @pytest.mark.release
 def test_a_node_that_stays_paused_fails_the_task_but_transports_mail() -> None:
     with lab_of(**dag()) as lab:
-        small_estates.perform(lab, server_maintenance, state="entered")
+        modern.perform(lab, server_maintenance, state="entered")
 
         with denied(lab.world.failover["DAG1"], "resume"):
-            result = small_estates.perform(lab, server_maintenance, state="left")
+            result = modern.perform(lab, server_maintenance, state="left")
 
         assert (lab.world.hosts["ex1"].service_running("MSExchangeTransport"), asked(lab)) == (True, {})
         assert result["failed"] and "cluster" in result["msg"]
-        assert not small_estates.perform(lab, server_maintenance, state="left")["failed"]
+        assert not modern.perform(lab, server_maintenance, state="left")["failed"]
         assert lab.world.failover["DAG1"].paused == []
 
 
@@ -508,7 +505,7 @@ def test_replication_is_restarted_only_when_all_controllers_can_know_the_interva
 
 def maintain(lab: Lab, state: str, **options: Any) -> dict[str, Any]:
     """Run the module on ex1, or on the option ``host``."""
-    return small_estates.perform(lab, server_maintenance, state=state, **options)
+    return modern.perform(lab, server_maintenance, state=state, **options)
 
 
 @pytest.mark.release

@@ -26,14 +26,23 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchan
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.exchange55.server import (
     read_optimizer_state,
 )
-from ansible_collections.mailops.exchange.tests.lab.driven.topologies import NT4
-from ansible_collections.mailops.exchange.tests.unit.action import small_estates
-from ansible_collections.mailops.exchange.tests.unit.action.runner import make, on
-from ansible_collections.mailops.exchange.tests.unit.action.small_estates import (
-    lab_of,
-    session_to,
+from ansible_collections.mailops.exchange.tests.support.estates import modern
+from ansible_collections.mailops.exchange.tests.support.estates.exchange55 import opened
+from ansible_collections.mailops.exchange.tests.support.estates.exchange2003 import (
+    SP1,
+    SP2,
+    in_our_role,
+    machine,
+    node_session,
+    run_task,
+    server_session,
+    setup_account,
+    site_catalogue,
 )
-from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabSession
+from ansible_collections.mailops.exchange.tests.support.estates.modern import lab_of, session_to
+from ansible_collections.mailops.exchange.tests.support.estates.topologies import NT4
+from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import make, on
+from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import LabSession
 from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     LATE,
     add_fault,
@@ -51,18 +60,6 @@ from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     take_short_steps,
     takes_effect_late,
 )
-from ansible_collections.mailops.exchange.tests.unit.modules.servers import (
-    SP1,
-    SP2,
-    in_our_role,
-    machine,
-    node_session,
-    run_task,
-    server_session,
-    setup_account,
-    site_catalogue,
-)
-from ansible_collections.mailops.exchange.tests.unit.up_to_2003.exchange.support55 import opened
 
 SERVICE_PACK = "exchange2003-sp2"
 HOTFIX = "exchange2003-kb912442"
@@ -364,7 +361,7 @@ def test_a_restart_by_the_installer_is_waited_for() -> None:
         boot_time = host.boot_time
         lab.world.packages.place(host.files.volumes["C:"])
         source = "C:\\" + lab.world.packages.package(update)["file"]
-        small_estates.perform(lab, server_maintenance, state="entered")
+        modern.perform(lab, server_maintenance, state="entered")
         after_installer(lab.world, lambda: later(lab.world, lambda: host.shutdown(restart=True), seconds=120))
         task = {"update": update, "source": source, "verify": "size", **setup_account(lab.world)}
 
@@ -451,7 +448,7 @@ def in_maintenance() -> Iterator[tuple[Lab, dict[str, Any]]]:
     with lab_of(update=update, hosts={"ex1": {"product": "2019", "setup": {"minutes": 10}}}) as lab:
         lab.world.packages.place(lab.world.hosts["ex1"].files.volumes["C:"])
         source = "C:\\" + lab.world.packages.package(update)["file"]
-        small_estates.perform(lab, server_maintenance, state="entered")
+        modern.perform(lab, server_maintenance, state="entered")
         yield lab, {"update": update, "source": source, "verify": "size", **setup_account(lab.world)}
 
 
@@ -504,7 +501,7 @@ def test_a_group_of_exchange_55_that_is_online_late_after_setup_is_waited_for() 
 def test_a_cumulative_update_does_not_begin_without_a_copy_of_the_configuration(tmp_path: Path) -> None:
     update = "exchange2019-cu15"
     with lab_of(update=update, hosts={"ex1": {"product": "2019", "build": "15.2.1544.25"}}) as lab:
-        small_estates.perform(lab, server_maintenance, state="entered")
+        modern.perform(lab, server_maintenance, state="entered")
         catalogue = site_catalogue(tmp_path, update, **inventory.catalogue(lab)[update])
 
         with failing("xcopy"):
@@ -587,7 +584,7 @@ def test_the_timeout_ends_the_wait_for_a_program_that_outlives_the_installer(ser
 @pytest.mark.release
 def test_a_run_installs_nothing_on_a_server_in_service() -> None:
     with in_maintenance() as (lab, task):
-        small_estates.perform(lab, server_maintenance, state="left")
+        modern.perform(lab, server_maintenance, state="left")
         with in_our_role():
             result = on(session_to(lab), ActionModule, task)
         assert result["failed"] and "ServerWideOffline is Active" in result["msg"]
@@ -617,7 +614,7 @@ def test_an_operator_is_paged_on_request_if_the_server_is_lost(server: LabSessio
 def test_a_cumulative_update_is_installed_by_its_setup(tmp_path: Path) -> None:
     update = "exchange2019-cu15"
     with lab_of(update=update, hosts={"ex1": {"product": "2019", "build": "15.2.1544.25"}}) as lab:
-        small_estates.perform(lab, server_maintenance, state="entered")
+        modern.perform(lab, server_maintenance, state="entered")
         catalogue = site_catalogue(tmp_path, update, **inventory.catalogue(lab)[update])
         share = {"share_user": r"CONTOSO\updshare", "share_password": lab.password("updshare")}
         on(session_to(lab), update_package.ActionModule, {"update": update, "catalogue": catalogue, **share})
@@ -657,7 +654,7 @@ def test_a_windows_update_that_is_superseded_is_a_follow_up_task(tmp_path: Path,
     newer = {"hotfixes": ["KB5131085"], "superseded": ["KB5066586"]} if is_superseded else {}
     with lab_of(update=update, hosts={"ex1": {"product": "2019", "os": "server2019", **newer}}) as lab:
         lab.world.packages.place(lab.world.hosts["ex1"].files.volumes["C:"])
-        small_estates.perform(lab, server_maintenance, state="entered")
+        modern.perform(lab, server_maintenance, state="entered")
         task = {
             "update": update,
             "catalogue": site_catalogue(tmp_path, update, **inventory.catalogue(lab)[update]),

@@ -16,21 +16,17 @@ from ansible_collections.mailops.exchange.lab.rehearsal import inventory
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.action.update_package import ActionModule
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm import session as winrm
-from ansible_collections.mailops.exchange.tests.unit.action.runner import on
-from ansible_collections.mailops.exchange.tests.unit.action.small_estates import (
-    lab_of,
-    session_to,
-    unchanged,
-)
-from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabSession
-from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import both_timeouts, failing, slow
-from ansible_collections.mailops.exchange.tests.unit.modules.servers import (
+from ansible_collections.mailops.exchange.tests.support.estates.exchange55 import SP4, opened
+from ansible_collections.mailops.exchange.tests.support.estates.exchange2003 import (
     machine,
     run_task,
     run_task_with_smb,
     site_catalogue,
 )
-from ansible_collections.mailops.exchange.tests.unit.up_to_2003.exchange.support55 import SP4, opened
+from ansible_collections.mailops.exchange.tests.support.estates.modern import lab_of, session_to, unchanged
+from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import on
+from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import LabSession
+from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import both_timeouts, failing, slow
 
 pytestmark = pytest.mark.ci
 

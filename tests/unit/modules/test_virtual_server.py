@@ -15,12 +15,19 @@ import pytest
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.action import cluster_group
 from ansible_collections.mailops.exchange.plugins.action.virtual_server import ActionModule
-from ansible_collections.mailops.exchange.tests.unit.action.runner import on, run
-from ansible_collections.mailops.exchange.tests.unit.action.small_estates import (
-    lab_of,
-    unchanged,
+from ansible_collections.mailops.exchange.tests.support.estates.exchange55_cluster import FIX, Cluster55, cluster55
+from ansible_collections.mailops.exchange.tests.support.estates.exchange2003 import (
+    changes,
+    cluster_commands,
+    directory_options,
+    node_session,
+    run_task,
+    setup_account,
 )
-from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import CLUSTER, LabSession
+from ansible_collections.mailops.exchange.tests.support.estates.modern import lab_of, unchanged
+from ansible_collections.mailops.exchange.tests.support.estates.upgradable_cluster import WorldDirectory
+from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import on, run
+from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import CLUSTER, LabSession
 from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     add_fault,
     both_timeouts,
@@ -33,16 +40,6 @@ from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     store_is_late,
     take_short_steps,
 )
-from ansible_collections.mailops.exchange.tests.unit.modules.servers import (
-    changes,
-    cluster_commands,
-    directory_options,
-    node_session,
-    run_task,
-    setup_account,
-)
-from ansible_collections.mailops.exchange.tests.unit.up_to_2003.cluster.lab55 import FIX, Cluster55, cluster55
-from ansible_collections.mailops.exchange.tests.unit.up_to_2003.exchange.upgradable_cluster import WorldDirectory
 
 TOOL = r'C:\Site\UpgradeVirtualServer.exe "{group}"'
 OLD = {"version": {"service_pack": 1, "build": 7226}}

@@ -14,9 +14,9 @@ from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.action import web_test
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers.health_pages import PAGES
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import SteppedClock
-from ansible_collections.mailops.exchange.tests.unit.action.runner import make
-from ansible_collections.mailops.exchange.tests.unit.gates.on_the_lab import running, session_to, written
-from ansible_collections.mailops.exchange.tests.unit.lab.world_builder import install
+from ansible_collections.mailops.exchange.tests.support.estates.world_builder import install
+from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import make
+from ansible_collections.mailops.exchange.tests.support.sessions.preflight_on_lab import running, session_to, written
 from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import both_timeouts, later
 
 pytestmark = pytest.mark.ci

@@ -10,7 +10,7 @@ import re
 
 import pytest
 
-from ansible_collections.mailops.exchange.tests.unit.sources import python_files, read
+from ansible_collections.mailops.exchange.tests.support.data.sources import python_files, read
 
 
 @pytest.mark.parametrize("folder", ["plugins", "lab"])

@@ -20,11 +20,11 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.sche
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.record import GATE_KEYS, PLAN_KEYS, Record
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.timeline import LEGEND
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.steps import PHASES, make_step, step_definitions
-from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
+from ansible_collections.mailops.exchange.tests.support.data.defaults import make_plan
 from ansible_collections.mailops.exchange.tests.utils import step_list
 
-from ..rolling.entries import SP2
-from ..rolling.support import two_nodes
+from ...support.data.catalogue_entries import SP2
+from ...support.data.planner_world import two_nodes
 
 DOCS = Path(__file__).parents[3] / "docs"
 

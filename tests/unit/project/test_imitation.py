@@ -14,11 +14,11 @@ from unittest.mock import Mock
 
 import pytest
 
-from ansible_collections.mailops.exchange.tests.lab.driven import roles
-from ansible_collections.mailops.exchange.tests.lab.driven.conductor import Conductor
-from ansible_collections.mailops.exchange.tests.lab.driven.in_process import Crashed
-from ansible_collections.mailops.exchange.tests.lab.driven.stand_ins import run_plays
-from ansible_collections.mailops.exchange.tests.lab.support import ROOT, write
+from ansible_collections.mailops.exchange.tests.support.playbooks import roles
+from ansible_collections.mailops.exchange.tests.support.playbooks.imitated_ansible import Conductor
+from ansible_collections.mailops.exchange.tests.support.playbooks.in_process import Crashed
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import ROOT, write
+from ansible_collections.mailops.exchange.tests.support.playbooks.stand_ins import run_plays
 
 INVENTORY = {"all": {"children": {"both": {"hosts": {"n1": {}, "n2": {}}}}}}
 FIRST, SECOND = "inventory_hostname == 'n1'", "inventory_hostname == 'n2'"

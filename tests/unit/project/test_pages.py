@@ -14,7 +14,7 @@ from pathlib import Path
 
 import pytest
 
-from ansible_collections.mailops.exchange.tests.unit.sources import make_targets
+from ansible_collections.mailops.exchange.tests.support.data.sources import make_targets
 from ansible_collections.mailops.exchange.tests.utils.folder_indexes import indexes
 
 ROOT = Path(__file__).resolve().parents[3]

@@ -18,9 +18,9 @@ from ansible_collections.mailops.exchange.lab.estate.loader import load_estate
 from ansible_collections.mailops.exchange.lab.protocols.weather import chosen
 from ansible_collections.mailops.exchange.lab.rehearsal.inventory import catalogue
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
-from ansible_collections.mailops.exchange.tests.unit.action.settings_runner import run
-from ansible_collections.mailops.exchange.tests.unit.hosts.authority import Authority
-from ansible_collections.mailops.exchange.tests.unit.project.guide_files import ROOT, files_of, missing_passages
+from ansible_collections.mailops.exchange.tests.support.playbooks.guide_files import ROOT, files_of, missing_passages
+from ansible_collections.mailops.exchange.tests.support.services.certificate_authority import Authority
+from ansible_collections.mailops.exchange.tests.support.sessions.settings_runner import run
 
 
 @pytest.fixture

@@ -15,7 +15,7 @@ import pytest
 import yaml
 
 from ansible_collections.mailops.exchange.tests.release.history import answers_folder, commit_of, git, last_version
-from ansible_collections.mailops.exchange.tests.unit.sources import make_targets
+from ansible_collections.mailops.exchange.tests.support.data.sources import make_targets
 
 ROOT = Path(__file__).resolve().parents[3]
 WHOLE = "has passed the whole release check"

@@ -23,7 +23,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogu
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.task_updates import read_articles
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.windows_calls import Calls
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.windows_offers import Selection
-from ansible_collections.mailops.exchange.tests.lab.driven.templates import evaluate
+from ansible_collections.mailops.exchange.tests.support.playbooks.templates import evaluate
 
 ENTRY = load()["windows-updates"]
 

@@ -14,8 +14,8 @@ import pytest
 
 from ansible_collections.mailops.exchange.plugins.callback.change_record import CallbackModule
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import playbook_starts
-from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
-from ansible_collections.mailops.exchange.tests.unit.rolling.support import SP2, two_nodes
+from ansible_collections.mailops.exchange.tests.support.data.defaults import make_plan
+from ansible_collections.mailops.exchange.tests.support.data.planner_world import SP2, two_nodes
 
 PLAN = make_plan(two_nodes().estate(), [SP2], {})
 

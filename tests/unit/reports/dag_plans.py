@@ -8,8 +8,8 @@ from __future__ import annotations
 from datetime import UTC, datetime
 from typing import Any
 
-from ansible_collections.mailops.exchange.tests.unit.dag.groups import plain
-from ansible_collections.mailops.exchange.tests.unit.rolling.world_dags import DagWorld
+from ansible_collections.mailops.exchange.tests.support.data.dag_facts import plain
+from ansible_collections.mailops.exchange.tests.support.data.planner_dags import DagWorld
 
 BEGIN = datetime(2026, 12, 21, 20, tzinfo=UTC)
 

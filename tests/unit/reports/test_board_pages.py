@@ -19,12 +19,12 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.re
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.report import render
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.step_changes import describe_change
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling import content, digest
-from ansible_collections.mailops.exchange.tests.unit.dag.groups import plain
+from ansible_collections.mailops.exchange.tests.support.data.dag_facts import plain
+from ansible_collections.mailops.exchange.tests.support.data.defaults import make_plan
+from ansible_collections.mailops.exchange.tests.support.data.planner_dags import DagWorld
+from ansible_collections.mailops.exchange.tests.support.data.planner_world import SP2, World, two_nodes
+from ansible_collections.mailops.exchange.tests.support.data.records import BEGIN, ended, rolled, with_set
 from ansible_collections.mailops.exchange.tests.unit.reports.gate_rows import gate
-from ansible_collections.mailops.exchange.tests.unit.reports.records import BEGIN, ended, rolled, with_set
-from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
-from ansible_collections.mailops.exchange.tests.unit.rolling.support import SP2, World, two_nodes
-from ansible_collections.mailops.exchange.tests.unit.rolling.world_dags import DagWorld
 
 LAYOUT = {"dag": "DAG1", "databases": {"DB01": "EX1"}, "moves_home_every": 3600.0}
 RUNNING = {"SNMP": "running", "Scan_1": "running"}

@@ -17,9 +17,9 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.sche
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.record import Record
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.report import render
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.timeline import draw_timeline
-from ansible_collections.mailops.exchange.tests.unit.dag.groups import plain
+from ansible_collections.mailops.exchange.tests.support.data.dag_facts import plain
+from ansible_collections.mailops.exchange.tests.support.data.planner_dags import DagWorld
 from ansible_collections.mailops.exchange.tests.unit.reports.dag_plans import BEGIN, planned
-from ansible_collections.mailops.exchange.tests.unit.rolling.world_dags import DagWorld
 
 
 def recorded(plan: dict[str, Any], *, fails: str = "", check_mode: bool = False) -> dict[str, Any]:

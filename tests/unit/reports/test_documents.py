@@ -17,9 +17,9 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.dura
     median_durations,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.schedule import make_schedule
-from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
-from ansible_collections.mailops.exchange.tests.unit.rolling.entries import SP2
-from ansible_collections.mailops.exchange.tests.unit.rolling.support import two_nodes
+from ansible_collections.mailops.exchange.tests.support.data.catalogue_entries import SP2
+from ansible_collections.mailops.exchange.tests.support.data.defaults import make_plan
+from ansible_collections.mailops.exchange.tests.support.data.planner_world import two_nodes
 
 #: Another package of the same release, for a version that none of these servers has.
 OTHER = "exchange2000-other"

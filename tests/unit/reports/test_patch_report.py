@@ -16,7 +16,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host impo
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.patches.patch_report import metrics, page, table
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.patch_baseline import PatchBaseline
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.patches import Row, describe_verdict, patch_rows
-from ansible_collections.mailops.exchange.tests.unit.updates.reported_servers import AT, report, server
+from ansible_collections.mailops.exchange.tests.support.data.reported_servers import AT, report, server
 
 BROKEN = {"MSExchangeIS": {"state": "stopped", "start_type": "disabled"}}
 

@@ -41,10 +41,10 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.save
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.schedule import make_schedule
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.rollback import rollback_of_plan
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.times import parse_time, to_timestamp
+from ansible_collections.mailops.exchange.tests.support.data.defaults import make_plan
+from ansible_collections.mailops.exchange.tests.support.data.planner_world import SP2, World, two_nodes
 from ansible_collections.mailops.exchange.tests.unit.reports.callback_events import Command
 from ansible_collections.mailops.exchange.tests.unit.reports.gate_rows import gate
-from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
-from ansible_collections.mailops.exchange.tests.unit.rolling.support import SP2, World, two_nodes
 
 
 @pytest.fixture

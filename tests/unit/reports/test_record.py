@@ -24,9 +24,9 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.scrub imp
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.service_gaps import END_MAINTENANCE
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.times import timestamp_or_default
 from ansible_collections.mailops.exchange.plugins.plugin_utils.wording.durations import format_duration
-from ansible_collections.mailops.exchange.tests.unit.reports.records import BEGIN, EPOCH, at, ended, result_of, rolled
-from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
-from ansible_collections.mailops.exchange.tests.unit.rolling.support import HOTFIX, SP2, World, two_nodes
+from ansible_collections.mailops.exchange.tests.support.data.defaults import make_plan
+from ansible_collections.mailops.exchange.tests.support.data.planner_world import HOTFIX, SP2, World, two_nodes
+from ansible_collections.mailops.exchange.tests.support.data.records import BEGIN, EPOCH, at, ended, result_of, rolled
 
 
 def test_done() -> None:

@@ -18,9 +18,9 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.dura
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.record import Record
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.report import render
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.rollback import describe_rollback
-from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
-from ansible_collections.mailops.exchange.tests.unit.rolling.support import SP2 as POOL_SP2
-from ansible_collections.mailops.exchange.tests.unit.rolling.support import SP3_2000, two_nodes
+from ansible_collections.mailops.exchange.tests.support.data.defaults import make_plan
+from ansible_collections.mailops.exchange.tests.support.data.planner_world import SP2 as POOL_SP2
+from ansible_collections.mailops.exchange.tests.support.data.planner_world import SP3_2000, two_nodes
 
 BEGIN = "2026-11-22T21:00:00.000+00:00"
 SP2 = {"id": "exchange2003-sp2", "kind": "service_pack", "title": "Exchange Server 2003 Service Pack 2"}

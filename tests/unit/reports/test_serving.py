@@ -28,8 +28,11 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.re
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.report import render
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.recorded_steps import took_effect_at
 from ansible_collections.mailops.exchange.plugins.plugin_utils.run.run_state import HostState
-from ansible_collections.mailops.exchange.tests.unit.dag.groups import plain
-from ansible_collections.mailops.exchange.tests.unit.reports.records import (
+from ansible_collections.mailops.exchange.tests.support.data.dag_facts import plain
+from ansible_collections.mailops.exchange.tests.support.data.defaults import make_plan
+from ansible_collections.mailops.exchange.tests.support.data.planner_dags import DagWorld
+from ansible_collections.mailops.exchange.tests.support.data.planner_world import SP2, SP3_2000, World, two_nodes
+from ansible_collections.mailops.exchange.tests.support.data.records import (
     BEGIN,
     EPOCH,
     at,
@@ -38,9 +41,6 @@ from ansible_collections.mailops.exchange.tests.unit.reports.records import (
     rolled,
     with_set,
 )
-from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
-from ansible_collections.mailops.exchange.tests.unit.rolling.support import SP2, SP3_2000, World, two_nodes
-from ansible_collections.mailops.exchange.tests.unit.rolling.world_dags import DagWorld
 
 
 def taken(record: Record, word: str, host: str) -> dict[str, Any]:

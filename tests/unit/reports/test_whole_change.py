@@ -17,8 +17,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.save
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.record import Record
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.report import render
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.times import parse_time, to_timestamp
-from ansible_collections.mailops.exchange.tests.unit.dag.groups import plain
-from ansible_collections.mailops.exchange.tests.unit.rolling.world_dags import DagWorld
+from ansible_collections.mailops.exchange.tests.support.data.dag_facts import plain
+from ansible_collections.mailops.exchange.tests.support.data.planner_dags import DagWorld
 
 APPROVED = "a" * 64
 DAY = 24 * 60

@@ -22,9 +22,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.gate_summ
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan import saved_plans
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.documents import render_plan_files
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.times import to_timestamp
-from ansible_collections.mailops.exchange.tests.unit.action.planning import planned
-from ansible_collections.mailops.exchange.tests.unit.rolling.support import two_nodes
-from ansible_collections.mailops.exchange.tests.unit.settings.time_zones import in_rome  # noqa: F401
+from ansible_collections.mailops.exchange.tests.support.data.planner_world import two_nodes
+from ansible_collections.mailops.exchange.tests.support.sessions.planning import planned
 
 START = "2099-01-10 22:00 Asia/Tokyo"
 SCHEMA = json.loads((Path(__file__).parents[3] / "docs/plan.schema.json").read_text(encoding="utf-8"))

@@ -9,7 +9,7 @@ from typing import Any
 
 from hypothesis import strategies as st
 
-from ansible_collections.mailops.exchange.tests.unit.rolling.support import (
+from ansible_collections.mailops.exchange.tests.support.data.planner_world import (
     AFTER_ROLLUP,
     FOR_SP2,
     HOTFIX,

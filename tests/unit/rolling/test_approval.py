@@ -17,10 +17,10 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.docu
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.saved_plans import find_approved
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.schedule import make_schedule
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.approval import plan_differences
-from ansible_collections.mailops.exchange.tests.unit.dag.groups import plain
-from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
-from ansible_collections.mailops.exchange.tests.unit.rolling.support import HOTFIX, SP2, World, two_nodes
-from ansible_collections.mailops.exchange.tests.unit.rolling.world_dags import UPDATES, DagWorld, two_groups
+from ansible_collections.mailops.exchange.tests.support.data.dag_facts import plain
+from ansible_collections.mailops.exchange.tests.support.data.defaults import make_plan
+from ansible_collections.mailops.exchange.tests.support.data.planner_dags import UPDATES, DagWorld, two_groups
+from ansible_collections.mailops.exchange.tests.support.data.planner_world import HOTFIX, SP2, World, two_nodes
 
 
 def one_group() -> DagWorld:

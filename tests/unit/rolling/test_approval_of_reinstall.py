@@ -8,7 +8,7 @@ from __future__ import annotations
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.approval import plan_differences
-from ansible_collections.mailops.exchange.tests.unit.rolling.world_dags import DagWorld
+from ansible_collections.mailops.exchange.tests.support.data.planner_dags import DagWorld
 
 
 @pytest.mark.parametrize(

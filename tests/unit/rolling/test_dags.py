@@ -11,10 +11,10 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan import NoPlan
-from ansible_collections.mailops.exchange.tests.unit.dag.groups import active_on, database, plain
-from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
+from ansible_collections.mailops.exchange.tests.support.data.dag_facts import active_on, database, plain
+from ansible_collections.mailops.exchange.tests.support.data.defaults import make_plan
+from ansible_collections.mailops.exchange.tests.support.data.planner_dags import NEW, UPDATES, DagWorld, two_groups
 from ansible_collections.mailops.exchange.tests.unit.rolling.fewest_moves import Group, any_group, fewest
-from ansible_collections.mailops.exchange.tests.unit.rolling.world_dags import NEW, UPDATES, DagWorld, two_groups
 
 
 def world_of(group: Group) -> DagWorld:

@@ -17,11 +17,12 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.approval 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.digest import verified_digests
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.draft import Options
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.problems import Problems
-from ansible_collections.mailops.exchange.tests.unit.rolling import single_servers, unprepared_forest
-from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
+from ansible_collections.mailops.exchange.tests.support.data import single_servers
+from ansible_collections.mailops.exchange.tests.support.data.defaults import make_plan
+from ansible_collections.mailops.exchange.tests.unit.rolling import unprepared_forest
 
-from .support import SP2, two_nodes
-from .world_dags import KNOWN, two_groups
+from ...support.data.planner_dags import KNOWN, two_groups
+from ...support.data.planner_world import SP2, two_nodes
 
 WINDOWS = [{**KNOWN["windows-updates"], "id": "windows-updates"}]
 SINGLE = {"ex1": single_servers.server("ex1", "mailbox")}

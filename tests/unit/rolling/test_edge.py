@@ -9,8 +9,8 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
-from ansible_collections.mailops.exchange.tests.unit.rolling.single_servers import KNOWN, plan, server
+from ansible_collections.mailops.exchange.tests.support.data.defaults import make_plan
+from ansible_collections.mailops.exchange.tests.support.data.single_servers import KNOWN, plan, server
 
 MIXED = {
     **{name: server(name) for name in ("edge1", "edge2", "edge3")},

@@ -16,10 +16,10 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.upco
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.digest import verified_digests
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.late_copies import postpone_copies
-from ansible_collections.mailops.exchange.tests.unit.reports.records import with_set
-from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
-from ansible_collections.mailops.exchange.tests.unit.rolling.support import SP2, two_nodes
-from ansible_collections.mailops.exchange.tests.unit.up_to_2003.rolling import support55
+from ansible_collections.mailops.exchange.tests.support.data import planner_exchange55
+from ansible_collections.mailops.exchange.tests.support.data.defaults import make_plan
+from ansible_collections.mailops.exchange.tests.support.data.planner_world import SP2, two_nodes
+from ansible_collections.mailops.exchange.tests.support.data.records import with_set
 
 PLANS = {
     "cluster": lambda: make_plan(two_nodes().estate(), [SP2], {}),
@@ -53,7 +53,7 @@ def test_only_copies_move_and_the_digest_stays(name):
 
 
 def test_no_copy_comes_while_a_group_stays_offline_between_two_turns():
-    plan = support55.plan_of(support55.hotfix_world())
+    plan = planner_exchange55.plan_of(planner_exchange55.hotfix_world())
     first = plan["waves"][0][0]
     assert plan["turns"][first]["goes_on"]
     assert "late_copies" not in postponed(plan, first)

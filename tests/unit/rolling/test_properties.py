@@ -14,13 +14,8 @@ from hypothesis import strategies as st
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.schedule import make_schedule
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan import NoPlan
-from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
-from ansible_collections.mailops.exchange.tests.unit.rolling.random_worlds import (
-    PACKS,
-    estates,
-    options_of,
-)
-from ansible_collections.mailops.exchange.tests.unit.rolling.support import (
+from ansible_collections.mailops.exchange.tests.support.data.defaults import make_plan
+from ansible_collections.mailops.exchange.tests.support.data.planner_world import (
     BUILDS,
     FOR_SP2,
     HOTFIX,
@@ -29,6 +24,11 @@ from ansible_collections.mailops.exchange.tests.unit.rolling.support import (
     SP3_2000,
     World,
     two_nodes,
+)
+from ansible_collections.mailops.exchange.tests.unit.rolling.random_worlds import (
+    PACKS,
+    estates,
+    options_of,
 )
 
 pytestmark = pytest.mark.ci

@@ -9,8 +9,8 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
-from ansible_collections.mailops.exchange.tests.unit.rolling.support import SP2, World, two_nodes
+from ansible_collections.mailops.exchange.tests.support.data.defaults import make_plan
+from ansible_collections.mailops.exchange.tests.support.data.planner_world import SP2, World, two_nodes
 
 
 def words(steps: list[dict[str, Any]]) -> list[tuple[str, str, str]]:

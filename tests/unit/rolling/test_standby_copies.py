@@ -11,8 +11,8 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.problems import NoPlan
-from ansible_collections.mailops.exchange.tests.unit.dag.groups import active_on, plain
-from ansible_collections.mailops.exchange.tests.unit.rolling.world_dags import DagWorld
+from ansible_collections.mailops.exchange.tests.support.data.dag_facts import active_on, plain
+from ansible_collections.mailops.exchange.tests.support.data.planner_dags import DagWorld
 
 SETTING = "mailops_exchange_standby_copies: true"
 

@@ -12,9 +12,9 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.run.run_state import HostState, RunState
-from ansible_collections.mailops.exchange.tests.lab.driven.in_process import InProcess
-from ansible_collections.mailops.exchange.tests.lab.driven.stand_ins import run_plays
-from ansible_collections.mailops.exchange.tests.unit.rolling.world_dags import two_groups
+from ansible_collections.mailops.exchange.tests.support.data.planner_dags import two_groups
+from ansible_collections.mailops.exchange.tests.support.playbooks.in_process import InProcess
+from ansible_collections.mailops.exchange.tests.support.playbooks.stand_ins import run_plays
 
 pytestmark = pytest.mark.ci
 

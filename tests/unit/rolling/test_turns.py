@@ -11,8 +11,8 @@ import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.runbook import runbook
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.schedule import turn_steps
-from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
-from ansible_collections.mailops.exchange.tests.unit.rolling.support import (
+from ansible_collections.mailops.exchange.tests.support.data.defaults import make_plan
+from ansible_collections.mailops.exchange.tests.support.data.planner_world import (
     FOR_SP2,
     HOTFIX,
     SP1,

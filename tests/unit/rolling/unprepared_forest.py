@@ -7,8 +7,8 @@ from __future__ import annotations
 
 from typing import Any
 
-from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
-from ansible_collections.mailops.exchange.tests.unit.rolling.single_servers import KNOWN, server
+from ansible_collections.mailops.exchange.tests.support.data.defaults import make_plan
+from ansible_collections.mailops.exchange.tests.support.data.single_servers import KNOWN, server
 
 KEY = "exchange2019-cu15"
 CU = [{**KNOWN[KEY], "id": KEY, "choices": {"diagnostic_data": False, "extended_protection": False}}]

@@ -9,7 +9,7 @@ from types import SimpleNamespace
 from typing import Any
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.front_ends import SHORT_DRAIN_SECONDS
-from ansible_collections.mailops.exchange.tests.lab.driven.stand_ins import run_plays
+from ansible_collections.mailops.exchange.tests.support.playbooks.stand_ins import run_plays
 
 CASES: dict[str, tuple[str, str, dict[str, Any], int]] = {
     "together": ("exchange2003_frontend", "nlb", {}, SHORT_DRAIN_SECONDS),

@@ -17,7 +17,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.run.progress impo
     VERIFIED,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.run.run_end import due_at_end
-from ansible_collections.mailops.exchange.tests.unit.rolling.small_run import (
+from ansible_collections.mailops.exchange.tests.support.data.small_run import (
     DONE,
     FAILED,
     NO_CHANGES,

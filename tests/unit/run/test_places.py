@@ -15,9 +15,9 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan impo
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.update_keys import update_keys
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.saved_progress import SETUP_AT_WORK
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.updates import with_required
-from ansible_collections.mailops.exchange.tests.unit.dag.groups import plain
-from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
-from ansible_collections.mailops.exchange.tests.unit.rolling.world_dags import UPDATES, DagWorld
+from ansible_collections.mailops.exchange.tests.support.data.dag_facts import plain
+from ansible_collections.mailops.exchange.tests.support.data.defaults import make_plan
+from ansible_collections.mailops.exchange.tests.support.data.planner_dags import UPDATES, DagWorld
 
 KNOWN = load()
 SU = with_required(KNOWN, update_keys("exchange-2023-03-su", KNOWN))

@@ -10,10 +10,10 @@ from typing import TYPE_CHECKING, Any
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.filter.run_state import host_after
-from ansible_collections.mailops.exchange.tests.unit.rolling.balanced_run import DONE, PLAN, progress
-from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
-from ansible_collections.mailops.exchange.tests.unit.rolling.support import HOTFIX, SP2, World
-from ansible_collections.mailops.exchange.tests.unit.rolling.world_dags import two_groups
+from ansible_collections.mailops.exchange.tests.support.data.balanced_run import DONE, PLAN, progress
+from ansible_collections.mailops.exchange.tests.support.data.defaults import make_plan
+from ansible_collections.mailops.exchange.tests.support.data.planner_dags import two_groups
+from ansible_collections.mailops.exchange.tests.support.data.planner_world import HOTFIX, SP2, World
 
 if TYPE_CHECKING:
     from collections.abc import Sequence

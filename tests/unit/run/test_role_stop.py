@@ -13,7 +13,7 @@ from ansible_collections.mailops.exchange.plugins.filter.own_play import is_firs
 from ansible_collections.mailops.exchange.plugins.plugin_utils.run.role_stop import stop_ends_playbook, stop_in_wave
 from ansible_collections.mailops.exchange.plugins.plugin_utils.run.run_end import due_at_end
 from ansible_collections.mailops.exchange.plugins.plugin_utils.run.run_state import RunState
-from ansible_collections.mailops.exchange.tests.unit.rolling.small_run import DONE, FAILED, READY, seen_by
+from ansible_collections.mailops.exchange.tests.support.data.small_run import DONE, FAILED, READY, seen_by
 
 LEFT = {"has_left_role": True}
 GONE, UPDATING = {**FAILED, **LEFT}, {**READY, "status": "updating"}

@@ -15,8 +15,8 @@ from ansible.errors import AnsibleFilterError
 from ansible_collections.mailops.exchange.plugins.filter.run_state import host_after, progress, run_after
 from ansible_collections.mailops.exchange.plugins.plugin_utils.run.forks import too_few_forks
 from ansible_collections.mailops.exchange.plugins.plugin_utils.run.run_state import RunState, Status
-from ansible_collections.mailops.exchange.tests.unit.rolling import balanced_run
-from ansible_collections.mailops.exchange.tests.unit.rolling.world_dags import two_groups
+from ansible_collections.mailops.exchange.tests.support.data import balanced_run
+from ansible_collections.mailops.exchange.tests.support.data.planner_dags import two_groups
 
 PLAN = two_groups().plan()
 HOSTS = sorted(PLAN["turns"])

@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.run.run_start import due_at_start
-from ansible_collections.mailops.exchange.tests.unit.rolling.small_run import FAILED, NO_CHANGES, READY, seen_by, step
+from ansible_collections.mailops.exchange.tests.support.data.small_run import FAILED, NO_CHANGES, READY, seen_by, step
 
 LOCKS = [{"host": "ex1", "only_read": False}, {"host": "ex2", "only_read": False}]
 CLOSED, CHECK_MODE = {"closed": True}, {"rehearsal": True}

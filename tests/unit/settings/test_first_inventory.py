@@ -13,7 +13,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings import first_inventory as first
-from ansible_collections.mailops.exchange.tests.unit.settings.directory_servers import server
+from ansible_collections.mailops.exchange.tests.support.services.directory_servers import server
 
 OLDER = {"product": "2003", "cumulative_update": None, "full_build": None, "role": None, "site": None}
 

@@ -10,7 +10,7 @@ import re
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings import kerberos_file
-from ansible_collections.mailops.exchange.tests.unit.settings.kerberos_files import EARLIER
+from ansible_collections.mailops.exchange.tests.support.data.kerberos_files import EARLIER
 
 FOREST = {
     "contoso.example": ["dc2.contoso.example", "dc1.contoso.example"],

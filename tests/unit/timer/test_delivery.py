@@ -28,7 +28,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.timer.mail_settin
     parse_mail_settings,
     read_mail_settings,
 )
-from ansible_collections.mailops.exchange.tests.unit.timer.relay import Relay, attachments_of, body_of
+from ansible_collections.mailops.exchange.tests.support.services.mail_relay import Relay, attachments_of, body_of
 
 ON_CALL, SENDER = "oncall@contoso.example", "ansible@control.contoso.example"
 HEADERS = {"Subject", "From", "To", "Date", "Message-ID", "Auto-Submitted", "MIME-Version", "Content-Type"}

@@ -26,8 +26,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.re
 from ansible_collections.mailops.exchange.plugins.plugin_utils.timer import after_run, run_folder
 from ansible_collections.mailops.exchange.plugins.plugin_utils.timer.commands import Service
 from ansible_collections.mailops.exchange.plugins.plugin_utils.timer.run_folder import RunFolder, RunStatus, Stage
-from ansible_collections.mailops.exchange.tests.unit.timer.relay import Relay, attachments_of, body_of
-from ansible_collections.mailops.exchange.tests.unit.timer.site import Site
+from ansible_collections.mailops.exchange.tests.support.playbooks.timer_site import Site
+from ansible_collections.mailops.exchange.tests.support.services.mail_relay import Relay, attachments_of, body_of
 
 AT = "2027-03-13T21:54:00.000Z"
 FOLDER = "/opt/Exchange 100% $A"

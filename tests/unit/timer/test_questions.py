@@ -21,7 +21,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors impo
 from ansible_collections.mailops.exchange.plugins.plugin_utils.timer import site_variables, typed_answers
 from ansible_collections.mailops.exchange.plugins.plugin_utils.timer.answers import Answers, read_answers
 from ansible_collections.mailops.exchange.plugins.plugin_utils.timer.delivery import send_test_mail
-from ansible_collections.mailops.exchange.tests.unit.timer.relay import Relay
+from ansible_collections.mailops.exchange.tests.support.services.mail_relay import Relay
 
 NOW = datetime(2027, 3, 25, tzinfo=UTC)
 START = "Saturday 22:00 Europe/Berlin"

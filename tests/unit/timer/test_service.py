@@ -13,8 +13,8 @@ import sys
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.timer import last_resort
-from ansible_collections.mailops.exchange.tests.unit.timer.relay import Relay
-from ansible_collections.mailops.exchange.tests.unit.timer.site import Site
+from ansible_collections.mailops.exchange.tests.support.playbooks.timer_site import Site
+from ansible_collections.mailops.exchange.tests.support.services.mail_relay import Relay
 
 
 @pytest.fixture

@@ -18,8 +18,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.patches.p
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates import downloads
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.catalogue_age import last_patch_tuesday
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.patches import describe_verdict
-from ansible_collections.mailops.exchange.tests.unit.updates.reported_servers import AT, server
-from ansible_collections.mailops.exchange.tests.unit.updates.reported_servers import report as rows_of
+from ansible_collections.mailops.exchange.tests.support.data.reported_servers import AT, server
+from ansible_collections.mailops.exchange.tests.support.data.reported_servers import report as rows_of
 
 SEARCH = "https://www.catalog.update.microsoft.com/Search.aspx?q=Exchange+Server+Subscription+Edition"
 

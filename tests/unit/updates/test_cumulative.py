@@ -83,7 +83,7 @@ def test_a_way_that_begins_with_another_update(product: str, build: str, keys: l
     ],
 )
 def test_an_ineligible_server_does_not_block_the_others(product: str, build: str, key: str) -> None:
-    """The plan has the remedy, see test_behind.py. If Exchange is out of service there, the other servers wait."""
+    """The plan has the remedy (test_not_upgraded.py). If Exchange is out of service there, the others wait."""
     assert needs(product, build, key) == ((), [])
     (said,) = needs(product, build, key, unfinished_setup="upgrade")[1]
     assert "was interrupted" in said

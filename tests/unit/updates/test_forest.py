@@ -22,7 +22,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.directory
     lagging_controllers,
     relevant_controllers,
 )
-from ansible_collections.mailops.exchange.tests.unit.rolling.complete import complete_update
+from ansible_collections.mailops.exchange.tests.support.data.defaults import complete_update
 
 UPDATE: dict[str, Any] = complete_update(
     {

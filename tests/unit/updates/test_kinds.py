@@ -18,10 +18,10 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.rollback 
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.kinds import KINDS, heaviest_kind, kind_of
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.rollback import rollback_plans
-from ansible_collections.mailops.exchange.tests.unit.gates.support import view_of
-from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
-from ansible_collections.mailops.exchange.tests.unit.rolling.support import HOTFIX, IIS_FIX, SP2, WITH_FIX, World
-from ansible_collections.mailops.exchange.tests.unit.rolling.world_dags import UPDATES, DagWorld
+from ansible_collections.mailops.exchange.tests.support.data.defaults import make_plan
+from ansible_collections.mailops.exchange.tests.support.data.planner_dags import UPDATES, DagWorld
+from ansible_collections.mailops.exchange.tests.support.data.planner_world import HOTFIX, IIS_FIX, SP2, WITH_FIX, World
+from ansible_collections.mailops.exchange.tests.support.data.preflight_facts import view_of
 
 KNOWN = load()
 

@@ -12,8 +12,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.patches.p
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.follow_up import missing_after_plan
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.patches import describe_verdict
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.windows_offers import Selection
-from ansible_collections.mailops.exchange.tests.unit.updates.reported_servers import AT, server
-from ansible_collections.mailops.exchange.tests.unit.updates.reported_servers import report as rows_of
+from ansible_collections.mailops.exchange.tests.support.data.reported_servers import AT, server
+from ansible_collections.mailops.exchange.tests.support.data.reported_servers import report as rows_of
 
 SEARCH = "https://www.catalog.update.microsoft.com/Search.aspx?q="
 TITLE = "Security Update For Exchange Server Subscription Edition"

@@ -18,9 +18,9 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.lost_fixe
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.patch_baseline import PatchBaseline
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.unclear_rows import describe_unclear_exchange
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.verdict import judge
-from ansible_collections.mailops.exchange.tests.unit.updates.reported_servers import KNOWN, NEWEST, se
+from ansible_collections.mailops.exchange.tests.support.data.reported_servers import KNOWN, NEWEST, se
 
-from ..exchange.guide import CU2, JUNE, RTM, SINCE, WEDNESDAY, WINDOWS, document, guide_of, half_year
+from ...support.data.update_guide import CU2, JUNE, RTM, SINCE, WEDNESDAY, WINDOWS, document, guide_of, half_year
 
 GUIDE = guide_of(half_year(Jun=[*JUNE, (WINDOWS, "9900206", "10.0.20348.6550")]))
 WITH_CU2 = guide_of(half_year(Jun=[JUNE[1], (CU2, "5999907", "15.02.3311.009")]))

@@ -18,8 +18,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.security 
     last_update_by_cu,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.updates import with_required
-from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
-from ansible_collections.mailops.exchange.tests.unit.updates.security_levels import server
+from ansible_collections.mailops.exchange.tests.support.data.defaults import make_plan
+from ansible_collections.mailops.exchange.tests.support.data.security_levels import server
 
 KNOWN = load()
 UPDATES = with_required(KNOWN, update_keys("exchange-2026-10-su", KNOWN))

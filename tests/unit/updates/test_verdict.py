@@ -18,8 +18,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.update_k
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.patch_baseline import PatchBaseline
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.patches import patch_rows
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.verdict import REASONS, VERDICT_NAMES
-from ansible_collections.mailops.exchange.tests.lab.support import ROOT
-from ansible_collections.mailops.exchange.tests.unit.updates.reported_servers import (
+from ansible_collections.mailops.exchange.tests.support.data.reported_servers import (
     AT,
     KNOWN,
     NEWEST,
@@ -30,6 +29,7 @@ from ansible_collections.mailops.exchange.tests.unit.updates.reported_servers im
     se,
     server,
 )
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import ROOT
 
 DECEMBER, JANUARY = date(2026, 12, 20), date(2027, 1, 20)
 SU = {"title": "Security Update For Exchange Server Subscription Edition RTM SU9 (KB5999901)", "kb": ["5999901"]}

@@ -20,10 +20,10 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.update_k
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates import follow_up
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.task_updates import read_articles
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.updates import with_required
-from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
-from ansible_collections.mailops.exchange.tests.unit.rolling.single_servers import OLD, server
-from ansible_collections.mailops.exchange.tests.unit.rolling.support import World
-from ansible_collections.mailops.exchange.tests.unit.updates.reported_servers import report
+from ansible_collections.mailops.exchange.tests.support.data.defaults import make_plan
+from ansible_collections.mailops.exchange.tests.support.data.planner_world import World
+from ansible_collections.mailops.exchange.tests.support.data.reported_servers import report
+from ansible_collections.mailops.exchange.tests.support.data.single_servers import OLD, server
 
 KNOWN = load()
 SU, WINDOWS, RESTART = "exchange2019-cu15-kb5128896", "windows-updates", "pending-restart"

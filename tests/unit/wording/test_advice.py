@@ -15,7 +15,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.wording.advice im
     advising,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.wording.commands import windows_name
-from ansible_collections.mailops.exchange.tests.lab.states.obedient_operator import survey_of
+from ansible_collections.mailops.exchange.tests.support.playbooks.obedient_operator import survey_of
 
 
 @pytest.mark.parametrize(

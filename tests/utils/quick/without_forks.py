@@ -23,7 +23,7 @@ _BOOKKEEPING = {f"ansible.builtin.{name}" for name in ("assert", "debug", "inclu
 
 @cache
 def _execute() -> Any:
-    return runpy.run_path(str(Path(__file__).parents[2] / "lab/driven/worker_internals.py"))["execute"]
+    return runpy.run_path(str(Path(__file__).parents[2] / "support/playbooks/worker_internals.py"))["execute"]
 
 
 class Worker:

@@ -17,9 +17,9 @@ import yaml
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.lab.rehearsal.inventory import CATALOGUE
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Unreachable
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, bench
-from ansible_collections.mailops.exchange.tests.lab.driven.moments import at_command, fault_at
-from ansible_collections.mailops.exchange.tests.lab.driven.rpc_sessions import DirectRpcSession
+from ansible_collections.mailops.exchange.tests.support.faults.moments import at_command, fault_at
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, bench
+from ansible_collections.mailops.exchange.tests.support.sessions.rpc_sessions import DirectRpcSession
 
 SP2 = "exchange2003-sp2"
 SHIPPED = {"lacks": ["KB938397"], "hotfixes": ["KB831464"]}

@@ -26,7 +26,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers.
     starting_services,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import CommandFailed, Refused, WaitTimeout
-from ansible_collections.mailops.exchange.tests.unit.up_to_2003.exchange.lab2000 import SP3, Setup, lab_of, opened
+from ansible_collections.mailops.exchange.tests.support.estates.exchange2000 import SP3, Setup, lab_of, opened
 
 pytestmark = pytest.mark.ci
 

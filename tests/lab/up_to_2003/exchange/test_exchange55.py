@@ -35,7 +35,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchan
     read_optimizer_state,
     read_saved_services,
 )
-from ansible_collections.mailops.exchange.tests.unit.up_to_2003.exchange.support55 import (
+from ansible_collections.mailops.exchange.tests.support.estates.exchange55 import (
     CORE,
     FULL,
     down,
@@ -43,7 +43,7 @@ from ansible_collections.mailops.exchange.tests.unit.up_to_2003.exchange.support
     opened,
     update_of,
 )
-from ansible_collections.mailops.exchange.tests.unit.up_to_2003.hosts.rpc_support import Breaks, Cut
+from ansible_collections.mailops.exchange.tests.support.sessions.rpc_lab import Breaks, Cut
 
 pytestmark = pytest.mark.ci
 

@@ -31,7 +31,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.
     RpcSession,
     open_files,
 )
-from ansible_collections.mailops.exchange.tests.unit.up_to_2003.hosts.rpc_support import Breaks, lab_of, opened
+from ansible_collections.mailops.exchange.tests.support.sessions.rpc_lab import Breaks, lab_of, opened
 
 pytestmark = pytest.mark.ci
 

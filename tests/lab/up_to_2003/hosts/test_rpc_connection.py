@@ -20,7 +20,7 @@ from ansible.playbook.play_context import PlayContext
 from ansible.plugins.loader import connection_loader
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import CommandFailed, Unreachable
-from ansible_collections.mailops.exchange.tests.unit.up_to_2003.hosts.rpc_support import SPEED, lab_of
+from ansible_collections.mailops.exchange.tests.support.sessions.rpc_lab import SPEED, lab_of
 
 pytestmark = pytest.mark.ci
 

@@ -16,8 +16,8 @@ from ansible_collections.mailops.exchange.lab.protocols.smb_server import SmbSer
 from ansible_collections.mailops.exchange.lab.rehearsal.inventory import inventory
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Unreachable
-from ansible_collections.mailops.exchange.tests.unit.lab.smb_clients import run, samba
-from ansible_collections.mailops.exchange.tests.unit.up_to_2003.hosts.rpc_support import lab_of, opened
+from ansible_collections.mailops.exchange.tests.support.sessions.rpc_lab import lab_of, opened
+from ansible_collections.mailops.exchange.tests.support.sessions.smb_clients import run, samba
 
 pytestmark = pytest.mark.ci
 

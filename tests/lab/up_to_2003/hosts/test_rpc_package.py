@@ -22,8 +22,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors impo
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.session import Endpoint, WinrmSession
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.rpc import file_operations
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.rpc.session import open_files
-from ansible_collections.mailops.exchange.tests.unit.hosts import lab_support
-from ansible_collections.mailops.exchange.tests.unit.up_to_2003.hosts import rpc_support
+from ansible_collections.mailops.exchange.tests.support.sessions import rpc_lab, winrm_lab
 
 pytestmark = pytest.mark.ci
 
@@ -34,7 +33,7 @@ PLACE = f"{FOLDER}\\E3SP2ENG.EXE"
 
 @pytest.fixture(scope="module")
 def lab(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Lab]:
-    with rpc_support.lab_of(tmp_path_factory.mktemp("lab")) as running:
+    with rpc_lab.lab_of(tmp_path_factory.mktemp("lab")) as running:
         yield running
 
 
@@ -52,7 +51,7 @@ def update_of(**package: Any) -> dict[str, Any]:
 
 
 def test_staged_once_and_proved_by_reading_back(lab: Lab, source: str) -> None:
-    with rpc_support.opened(lab) as session:
+    with rpc_lab.opened(lab) as session:
         update = update_of()
         assert observe(session, update, source, FOLDER)["needed"] is True
         result = stage(session, update, source, FOLDER)
@@ -75,7 +74,7 @@ def test_reading_facts_reads_no_package_that_was_proved(lab: Lab, source: str, m
         return digest(session, path, algorithm)
 
     monkeypatch.setattr(file_operations, "digest", counted)
-    with rpc_support.opened(lab) as session:
+    with rpc_lab.opened(lab) as session:
         update = update_of()
         stage(session, update, source, FOLDER)
         assert read == [PLACE + ".part"]
@@ -103,7 +102,7 @@ def test_reading_facts_reads_no_package_that_was_proved(lab: Lab, source: str, m
 
 
 def test_a_wrong_beginning_is_not_gone_on_with_for_ever(lab: Lab, source: str, tmp_path: Path) -> None:
-    with rpc_support.opened(lab) as session:
+    with rpc_lab.opened(lab) as session:
         # The partial file has the right end but a wrong beginning, which only the hash of the whole file shows.
         wrong = bytearray(DATA[:900_000])
         wrong[0] ^= 1
@@ -121,16 +120,16 @@ def test_a_wrong_beginning_is_not_gone_on_with_for_ever(lab: Lab, source: str, t
     [({"size": 5}, None, "the catalogue says 5"), ({}, "/nowhere/E3SP2ENG.EXE", "cannot be read")],
 )
 def test_what_cannot_be_copied(lab: Lab, source: str, package: dict[str, Any], path: str | None, message: str) -> None:
-    with rpc_support.opened(lab) as session, pytest.raises(CommandFailed, match=message):
+    with rpc_lab.opened(lab) as session, pytest.raises(CommandFailed, match=message):
         stage(session, update_of(**package), path or source, FOLDER)
 
 
 def test_a_host_over_winrm_gets_it_by_smb(tmp_path: Path, source: str) -> None:
-    lab = lab_support.begin(tmp_path)
+    lab = winrm_lab.begin(tmp_path)
     try:
         host = lab.world.hosts["n1"]
         user, password = f"{lab.world.prefix}\\exadmin", lab.password("exadmin")
-        with lab_support.opened(lab) as session:
+        with winrm_lab.opened(lab) as session:
             with pytest.raises(Refused, match="control node"):
                 stage(session, update_of(verify="size"), source, FOLDER)
             with open_files(host.address, user, password, host="n1", port=lab.smb_port, clock=session.clock) as files:

@@ -31,7 +31,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.run_folder 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.state_files import owners
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.rpc.files import Files as SmbFiles
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.rpc.smb_errors import SmbFailed
-from ansible_collections.mailops.exchange.tests.unit.up_to_2003.hosts.rpc_support import Cut, lab_of, opened
+from ansible_collections.mailops.exchange.tests.support.sessions.rpc_lab import Cut, lab_of, opened
 
 pytestmark = pytest.mark.ci
 

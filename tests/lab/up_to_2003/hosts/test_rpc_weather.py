@@ -12,7 +12,7 @@ import pytest
 
 from ansible_collections.mailops.exchange.lab.protocols import weather
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
-from ansible_collections.mailops.exchange.tests.unit.up_to_2003.hosts.rpc_support import lab_of, leftovers, opened
+from ansible_collections.mailops.exchange.tests.support.sessions.rpc_lab import lab_of, leftovers, opened
 
 pytestmark = pytest.mark.ci
 

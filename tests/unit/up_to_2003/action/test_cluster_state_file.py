@@ -6,8 +6,8 @@
 from __future__ import annotations
 
 from ansible_collections.mailops.exchange.plugins.action.cluster_state_file import ActionModule
-from ansible_collections.mailops.exchange.tests.unit.action.small_estates import unchanged
-from ansible_collections.mailops.exchange.tests.unit.modules.servers import node_session, run_task
+from ansible_collections.mailops.exchange.tests.support.estates.exchange2003 import node_session, run_task
+from ansible_collections.mailops.exchange.tests.support.estates.modern import unchanged
 
 OWNERS = {"owners": {"EVS1": "N1"}, "possible_owners": {"EVS1": ["N1", "N2"]}}
 

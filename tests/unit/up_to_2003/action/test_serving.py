@@ -17,7 +17,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.action
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.cluster.model import ClusterState, Group
 
-from ...action.runner import FakeSession
+from ....support.sessions.action_runner import FakeSession
 
 
 @pytest.mark.parametrize(

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import HostError
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.models import Output
-from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import CLUSTER, LabSession, world_of
+from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import CLUSTER, LabSession, world_of
 
 STORE, SMTP = "Information Store", "SMTP"
 """Parts of the types of two resources."""

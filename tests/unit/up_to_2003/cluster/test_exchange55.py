@@ -28,7 +28,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchan
     services_of,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.rpc.session import RpcSession
-from ansible_collections.mailops.exchange.tests.unit.up_to_2003.cluster.lab55 import FIX, cluster55
+from ansible_collections.mailops.exchange.tests.support.estates.exchange55_cluster import FIX, cluster55
 
 ATTENDANT = "Microsoft Exchange System Attendant"
 SERVICES = ["MSExchangeSA", "MSExchangeDS", "MSExchangeIS", "MSExchangeMTA"]

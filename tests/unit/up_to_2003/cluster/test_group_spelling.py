@@ -12,7 +12,7 @@ import pytest
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.maintenance import offline_resources
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.state_files import owners
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.facts.groups import observed_group
-from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import CLUSTER, LabSession, world_of
+from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import CLUSTER, LabSession, world_of
 
 ATTENDANT = "Exchange System Attendant (EVS1)"
 POP3 = "Exchange POP3 Virtual Server Instance 1 (EVS1)"

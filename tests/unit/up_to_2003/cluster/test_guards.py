@@ -31,9 +31,9 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchan
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.installer.virtual_server import (
     upgrade,
 )
-from ansible_collections.mailops.exchange.tests.unit.action.small_estates import unchanged
-from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import CLUSTER, LabSession, world_of
-from ansible_collections.mailops.exchange.tests.unit.up_to_2003.exchange.upgradable_cluster import WorldDirectory, ready
+from ansible_collections.mailops.exchange.tests.support.estates.modern import unchanged
+from ansible_collections.mailops.exchange.tests.support.estates.upgradable_cluster import WorldDirectory, ready
+from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import CLUSTER, LabSession, world_of
 
 SP2, HOTFIX = (load()[key] for key in ("exchange2003-sp2", "exchange2003-sp2-kb912442"))
 

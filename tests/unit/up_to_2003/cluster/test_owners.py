@@ -15,7 +15,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors impo
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.cluster.operations import move_group
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.cluster.owners import set_owners
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.cluster.state_reader import read_cluster
-from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import CLUSTER, LabSession, world_of
+from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import CLUSTER, LabSession, world_of
 from ansible_collections.mailops.exchange.tests.unit.up_to_2003.cluster.scripted_cluster import ScriptedNode, group
 
 ATTENDANT = "Exchange System Attendant (EVS1)"

@@ -20,7 +20,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.cluste
     Reading,
     run_and_wait,
 )
-from ansible_collections.mailops.exchange.tests.unit.action.runner import FakeSession
+from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import FakeSession
 
 ACCEPTED, DENIED, TRY_AGAIN = 0, 5, 1722
 LOST, HANGS = ConnectionLost("lost"), WaitTimeout("hangs")

@@ -23,8 +23,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.facts.shared_read
     is_protected,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import WaitTimeout
-from ansible_collections.mailops.exchange.tests.unit.action.runner import on
-from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabSession, world_of
+from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import on
+from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import LabSession, world_of
 
 SP2 = "exchange2003-sp2"
 HOTFIX = "exchange2003-kb912442"

@@ -17,8 +17,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchan
     matching_service_pack,
     program_of,
 )
-from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabSession, world_of
-from ansible_collections.mailops.exchange.tests.unit.up_to_2003.exchange.connector_lab import (
+from ansible_collections.mailops.exchange.tests.support.estates.connector import (
     KNOWN,
     OWN,
     SP1,
@@ -28,6 +27,7 @@ from ansible_collections.mailops.exchange.tests.unit.up_to_2003.exchange.connect
     session_to,
     setups,
 )
+from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import LabSession, world_of
 
 # ---- reading ------------------------------------------------------------------------------------
 

@@ -16,7 +16,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installe
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.boot_times import read_boot_stamp
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import CommandFailed, WaitTimeout
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.jobs import JobState
-from ansible_collections.mailops.exchange.tests.unit.action.runner import on
+from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import on
 from ansible_collections.mailops.exchange.tests.unit.up_to_2003.exchange.attended_server import (
     FAILED_STEP,
     FOLDER,

@@ -21,7 +21,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchan
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.installer.virtual_server import (
     _operator_call,
 )
-from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import CLUSTER, LabSession, world_of
+from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import CLUSTER, LabSession, world_of
 
 SP2 = "exchange2003-sp2"
 CALLERS = {"role": Caller(is_ours=True), "task": Caller(is_custom=True), "ad_hoc": Caller()}

@@ -16,7 +16,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installe
     OperatorOptions,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import WaitTimeout
-from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabSession, world_of
+from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import LabSession, world_of
 
 HOTFIX = "exchange2003-kb912442"
 

@@ -18,16 +18,11 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchan
     optimizer,
     services,
 )
-from ansible_collections.mailops.exchange.tests.unit.action.small_estates import unchanged
-from ansible_collections.mailops.exchange.tests.unit.up_to_2003.cluster.lab55 import cluster55
-from ansible_collections.mailops.exchange.tests.unit.up_to_2003.exchange.connector_lab import (
-    by_command,
-    make,
-    session_to,
-    setups,
-)
+from ansible_collections.mailops.exchange.tests.support.estates.connector import by_command, make, session_to, setups
+from ansible_collections.mailops.exchange.tests.support.estates.exchange55_cluster import cluster55
+from ansible_collections.mailops.exchange.tests.support.estates.modern import unchanged
 
-from .support55 import SP4, account, down, lab_of, opened, staged, update_of
+from ....support.estates.exchange55 import SP4, account, down, lab_of, opened, staged, update_of
 
 ADDONS = "    addons: [mailbox_manager, interorg_replication]\n"
 

@@ -25,11 +25,11 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installe
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Refused
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.host_checks import tools
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.unattended import has_command, needs_preparation
-from ansible_collections.mailops.exchange.tests.unit.action.runner import on
-from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabSession
-from ansible_collections.mailops.exchange.tests.unit.lab.world_builder import put_setup
-from ansible_collections.mailops.exchange.tests.unit.modules.servers import changes
-from ansible_collections.mailops.exchange.tests.unit.up_to_2003.exchange.support55 import SP4, account, opened
+from ansible_collections.mailops.exchange.tests.support.estates.exchange55 import SP4, account, opened
+from ansible_collections.mailops.exchange.tests.support.estates.exchange2003 import changes
+from ansible_collections.mailops.exchange.tests.support.estates.world_builder import put_setup
+from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import on
+from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import LabSession
 
 pytestmark = pytest.mark.ci
 

@@ -22,8 +22,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchan
     unmet_preconditions,
     upgrade,
 )
-from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import CLUSTER, LabSession, world_of
-from ansible_collections.mailops.exchange.tests.unit.up_to_2003.exchange.upgradable_cluster import WorldDirectory, ready
+from ansible_collections.mailops.exchange.tests.support.estates.upgradable_cluster import WorldDirectory, ready
+from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import CLUSTER, LabSession, world_of
 
 TOOL = 'C:\\Site\\UpgradeVirtualServer.exe "{group}"'
 ACCOUNT = "CONTOSO\\exsetup"

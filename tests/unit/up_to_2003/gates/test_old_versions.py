@@ -14,7 +14,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.interfering
     running_monitors,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.packages_and_levels import _wrong_name
-from ansible_collections.mailops.exchange.tests.unit.gates.support import (
+from ansible_collections.mailops.exchange.tests.support.data.preflight_facts import (
     BACKUP_OF_55,
     HOTFIX,
     RELEASE_NOTES,

@@ -26,7 +26,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.rpc.registry import (
     QueryLargeValueResponse,
 )
-from ansible_collections.mailops.exchange.tests.unit.up_to_2003.hosts.rpc_support import lab_of, opened
+from ansible_collections.mailops.exchange.tests.support.sessions.rpc_lab import lab_of, opened
 
 
 @contextmanager

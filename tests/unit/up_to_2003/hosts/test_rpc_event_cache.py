@@ -16,7 +16,7 @@ from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.lab.windows.eventlog import Event
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.run_folder import RunFacts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.rpc import event_cache
-from ansible_collections.mailops.exchange.tests.unit.up_to_2003.hosts.rpc_support import lab_of, opened
+from ansible_collections.mailops.exchange.tests.support.sessions.rpc_lab import lab_of, opened
 
 HOUR = 3600
 BLOCK = 32

@@ -27,7 +27,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchan
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.rpc.session import RpcSession
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.rpc.smb import Wire
-from ansible_collections.mailops.exchange.tests.unit.up_to_2003.hosts import rpc_support
+from ansible_collections.mailops.exchange.tests.support.sessions import rpc_lab
 
 SHARE = r"\\dc1\updates"
 HOTFIX = "exchange2003-sp2-kb912442"
@@ -35,13 +35,13 @@ HOTFIX = "exchange2003-sp2-kb912442"
 
 @pytest.fixture(scope="module")
 def lab(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Lab]:
-    with rpc_support.lab_of(tmp_path_factory.mktemp("lab"), speed=0) as running:
+    with rpc_lab.lab_of(tmp_path_factory.mktemp("lab"), speed=0) as running:
         yield running
 
 
 def opened(lab: Lab, **options: Any) -> RpcSession:
     way = {"share_address": lab.controller_address, "share_port": lab.smb_port}
-    return rpc_support.opened(lab, **way, **options)
+    return rpc_lab.opened(lab, **way, **options)
 
 
 @pytest.fixture(scope="module")
@@ -133,7 +133,7 @@ def test_a_file_server_that_nobody_finds(lab: Lab, data: bytes) -> None:
         ({"share_address": "nowhere.invalid"}, "full name"),
         ({"share_address": "127.0.0.1", "share_port": closed_port()}, "open port 445"),
     ):
-        with rpc_support.opened(lab, short_timeout=2, **way) as session, pytest.raises(CommandFailed) as caught:
+        with rpc_lab.opened(lab, short_timeout=2, **way) as session, pytest.raises(CommandFailed) as caught:
             stage(session, update_of(data), None, session.run_path("x"), user, password)
         assert remedy in caught.value.remedy
 
@@ -150,6 +150,6 @@ def test_a_connection_that_breaks_is_made_again(
         folder = session.run_path(f"broken-{lost}")
         for at in (30, 40):
             with monkeypatch.context() as patch:
-                rpc_support.Breaks(at, lost).install(patch)
+                rpc_lab.Breaks(at, lost).install(patch)
                 assert stage(session, update, None, folder, user, password)["after"]["staged"] is True
             session.delete(f"{folder}\\E3SP2ENG.EXE")

@@ -9,7 +9,7 @@ import pytest
 
 from ansible_collections.mailops.exchange.lab.exchange.exchange2000 import newer
 
-from ...lab.by_hand import Hand
+from ....support.sessions.by_hand import Hand
 
 SP3 = "exchange2000-sp3"
 LANGUAGES = ["en", "it", "de"]

@@ -11,7 +11,7 @@ import pytest
 
 from ansible_collections.mailops.exchange.lab.exchange.exchange55 import file_in_use
 
-from ...lab.by_hand import Hand
+from ....support.sessions.by_hand import Hand
 
 FOLDER = "C:\\EXCHSRVR\\bin"
 

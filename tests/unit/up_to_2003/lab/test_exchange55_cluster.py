@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from ...lab.by_hand import Hand
+from ....support.sessions.by_hand import Hand
 
 SP4, FIX = "exchange55-sp4", "exchange55-kb894689"
 LANGUAGES = ["en", "it", "de"]

@@ -14,7 +14,7 @@ from hypothesis import strategies as st
 from ansible_collections.mailops.exchange.lab.exchange.operator_prompt import NOTE
 from ansible_collections.mailops.exchange.lab.exchange.optimizer import Answers, read_answers, tuning_of
 
-from ...lab.by_hand import Hand
+from ....support.sessions.by_hand import Hand
 
 FOLDER = "C:\\EXCHSRVR\\bin"
 

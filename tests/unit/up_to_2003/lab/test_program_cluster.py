@@ -9,8 +9,8 @@ import pytest
 
 from ansible_collections.mailops.exchange.lab.programs.cluster_options import FOR_EVER, UsageError, parse
 from ansible_collections.mailops.exchange.lab.shell.argv import split_arguments
-from ansible_collections.mailops.exchange.tests.unit.lab.console import Console
-from ansible_collections.mailops.exchange.tests.unit.lab.world_builder import estate
+from ansible_collections.mailops.exchange.tests.support.estates.world_builder import estate
+from ansible_collections.mailops.exchange.tests.support.sessions.console import Console
 
 ATTENDANT = "Exchange System Attendant (EVS1)"
 LONG = "Ö & (Post) with a long name"

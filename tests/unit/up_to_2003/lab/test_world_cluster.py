@@ -12,7 +12,7 @@ from hypothesis import strategies as st
 from ansible_collections.mailops.exchange.lab.errors import Win32Error
 from ansible_collections.mailops.exchange.lab.exchange.servers import SYSTEM_ATTENDANT, set_virtual_server
 from ansible_collections.mailops.exchange.lab.world import World
-from ansible_collections.mailops.exchange.tests.unit.lab.world_builder import (
+from ansible_collections.mailops.exchange.tests.support.estates.world_builder import (
     estate,
     mail,
     make,

@@ -13,7 +13,13 @@ from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.lab.exchange.connector import MAPS, all_maps, shipped_maps
 from ansible_collections.mailops.exchange.lab.exchange.installations import run
 from ansible_collections.mailops.exchange.lab.world import World
-from ansible_collections.mailops.exchange.tests.unit.lab.world_builder import install, make, rules, setup_context, wait
+from ansible_collections.mailops.exchange.tests.support.estates.world_builder import (
+    install,
+    make,
+    rules,
+    setup_context,
+    wait,
+)
 
 FOLDER = "C:\\Program Files\\MSADC"
 PACKAGE = "C:\\mailops\\x"

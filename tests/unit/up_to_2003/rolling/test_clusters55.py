@@ -12,7 +12,7 @@ import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.runbook import runbook
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.schedule import make_schedule, turn_steps
-from ansible_collections.mailops.exchange.tests.unit.up_to_2003.rolling.support55 import (
+from ansible_collections.mailops.exchange.tests.support.data.planner_exchange55 import (
     FIX,
     GROUP,
     SP3,

@@ -13,8 +13,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.runb
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.schedule import make_schedule
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.rollback import describe_rollback
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan import NoPlan
-from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
-from ansible_collections.mailops.exchange.tests.unit.rolling.support import (
+from ansible_collections.mailops.exchange.tests.support.data.defaults import make_plan
+from ansible_collections.mailops.exchange.tests.support.data.planner_world import (
     AFTER_ROLLUP,
     ROLLUP,
     SP3_2000,

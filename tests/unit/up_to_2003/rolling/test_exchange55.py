@@ -16,8 +16,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.runb
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.schedule import make_schedule, turn_steps
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.rollback import describe_rollback
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan import NoPlan
-from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
-from ansible_collections.mailops.exchange.tests.unit.up_to_2003.rolling.support55 import (
+from ansible_collections.mailops.exchange.tests.support.data.defaults import make_plan
+from ansible_collections.mailops.exchange.tests.support.data.planner_exchange55 import (
     FIX,
     SERVICES,
     SP3,

@@ -10,9 +10,15 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.problems import NoPlan
-from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
-from ansible_collections.mailops.exchange.tests.unit.rolling.support import HOTFIX, SP2, SP3_2000, World, two_nodes
-from ansible_collections.mailops.exchange.tests.unit.up_to_2003.rolling import support55
+from ansible_collections.mailops.exchange.tests.support.data import planner_exchange55
+from ansible_collections.mailops.exchange.tests.support.data.defaults import make_plan
+from ansible_collections.mailops.exchange.tests.support.data.planner_world import (
+    HOTFIX,
+    SP2,
+    SP3_2000,
+    World,
+    two_nodes,
+)
 
 
 def fail(world: Any, host: str, update: dict[str, Any]) -> None:
@@ -41,9 +47,9 @@ def test_setup_is_repeated_before_a_virtual_server_moves_there(product: str, upd
 
 
 def test_the_active_node_of_55_repeats_setup_before_the_passive_one_begins() -> None:
-    world = support55.cluster55()
-    fail(world, "n1", support55.SP4)
-    assert [host for host, unused in installations(support55.plan_of(world))] == ["n1", "n2"]
+    world = planner_exchange55.cluster55()
+    fail(world, "n1", planner_exchange55.SP4)
+    assert [host for host, unused in installations(planner_exchange55.plan_of(world))] == ["n1", "n2"]
 
 
 @pytest.mark.parametrize("service_pack", [1, 2])

@@ -17,8 +17,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.model imp
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.steps import make_step
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.problems import Problems
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.updates import Updates
-from ansible_collections.mailops.exchange.tests.unit.rolling.support import SP2
-from ansible_collections.mailops.exchange.tests.unit.up_to_2003.rolling.support55 import (
+from ansible_collections.mailops.exchange.tests.support.data.planner_exchange55 import (
     FIX,
     GROUP,
     SP4,
@@ -32,6 +31,7 @@ from ansible_collections.mailops.exchange.tests.unit.up_to_2003.rolling.support5
     refused,
     row,
 )
+from ansible_collections.mailops.exchange.tests.support.data.planner_world import SP2
 
 
 def quorum_cannot_move(world: World55) -> None:

@@ -9,9 +9,15 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
-from ansible_collections.mailops.exchange.tests.unit.rolling.support import HOTFIX, SP2, SP3_2000, World, two_nodes
-from ansible_collections.mailops.exchange.tests.unit.up_to_2003.rolling import support55
+from ansible_collections.mailops.exchange.tests.support.data import planner_exchange55
+from ansible_collections.mailops.exchange.tests.support.data.defaults import make_plan
+from ansible_collections.mailops.exchange.tests.support.data.planner_world import (
+    HOTFIX,
+    SP2,
+    SP3_2000,
+    World,
+    two_nodes,
+)
 
 
 def scanned(world: Any) -> Any:
@@ -30,8 +36,8 @@ PLANS = {
     "2003 server": lambda: make_plan(scanned(single()).estate(), [SP2, HOTFIX]),
     "2003 cluster": lambda: make_plan(scanned(two_nodes()).estate(), [SP2]),
     "2000 cluster": lambda: make_plan(scanned(two_nodes("2000")).estate(), [SP3_2000]),
-    "5.5 server": lambda: support55.plan_of(scanned(support55.from_lab("exchange55_single"))),
-    "5.5 hotfix": lambda: support55.plan_of(scanned(support55.hotfix_world())),
+    "5.5 server": lambda: planner_exchange55.plan_of(scanned(planner_exchange55.from_lab("exchange55_single"))),
+    "5.5 hotfix": lambda: planner_exchange55.plan_of(scanned(planner_exchange55.hotfix_world())),
 }
 RELEASED = {
     "2003 server": "d8cfc8190acf5508",
@@ -67,10 +73,10 @@ def test_the_digests_stay() -> None:
 
 
 def test_a_rerun_of_55_starts_the_agents_of_the_first_node_before_exchange_returns_there() -> None:
-    world = scanned(support55.hotfix_world())
-    for step in support55.plan_of(world)["steps"]:
+    world = scanned(planner_exchange55.hotfix_world())
+    for step in planner_exchange55.plan_of(world)["steps"]:
         if step["step"] == "start_services":
             break
         world.do(step)
-    plan = support55.plan_of(world)
+    plan = planner_exchange55.plan_of(world)
     assert (plan["waves"], plan["turns"]["n2"]["starts_agents_of"]) == ([["n2"], ["n1"]], "n1")

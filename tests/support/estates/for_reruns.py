@@ -1,0 +1,29 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Standalone servers and a later maintenance window, for the tests of what a killed run leaves behind."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Iterator
+from contextlib import contextmanager
+from pathlib import Path
+from typing import Any
+
+from ansible_collections.mailops.exchange.lab.estate.loader import complete
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, bench
+
+SE, UPDATED = {"product": "se"}, "15.2.2562.56"
+SITES = {name: {**SE, "site": name.title()} for name in ("bergen", "oslo")}
+
+
+@contextmanager
+def lab_of(folder: Path, faults: list[dict[str, Any]] | None = None, **estate: Any) -> Iterator[Bench]:
+    usual = {"speed": 0, "weather": "calm", "update": "exchange-2026-10-su", "hosts": {"post": SE}}
+    with bench(complete(usual | estate), folder, faults=faults) as lab:
+        yield lab
+
+
+def in_three_hours() -> dict[str, str]:
+    return {"mailops_exchange_start_after": time.strftime("%Y-%m-%d %H:%M", time.localtime(time.time() + 3 * 3600))}

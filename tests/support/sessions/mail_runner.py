@@ -1,0 +1,26 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A way to run an action that needs the address of a server in a running lab."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
+from ansible_collections.mailops.exchange.plugins.action import mail_test
+from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import SteppedClock
+from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import make
+from ansible_collections.mailops.exchange.tests.support.sessions.preflight_on_lab import session_to
+
+RECIPIENT = "mailtest@contoso.example"
+
+
+def on(lab: Lab, name: str, *, check: bool = False, **arguments: Any) -> dict[str, Any]:
+    """Return the action's result for a machine of the lab."""
+    with session_to(lab, name) as session:
+        session.clock = SteppedClock()
+        action = make(
+            mail_test.ActionModule, {"recipient": RECIPIENT, "port": lab.smtp_port, **arguments}, session, check=check
+        )
+        return action.run(task_vars={"inventory_hostname": name})
