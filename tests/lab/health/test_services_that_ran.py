@@ -13,7 +13,7 @@ import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.tests.support.estates.damaged import in_pool, problems
-from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, Ended, bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, Ended, bench, calm_bench
 
 SP2 = "exchange2003-sp2"
 STORE = "MSExchangeIS"
@@ -28,8 +28,7 @@ VERSIONS = pytest.mark.parametrize(
 
 
 def lab_of(folder: Path, update: str, *faults: dict[str, Any], **hosts: Any) -> AbstractContextManager[Bench]:
-    estate = complete({"update": update, "speed": 0, "weather": "calm", "hosts": hosts})
-    return bench(estate, folder, faults=list(faults), extra=ONE_BY_ONE)
+    return calm_bench(folder, {"update": update, "hosts": hosts}, *faults, extra=ONE_BY_ONE)
 
 
 def never_starts(host: str, service: str) -> dict[str, Any]:

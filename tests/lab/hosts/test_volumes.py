@@ -22,6 +22,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock impor
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.session import Endpoint
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.session import WindowsSession
 from ansible_collections.mailops.exchange.plugins.plugin_utils.scenario_export import machines
+from ansible_collections.mailops.exchange.tests.support.sessions.running_lab import logon, running_lab
 
 pytestmark = pytest.mark.ci
 
@@ -44,16 +45,10 @@ def estate(queue: str = "", **settings: Any) -> dict[str, Any]:
 
 @contextmanager
 def session_to(wanted: dict[str, Any], faults: list[dict[str, Any]] | None = None) -> Iterator[tuple[Lab, Any]]:
-    lab = Lab(wanted, faults)
-    lab.start()
-    host = lab.world.hosts["ex1"]
-    user = {"user": f"{lab.world.prefix}\\exadmin", "password": lab.password("exadmin"), "port": host.port}
-    try:
-        with WindowsSession(Endpoint(host.address, **user), host="ex1", clock=SteppedClock()) as session:
+    with running_lab(wanted, faults) as lab:
+        endpoint = Endpoint(lab.world.hosts["ex1"].address, **logon(lab, "ex1"))
+        with WindowsSession(endpoint, host="ex1", clock=SteppedClock()) as session:
             yield lab, session
-    finally:
-        lab.stop()
-    assert lab.trouble == []
 
 
 def test_a_queue_below_a_mount_point_counts_for_that_volume() -> None:

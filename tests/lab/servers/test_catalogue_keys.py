@@ -5,28 +5,23 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import AbstractContextManager
 from pathlib import Path
 from typing import Any
 
 import pytest
 import yaml
 
-from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.lab.rehearsal.inventory import CATALOGUE
 from ansible_collections.mailops.exchange.tests.support.estates.topologies import ESTATES
-from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, calm_bench
 from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import merge, write
 
 SERVERS = ["5.5 server", "2000 server", "2003 server", "today's server"]
 
 
-@contextmanager
-def lab_of(folder: Path, estate: dict[str, Any], *faults: dict[str, Any]) -> Iterator[Bench]:
-    quick = {"speed": 0, "weather": "calm", "hosts": {"s1": {"setup": {"minutes": 2}}}}
-    with bench(complete(merge(estate, quick)), folder, faults=list(faults)) as lab:
-        yield lab
+def lab_of(folder: Path, estate: dict[str, Any], *faults: dict[str, Any]) -> AbstractContextManager[Bench]:
+    return calm_bench(folder, merge(estate, {"hosts": {"s1": {"setup": {"minutes": 2}}}}), *faults)
 
 
 def change_entries(folder: Path, **keys: Any) -> None:

@@ -12,7 +12,6 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.tests.support.faults import delays
 from ansible_collections.mailops.exchange.tests.support.faults.administrator import (
     PLACE,
@@ -21,7 +20,7 @@ from ansible_collections.mailops.exchange.tests.support.faults.administrator imp
     server,
     unavailable,
 )
-from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, Ended, bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, Ended, calm_bench
 
 SU = "exchange-2026-10-su"
 CU = "exchange2019-cu15"
@@ -32,8 +31,7 @@ OFFER = {"kb": "KB9900101", "title": "Cumulative Update for Microsoft server ope
 def lab_of(
     folder: Path, update: str, hosts: dict[str, Any], *faults: dict[str, Any], **more: Any
 ) -> AbstractContextManager[Bench]:
-    estate = complete({"update": update, "speed": 0, "weather": "calm", "hosts": hosts, **more})
-    return bench(estate, folder, faults=list(faults))
+    return calm_bench(folder, {"update": update, "hosts": hosts, **more}, *faults)
 
 
 def timed_run(lab: Bench, **settings: Any) -> tuple[Ended, float]:

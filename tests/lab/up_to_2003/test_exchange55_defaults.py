@@ -11,11 +11,10 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.lab.exchange.addons import set_program
 from ansible_collections.mailops.exchange.tests.support.estates.exchange55 import ANSWERS, SP4, on_host
 from ansible_collections.mailops.exchange.tests.support.faults.moments import at_command, fault_at
-from ansible_collections.mailops.exchange.tests.support.playbooks.bench import bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import calm_bench
 
 SERVER = {"os": "nt4", "service_pack": 3}
 
@@ -26,8 +25,7 @@ def record_folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 def lab_of(folder: Path, hosts: dict[str, Any], **more: Any) -> Any:
-    estate = {"update": SP4, "speed": 0, "weather": "calm", "packages": {SP4: {"by_hand": True}}, "hosts": hosts}
-    return bench(complete(estate | more), folder)
+    return calm_bench(folder, {"update": SP4, "packages": {SP4: {"by_hand": True}}, "hosts": hosts, **more})
 
 
 def stops_of_the_store(lab: Any) -> list[str]:

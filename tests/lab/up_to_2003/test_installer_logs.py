@@ -12,15 +12,13 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.tests.support.estates.topologies import QUICK
-from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, calm_bench
 
 
 def lab_of(folder: Path, update: str, fault: str = "", **host: Any) -> AbstractContextManager[Bench]:
-    estate = complete({"update": update, "speed": 0, "weather": "calm", "hosts": {"s1": host}})
-    faults = [{"host": "s1", "on": "install", "do": fault, "times": 1}] if fault else None
-    return bench(estate, folder, faults=faults, extra=QUICK)
+    faults = [{"host": "s1", "on": "install", "do": fault, "times": 1}] if fault else []
+    return calm_bench(folder, {"update": update, "hosts": {"s1": host}}, *faults, extra=QUICK)
 
 
 def test_a_file_that_the_rollup_finds_in_use_is_read_from_its_own_log(tmp_path: Path) -> None:

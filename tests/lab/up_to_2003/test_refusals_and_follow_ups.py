@@ -5,13 +5,8 @@
 
 from __future__ import annotations
 
-from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.tests.support.estates.topologies import ESTATES, NT4
-from ansible_collections.mailops.exchange.tests.support.playbooks.bench import bench
-
-
-def lab_of(estate, folder):
-    return bench(complete({"speed": 0, "weather": "calm", **estate}), folder)
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import calm_bench
 
 
 def set_web_service(lab, state):
@@ -20,7 +15,7 @@ def set_web_service(lab, state):
 
 
 def test_the_last_working_front_end_stays_until_its_partner_works(tmp_path):
-    with lab_of(ESTATES["2000 front ends"], tmp_path) as lab:
+    with calm_bench(tmp_path, ESTATES["2000 front ends"]) as lab:
         set_web_service(lab, "stopped")
         run = lab.run()
         assert [(problem["host"], problem.get("rule")) for problem in run.record["problems"]] == [("fe1", "one-away")]
@@ -32,14 +27,14 @@ def test_the_last_working_front_end_stays_until_its_partner_works(tmp_path):
 
 def test_a_restart_that_setup_of_5_5_asks_for_is_a_follow_up_task(tmp_path):
     hosts = {"asks": {**NT4, "setup": {"exit_code": 3010}}, "calm": NT4}
-    with lab_of({"update": "exchange55-sp4", "hosts": hosts}, tmp_path) as lab:
+    with calm_bench(tmp_path, {"update": "exchange55-sp4", "hosts": hosts}) as lab:
         run = lab.run()
     assert run.outcome == "done"
     assert [task.partition(":")[0] for task in run.record["due"] if "asked for a restart" in task] == ["asks"]
 
 
 def test_the_playbooks_for_later_versions_name_another_one(tmp_path):
-    with lab_of(ESTATES["2003 server"], tmp_path) as lab:
+    with calm_bench(tmp_path, ESTATES["2003 server"]) as lab:
         for playbook, extra in (("maintenance", {}), ("maintenance", {"maintenance": "left"}), ("reinstall", {})):
             run = lab.run(playbook, limit=["s1"], extra=extra)
             (problem,) = run.record["problems"]

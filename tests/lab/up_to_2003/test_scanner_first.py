@@ -5,17 +5,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import AbstractContextManager
 from pathlib import Path
 from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.tests.support.estates.topologies import ESTATES, extra
 from ansible_collections.mailops.exchange.tests.support.faults.administrator import after, wait
-from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, calm_bench
 from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import write
 
 SCANNED = {"services": {"SMSMSE": "running"}}
@@ -25,16 +23,14 @@ FAILED_START = {"on": "start SMSMSE", "do": "fail", "times": 2}
 HOTFIX_55 = "exchange55-kb894689"
 
 
-@contextmanager
 def lab_of(
     folder: Path, topology: str, hosts: dict[str, Any], *faults: dict[str, Any], imitated: bool = True, **changes: Any
-) -> Iterator[Bench]:
-    """Yield a lab whose hosts have these further keys."""
+) -> AbstractContextManager[Bench]:
+    """Return a lab whose hosts have these further keys."""
     estate = ESTATES[topology]
     hosts = {name: host | hosts.get(name, {}) for name, host in estate["hosts"].items()}
-    written = {**estate, **changes, "hosts": hosts, "speed": 0, "weather": "calm"}
-    with bench(complete(written), folder, faults=list(faults), extra=extra(topology), imitated=imitated) as lab:
-        yield lab
+    written = {**estate, **changes, "hosts": hosts}
+    return calm_bench(folder, written, *faults, extra=extra(topology), imitated=imitated)
 
 
 def broken_rules(lab: Bench) -> list[tuple[str, int]]:

@@ -15,6 +15,7 @@ from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import RehearsalClock
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.rpc.session import Endpoint, RpcSession
 from ansible_collections.mailops.exchange.tests.support.sessions.by_hand import Hand
+from ansible_collections.mailops.exchange.tests.support.sessions.running_lab import logon, running_lab
 
 SPEED = 1200
 SP3 = "exchange2000-sp3"
@@ -31,13 +32,8 @@ def lab_of(hosts: dict[str, Any], faults: list[dict[str, Any]] | None = None, **
     """Run a lab. Every host has Exchange 2000 with Service Pack 2 unless its settings say otherwise."""
     settings = {"update": SP3, "speed": SPEED, **estate}
     settings["hosts"] = {name: {"os": "2000", "service_pack": 2, **host} for name, host in hosts.items()}
-    lab = Lab(complete(settings), [{"times": 1, **fault} for fault in faults or []])
-    lab.start()
-    try:
+    with running_lab(complete(settings), [{"times": 1, **fault} for fault in faults or []]) as lab:
         yield lab
-    finally:
-        lab.stop()
-    assert lab.trouble == []
 
 
 def cluster(**virtual_server: Any) -> dict[str, Any]:
@@ -54,9 +50,7 @@ def opened(lab: Lab, name: str, said: list[str] | None = None, **options: Any) -
     host = lab.world.hosts[name]
     endpoint = Endpoint(
         host.address,
-        user=f"{lab.world.prefix}\\exadmin",
-        password=lab.password("exadmin"),
-        port=host.port,
+        **logon(lab, name),
         share_address=lab.share_address,
         share_port=lab.smb_port,
     )

@@ -19,6 +19,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.
 from ansible_collections.mailops.exchange.tests.support.estates.installing import place_of_runs
 from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import LabClock
 from ansible_collections.mailops.exchange.tests.support.sessions.rpc_sessions import DirectRpcSession, servers
+from ansible_collections.mailops.exchange.tests.support.sessions.running_lab import logon, running_lab
 
 SPEED = 0
 SP4, FIX = "exchange55-sp4", "exchange55-kb894689"
@@ -48,21 +49,15 @@ def lab_of(
         f"update: {update}\nspeed: {speed}\nlanguage: {language}\nhosts:\n  mbx1:\n    os: nt4\n"
         f"    service_pack: {service_pack}\n{more}"
     )
-    lab = Lab(load_estate(path), faults)
-    lab.start()
-    try:
+    with running_lab(load_estate(path), faults) as lab:
         yield lab
-    finally:
-        lab.stop()
-    assert lab.trouble == []
 
 
 def opened(lab: Lab, name: str = "mbx1", **options: Any) -> RpcSession:
     """Open a session to a host of the lab. At speed 0 it passes messages directly, without a network."""
     host = lab.world.hosts[name]
-    user, password = f"{lab.world.prefix}\\exadmin", lab.password("exadmin")
     share = {"share_address": lab.share_address, "share_port": lab.smb_port}
-    endpoint = Endpoint(host.address, user=user, password=password, port=host.port, **share)
+    endpoint = Endpoint(host.address, **logon(lab, name), **share)
     if lab.world.clock.speed:
         return RpcSession(endpoint, host=name, clock=RehearsalClock(lab.world.clock.speed), **options)
     options = {"clock": LabClock(lab.world), "poll_interval": 15.0, **options}

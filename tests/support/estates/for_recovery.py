@@ -10,11 +10,10 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.tests.support.estates import topologies
 from ansible_collections.mailops.exchange.tests.support.estates.for_reruns import SE
 from ansible_collections.mailops.exchange.tests.support.faults.administrator import after, unavailable, wait
-from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, Ended, bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, Ended, calm_bench
 from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import merge
 
 FAILED = 2
@@ -49,8 +48,7 @@ def lab_of(
     extra = topologies.QUICK | (topologies.BY_TOOL if "clusters" in estate else {})
     # Short installers need fewer polls.
     estate = merge(estate, {"hosts": {name: {"setup": {"minutes": 2}} for name in estate["hosts"]}})
-    estate = complete({"speed": 0, "weather": "calm", **estate})
-    with bench(estate, folder, faults=list(faults), extra=extra, side_by_side=side_by_side) as lab:
+    with calm_bench(folder, estate, *faults, extra=extra, side_by_side=side_by_side) as lab:
         yield lab
 
 

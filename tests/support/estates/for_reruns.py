@@ -6,23 +6,18 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import AbstractContextManager
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.mailops.exchange.lab.estate.loader import complete
-from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, calm_bench
 
 SE, UPDATED = {"product": "se"}, "15.2.2562.56"
 SITES = {name: {**SE, "site": name.title()} for name in ("bergen", "oslo")}
 
 
-@contextmanager
-def lab_of(folder: Path, faults: list[dict[str, Any]] | None = None, **estate: Any) -> Iterator[Bench]:
-    usual = {"speed": 0, "weather": "calm", "update": "exchange-2026-10-su", "hosts": {"post": SE}}
-    with bench(complete(usual | estate), folder, faults=faults) as lab:
-        yield lab
+def lab_of(folder: Path, faults: list[dict[str, Any]] | None = None, **estate: Any) -> AbstractContextManager[Bench]:
+    return calm_bench(folder, {"update": "exchange-2026-10-su", "hosts": {"post": SE}, **estate}, *(faults or ()))
 
 
 def in_three_hours() -> dict[str, str]:

@@ -12,7 +12,7 @@ import json
 import os
 import uuid
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from contextlib import contextmanager
+from contextlib import AbstractContextManager, contextmanager
 from dataclasses import dataclass, field
 from itertools import count
 from pathlib import Path
@@ -20,6 +20,7 @@ from types import SimpleNamespace
 from typing import Any
 from unittest.mock import patch
 
+from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.lab.rehearsal.inventory import inventory, write_files
 from ansible_collections.mailops.exchange.lab.rehearsal.settle import settle
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
@@ -298,3 +299,10 @@ def bench(
             del os.environ[RECORD_DIR]
         else:
             os.environ[RECORD_DIR] = kept
+
+
+def calm_bench(
+    folder: Path, estate: dict[str, Any], *faults: dict[str, Any], **options: Any
+) -> AbstractContextManager[Bench]:
+    """Return ``bench`` for an estate as it is written. Unless that says otherwise, it has speed 0 and calm weather."""
+    return bench(complete({"speed": 0, "weather": "calm", **estate}), folder, faults=list(faults), **options)

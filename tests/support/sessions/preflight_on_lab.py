@@ -33,6 +33,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.updates i
 from ansible_collections.mailops.exchange.tests.support.data.preflight_facts import view_of
 from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import LabClock
 from ansible_collections.mailops.exchange.tests.support.sessions.rpc_sessions import DirectRpcSession, servers
+from ansible_collections.mailops.exchange.tests.support.sessions.running_lab import logon
 
 ESTATES = Path(__file__).resolve().parents[3] / "lab" / "estates"
 
@@ -64,8 +65,7 @@ def running(folder: Path, estate: dict[str, Any]) -> Iterator[Lab]:
 def session_to(lab: Lab, name: str, *, read_only: bool = True) -> Session:
     """Open a session to a machine over its own channel."""
     machine = lab.world.machines[name]
-    settings: dict[str, Any] = {"user": f"{lab.world.prefix}\\exadmin", "password": lab.password("exadmin")}
-    settings["port"] = machine.port
+    settings = logon(lab, name)
     options: dict[str, Any] = {
         "host": name,
         "clock": SteppedClock(),

@@ -18,6 +18,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock impor
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.rpc.commands import FOLDER, PREFIX
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.rpc.session import Endpoint, RpcSession
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.rpc.smb import Broken, Wire
+from ansible_collections.mailops.exchange.tests.support.sessions.running_lab import logon, running_lab
 
 SPEED = 600
 ESTATE = """
@@ -37,19 +38,14 @@ def lab_of(folder: Path, os: str = "server2003", language: str = "en", speed: in
     product, service_pack = KINDS[os]
     path = folder / "estate.yml"
     path.write_text(ESTATE.format(os=os, product=product, service_pack=service_pack, language=language, speed=speed))
-    lab = Lab(load_estate(path))
-    lab.start()
-    try:
+    with running_lab(load_estate(path)) as lab:
         yield lab
-    finally:
-        lab.stop()
-    assert lab.trouble == []
 
 
 def opened(lab: Lab, **options: Any) -> RpcSession:
     """Open a session to the lab's host."""
     host = lab.world.hosts["n1"]
-    settings = {"user": f"{lab.world.prefix}\\exadmin", "password": lab.password("exadmin"), "port": host.port}
+    settings = logon(lab, "n1")
     own = {name: options.pop(name) for name in list(options) if name in Endpoint.__dataclass_fields__}
     endpoint = Endpoint(host.address, **{**settings, **own})
     clock = RehearsalClock(SPEED) if lab.world.clock.speed else SteppedClock()

@@ -11,6 +11,7 @@ from ansible_collections.mailops.exchange.lab.estate.loader import load_estate
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import RehearsalClock, SteppedClock
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.session import Endpoint, WinrmSession
+from ansible_collections.mailops.exchange.tests.support.sessions.running_lab import logon
 
 ESTATE = """
 speed: {speed}
@@ -39,7 +40,7 @@ def begin(
 def opened(lab: Lab, kind: type[WinrmSession] = WinrmSession, **options: object) -> WinrmSession:
     """Open a session to the lab's host."""
     host = lab.world.hosts["n1"]
-    settings = {"user": f"{lab.world.prefix}\\exadmin", "password": lab.password("exadmin"), "port": host.port}
+    settings = logon(lab, "n1")
     own = {name: options.pop(name) for name in list(options) if name in Endpoint.__dataclass_fields__}
     endpoint = Endpoint(host.address, **{**settings, **own})
     clock = RehearsalClock(lab.world.clock.speed) if lab.world.clock.speed else SteppedClock()

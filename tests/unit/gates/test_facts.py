@@ -28,6 +28,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.sessi
 from ansible_collections.mailops.exchange.tests.support.data.preflight_facts import RELEASE_NOTES, estate
 from ansible_collections.mailops.exchange.tests.support.sessions import preflight_on_lab
 from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import FakeSession, run
+from ansible_collections.mailops.exchange.tests.support.sessions.running_lab import logon
 
 pytestmark = pytest.mark.ci
 
@@ -134,10 +135,7 @@ def serve(folder: Path, language: str) -> Lab:
 
 
 def session_to(lab: Lab, name: str = "mbx1") -> WinrmSession:
-    host = lab.world.machines[name]
-    endpoint = Endpoint(
-        host.address, user=f"{lab.world.prefix}\\exadmin", password=lab.password("exadmin"), port=host.port
-    )
+    endpoint = Endpoint(lab.world.machines[name].address, **logon(lab, name))
     return WinrmSession(endpoint, host=name, clock=SteppedClock(), read_only=True)
 
 
