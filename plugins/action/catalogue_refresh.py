@@ -22,7 +22,7 @@ from ..plugin_utils.files.paths import exists
 from ..plugin_utils.hosts import rehearsal
 from ..plugin_utils.hosts.errors import Refused
 from ..plugin_utils.updates.guide import Guide
-from ..plugin_utils.updates.security import build_numbers
+from ..plugin_utils.updates.versions import build_numbers
 from ..plugin_utils.wording.wrapping import DEFAULT_WIDTH, wrap_text
 
 _OTHER_FILE_REMEDY = "Specify another file in catalogue_file, or delete this one."

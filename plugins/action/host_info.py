@@ -27,10 +27,10 @@ from ..plugin_utils.gates.signed_statements import is_retired, read_overrides
 from ..plugin_utils.hosts.errors import Refused, Unreadable, sentence
 from ..plugin_utils.updates import task_updates
 from ..plugin_utils.updates.saved_progress import SETUP_AT_WORK, is_in_maintenance
-from ..plugin_utils.updates.security import is_modern
 from ..plugin_utils.updates.server_state import ServerState, lock_remedy, not_recovered, server_state
 from ..plugin_utils.updates.serving import disabled_services, has_disabled_store
 from ..plugin_utils.updates.updates import with_required
+from ..plugin_utils.updates.versions import is_modern
 
 
 class ActionModule(UpdateAction, ServerNameAction):

@@ -15,7 +15,7 @@ from ..plugin_utils.actions.restarts import wait_after_restart
 from ..plugin_utils.exchange.installer.install_timeouts import windows_update_timeout
 from ..plugin_utils.exchange.installer.update_progress import save_answer, wait_for_windows
 from ..plugin_utils.exchange.state_files import restart_marks
-from ..plugin_utils.facts.facts import read_restart_reasons
+from ..plugin_utils.facts.preflight import read_restart_reasons
 from ..plugin_utils.hosts.errors import HostError
 from ..plugin_utils.hosts.restart import SETTLE_SECONDS, settle
 from ..plugin_utils.updates import windows_notices

@@ -15,7 +15,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers.
     REBOOT_KEY,
     WINDOWS_KEY,
 )
-from ansible_collections.mailops.exchange.plugins.plugin_utils.facts import facts
+from ansible_collections.mailops.exchange.plugins.plugin_utils.facts import preflight
 from ansible_collections.mailops.exchange.plugins.plugin_utils.facts.drives import read_drives
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts import pending_renames, registry_fields, wmi_fields
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.boot_times import boot_epoch, has_boot_time_changed
@@ -67,7 +67,7 @@ def test_the_registry(session: Session, own_key: str) -> None:
     assert sorted(found.trees[own_key][""]) == ["Number", "Path", "Renames", "Two words"]
 
 
-@relied_on_by(facts.read_restart_reasons, pending_renames.pairs)
+@relied_on_by(preflight.read_restart_reasons, pending_renames.pairs)
 def test_the_marks_of_a_pending_restart(session: Session, own_key: str) -> None:
     """An empty key differs from a missing one, and a list of renames is printed whole: both mark a pending restart."""
     assert session.registry_many([rf"{own_key}\Empty", rf"{own_key}\Missing"]) == [{}, None]
@@ -79,11 +79,11 @@ def test_the_marks_of_a_pending_restart(session: Session, own_key: str) -> None:
     servicing, _slash, mark = REBOOT_KEY.rpartition("\\")
     below = session.registry_read(subkeys=[servicing]).subkeys[servicing]
     assert below is not None
-    assert (mark in below) == any("parts of Windows" in each for each in facts.read_restart_reasons(session))
+    assert (mark in below) == any("parts of Windows" in each for each in preflight.read_restart_reasons(session))
 
 
 @relied_on_by(registry_fields.Key)
-@pytest.mark.parametrize("key", [WINDOWS_KEY, COMPUTER_NAME_KEY, facts.CODE_PAGE_KEY, facts.LANGUAGE_KEY])
+@pytest.mark.parametrize("key", [WINDOWS_KEY, COMPUTER_NAME_KEY, preflight.CODE_PAGE_KEY, preflight.LANGUAGE_KEY])
 def test_windows_own_keys(session: Session, key: str) -> None:
     """`{key}` has the values of hosts/data/keys.yml."""
     found = session.registry_key(key)
@@ -180,10 +180,10 @@ def test_the_event_log(session: Session) -> None:
     assert session.events("System", source="EventLog", ids=[6005], since=now + 3600) == []
 
 
-@relied_on_by(facts.read_facts)
+@relied_on_by(preflight.read_facts)
 def test_the_facts_for_the_preflight_checks(session: Session) -> None:
     """Every fact for the preflight checks can be read."""
-    found: dict[str, Any] = facts.read_facts(session)
+    found: dict[str, Any] = preflight.read_facts(session)
     problems, rights = found["problems"], found["rights"]
     assert not problems, problems
     assert rights == "administrator"

@@ -11,7 +11,7 @@ from datetime import UTC, datetime
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer import update_progress
-from ansible_collections.mailops.exchange.plugins.plugin_utils.facts.facts import read_restart_reasons
+from ansible_collections.mailops.exchange.plugins.plugin_utils.facts.preflight import read_restart_reasons
 from ansible_collections.mailops.exchange.plugins.plugin_utils.gates import concurrent_work
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.hotfix_dates import installed_on
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.process_names import running

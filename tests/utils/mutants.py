@@ -38,7 +38,7 @@ TABLES = {
     "dag/outage.py": "dag",
     "dag/standby.py": "dag",
     "dag/state.py": "dag",
-    "dag/switchover.py": "dag",
+    "dag/transient_states.py": "dag",
     "dag/unhealthy_copies.py": "dag",
     "up_to_2003/cluster/operations.py": "up_to_2003/cluster/test_group_tables.py",
     "up_to_2003/cluster/owners.py": "up_to_2003/cluster/test_owners.py",

@@ -19,7 +19,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.estate im
 from ansible_collections.mailops.exchange.plugins.plugin_utils.run.locked_servers import computer_names, servers_to_lock
 from ansible_collections.mailops.exchange.plugins.plugin_utils.run.progress import ROTATION, STATE
 from ansible_collections.mailops.exchange.plugins.plugin_utils.run.run_state import HostState
-from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.security import is_modern
+from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.versions import is_modern
 
 
 def to_recheck(host: str, facts: Mapping[str, Any], estate: Estate | None) -> list[str]:

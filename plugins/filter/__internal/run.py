@@ -38,7 +38,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.settings import e
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.server_names import shell_address
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.duplicate_hosts import same_computers
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.saved_progress import saved_progress
-from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.security import is_modern
+from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.versions import is_modern
 from ansible_collections.mailops.exchange.plugins.plugin_utils.wording.advice import advising
 from ansible_collections.mailops.exchange.plugins.plugin_utils.wording.servers import short
 

@@ -30,9 +30,9 @@ from ..formats.cluster import ClusterFacts
 from ..formats.state_files import SavedHealth
 from ..formats.states import PoolState, StartType
 from ..rolling.data_format import Step
-from ..updates.security import build_numbers
 from ..updates.service_rules import WEB_SERVICE, ServerServices
 from ..updates.store_rules import ListedStores, name_in_log
+from ..updates.versions import build_numbers
 from ..wording.names import is_among
 from ..wording.servers import same_server
 

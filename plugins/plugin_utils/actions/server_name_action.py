@@ -14,7 +14,7 @@ from ..hosts.accounts import domain_of
 from ..hosts.errors import Refused
 from ..settings import server_names
 from ..settings.host_names import dns_name, printable_text
-from ..updates.security import is_modern
+from ..updates.versions import is_modern
 from .action import HostAction
 
 

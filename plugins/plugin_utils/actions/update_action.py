@@ -25,7 +25,7 @@ from ..hosts.session import Session
 from ..run.progress import RUN
 from ..run.run_state import RunState
 from ..settings.update_keys import UnknownUpdate, is_newest, update_keys
-from ..updates import security
+from ..updates import security, versions
 from ..updates.guide import Guide, with_published
 from ..updates.kinds import kind_of
 from ..updates.paid_updates import NEEDS_CONTRACT, needs_contract
@@ -242,7 +242,7 @@ class UpdateAction(ControlAction):
             ]
             update = max(
                 after_earlier_update or entries,
-                key=lambda candidate: security.build_numbers(candidate["result"]["build"]),
+                key=lambda candidate: versions.build_numbers(candidate["result"]["build"]),
             )
             expected = expected_earlier_update(session, update, installed.product, installed.build)
             session.caller.refuse(Refused(what, remedy=remedy), expected)

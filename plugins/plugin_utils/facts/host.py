@@ -46,7 +46,7 @@ from ..hosts.failover import PAUSED, FailoverCluster
 from ..hosts.models import Service
 from ..hosts.session import Session
 from ..legacy_loader import legacy_for_host
-from ..updates import security, task_updates
+from ..updates import security, task_updates, versions
 from ..updates.kinds import kind_of
 from ..updates.procedures import procedure_of
 from ..updates.saved_progress import is_in_maintenance, saved_progress
@@ -54,7 +54,8 @@ from ..updates.server_state import is_stopped_by_run
 from ..updates.waiting_restart import UPDATE_RESTART_REASONS, may_wait_for_restart
 from ..updates.windows_notices import SURVIVED_RESTART
 from . import drives, pool_member, unfinished_work
-from .facts import (
+from .leftovers import without_leftovers
+from .preflight import (
     AUTOMATIC_UPDATES_KEY,
     RPC_KEY,
     UPDATE_SOURCES_KEY,
@@ -64,7 +65,6 @@ from .facts import (
     registry_keys_of_facts,
     uses_microsoft_update,
 )
-from .leftovers import without_leftovers
 from .shared_reads import read_backup_due, read_interfering, read_updates
 
 UNDECLARED_CLUSTER = "It is a node of an Exchange 2000 or 2003 cluster, but the inventory does not say so."
@@ -131,7 +131,7 @@ def read_host(
     exchange["uptime"] = retry(lambda: read_uptime(session, exchange["boot_time"]))
     update_progress = read_updates(session, exchange, request.updates, None, catalogue=request.catalogue)
     facts: HostFacts = {**no_facts(), "exchange": exchange, **update_progress}
-    is_modern = security.is_modern(exchange)
+    is_modern = versions.is_modern(exchange)
     saved = obsolete_state.evaluate_record(session) if is_modern else obsolete_state.EvaluatedRecord({})
     facts["maintenance"] = saved.maintenance
     if request.reinstalls:
@@ -265,7 +265,7 @@ def _read_remaining_facts(
 ) -> tuple[HostFacts, lock_file.ObservedLock | None, ended_jobs.EndedJobs | None]:
     """Return all facts, the lock and the ended jobs. This part is read after the cluster has come to rest."""
     exchange = so_far["exchange"]
-    is_modern = security.is_modern(exchange)
+    is_modern = versions.is_modern(exchange)
     legacy = legacy_for_host(session)
     _ask_ahead(session, so_far, request)
     verdict_keys = [] if request.with_preflight else _registry_keys_of_verdict(exchange, request)
@@ -319,7 +319,7 @@ def _ask_ahead(session: Session, facts: HostFacts, request: HostRequest) -> None
     state_files = (backups_due.STATE_FILE, lock_file.STATE_FILE, pending_hooks.STATE_FILE)
     commands = [json_files.read_command(session, name) for name in state_files]
     commands += server_record.commands_to_prefetch(session, OTHER_SERVICES, UNRECOVERED)
-    if security.is_modern(exchange):
+    if versions.is_modern(exchange):
         commands += ended_jobs.commands_to_prefetch(session)
     legacy = legacy_for_host(session)
     connector = legacy.connector_queries() if legacy else {"values": [], "services": []}
@@ -334,7 +334,7 @@ def _ask_ahead(session: Session, facts: HostFacts, request: HostRequest) -> None
             of_setup = setup_prerequisites.queries_to_prefetch()
             commands += of_setup["lines"]
             keys += of_setup["values"]
-        if security.is_modern(exchange):
+        if versions.is_modern(exchange):
             commands += [drives.QUEUE_PATH_COMMAND, running_installers.in_progress_command(session)]
             keys.append(running_installers.IN_PROGRESS_KEY)
         if exchange["role"] == EDGE:
@@ -366,7 +366,7 @@ def _add_preflight_facts(
 
 
 def _has_components(exchange: Exchange) -> bool:
-    return security.is_modern(exchange) and exchange["role"] != TOOLS
+    return versions.is_modern(exchange) and exchange["role"] != TOOLS
 
 
 def _add_components(session: Session, facts: HostFacts, services: Mapping[str, Service]) -> None:
@@ -392,7 +392,7 @@ def _has_paused_node(facts: HostFacts) -> bool:
 
 def _registry_keys_of_verdict(exchange: Exchange, request: HostRequest) -> list[str]:
     """Return the registry keys that the verdict on a server needs, if no preflight checks are run."""
-    if not security.is_modern(exchange):
+    if not versions.is_modern(exchange):
         return []
     return [RPC_KEY, AUTOMATIC_UPDATES_KEY, UPDATE_SOURCES_KEY] if request.wants_newest else [RPC_KEY]
 

@@ -24,7 +24,8 @@ from ..hosts.models import Event, Service
 from ..hosts.session import Session
 from ..legacy_loader import legacy_for_host
 from ..updates.kinds import kind_of
-from ..updates.security import is_for_same_cu, is_modern
+from ..updates.security import is_for_same_cu
+from ..updates.versions import is_modern
 from ..wording.follow_up_tasks import reported_connector_task
 from . import backup_evidence
 

@@ -25,7 +25,7 @@ from ..formats.update import ExitCode, Update, unknown_update
 from ..hosts.errors import Unreadable
 from ..hosts.lost_contact import CONNECTION_ERRORS
 from ..hosts.session import Session
-from .facts import read_restart_reasons
+from .preflight import read_restart_reasons
 
 
 def read(

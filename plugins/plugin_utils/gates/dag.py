@@ -23,7 +23,7 @@ from ..dag.maintenance_checks import (
 )
 from ..dag.remedies import mount_databases, repair_copy, restore_quorum
 from ..dag.state import HEALTHY, Dag
-from ..dag.switchover import TRANSIENT_STATES
+from ..dag.transient_states import TRANSIENT_STATES
 from ..dag.unhealthy_copies import find_unhealthy_copies
 from ..formats.rules import Name
 from ..formats.states import CheckVerdict

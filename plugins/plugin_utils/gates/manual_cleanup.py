@@ -10,7 +10,7 @@ from collections.abc import Iterable, Iterator, Mapping
 
 from ..dag.names import quote
 from ..formats.organization import SettingOverride
-from ..updates.security import build_numbers
+from ..updates.versions import build_numbers
 from .model import View, read_data
 
 

@@ -21,7 +21,7 @@ from ..formats.components import (
 )
 from ..formats.organization import CertificateFacts, Certificates, OrganizationServer
 from ..formats.states import AUTOMATIC_BUT_STOPPED, CheckVerdict
-from ..updates import security
+from ..updates import versions
 from ..updates.broken_updates import half_installed_updates
 from ..updates.kinds import kind_of
 from ..wording.advice import advise, command_to_return
@@ -285,9 +285,9 @@ def supported(view: View) -> Iterator[Finding]:
             exchange["build"],
             *(update["result"]["build"] for update in view.chain(host) if kind_of(update).is_cumulative_update),
         ]
-        final_cu = max(security.build_numbers(build)[:3] for build in builds)
+        final_cu = max(versions.build_numbers(build)[:3] for build in builds)
         serviced_cus = {
-            security.build_numbers(update["result"]["build"])[:3]: str(update["cumulative_update"])
+            versions.build_numbers(update["result"]["build"])[:3]: str(update["cumulative_update"])
             for update in view.newest_security_updates
             if update["product"] == exchange["product"]
         }

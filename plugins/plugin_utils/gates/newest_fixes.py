@@ -15,8 +15,8 @@ from ..updates.levels import has_package_path
 from ..updates.lost_fixes import find_lost_fixes
 from ..updates.missing_releases import missing_updates
 from ..updates.offered import unknown_updates
-from ..updates.security import build_numbers
 from ..updates.unused_packages import describe_unused, unused_packages
+from ..updates.versions import build_numbers
 from .model import FAILED, PASSED, WARNING, Finding, View
 
 

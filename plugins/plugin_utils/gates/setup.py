@@ -18,7 +18,7 @@ from ..formats.update import Update
 from ..hosts.process_names import running
 from ..updates.broken_updates import half_installed_updates
 from ..updates.kinds import kind_of
-from ..updates.security import build_numbers
+from ..updates.versions import build_numbers
 from ..wording.lists import join_names
 from .model import FAILED, INFORMATION, PASSED, WARNING, Finding, View, read_data
 

@@ -11,10 +11,10 @@ from typing import Any
 from ..formats.cluster import ClusterFacts
 from ..formats.dag import DagFacts
 from ..formats.host import DirectoryServer, HostFacts
-from ..updates.security import is_modern
 from ..updates.server_state import ServerState, has_no_failover_partner
 from ..updates.serving import FRONT_END_TRANSPORT, virtual_servers_without_mail
 from ..updates.store_rules import ListedStores
+from ..updates.versions import is_modern
 from ..wording.names import ByName
 from ..wording.servers import Server, short
 from .data_format import EstateStatus

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from ..formats.host import HostFacts
-from ..updates.security import is_modern
+from ..updates.versions import is_modern
 from ..wording.servers import Server, short
 
 

@@ -10,7 +10,7 @@ from dataclasses import replace
 from typing import Any, Unpack
 
 from ..formats.states import OUT_OF_POOL
-from ..updates import levels, security, unattended
+from ..updates import levels, unattended, versions
 from ..updates.kinds import kind_of
 from ..updates.procedures import PROCEDURES
 from .data_format import Step, StepDetails, Turn
@@ -294,7 +294,7 @@ def verify_host(draft: Draft, name: str, database_minutes: int | None = None) ->
     ``database_minutes``: how long the store may upgrade its databases before that, or None if it does not.
     """
     level = draft.model.hosts[name].level
-    if security.build_numbers(level.build):
+    if versions.build_numbers(level.build):
         level = draft.updates.with_named_hotfixes(level)
     state = dict(level.as_step_state)
     reason = "The server has to report the new build."

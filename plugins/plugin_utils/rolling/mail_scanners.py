@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from ..formats.host import HostFacts, Interfering
 from ..updates.procedures import procedure_of
-from ..updates.security import is_modern
+from ..updates.versions import is_modern
 from .data_format import Plan, Step, Turn
 
 

@@ -11,7 +11,7 @@ from collections.abc import Collection, Mapping, Sequence
 from ..formats.host import Exchange, HostFacts
 from ..formats.update import PlannedUpdate
 from ..updates.procedures import PROCEDURES
-from ..updates.security import build_numbers
+from ..updates.versions import build_numbers
 from .data_format import Order, RoleInputs, Turn
 from .model import Cluster, Model
 from .planners import planner_of

@@ -12,9 +12,9 @@ from ..dag.manual_commands import failback_command
 from ..formats.checks import CheckResult
 from ..formats.states import StepName
 from ..rolling.data_format import Plan, Step
-from ..updates.security import is_modern
 from ..updates.server_state import ServerState, describe_disabled, server_state
 from ..updates.serving import unchecked_services
+from ..updates.versions import is_modern
 from .places import is_hook, last_hooks
 from .pool_return import is_left_out
 from .progress import FACTS, GATES, RESUMED, Hosts, Progress, progress, unique

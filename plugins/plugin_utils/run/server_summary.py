@@ -13,8 +13,8 @@ from ..formats.states import BUSY_PHASES, ENDED_PHASES
 from ..updates.backup_exemptions import files_to_back_up, is_front_end_without_store
 from ..updates.procedures import procedure_of
 from ..updates.saved_progress import is_in_maintenance, saved_progress
-from ..updates.security import is_modern
 from ..updates.server_state import CAUSES, ServerState, is_out_of_service, lock_remedy, server_state
+from ..updates.versions import is_modern
 
 
 class Summary(TypedDict):

@@ -29,7 +29,7 @@ RESTARTS = {
     HARMLESS_FILE_RENAMES: "left_over",
     "an update of Windows has asked for it": "update_program",
 }
-"""Reasons for a pending restart (``facts/facts.py``), and their names in the estate."""
+"""Reasons for a pending restart (``facts/preflight.py``), and their names in the estate."""
 _START_TYPES: dict[str, StartType] = {"auto": "auto", "demand": "manual", "manual": "manual", "disabled": "disabled"}
 _STANDALONE_PROGRAMS = frozenset({*INSTALLERS, *MODERN_INSTALLERS, UNSURE_INSTALLER, *BACKUPS})
 

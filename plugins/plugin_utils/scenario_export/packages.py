@@ -13,9 +13,9 @@ from ..formats.host import HostFacts, SourceFile
 from ..formats.update import Update, unknown_update
 from ..gates.model import preflight_facts
 from ..updates.kinds import kind_of
-from ..updates.security import is_modern
 from ..updates.task_updates import WINDOWS_UPDATES, articles_of, is_needed, task_update_facts
 from ..updates.unattended import has_command
+from ..updates.versions import is_modern
 from .observed_servers import EstatePart, ObservedServers
 
 

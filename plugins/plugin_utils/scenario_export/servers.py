@@ -19,7 +19,7 @@ from ..formats.organization import MailboxDatabase, OrganizationServer
 from ..gates.authentication import SERVER_AUTHENTICATION
 from ..gates.model import preflight_facts, read_data
 from ..updates.procedures import PROCEDURES, procedure_of
-from ..updates.security import is_modern
+from ..updates.versions import is_modern
 from . import machines
 from .observed_servers import EstateNames, EstatePart, ObservedServers, hours
 

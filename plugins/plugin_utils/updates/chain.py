@@ -12,7 +12,7 @@ from dataclasses import dataclass, field
 from ..formats.host import Exchange, HostFacts, Windows
 from ..formats.states import JOB_PHASES, JobPhase
 from ..formats.update import Requirement, Update
-from . import cumulative, levels, reinstall, security, task_updates
+from . import cumulative, levels, reinstall, security, task_updates, versions
 from .broken_updates import describe_broken_update, describe_failed_setup, half_installed_updates
 from .hotfix_log import effective_log_path
 from .kinds import kind_of
@@ -124,8 +124,8 @@ def _needs_of_reinstallation(host: str, facts: HostFacts, updates: Updates, prob
 
 def _check_half_installed(host: str, facts: HostFacts, chain: Sequence[Update], problems: Problems) -> None:
     """Add a problem for a half-installed security update, unless the server gets a later build, which replaces it."""
-    installed_build = security.build_numbers(facts["exchange"]["build"])
-    if not any(security.build_numbers(entry["result"].get("build")) > installed_build for entry in chain):
+    installed_build = versions.build_numbers(facts["exchange"]["build"])
+    if not any(versions.build_numbers(entry["result"].get("build")) > installed_build for entry in chain):
         for broken in half_installed_updates(facts):
             problems.add(host, *describe_broken_update(broken))
 

@@ -15,7 +15,7 @@ from collections.abc import Mapping, Sequence
 from ..formats.host import Exchange
 from ..formats.update import Update
 from .kinds import kind_of
-from .security import build_numbers
+from .versions import build_numbers
 
 _QUESTIONS = {
     "diagnostic_data": "whether Exchange sends diagnostic data to Microsoft (true or false)",

@@ -18,7 +18,7 @@ from ..formats.directory import DirectoryFacts, Preparation
 from ..formats.update import Update
 from .directory_requirements import find_pending_preparation, most_demanding_update, numbers_needed
 from .kinds import kind_of
-from .security import build_numbers
+from .versions import build_numbers
 
 VULNERABILITY = "CVE-2022-21978"
 # V: Microsoft's documents write paths of Exchange like this in a command prompt. Exchange may be on any drive.

@@ -12,7 +12,7 @@ from typing import Any
 from ..formats.host import Exchange, HostFacts
 from ..formats.update import FinalLevel, Update
 from ..wording.advice import APPLY, Command, advise
-from . import levels, security
+from . import levels, security, versions
 from .catalogue_age import age_warning, missed_patch_tuesday
 from .harmful import describe_harm
 from .kinds import kind_of
@@ -56,7 +56,7 @@ def restart_tasks(hosts: Mapping[str, HostFacts], planned: Collection[str], cata
         exchange = facts.get("exchange")
         if host in planned or not exchange or not exchange.get("pending_restart"):
             continue
-        if security.is_modern(exchange) and (
+        if versions.is_modern(exchange) and (
             not planned or facts.get("windows_restart") or facts.get(SURVIVED_RESTART)
         ):
             continue
@@ -100,7 +100,7 @@ def missing_after_plan(
             continue
         build = host_facts["exchange"]["build"]
         # After a cumulative update, the server needs other packages than those that it is offered now.
-        if security.build_numbers(build)[:3] == security.build_numbers(level["build"])[:3]:
+        if versions.build_numbers(build)[:3] == versions.build_numbers(level["build"])[:3]:
             for offered in unknown_updates(host_facts, missing_updates(catalogue, build)):
                 missing_by_host.setdefault(host, []).append(offered.name)
                 hosts_by_notice.setdefault(offered.download_advice, []).append(host)
@@ -151,7 +151,7 @@ def exchange_doubts(exchange: Exchange, final: FinalLevel, baseline: PatchBaseli
     """Return why a server may lack security fixes of Exchange after a plan. ``exchange``: its data before it."""
     exchange_after: Exchange = {**exchange, "product": final["product"], "build": final["build"]}
     doubts = _catalogue_doubts(exchange_after, baseline)
-    changes_cu = security.build_numbers(exchange["build"])[:3] != security.build_numbers(exchange_after["build"])[:3]
+    changes_cu = versions.build_numbers(exchange["build"])[:3] != versions.build_numbers(exchange_after["build"])[:3]
     if changes_cu and (loss := find_lost_fixes(str(exchange["build"]), str(exchange_after["build"]), baseline)):
         doubts.insert(0, f"{loss.what}. {loss.remedy}")
     return doubts

@@ -15,7 +15,7 @@ from typing import Any, NotRequired, TypedDict
 from ..formats.articles import Article
 from ..formats.host import HostFacts
 from ..formats.update import Update
-from .security import is_modern, version_tuple
+from .versions import is_modern, version_tuple
 
 _FirstHarmfulBuild = TypedDict("_FirstHarmfulBuild", {"from": str}, total=False)
 

@@ -15,7 +15,8 @@ from dataclasses import dataclass
 from typing import Any, Literal
 
 from ..formats.update import Update
-from .security import MODERN_PRODUCTS, build_numbers
+from .security import MODERN_PRODUCTS
+from .versions import build_numbers
 
 _ADMINISTRATOR = "a local administrator"
 

@@ -12,7 +12,7 @@ from typing import Final
 
 from ..formats.host import Exchange
 from ..formats.update import LevelState, StartLevel, Update
-from . import cumulative, security
+from . import cumulative, security, versions
 from .kinds import KIND_NAMES, kind_of
 from .problems import Problems
 from .procedures import PROCEDURES, procedure_for
@@ -71,7 +71,7 @@ class Level:
             return f"{describe_service_pack(self.service_pack)}, whose Setup has failed"
         if self.has_unfinished_setup:
             return f"build {self.build}, and an interrupted Setup"
-        return f"build {self.build}" if security.build_numbers(self.build) else describe_service_pack(self.service_pack)
+        return f"build {self.build}" if versions.build_numbers(self.build) else describe_service_pack(self.service_pack)
 
     @property
     def as_step_state(self) -> LevelState:

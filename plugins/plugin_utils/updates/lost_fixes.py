@@ -17,7 +17,7 @@ from .downloads import download_advice
 from .levels import has_package_path
 from .missing_releases import missing_updates, security_updates
 from .patch_baseline import PatchBaseline
-from .security import build_numbers
+from .versions import build_numbers
 
 _SPECIFY_NEWEST = f"Specify {security.NEWEST_SECURITY_UPDATE} after the cumulative update in mailops_exchange_update."
 _DOWNLOAD_NEWEST = (

@@ -9,7 +9,7 @@ from collections.abc import Mapping, Sequence
 
 from ..formats.host import Exchange
 from ..formats.update import Update
-from . import levels, security
+from . import levels, security, versions
 from .downloads import download_advice, where_to_find
 from .kinds import kind_of
 from .paid_updates import needs_contract, no_more_updates_message
@@ -29,12 +29,12 @@ def missing_updates(catalogue: Mapping[str, Update], build: object) -> list[Upda
     """Return the entries of the security updates that a server with that build lacks, the oldest first."""
     for_its_cu = [entry for entry in security_updates(catalogue) if security.is_for_same_cu(entry, build)]
     missing = [entry for entry in for_its_cu if not security.has_update(entry, build)]
-    return sorted(missing, key=lambda entry: security.build_numbers(entry["result"]["build"]))
+    return sorted(missing, key=lambda entry: versions.build_numbers(entry["result"]["build"]))
 
 
 def missing_releases(catalogue: Mapping[str, Update], exchange: Exchange) -> list[Update]:
     """Return the security updates that a server lacks, or before Exchange 2013 its missing service packs."""
-    if security.is_modern(exchange):
+    if versions.is_modern(exchange):
         return missing_updates(catalogue, exchange["build"])
     level = levels.Level.of(exchange)
     of_product = [entry for entry in catalogue.values() if entry["product"] == exchange["product"]]
@@ -55,9 +55,9 @@ def outdated_cumulative_update(catalogue: Mapping[str, Update], exchange: Exchan
     """Return a sentence if a cumulative update gets no more security updates, but a later one of its product does."""
     updates = [entry for entry in security_updates(catalogue) if entry["product"] == exchange["product"]]
     newest_keys = set(security.newest_keys(updates))
-    installed_cu = security.build_numbers(exchange["build"])[:3]
+    installed_cu = versions.build_numbers(exchange["build"])[:3]
     serviced_cus = {
-        security.build_numbers(entry["result"]["build"])[:3] for entry in updates if entry["id"] in newest_keys
+        versions.build_numbers(entry["result"]["build"])[:3] for entry in updates if entry["id"] in newest_keys
     }
     if installed_cu in serviced_cus or not any(cu > installed_cu for cu in serviced_cus):
         return None

@@ -16,15 +16,9 @@ from .cumulative import has_update, products_after
 from .kinds import kind_of
 from .paid_updates import no_contract_reason
 from .procedures import procedure_of
-from .security import (
-    CHECK_ONLY,
-    MODERN_PRODUCTS,
-    build_numbers,
-    is_newer_than_updates,
-    newest_for_build,
-    wrong_cu_problem,
-)
+from .security import CHECK_ONLY, MODERN_PRODUCTS, is_newer_than_updates, newest_for_build, wrong_cu_problem
 from .updates import Updates
+from .versions import build_numbers
 
 _ADVICE_BY_ROLE = {
     "edge": "Set up a new Edge Transport server with it and subscribe that, then uninstall Exchange here.",

@@ -12,8 +12,8 @@ from .kinds import kind_of
 from .problems import Problems
 from .procedures import procedure_of
 from .saved_progress import is_in_maintenance
-from .security import build_numbers
 from .updates import Updates
+from .versions import build_numbers
 
 PLAYBOOK = REINSTALL
 VARIABLE = "exchange_roll_reinstall"

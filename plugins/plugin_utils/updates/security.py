@@ -12,11 +12,10 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Sequence
-from functools import lru_cache
 from typing import Final
 
-from ..formats.host import Exchange
 from ..formats.update import Update
+from .versions import build_numbers
 
 MODERN_PRODUCTS = ("2013", "2016", "2019", "se")
 """The products since Exchange 2013."""
@@ -45,29 +44,6 @@ _MONTHS = (
     "November",
     "December",
 )
-
-
-def version_tuple(text: object) -> tuple[int, ...]:
-    """Return a version as numbers: ``6.5.7638.1`` -> (6, 5, 7638, 1), or () for anything else."""
-    return _parse_version(text) if isinstance(text, str) else ()
-
-
-@lru_cache(maxsize=1024)
-def _parse_version(text: str) -> tuple[int, ...]:
-    """Return the cached numbers, because each task needs all builds of the catalogue several times."""
-    pieces = text.split(".")
-    return tuple(map(int, pieces)) if all(part.isdecimal() and part.isascii() for part in pieces) else ()
-
-
-def build_numbers(build: object) -> tuple[int, ...]:
-    """Return a build of four parts as numbers: ``15.2.1748.55`` -> (15, 2, 1748, 55), or () for anything else."""
-    numbers = version_tuple(build)
-    return numbers if len(numbers) == 4 else ()
-
-
-def is_modern(exchange: Exchange) -> bool:
-    """Return whether a server has Exchange 2013 or later. Only their builds have four numbers."""
-    return bool(build_numbers(exchange["build"]))
 
 
 def is_release(name: str) -> bool:

@@ -14,8 +14,8 @@ from ..wording.advice import Command, advise
 from ..wording.names import ByName, is_among
 from ..wording.servers import Server, same_server, short
 from .saved_progress import SETUP_AT_WORK, is_held_out, is_in_maintenance, policy_before_block, saved_progress
-from .security import is_modern
 from .serving import find_service_faults
+from .versions import is_modern
 
 
 class ServerState(StrEnum):

@@ -14,8 +14,8 @@ from datetime import timedelta
 from ..formats.host import Exchange
 from .kinds import kind_of
 from .patch_baseline import PatchBaseline
-from .security import build_numbers
 from .unclear_rows import unclear_exchange_rows
+from .versions import build_numbers
 
 SERVICED_CUS = 2
 _SURELY_SERVICED_FOR = timedelta(days=183)

@@ -18,7 +18,7 @@ from ..wording.commands import windows_name
 from ..wording.names import ByName, is_among
 from .procedures import SYSTEMS_WITHOUT_SC
 from .saved_progress import is_in_maintenance
-from .security import is_modern
+from .versions import is_modern
 
 STORE = "MSExchangeIS"
 FRONT_END_TRANSPORT = "MSExchangeFrontEndTransport"

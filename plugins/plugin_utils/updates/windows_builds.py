@@ -9,7 +9,7 @@ from ..formats.host import Exchange
 from .catalogue_age import last_patch_tuesday
 from .guide import WindowsBuild
 from .patch_baseline import PatchBaseline
-from .security import version_tuple
+from .versions import version_tuple
 
 
 def describe_old_windows(exchange: Exchange, baseline: PatchBaseline) -> str | None:

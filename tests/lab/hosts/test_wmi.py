@@ -28,7 +28,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installe
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.trial import shared_files
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers.exchange_info import read_exchange
-from ansible_collections.mailops.exchange.plugins.plugin_utils.facts.facts import read_facts
+from ansible_collections.mailops.exchange.plugins.plugin_utils.facts.preflight import read_facts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import (
     AccountRefused,
     CommandFailed,

@@ -12,7 +12,7 @@ import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete, load_estate
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
-from ansible_collections.mailops.exchange.plugins.plugin_utils.facts.facts import _command_processor
+from ansible_collections.mailops.exchange.plugins.plugin_utils.facts.preflight import _command_processor
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import SteppedClock
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.console.command_processor import (
     MACHINE_KEY,

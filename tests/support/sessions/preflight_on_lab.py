@@ -20,7 +20,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogu
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.directory.controller import Directory
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer import install, package
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers.exchange_info import read_exchange
-from ansible_collections.mailops.exchange.plugins.plugin_utils.facts.facts import read_facts
+from ansible_collections.mailops.exchange.plugins.plugin_utils.facts.preflight import read_facts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.gates import signed_statements
 from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.judge import judge
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import SteppedClock

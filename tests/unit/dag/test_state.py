@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.dag import switchover
+from ansible_collections.mailops.exchange.plugins.plugin_utils.dag import transient_states
 from ansible_collections.mailops.exchange.plugins.plugin_utils.dag.unhealthy_copies import (
     find_unhealthy_copies,
     next_repairs,
@@ -83,7 +83,9 @@ SWITCHOVERS = {
 def test_the_end_of_a_switchover(before, after, mounted):
     copies = {f"EX{number}": {"status": status} for number, status in enumerate(before.split(), 1)}
     group = dag(copies=copies, db={"mounted": None})
-    settled = switchover.after_switchover(group, switchover.moving_databases(switchover.copy_states(group)))
+    settled = transient_states.after_switchover(
+        group, transient_states.moving_databases(transient_states.copy_states(group))
+    )
     assert (statuses(settled), settled.databases["DB"].mounted) == (after, mounted)
 
 

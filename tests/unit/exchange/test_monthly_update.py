@@ -24,7 +24,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogu
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.modern_exchange import product_and_cu
 from ansible_collections.mailops.exchange.plugins.plugin_utils.files import yaml_text
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.update_keys import update_keys
-from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.security import build_numbers, is_release
+from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.security import is_release
+from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.versions import build_numbers
 from ansible_collections.mailops.exchange.tests.support.data.defaults import make_plan
 from ansible_collections.mailops.exchange.tests.support.data.single_servers import server
 from ansible_collections.mailops.exchange.tests.utils import next_month

@@ -19,8 +19,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installe
     format_deadline,
     wait_for_operator,
 )
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.setup_job import Limit
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.caller import Caller
+from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.deadline import Deadline
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import CommandFailed, WaitTimeout
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.rights import (
     ADMINISTRATORS,
@@ -84,7 +84,7 @@ def test_the_call_says_all_that_somebody_at_the_server_has_to_know(session: LabS
         notes.append(session.read_text(f"{FOLDER}\\{WAITING_FILE}") or "")
         return "tea" if len(notes) > 3 else None
 
-    assert wait_for_operator(session, CALL, FOLDER, seen, Limit(session, 3600), OperatorOptions(desk)) == "tea"
+    assert wait_for_operator(session, CALL, FOLDER, seen, Deadline(session, 3600), OperatorOptions(desk)) == "tea"
     assert [again for again, unused in desk.shown] == [False]
     for text in (desk.shown[0][1], notes[0]):
         wanted = [
@@ -113,7 +113,7 @@ def test_an_operator_can_report_a_failure_on_the_server(session: LabSession, pat
     with pytest.raises(
         CommandFailed, match=r"the operator at MBX1 could not make the tea: it says c1037b44$"
     ) as caught:
-        wait_for_operator(session, CALL, FOLDER, lambda: None, Limit(session, 3600))
+        wait_for_operator(session, CALL, FOLDER, lambda: None, Deadline(session, 3600))
     assert 120 <= session.clock.now() - begun < 180
     assert caught.value.remedy == "Fix the cause."
     assert left(session) == []
@@ -132,7 +132,7 @@ def test_a_failure_report_at_the_path_of_an_earlier_release_is_detected(
     )
     session.world.clock.after(120, lambda: files.write(path, b"it is cold"))
     with pytest.raises(end):
-        wait_for_operator(session, CALL, FOLDER, lambda: None, Limit(session, 600))
+        wait_for_operator(session, CALL, FOLDER, lambda: None, Deadline(session, 600))
 
 
 def test_an_operator_can_report_a_failure_on_the_control_node_without_a_reason(session: LabSession) -> None:
@@ -144,7 +144,7 @@ def test_an_operator_can_report_a_failure_on_the_control_node_without_a_reason(s
 
     begun = session.clock.now()
     with pytest.raises(CommandFailed, match="gave no reason"):
-        wait_for_operator(session, CALL, FOLDER, seen, Limit(session, 3600), OperatorOptions(desk))
+        wait_for_operator(session, CALL, FOLDER, seen, Deadline(session, 3600), OperatorOptions(desk))
     assert desk.answer is None
 
 
@@ -157,14 +157,14 @@ def test_a_failure_report_is_detected_while_the_evidence_is_unreadable(session: 
 
     with pytest.raises(CommandFailed, match="tea: no"):
         wait_for_operator(
-            session, CALL, FOLDER, seen, Limit(session, 3600), OperatorOptions(desk), tolerate=(KeyError,)
+            session, CALL, FOLDER, seen, Deadline(session, 3600), OperatorOptions(desk), tolerate=(KeyError,)
         )
 
 
 def test_a_manual_step_times_out_without_an_operator(session: LabSession) -> None:
     desk = Desk()
     with pytest.raises(WaitTimeout) as caught:
-        wait_for_operator(session, CALL, FOLDER, lambda: None, Limit(session, 3600), OperatorOptions(desk))
+        wait_for_operator(session, CALL, FOLDER, lambda: None, Deadline(session, 3600), OperatorOptions(desk))
     assert caught.value.remedy == CALL.remedy
     assert [again for again, unused in desk.shown] == [False, True, True, True]
     reminder = desk.shown[-1][1]
@@ -177,19 +177,23 @@ def test_a_manual_step_times_out_without_an_operator(session: LabSession) -> Non
 def test_a_person_is_called_by_one_task_and_waited_for_by_the_next(session: LabSession) -> None:
     desk = Desk()
     with pytest.raises(OperatorCalled) as caught:
-        wait_for_operator(session, CALL, FOLDER, lambda: None, Limit(session, 3600), OperatorOptions(desk, wait=False))
+        wait_for_operator(
+            session, CALL, FOLDER, lambda: None, Deadline(session, 3600), OperatorOptions(desk, wait=False)
+        )
     assert caught.value.call is not None
     assert caught.value.call["steps"] == list(CALL.steps)
     session.world.hosts["mbx1"].files.write(FAILED_FILE, b"said between the tasks")
     with pytest.raises(CommandFailed, match="said between the tasks"):
-        wait_for_operator(session, CALL, FOLDER, lambda: None, Limit(session, 3600), OperatorOptions(desk, call=False))
+        wait_for_operator(
+            session, CALL, FOLDER, lambda: None, Deadline(session, 3600), OperatorOptions(desk, call=False)
+        )
     assert len(desk.shown) == 1
 
 
 def test_the_time_of_day_names_its_zone(session: LabSession, monkeypatch: pytest.MonkeyPatch) -> None:
     import time
 
-    limit = Limit(session, 0)
+    limit = Deadline(session, 0)
     limit.at = 1795399200.0  # 2026-11-23 02:00 UTC
     try:
         for zone, shown in (
@@ -207,7 +211,7 @@ def test_the_time_of_day_names_its_zone(session: LabSession, monkeypatch: pytest
 
 def prompt(session: LabSession, options: OperatorOptions) -> str:
     with pytest.raises(OperatorCalled) as caught:
-        wait_for_operator(session, CALL, FOLDER, lambda: None, Limit(session, 3600), options)
+        wait_for_operator(session, CALL, FOLDER, lambda: None, Deadline(session, 3600), options)
     return " ".join(caught.value.call["text"])
 
 

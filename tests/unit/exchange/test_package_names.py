@@ -19,7 +19,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogu
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.package import stage
 from ansible_collections.mailops.exchange.plugins.plugin_utils.files.package_inspection import PackageInfo
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Refused
-from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.security import build_numbers, newest_keys
+from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.security import newest_keys
+from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.versions import build_numbers
 from ansible_collections.mailops.exchange.tests.support.data.defaults import complete_update
 
 KNOWN = load()

@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.facts.facts import read_facts
+from ansible_collections.mailops.exchange.plugins.plugin_utils.facts.preflight import read_facts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.concurrent_work import HARMLESS_FILE_RENAMES
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.console.output import registry_data
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.pending_renames import (

@@ -20,7 +20,7 @@ from ...exchange.catalogue.modern_exchange import EDGE, TOOLS, describe_version
 from ...exchange.directory.controller import Directory
 from ...exchange.directory.forest import Forest
 from ...exchange.installer.answer_file import answer_files_on_control_node
-from ...exchange.installer.outcome import has_update
+from ...exchange.installer.outcome import shows_update
 from ...exchange.installer.package import MISSING_PACKAGE_REMEDY, missing_package_problem
 from ...exchange.installer.shares import why_share_is_unreadable
 from ...exchange.servers.cmdlet_rights import missing_cmdlets
@@ -41,9 +41,9 @@ from ...settings.server_names import shell_address
 from ...updates.downloads import download_advice
 from ...updates.kinds import kind_of
 from ...updates.paid_updates import needs_contract
-from ...updates.security import is_modern
 from ...updates.unattended import has_command, has_gained_command, uses_answer_file
 from ...updates.unreadable_directory import no_exchange_problem
+from ...updates.versions import is_modern
 from ...wording.counts import format_count
 from ...wording.repeated_parts import LIBRARY
 from ...wording.servers import short
@@ -295,7 +295,7 @@ def unless_operator_installs(finding: Finding, updates: Sequence[Update], facts:
         kind_of(update).has_package
         and (has_gained_command(update) or not has_command(update, clustered=facts["clustered"]))
         for update in updates
-        if not (update.get("prerequisite") and has_update(update, facts))
+        if not (update.get("prerequisite") and shows_update(update, facts))
     ]
     if finding.result != "failed" or not by_operator or not all(by_operator):
         return finding

@@ -32,7 +32,7 @@ from ...hosts.failover import FailoverCluster
 from ...hosts.session import Session
 from ...hosts.winrm.wmi.session import WindowsSession
 from ...hosts.winrm.wmi.tasks import check_task_lists
-from ...updates.security import is_modern
+from ...updates.versions import is_modern
 
 T = TypeVar("T")
 

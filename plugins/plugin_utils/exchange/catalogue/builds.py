@@ -15,7 +15,7 @@ from typing import Any
 
 from ...formats.tables import read_table
 from ...hosts.errors import Refused
-from ...updates.security import version_tuple
+from ...updates.versions import version_tuple
 
 # The pattern allows translated words: "Versione 6.5 (build 7638.2: Service Pack 2)" has been seen (KB 328839).
 _SERIAL = re.compile(r"(?<!\d)(\d+\.\d+) \(\D*(\d+)\.(\d+)(?:\D+(\d+))?\D*\)")

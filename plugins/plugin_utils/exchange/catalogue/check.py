@@ -17,7 +17,8 @@ from ...updates.cumulative import CHOICES, DIRECTORY_PARTS
 from ...updates.kinds import KIND_NAMES, Kind, has_four_part_build, kind_of
 from ...updates.levels import WINDOWS
 from ...updates.procedures import PROCEDURES
-from ...updates.security import build_numbers, is_release
+from ...updates.security import is_release
+from ...updates.versions import build_numbers
 from ...wording.lists import join_with
 from ...wording.repeated_parts import with_line
 

@@ -13,7 +13,7 @@ from typing import Any
 
 from ...updates.cumulative import CHOICES
 from ...updates.kinds import has_four_part_build, kind_of
-from ...updates.security import build_numbers
+from ...updates.versions import build_numbers
 from .builds import load_data
 from .directory_levels import cumulative_update_key
 from .merging import merge

@@ -14,7 +14,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from ...updates.cumulative import unprepared_parts
-from ...updates.security import build_numbers
+from ...updates.versions import build_numbers
 from .builds import load_data
 
 

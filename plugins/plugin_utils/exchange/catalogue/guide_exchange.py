@@ -20,7 +20,8 @@ from datetime import date
 from typing import NamedTuple
 
 from ...updates.guide import PublishedUpdate, UnclearRow
-from ...updates.security import MODERN_PRODUCTS, build_numbers
+from ...updates.security import MODERN_PRODUCTS
+from ...updates.versions import build_numbers
 from .builds import load_data
 from .cumulative_updates import is_newer_than_table
 from .guide_document import Document, document_id

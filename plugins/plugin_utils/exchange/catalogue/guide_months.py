@@ -12,9 +12,9 @@ from datetime import date, timedelta
 from ...hosts.errors import Refused
 from ...updates.catalogue_age import last_patch_tuesday
 from ...updates.guide import Guide, PublishedUpdate
-from ...updates.security import build_numbers, version_tuple
 from ...updates.serviced import SERVICED_CUS
 from ...updates.unclear_rows import may_concern
+from ...updates.versions import build_numbers, version_tuple
 from .guide_document import Document, document_id
 from .guide_exchange import exchange_updates
 from .guide_windows import has_windows, unclear_windows, windows_builds

@@ -18,7 +18,7 @@ from ...hosts.registry_fields import Key
 from ...hosts.session import Session
 from ...hosts.typed_fields import NotKnown
 from ...updates import serving
-from ...updates.security import version_tuple
+from ...updates.versions import version_tuple
 from ...wording.names import is_among
 from .builds import load_data
 

@@ -36,7 +36,7 @@ from ...files.yaml_text import Content
 from ...formats.update import UpdateResult
 from ...updates.kinds import has_four_part_build, kind_of
 from ...updates.procedures import procedure_for
-from ...updates.security import build_numbers
+from ...updates.versions import build_numbers
 from . import cumulative_updates, security_updates
 from .catalogue_file import CatalogueFile
 from .check import WHOLE_FILE, CatalogueError

@@ -13,7 +13,8 @@ from typing import Any, TypedDict
 
 from ...formats.update import InstallerLog, Update, unknown_update
 from ...updates.kinds import has_four_part_build, kind_of
-from ...updates.security import build_numbers, describe_release, newest_keys
+from ...updates.security import describe_release, newest_keys
+from ...updates.versions import build_numbers
 from .builds import load_data
 from .merging import merge
 from .modern_exchange import describe_cumulative_update, product_and_cu, product_of

@@ -14,7 +14,7 @@ from uuid import UUID
 
 from ...formats.update import Update
 from ...updates.kinds import kind_of
-from ...updates.security import build_numbers
+from ...updates.versions import build_numbers
 from ..catalogue.builds import load_data
 
 _DENIED_OBJECT = 6

@@ -32,10 +32,10 @@ from ..state_files.attempts import Attempt
 from . import installer_processes, marks, operator_call, setup_session
 from .installer import Installer
 from .installer_logs import read_new_lines
+from .job_outcome import evaluate_job, phrases
 from .outcome import Outcome, evaluate_installation, log_problems, restarts_for_pending_files
 from .setup_job import SetupJob
-from .setup_proof import has_later_level, is_proved, read_success_time, shows_update
-from .verdict import evaluate_job, phrases
+from .setup_proof import has_later_level, is_proved, lists_update, read_success_time
 
 NO_JOB = JobState("none")
 
@@ -77,7 +77,7 @@ def describe_start(session: Session, installer: Installer, before: Exchange, sta
         stage,
         called_at=0 if uptime is None else int(boot_epoch(boot_time)) + uptime,
         service_pack=before["service_pack"] or 0,
-        was_shown=shows_update(installer, before),
+        was_shown=lists_update(installer, before),
         was_restart_pending=bool(before["pending_restart"]),
         pending_files=len(read_pending_renames(session)) if counts_files else 0,
     )
@@ -246,7 +246,7 @@ def _read_progress_of_operator(
     # The programs come first, because Setup may log a failure and end between the two readings.
     has_programs = bool(installer_processes.running_programs(session, installer))
     evidence = read_evidence_of_operator(session, installer, attempt)
-    is_new = shows_update(installer, exchange) and not attempt.was_shown
+    is_new = lists_update(installer, exchange) and not attempt.was_shown
     has_begun = is_new or evidence.log_was_written
     # Weeks after a call that nobody has answered, a setup.exe may be anybody's.
     if has_programs and (has_begun or operator_call.has_call(session, installer.folder)):

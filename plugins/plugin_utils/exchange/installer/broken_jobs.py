@@ -22,7 +22,7 @@ from ...hosts.errors import Unreadable
 from ...hosts.jobs import ABOUT_FILE, JobState
 from ...hosts.session import Session
 from ...updates.kinds import kind_of
-from ...updates.security import build_numbers
+from ...updates.versions import build_numbers
 from ..catalogue import security_updates
 from ..catalogue.modern_exchange import read_installed
 from ..maintenance.running_installers import has_open_installation

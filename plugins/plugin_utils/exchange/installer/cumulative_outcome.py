@@ -14,7 +14,7 @@ from collections.abc import Sequence
 from ...formats.host import Exchange
 from ...formats.update import Update
 from ...updates import levels
-from ...updates.security import build_numbers
+from ...updates.versions import build_numbers
 from .outcome import Outcome, exit_code_text
 from .setup_log import LOG_PATH, SetupRun, read_setup_log
 from .setup_troubles import explain, manual_recovery_advice

@@ -16,6 +16,7 @@ from typing import TypedDict
 from ...formats.directory import Preparation
 from ...formats.states import UNSTARTED_PHASES
 from ...formats.update import Update
+from ...hosts.deadline import Deadline
 from ...hosts.errors import CommandFailed, Refused, WaitTimeout
 from ...hosts.jobs import JobState
 from ...hosts.lost_contact import CONNECTION_ERRORS
@@ -33,7 +34,7 @@ from ..directory.ldap_errors import DirectoryError
 from . import medium
 from .cumulative_progress import SetupProgress
 from .operator_call import Call, OperatorOptions, stop_if_call_only, wait_for_operator, withdraw_call
-from .setup_job import Limit, SetupJob
+from .setup_job import SetupJob
 from .setup_log import LOG_PATH, read_setup_log
 from .setup_troubles import explain, next_attempt_advice, phrases
 
@@ -81,7 +82,7 @@ def prepare(
     the result. ``files``: the session that copies files of the control node, see ``medium.stage``.
     """
     setup = _setup_job(session)
-    limit = Limit(session, timeout)
+    limit = Deadline(session, timeout)
     pending = find_pending_preparation(update, read_directory())
     required_versions = {part: int(numbers_needed(update)[part]) for part in DIRECTORY_PARTS}
     before = dict(pending.lowest_numbers) if pending else required_versions
@@ -131,7 +132,7 @@ def _prepare_by_job(
     source: str | None,
     share_account: tuple[str | None, str | None],
     setup_account: tuple[str | None, str | None],
-    limit: Limit,
+    limit: Deadline,
     operator_options: OperatorOptions | None,
     files: Session | None,
 ) -> list[dict[str, str]]:
@@ -183,7 +184,7 @@ def _prepare_by_job(
     return problems
 
 
-def _wait_until_ended(setup: SetupJob, state: JobState, limit: Limit) -> JobState:
+def _wait_until_ended(setup: SetupJob, state: JobState, limit: Deadline) -> JobState:
     try:
         return setup.wait(state, limit, SetupProgress(setup.session).poll)
     except WaitTimeout as error:
@@ -196,7 +197,7 @@ def _prepare_by_operator(
     pending: PendingPreparation,
     read_directory: ReadDirectory,
     source: str | None,
-    limit: Limit,
+    limit: Deadline,
     operator_options: OperatorOptions | None,
 ) -> None:
     """Call an operator, and wait until a domain controller shows the result."""

@@ -22,6 +22,7 @@ from ...formats.results import SetupOutcome
 from ...formats.states import ENDED_PHASES, UNSTARTED_PHASES, AttemptStatus
 from ...formats.update import Update
 from ...hosts.boot_times import boot_time_of
+from ...hosts.deadline import Deadline
 from ...hosts.errors import Refused
 from ...hosts.jobs import Job, JobState
 from ...hosts.session import Session
@@ -59,7 +60,7 @@ from .job_install import JobInstall
 from .manual_install import ManualInstall
 from .operator_call import OperatorOptions, has_call, stop_if_call_only, withdraw_call
 from .outcome import Outcome, restart_follows
-from .setup_job import Limit, SetupJob, check_account
+from .setup_job import SetupJob, check_account
 
 
 class InstallOutcome(SetupOutcome):
@@ -320,7 +321,7 @@ def evaluate(
 
 
 def _begin_task(session: Session, update: Update, timeout: float, database_timeout: float) -> InstallTask:
-    limit = Limit(session, timeout)
+    limit = Deadline(session, timeout)
     before = read_exchange(session)
     if before["role"] in (EDGE, TOOLS):
         update = edge_setup.adapt_update(update)

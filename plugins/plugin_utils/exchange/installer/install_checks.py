@@ -19,7 +19,7 @@ from ...hosts.session import Session
 from ...legacy_loader import legacy_for_host, require_legacy
 from ...updates import cumulative, levels
 from ...updates.kinds import kind_of
-from ...updates.security import build_numbers
+from ...updates.versions import build_numbers
 from ..catalogue.load import is_msu
 from ..catalogue.modern_exchange import REPLICATION_SERVICE, has_tools_alone
 from .installer import Installer

@@ -9,10 +9,11 @@ from collections.abc import Callable
 from dataclasses import dataclass
 
 from ...formats.host import Exchange
+from ...hosts.deadline import Deadline
 from ...hosts.session import Session
 from . import stray_files
 from .installer import Installer
-from .setup_job import Limit, SetupJob
+from .setup_job import SetupJob
 
 
 @dataclass(frozen=True)
@@ -24,7 +25,7 @@ class InstallTask:
     setup: SetupJob
     before: Exchange
     """The host when the task began."""
-    limit: Limit
+    limit: Deadline
     database_timeout: float
     package: str | None = None
     prove: Callable[[str], None] | None = None

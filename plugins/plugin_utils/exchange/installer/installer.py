@@ -15,7 +15,7 @@ from ...updates.kinds import Kind, kind_of
 from ...updates.procedures import Procedure, procedure_for
 from ...updates.programs import programs
 from ..catalogue.load import is_msu, log_path
-from .outcome import has_update, shows_installation
+from .outcome import shows_installation, shows_update
 
 
 @dataclass(frozen=True)
@@ -90,7 +90,7 @@ class Installer:
 
     def is_installed_on(self, exchange: Exchange) -> bool:
         """Return whether a host (as ``read_exchange``) shows everything that the update brings, or a later level."""
-        return has_update(self.update, exchange)
+        return shows_update(self.update, exchange)
 
     def is_repeated_on(self, exchange: Exchange) -> bool:
         """Return whether an interrupted installer is started again, on a host that shows this."""

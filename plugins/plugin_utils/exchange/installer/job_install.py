@@ -12,6 +12,7 @@ from ...formats import run_clock
 from ...formats.action_results import ErrorDetails
 from ...formats.host import Exchange
 from ...hosts.console.files import read_line
+from ...hosts.deadline import Deadline
 from ...hosts.errors import HostError, WaitTimeout
 from ...hosts.jobs import LOG_FILES, JobState
 from ...hosts.lost_contact import CONNECTION_ERRORS
@@ -37,10 +38,10 @@ from .install_task import InstallTask
 from .installer import Installer
 from .installer_progress import InstallerProgress
 from .installer_restart import finished_if_logged, wait_for_restart
+from .job_outcome import can_run_old_version, phrases, was_blocked_by_other_installer
 from .mail_scanners import MailScanners
 from .outcome import Outcome, superseded_by
-from .setup_job import Limit, SetupJob
-from .verdict import can_run_old_version, phrases, was_blocked_by_other_installer
+from .setup_job import SetupJob
 
 _RETRY_TIMEOUT = 1800.0
 """Seconds for which an installer is retried while another installation prevents its start. The server is out of service
@@ -105,7 +106,7 @@ class JobInstall:
             watch = SetupProgress(session).poll
         try:
             state = setup.wait(state, limit, watch, self._progress)
-            retry_limit = Limit(session, min(_RETRY_TIMEOUT, limit.remaining_seconds))
+            retry_limit = Deadline(session, min(_RETRY_TIMEOUT, limit.remaining_seconds))
             while retry_limit.remaining_seconds and was_blocked_by_other_installer(
                 installer, state, lambda: _read_setup_log(setup, installer)
             ):

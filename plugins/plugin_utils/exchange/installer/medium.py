@@ -26,7 +26,7 @@ from ...formats.update import Update
 from ...hosts.console.commands import Raw, command, quote
 from ...hosts.errors import CommandFailed, Refused
 from ...hosts.session import Session
-from ...updates.security import build_numbers
+from ...updates.versions import build_numbers
 from ..maintenance.edge import is_edge
 from . import medium_hashes
 from .shares import SHARE_PATH_PATTERN, OpenedShare

@@ -16,6 +16,7 @@ from typing import NotRequired, Protocol, TypedDict, TypeVar
 
 from ...formats import run_clock
 from ...hosts.caller import Caller
+from ...hosts.deadline import Deadline
 from ...hosts.errors import CommandFailed, HostError, Unreadable, WaitTimeout
 from ...hosts.legacy_folder import ROOT
 from ...hosts.lost_contact import CONNECTION_ERRORS
@@ -23,7 +24,6 @@ from ...hosts.process_names import running_on
 from ...hosts.session import Session
 from ...hosts.timeouts import at_least
 from ...wording.durations import format_wait
-from .setup_job import Limit
 
 T = TypeVar("T")
 
@@ -159,7 +159,7 @@ def wait_for_operator(
     call: Call,
     folder: str,
     find_proof: Callable[[], T | None],
-    limit: Limit,
+    limit: Deadline,
     operator_options: OperatorOptions | None = None,
     *,
     programs: Sequence[str] = (),
@@ -269,7 +269,7 @@ def _for_caller(call: Call, caller: Caller, options: OperatorOptions) -> Call:
     return replace(call, reaction_to_failure=reaction, steps=steps, troubleshooting=troubleshooting)
 
 
-def format_deadline(limit: Limit, now: float) -> str:
+def format_deadline(limit: Deadline, now: float) -> str:
     """Return the time when the limit ends, with its time zone, and the remaining duration."""
     moment = run_clock.at(limit.at)
     remaining_minutes = round(max(limit.at - now, 0.0) / 60)
@@ -375,7 +375,7 @@ def _is_trusted(session: Session, path: str) -> bool:
         return False
 
 
-def _wait_for_programs(session: Session, programs: Sequence[str], limit: Limit) -> None:
+def _wait_for_programs(session: Session, programs: Sequence[str], limit: Deadline) -> None:
     """Wait until none of these programs runs."""
 
     def have_ended() -> bool | None:

@@ -47,20 +47,20 @@ class Outcome:
         return replace(self, problems=[*self.problems[:1], mark, *self.problems[1:]])
 
 
-def has_update(update: Update, exchange: Exchange) -> bool:
+def shows_update(update: Update, exchange: Exchange) -> bool:
     """Return whether a host shows everything that the update brings, or a later level.
 
     The service pack of a suite has several parts.
     """
-    return _shows_update(update, exchange, suite=levels.is_suite(update))
+    return _shows_level(update, exchange, suite=levels.is_suite(update))
 
 
 def shows_exchange_update(update: Update, exchange: Exchange) -> bool:
     """Return whether a host shows the update of Exchange itself, which is visible before the restart."""
-    return _shows_update(update, exchange, suite=False)
+    return _shows_level(update, exchange, suite=False)
 
 
-def _shows_update(update: Update, exchange: Exchange, *, suite: bool) -> bool:
+def _shows_level(update: Update, exchange: Exchange, *, suite: bool) -> bool:
     """Return whether a host shows the update. ``suite``: the other parts of Small Business Server count, too."""
     level = levels.Level.of(exchange, suite=suite)
     has_level = levels.has_update(update, level)
@@ -83,7 +83,7 @@ def shows_installation(update: Update, exchange: Exchange) -> bool:
         return True
     if update["restart"] == "always":
         return shows_exchange_update(update, exchange)
-    return has_update(update, exchange)
+    return shows_update(update, exchange)
 
 
 def relevant_phrases(update: Update) -> list[str]:
@@ -127,20 +127,20 @@ def evaluate_installation(
         has_new_pending_restart = bool(after.get("pending_restart")) and not before.get("pending_restart")
         installer_asks = installer_asks or has_new_pending_files or has_new_pending_restart
     needs_restart = restart_follows(update, installer_asks)
-    shows_update = shows_installation(update, after)
+    is_shown = shows_installation(update, after)
     problems_in_log = log_problems(update, log_lines)
-    if problems_in_log and shows_update and not problems and not kind_of(update).is_shown_by_build:
+    if problems_in_log and is_shown and not problems and not kind_of(update).is_shown_by_build:
         problems_in_log.append(_log_contradiction(update, log_lines))
     problems += problems_in_log
     # If wusa.exe has failed, the missing update is no second problem.
-    if not shows_update and not (problems and is_msu(update)):
+    if not is_shown and not (problems and is_msu(update)):
         problems.append(
             _problem(
                 f"the host does not show {_expected_level(update)}: it shows {_actual_level(update, after)}",
                 f"Read the installer log, and fix the cause. {'' if problems else missing_key_advice(update)}".strip(),
             )
         )
-    elif meaning is not None and not meaning["success"] and (not is_msu(update) or has_update(update, after)):
+    elif meaning is not None and not meaning["success"] and (not is_msu(update) or shows_update(update, after)):
         # A pending restart does not prove a Windows update that has failed: another installer may have asked for it.
         problems.append(
             _problem(
@@ -148,7 +148,7 @@ def evaluate_installation(
                 "Read the installer log. The update has to be installed again, without errors.",
             )
         )
-    return Outcome(success=not problems, restart_required=needs_restart and shows_update, problems=problems)
+    return Outcome(success=not problems, restart_required=needs_restart and is_shown, problems=problems)
 
 
 def restarts_for_pending_files(update: Update) -> bool:

@@ -15,6 +15,7 @@ from ...formats.states import ENDED_PHASES, UNSTARTED_PHASES
 from ...formats.update import ExitCode
 from ...hosts.computer import to_down_level_name
 from ...hosts.console.job_starter import SYSTEM
+from ...hosts.deadline import Deadline
 from ...hosts.errors import (
     AccountRefused,
     CommandFailed,
@@ -24,35 +25,12 @@ from ...hosts.errors import (
 )
 from ...hosts.jobs import Job, JobState
 from ...hosts.session import Session
-from ...hosts.timeouts import with_seconds
 from ...hosts.wait import ProgressReporter
 from .outcome import exit_code_text
 
 REPORTED_FILE = "reported.txt"
 """File in the folder of a job whose failure was reported, so that the next run may start the job again."""
 DEFAULT_REMEDY = "Check the server, and fix the cause."
-
-
-class Limit:
-    """Deadline by the session's clock."""
-
-    def __init__(self, session: Session, seconds: float) -> None:
-        """Start the time limit now."""
-        self._clock = session.clock
-        self._progress = session.progress
-        self.seconds = seconds
-        self.at = session.clock.now() + seconds
-
-    def reporter(self, what: str) -> ProgressReporter:
-        """Return the reporter for a wait of ``seconds`` that began with this limit, so that messages name all of it."""
-        reporter = ProgressReporter(what, self.seconds, self._clock, self._progress)
-        reporter.start = self.at - self.seconds
-        return reporter
-
-    @property
-    def remaining_seconds(self) -> float:
-        """Remaining seconds, at least 0."""
-        return with_seconds(self.seconds, max(self.at - self._clock.now(), 0.0))
 
 
 class SetupJob:
@@ -132,7 +110,7 @@ class SetupJob:
     def wait(
         self,
         state: JobState,
-        limit: Limit,
+        limit: Deadline,
         watch: Callable[[], None] | None = None,
         progress: ProgressReporter | None = None,
     ) -> JobState:

@@ -17,7 +17,7 @@ from ...hosts.lost_contact import CONNECTION_ERRORS
 from ...hosts.own_events import own_events
 from ...hosts.session import Session
 from ...updates.levels import hotfix_number
-from ...updates.security import build_numbers
+from ...updates.versions import build_numbers
 from ..state_files import attempts
 from ..state_files.attempts import Attempt
 from . import marks, windows_installer
@@ -29,7 +29,7 @@ _HOTFIX_INSTALLED = 4377
 """Event of NtServicePack, which names the hotfix [V for a hotfix of Server 2003, a published event]."""
 
 
-def shows_update(installer: Installer, exchange: Exchange) -> bool:
+def lists_update(installer: Installer, exchange: Exchange) -> bool:
     """Return whether the server lists the update. A pending restart may be another installer's, and does not count."""
     return installer.is_visible_on({**exchange, "pending_restart": False})
 
@@ -49,7 +49,7 @@ def has_later_level(installer: Installer, attempt: Attempt, exchange: Exchange) 
 
 def is_proved(session: Session, installer: Installer, attempt: Attempt, exchange: Exchange) -> bool:
     """Return whether the server shows the update, with a proof if that needs one."""
-    if not shows_update(installer, exchange):
+    if not lists_update(installer, exchange):
         return False
     if not needs_proof(installer, attempt) or has_later_level(installer, attempt, exchange):
         return True

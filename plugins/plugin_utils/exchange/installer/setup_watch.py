@@ -24,7 +24,7 @@ from . import installer_processes
 from .installer import Installer
 from .installer_logs import read_new_lines
 from .outcome import log_problems
-from .setup_proof import is_proved, shows_update
+from .setup_proof import is_proved, lists_update
 
 
 class SetupWatch:
@@ -59,7 +59,7 @@ class SetupWatch:
         if positions == self._quiet_positions or installer_processes.running_programs(session, installer):
             return False
         # Setup may have ended since the first reading.
-        if shows_update(installer, read_version_facts(session)):
+        if lists_update(installer, read_version_facts(session)):
             _was_written, lines = read_new_lines(session, installer, self._quiet_positions)
             return bool(log_problems(installer.update, lines))
         # Nothing shows whether the programs of a package that returns early are still at work.

@@ -34,7 +34,7 @@ from ...dag.names import quote
 from ...dag.remedies import end_quarantine_command, restore_quorum
 from ...dag.standby import client_access_objections, find_standby_target, leaves_all_blocked
 from ...dag.state import BLOCKED, HEALTHY, Dag
-from ...dag.switchover import after_switchover, copy_states, moving_databases
+from ...dag.transient_states import after_switchover, copy_states, moving_databases
 from ...formats.dag import DagFacts, MemberFacts
 from ...formats.host import CLUSTER_SERVICE
 from ...formats.state_files import SavedMember
@@ -48,7 +48,7 @@ from ...wording.servers import short
 from ..catalogue.modern_exchange import REPLICATION_SERVICE
 from . import activation_block, dags, member_view, missed_failover
 from .dag_hold import RebalancingHold
-from .database_moves import (
+from .switchovers import (
     SKIP_PREFERRED_MAXIMUM,
     SWITCHOVER_SECONDS,
     Moves,

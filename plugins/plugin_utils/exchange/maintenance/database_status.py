@@ -15,7 +15,7 @@ from ...hosts.errors import Unreadable
 from ...wording.names import is_among
 from ...wording.servers import short
 from . import dags
-from .database_moves import copy_not_ready_reason
+from .switchovers import copy_not_ready_reason
 
 
 class DatabaseStatus(TypedDict):

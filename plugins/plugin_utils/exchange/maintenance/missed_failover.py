@@ -21,7 +21,7 @@ from ...hosts.errors import Unreadable
 from ...hosts.failover import DOWN, FailoverCluster
 from ...hosts.session import Session
 from ...wording.servers import short
-from .database_moves import MOVE_COMMENT, innermost_reason
+from .switchovers import MOVE_COMMENT, innermost_reason
 
 _DISCONNECTED_STATES = ("DisconnectedAndHealthy", "DisconnectedAndResynchronizing")
 """States of a copy that has lost its active copy, and can be activated [V, Microsoft's "Active Manager"]."""

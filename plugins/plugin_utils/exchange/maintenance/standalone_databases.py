@@ -19,7 +19,7 @@ from ...dag.names import quote
 from ...hosts.errors import CommandFailed, ConnectionLost, WaitTimeout
 from ...hosts.session import Session
 from ...wording.names import ByName
-from .database_moves import innermost_reason
+from .switchovers import innermost_reason
 
 _AUTOMATIC_MOUNT_SECONDS = 120.0
 """Seconds in which the store mounts its databases by itself after its start. Then Exchange is told to do it."""

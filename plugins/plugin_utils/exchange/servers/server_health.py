@@ -29,7 +29,7 @@ from ...wording.names import ByName, is_among
 from ...wording.servers import short
 from ..maintenance import dags, standalone_databases
 from ..maintenance.components import Components
-from ..maintenance.database_moves import copy_not_ready_reason, suspended_copy_message
+from ..maintenance.switchovers import copy_not_ready_reason, suspended_copy_message
 from . import certificates, event_errors, health_pages, service_health
 from .service_health import SERVICES
 

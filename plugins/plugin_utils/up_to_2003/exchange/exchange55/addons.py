@@ -23,12 +23,13 @@ from typing import Any
 from ....exchange.catalogue.load import fill_command_line, fill_folder, load
 from ....exchange.installer.install_checks import CONFLICTING_PROGRAMS, expected_package
 from ....exchange.installer.operator_call import Call, OperatorOptions, stop_if_call_only, wait_for_operator
-from ....exchange.installer.setup_job import DEFAULT_REMEDY, Limit, SetupJob, check_account
+from ....exchange.installer.setup_job import DEFAULT_REMEDY, SetupJob, check_account
 from ....formats.results import SetupOutcome
 from ....formats.states import ENDED_PHASES, UNSTARTED_PHASES
 from ....formats.update import Update
 from ....hosts.caller import Expected
 from ....hosts.console.commands import Raw, command, quote
+from ....hosts.deadline import Deadline
 from ....hosts.errors import CommandFailed, Refused
 from ....hosts.jobs import JobState
 from ....hosts.process_names import running_on
@@ -111,7 +112,7 @@ def upgrade(
     if before is None or not before["due"]:
         return _result(changed=False, problems=[], exit_code=None, before=before, after=before)
     addon_upgrade = _AddonUpgrade(
-        session, name, update, source, package, account, password, service_timeout, Limit(session, timeout)
+        session, name, update, source, package, account, password, service_timeout, Deadline(session, timeout)
     )
     if not addon_upgrade.has_source():
         stop_if_call_only(operator_options)
@@ -170,7 +171,7 @@ class _AddonUpgrade:
         account: str | None,
         password: str | None,
         service_timeout: float,
-        limit: Limit,
+        limit: Deadline,
     ) -> None:
         self.session = session
         self.name = name

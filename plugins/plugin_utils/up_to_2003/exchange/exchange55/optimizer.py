@@ -21,7 +21,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ....exchange.installer.setup_job import Limit, SetupJob, check_account
+from ....exchange.installer.setup_job import SetupJob, check_account
 from ....exchange.servers.exchange_info import SETUP_KEY, WINDOWS_KEY, read_version_facts
 from ....exchange.state_files.json_files import path_of, remove_json, write_json
 from ....formats.host import Exchange
@@ -30,6 +30,7 @@ from ....formats.state_files import SavedOptimizer
 from ....formats.states import BUSY_PHASES, UNSTARTED_PHASES
 from ....hosts import logs
 from ....hosts.console.commands import command, quote
+from ....hosts.deadline import Deadline
 from ....hosts.errors import HostError, Refused, WaitTimeout
 from ....hosts.jobs import JobState
 from ....hosts.lost_contact import CONNECTION_ERRORS
@@ -102,7 +103,7 @@ def answer_file_lines(settings: Mapping[str, Any] | None) -> list[str]:
     lines += ["Dont Restart=0", "Analyze Disks=0", "Move Files=0"]
     if "limit_memory" in specified:
         lines.append(
-            f"Limit Memory Usage={_whole_number('limit_memory', specified['limit_memory'], 1 << 20, minimum=1)}"
+            f"Deadline Memory Usage={_whole_number('limit_memory', specified['limit_memory'], 1 << 20, minimum=1)}"
         )
     return lines
 
@@ -151,7 +152,7 @@ def run(
     ``account``: a local administrator, for the job. ``timeout``: seconds until WaitTimeout; the optimizer continues
     then. Without answers in ``settings``, none is started: it is saved as a task for an operator.
     """
-    limit = Limit(session, timeout)
+    limit = Deadline(session, timeout)
     answer_lines = answer_file_lines(settings)
     state_file = read_optimizer_state(session)
     if state_file is None or state_file["optimizer"] is None:

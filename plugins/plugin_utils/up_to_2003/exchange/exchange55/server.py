@@ -24,7 +24,7 @@ from ....hosts.errors import Unreadable
 from ....hosts.models import Service
 from ....hosts.session import Session
 from ....updates.kinds import kind_of
-from ....updates.security import version_tuple
+from ....updates.versions import version_tuple
 from ..servers.connector import program_of
 
 PRODUCT = "5.5"

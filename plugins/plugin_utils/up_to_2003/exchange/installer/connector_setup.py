@@ -22,7 +22,7 @@ from ....exchange.installer.operator_call import (
     wait_for_operator,
     withdraw_call,
 )
-from ....exchange.installer.setup_job import DEFAULT_REMEDY, Limit, SetupJob, check_account
+from ....exchange.installer.setup_job import DEFAULT_REMEDY, SetupJob, check_account
 from ....exchange.installer.shares import OpenedShare
 from ....exchange.state_files.json_files import read_json, remove_json, write_json
 from ....formats.host import Connector
@@ -31,6 +31,7 @@ from ....formats.state_files import SavedConnector
 from ....formats.states import ENDED_PHASES, INACTIVE_STATES, UNSTARTED_PHASES
 from ....formats.update import Update
 from ....hosts.console.commands import Raw, check_name, command, quote
+from ....hosts.deadline import Deadline
 from ....hosts.errors import CommandFailed, Refused, WaitTimeout
 from ....hosts.jobs import JobState
 from ....hosts.lost_contact import CONNECTION_ERRORS
@@ -99,7 +100,7 @@ def upgrade(
 
     Raises Refused if customised maps would be lost.
     """
-    limit = Limit(session, timeout)
+    limit = Deadline(session, timeout)
     before = read_connector(session, updates, shipped, maps)
     if before is None or not before["due"]:
         return _result(changed=False, before=before, after=before, problems=[], exit_code=None, restart=False)
@@ -269,7 +270,7 @@ def _run_by_operator(
     before: Connector,
     folder: str,
     staged: Mapping[str, str],
-    limit: Limit,
+    limit: Deadline,
     operator_options: OperatorOptions | None,
 ) -> None:
     """Call an operator to run the setup, and wait for the result."""
@@ -320,7 +321,7 @@ def _evaluate_setup(
     state: JobState,
     shipped: Sequence[str],
     maps: Mapping[str, str | None] | None,
-    limit: Limit,
+    limit: Deadline,
 ) -> ConnectorOutcome:
     """Evaluate the setup: its exit code if there is one, the version, and whether the service runs as before."""
     session = setup_job.session

@@ -21,8 +21,8 @@ from ....exchange.directory.entries import has_service_pack
 from ....exchange.directory.ldap_errors import DirectoryError
 from ....exchange.installer import failed_setup
 from ....exchange.installer.operator_call import Call, OperatorOptions, wait_for_operator
-from ....exchange.installer.outcome import has_update
-from ....exchange.installer.setup_job import Limit, SetupJob, check_account
+from ....exchange.installer.outcome import shows_update
+from ....exchange.installer.setup_job import SetupJob, check_account
 from ....exchange.installer.virtual_server_troubles import Signs, attach, known_words, recent_events, recognise
 from ....exchange.servers.exchange_info import read_version_facts
 from ....formats.host import DirectoryServer, Exchange
@@ -32,6 +32,7 @@ from ....formats.update import Update
 from ....hosts.caller import Caller, Expected
 from ....hosts.computer import computer_name
 from ....hosts.console.commands import check_name
+from ....hosts.deadline import Deadline
 from ....hosts.errors import CommandFailed, HostError, Refused, WaitTimeout
 from ....hosts.logs import line_counts, new_lines
 from ....hosts.session import Session
@@ -118,7 +119,7 @@ def upgrade(
     if directory is None:
         raise Refused(NO_DIRECTORY, remedy=_CONFIGURE_DIRECTORY)
     started = session.clock.now()
-    limit = Limit(session, timeout)
+    limit = Deadline(session, timeout)
     state = read_cluster(session)
     if state.service != "running":
         error = Refused(
@@ -145,7 +146,7 @@ def upgrade(
     node = computer_name(session)
     node_level = read_version_facts(session)
     failed_setup.refuse_if_found(session, node_level)
-    preconditions = unmet_preconditions(state, name, node, has_update(update, node_level))
+    preconditions = unmet_preconditions(state, name, node, shows_update(update, node_level))
     if preconditions:
         refusal = Refused(
             f"{name} cannot be upgraded now: {'; '.join(precondition.what for precondition in preconditions)}",
@@ -156,7 +157,7 @@ def upgrade(
             raise refusal
         if _waits_on_other_node(state, name, node) and not session.caller.may_assume:
             owner = state.groups[name].owner
-            otherwise = f"move {name} to {node if has_update(update, node_level) else 'an updated node'}"
+            otherwise = f"move {name} to {node if shows_update(update, node_level) else 'an updated node'}"
             refusal.remedy = (
                 f"Run this task on {owner}, where {name} is offline. If {owner} is not updated, {otherwise}."
             )
@@ -324,7 +325,7 @@ def _run_custom_command(
     template: str | None,
     account: str | None,
     password: str | None,
-    limit: Limit,
+    limit: Deadline,
 ) -> int | None:
     """Run the custom command as a job, or wait for that of an interrupted run."""
     if not template:

@@ -23,7 +23,7 @@ from ....formats.update import Update
 from ....hosts.errors import CommandFailed, Refused
 from ....hosts.registry_fields import Key
 from ....hosts.session import Session
-from ....updates.security import version_tuple
+from ....updates.versions import version_tuple
 
 STATE_FILE = "connector.json"
 """State file that exists from before the connector's setup until its schema maps have been compared."""

@@ -12,13 +12,13 @@ from ...hosts.session import Session
 from ...updates.kinds import kind_of
 from ..servers.exchange_info import read_exchange
 from .install import InstallOutcome, observe
-from .outcome import has_update
+from .outcome import shows_update
 
 
 def warn_of_earlier_restart(session: Session, update: Update, known: Iterable[Update]) -> None:
     """Warn if the server's service pack or cumulative update awaits its restart. Hotfixes may share one."""
     exchange = read_exchange(session)
-    if has_update(update, exchange):
+    if shows_update(update, exchange):
         return
     for earlier in known:
         kind = kind_of(earlier)
@@ -34,7 +34,7 @@ def warn_of_earlier_restart(session: Session, update: Update, known: Iterable[Up
 
 def describe_omitted_restart(host: str, update: Update, outcome: InstallOutcome) -> list[str]:
     """Return a follow-up task if Setup may lack its restart, or asks for one that its procedure lacks, as in 5.5."""
-    if outcome.get("may_lack_restart"):
+    if outcome["may_lack_restart"]:
         return [
             f"{host}: Somebody has restarted the server while no run was watching. If that was before Setup of "
             f"{update['title']}, restart it again in a maintenance window."

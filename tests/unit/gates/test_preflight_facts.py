@@ -19,7 +19,7 @@ from ansible_collections.mailops.exchange.plugins.action.preflight import Action
 from ansible_collections.mailops.exchange.plugins.action.preflight_facts import ActionModule as PreflightFacts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers import setup_prerequisites
-from ansible_collections.mailops.exchange.plugins.plugin_utils.facts.facts import WEB_KEY, WEB_NAMES_KEY, read_facts
+from ansible_collections.mailops.exchange.plugins.plugin_utils.facts.preflight import WEB_KEY, WEB_NAMES_KEY, read_facts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import SteppedClock
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.console import machine
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Refused, Unreachable, Unreadable
