@@ -81,7 +81,8 @@ def main(arguments: Sequence[str] | None = None) -> int:
     extra: list[str] = []
     if "--" in given:
         place = given.index("--")
-        given, extra = given[:place], given[place + 1 :]
+        extra = given[place + 1 :]
+        given = given[:place]
     options = parser().parse_args(given)
     if extra and options.command != "rehearse":
         parser().error("arguments after -- go to ansible-playbook, which only rehearse starts")
@@ -205,7 +206,8 @@ def _check(options: argparse.Namespace) -> int:
     except EstateError as error:
         print(error, file=sys.stderr)
         return STOPPED
-    hosts, clusters = estate["hosts"], estate["clusters"]
+    hosts = estate["hosts"]
+    clusters = estate["clusters"]
     servers = sum(len(cluster["virtual_servers"]) for cluster in clusters.values())
     counted = f"{len(hosts)} hosts, {len(clusters)} clusters, {servers} virtual servers, {len(faults)} faults"
     print(f"{options.estate} is valid: {counted}; update {', '.join(estate['updates'])}")

@@ -23,8 +23,10 @@ Attributes = dict[str, list[str]]
 Sent = Mapping[str, Sequence[str | bytes]]
 
 #: Active Directory's matching rules for bits in integers.
-BIT_AND, BIT_OR = "1.2.840.113556.1.4.803", "1.2.840.113556.1.4.804"
-_MAY_ADD, _GROUPS = "allowedChildClassesEffective", "tokenGroups"
+BIT_AND = "1.2.840.113556.1.4.803"
+BIT_OR = "1.2.840.113556.1.4.804"
+_MAY_ADD = "allowedChildClassesEffective"
+_GROUPS = "tokenGroups"
 #: Security identifier of the domain, S-1-5-21-1-2-3, to which a last number is added [V, MS-DTYP].
 _DOMAIN = bytes([1, 5, 0, 0, 0, 0, 0, 5]) + b"".join(number.to_bytes(4, "little") for number in (21, 1, 2, 3))
 #: Class -> the classes that its objects can contain [V, Exchange 2003 SDK], limited to what a client reads.
@@ -273,7 +275,8 @@ def _pattern(condition: sansldap.FilterSubstrings) -> re.Pattern[str]:
 def _order(value: str, limit: str) -> int:
     """Compare two values as numbers if both are numbers, or else as texts. Return -1, 0 or 1."""
     try:
-        first, second = int(value), int(limit)
+        first = int(value)
+        second = int(limit)
     except ValueError:
         return (value.casefold() > limit) - (value.casefold() < limit)
     return (first > second) - (first < second)

@@ -37,11 +37,14 @@ KNOWN: dict[str, dict[str, set[str]]] = {
     "controller": {"call": {"kill"}},
 }
 #: Errors that a WinRM client gets although its request was carried out: a timeout, or the error of a gateway.
-TIMEOUT, GATEWAY = "timeout", "gateway"
+TIMEOUT = "timeout"
+GATEWAY = "gateway"
 #: Windows Installer's ERROR_INSTALL_ALREADY_RUNNING [V]
 BUSY = 1618
 #: Moments from which a server gives odd answers: put into maintenance, installer started, down for a restart.
-OUT, INSTALL, RESTART = "out", "install", "restart"
+OUT = "out"
+INSTALL = "install"
+RESTART = "restart"
 
 
 def split_source(about: str) -> tuple[str, str]:
@@ -190,7 +193,8 @@ class Faults:
         ties = [tie for tie in KNOWN if tie in row]
         if len(ties) != 1:
             raise EstateError(f"{place}: expected exactly one of {', '.join(KNOWN)}")
-        tie, name = ties[0], str(row[ties[0]])
+        tie = ties[0]
+        name = str(row[ties[0]])
         known = {
             "host": [*self._world.machines],
             "cluster": [*self._world.clusters],
@@ -200,7 +204,8 @@ class Faults:
         if name not in known:
             raise EstateError(f"{place}: {tie} {name} is not in the estate")
         words = str(row.get("on", "")).split(None, 1) or [""]
-        on, target = words[0], words[1] if len(words) > 1 else ""
+        on = words[0]
+        target = words[1] if len(words) > 1 else ""
         if on not in KNOWN[tie]:
             raise EstateError(f"{place}: on: expected one of {', '.join(KNOWN[tie])}")
         # YAML reads the word null as None.

@@ -49,7 +49,8 @@ class Journal:
 
     def end(self, entry: Entry, exit_code: int | None, changes: bool) -> None:
         """Record the answer to a call, and write its line if there is a file."""
-        entry["exit_code"], entry["changes"] = exit_code, changes
+        entry["exit_code"] = exit_code
+        entry["changes"] = changes
         if self._stream:
             self._stream.write(json.dumps(entry, ensure_ascii=False) + "\n")
             self._stream.flush()

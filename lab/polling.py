@@ -17,9 +17,11 @@ from __future__ import annotations
 from enum import Enum
 
 #: Number of recent requests to compare with. The small ones cover at least two rounds of a client.
-_WHOLE, _SMALL = 3, 128
+_WHOLE = 3
+_SMALL = 128
 #: Seconds that pass after a small request that found no change. The step doubles each further time.
-_FIRST_STEP, _LONGEST_STEP = 60.0, 3600.0
+_FIRST_STEP = 60.0
+_LONGEST_STEP = 3600.0
 #: Earlier occurrences of a small request when it is sent for the third time, at two in a round.
 _TWICE = 4
 

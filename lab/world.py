@@ -229,7 +229,8 @@ class World:
     def check_share(self, root: str, account: str | None, writing: bool = False) -> Share:
         """Return the share at `\\\\server\\share` if `account` may use it. Raises Win32Error 5, 53 or 67."""
         words = root.split("\\")
-        server, name = words[2].lower().partition(".")[0], words[3].lower() if len(words) > 3 else ""
+        server = words[2].lower().partition(".")[0]
+        name = words[3].lower() if len(words) > 3 else ""
         share = self.shares.get(f"\\\\{server}\\{name}")
         host = next((h for h in self.machines.values() if h.computer_name.lower() == server), None)
         if host is not None and not host.up:

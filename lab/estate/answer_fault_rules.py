@@ -18,14 +18,16 @@ from .validation_errors import Rules
 from .yaml_lines import Place, did_you_mean, one_of, shown
 
 #: Changes to a whole answer, to one property in it, and to the output of a program.
-_WHOLE, _PART = ("missing", "refused"), ("missing", "null", "other")
+_WHOLE = ("missing", "refused")
+_PART = ("missing", "null", "other")
 _PRINTED = ("missing", "refused", "other", "exit")
 _EXAMPLES = (
     r"the source of an answer, such as Get-Queue MessageCount, Win32_Service State, HKLM\SOFTWARE\Microsoft /v Name,"
     " sc.exe or ldap rangeUpper"
 )
 #: Roles of servers with a remote shell, and roles of the servers that its cmdlets report on.
-_ASKED, _TOLD = ("mailbox", "client_access"), ("mailbox", "client_access", "edge")
+_ASKED = ("mailbox", "client_access")
+_TOLD = ("mailbox", "client_access", "edge")
 
 
 def check_answer(rules: Rules, fault: dict[str, Any], here: Place, about: str, do: str) -> None:

@@ -142,12 +142,14 @@ class _ClusterBuilder:
 
     def build(self) -> Cluster:
         """Return the cluster in the state that the estate describes."""
-        cluster, world = self._cluster, self._world
+        cluster = self._cluster
+        world = self._world
         cluster.instance_id = self._guid()
         for number, name in enumerate(self._settings.get("nodes", []), 1):
             host = world.hosts[name]
             node = Node(number, host.computer_name, host)
-            host.cluster, host.node = cluster, node
+            host.cluster = cluster
+            host.node = node
             cluster.nodes[node.name] = node
             self._services(node)
         if not cluster.nodes:
@@ -170,7 +172,8 @@ class _ClusterBuilder:
         return cluster
 
     def _services(self, node: Node) -> None:
-        members, host = self._cluster.members, node.host
+        members = self._cluster.members
+        host = node.host
         host.service_starters["ClusSvc"] = lambda: members.starting(node)
         host.service_stoppers["ClusSvc"] = lambda cause: members.stopping(node, cause)
         state = (self._world.estate["hosts"].get(host.name) or {}).get("node_state")
@@ -178,11 +181,13 @@ class _ClusterBuilder:
             node.state = "down"
             return
         if state == "paused":
-            node.state, node.paused = "paused", True
+            node.state = "paused"
+            node.paused = True
         host.service_manager.set_at_once("ClusSvc", "running", "boot")
 
     def _core_group(self) -> None:
-        cluster, world = self._cluster, self._world
+        cluster = self._cluster
+        world = self._world
         quorum = self._settings.get("quorum") or {}
         group = self._group(quorum.get("group", sentence(world.language, "quorum_group")), quorum.get("owner"))
         ip = self._resource(sentence(world.language, "cluster_ip"), "IP Address", group, [], private=self._ip())
@@ -193,12 +198,14 @@ class _ClusterBuilder:
             sentence(world.language, "msdtc"), "Distributed Transaction Coordinator", group, [name, disk.name]
         )
         if self._settings.get("msdtc") == "offline":
-            coordinator.state, coordinator.persistent_state = "offline", 0
+            coordinator.state = "offline"
+            coordinator.persistent_state = 0
         cluster.quorum_resource = disk.name
         cluster.quorum_known = bool(quorum.get("found", True))
 
     def _virtual_server(self, name: str, settings: dict[str, Any], first: bool) -> None:
-        cluster, world = self._cluster, self._world
+        cluster = self._cluster
+        world = self._world
         group = self._group(name, settings.get("owner"))
         owner = cluster.nodes[group.owner].host
         network_name = settings.get("network_name") or self._network_name(name)
@@ -250,20 +257,23 @@ class _ClusterBuilder:
         if state == "offline":
             group.persistent_state = 0
             for resource in group.resources:
-                resource.state, resource.persistent_state = "offline", 0
+                resource.state = "offline"
+                resource.persistent_state = 0
         elif state == "failed":
             for resource in exchange:
                 resource.state = "failed" if resource.service == ATTENDANT else "offline"
         elif not fits(group.virtual_server, owner):
             for resource in exchange:
-                resource.state, resource.persistent_state = "offline", 0
+                resource.state = "offline"
+                resource.persistent_state = 0
 
     def _other_state(self, group: Group, state: str) -> None:
         """Set the initial state of a group without Exchange."""
         if state == "offline":
             group.persistent_state = 0
             for resource in group.resources:
-                resource.state, resource.persistent_state = "offline", 0
+                resource.state = "offline"
+                resource.persistent_state = 0
         elif state == "failed":
             group.resources[-1].state = "failed"
 
@@ -298,7 +308,8 @@ class _ClusterBuilder:
         private: dict[str, Any] | None = None,
     ) -> Resource:
         owners = possible if possible is not None else list(self._cluster.nodes)
-        base, number = name, 1
+        base = name
+        number = 1
         while name in self._cluster.resources:  # A group called "Cluster" would lead to a second "Cluster Name".
             number += 1
             name = f"{base} {number}"
@@ -325,7 +336,8 @@ class _ClusterBuilder:
         base = re.sub(r"[^A-Z0-9-]", "", name.upper()).strip("-")[:15].rstrip("-") or "GROUP"
         used = {str(r.private.get("Name", "")) for r in self._cluster.resources.values()}
         used |= {host.computer_name for host in self._world.hosts.values()}
-        found, number = base, 1
+        found = base
+        number = 1
         while found in used:
             number += 1
             found = base[: 15 - len(str(number))] + str(number)

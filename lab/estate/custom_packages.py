@@ -50,7 +50,8 @@ def _whole(key: str, known: dict[str, Any] | None, given: dict[str, Any]) -> dic
     own = {name: value for name, value in given.items() if name not in ("release", "by_hand", "directory")}
     if known:
         return {**known, **own}
-    kind, product = given.get("kind", "hotfix"), str(given.get("product", "windows"))
+    kind = given.get("kind", "hotfix")
+    product = str(given.get("product", "windows"))
     if kind == "cumulative_update":
         usual = {
             "file": f"{key}\\Setup.exe",

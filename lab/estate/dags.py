@@ -134,7 +134,8 @@ def _check_mailbox(rules: Rules, place: Place, name: str) -> bool:
 
 def _check_members(rules: Rules, name: str) -> bool:
     estate = rules.estate
-    dag, here = estate["dags"][name], ("dags", name)
+    dag = estate["dags"][name]
+    here = ("dags", name)
     before = len(rules.problems)
     for index, member in enumerate(dag["members"]):
         place: Place = (*here, "members", index)

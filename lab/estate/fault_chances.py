@@ -29,7 +29,8 @@ class Chances:
     """Checks one fault after the other."""
 
     def __init__(self, rules: Rules, faults: list[dict[str, Any]]) -> None:
-        self._rules, self._estate = rules, rules.estate
+        self._rules = rules
+        self._estate = rules.estate
         crashing = {"install", "call"}
         #: Hosts that crash, and therefore restart even without an update.
         self._crash = {f.get("host") for f in faults if f["do"] == "crash" and f["on"].split()[0] in crashing}

@@ -93,7 +93,8 @@ def measure(text: str, loader: Any, limit: Limit) -> None:
             if any(event.anchor == each[0] for each in around):
                 raise OverLimit(event.start_mark, "contains itself; expected a structure without circular aliases")
             more, levels = named.get(event.anchor or "", (1, 0))
-            parts, deepest = parts + more, deepest + levels
+            parts = parts + more
+            deepest = deepest + levels
         elif isinstance(event, yaml.ScalarEvent):
             named[event.anchor or ""] = 1 + len(event.value) // 100, 0
             parts += named[event.anchor or ""][0]

@@ -289,7 +289,8 @@ def _complete_cluster(cluster: dict[str, Any], estate: Estate, taken: set[str]) 
 def _network_name(group: str, taken: set[str]) -> str:
     """Return an unused NetBIOS name for a group: capitals, digits and hyphens, at most 15 characters."""
     base = re.sub(r"[^A-Z0-9-]", "", group.upper()).strip("-")[:15].rstrip("-") or "EVS"
-    name, number = base, 1
+    name = base
+    number = 1
     while name in taken:
         number += 1
         name = f"{base[: 15 - len(str(number))]}{number}"

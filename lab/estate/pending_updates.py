@@ -21,7 +21,8 @@ def due(estate: Estate, name: str) -> list[Package]:
     """Return the packages for a host. Each is chosen as if those before it were already installed."""
     host = estate["hosts"][name]
     now = {key: host[key] for key in ("build", "service_pack", "hotfixes")}
-    known, found = packages_of(estate), []
+    known = packages_of(estate)
+    found = []
     for key in [*estate["prerequisites"], *estate["updates"]]:
         package = known[key]
         if package["product"] == "windows":

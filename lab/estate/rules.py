@@ -186,7 +186,8 @@ def _check_today(rules: Rules, name: str) -> None:
     """Check the build and the roles of Exchange 2013 and later, which has no service packs."""
     host = rules.estate["hosts"][name]
     here: Place = ("hosts", name)
-    title, today = f"Exchange {host['product']}", products().get(host["product"])
+    title = f"Exchange {host['product']}"
+    today = products().get(host["product"])
     roles = limits()["products"][host["product"]].get("roles", ["back_end", "front_end"])
     if host["role"] not in roles:
         rules.wrong((*here, "role"), f"{title} has no role {host['role']}; expected {one_of(roles)}")
@@ -352,7 +353,8 @@ def _check_cluster(rules: Rules, name: str) -> None:
 
 def _check_virtual_servers(rules: Rules, name: str) -> None:
     cluster = rules.estate["clusters"][name]
-    nodes, servers = cluster["nodes"], cluster["virtual_servers"]
+    nodes = cluster["nodes"]
+    servers = cluster["virtual_servers"]
     here: Place = ("clusters", name, "virtual_servers")
     # Active/active was supported with exactly two nodes. With more nodes, at least one stays passive. [R]
     most = 2 if len(nodes) == 2 else max(1, len(nodes) - 1)
@@ -369,7 +371,8 @@ def _check_virtual_servers(rules: Rules, name: str) -> None:
             continue
         if server["owner"] not in server["possible_owners"]:
             rules.wrong((*place, "owner"), f"{server['owner']} is not among its possible owners; expected one of them")
-        product, of_node = server["product"], rules.estate["hosts"][server["owner"]]["product"]
+        product = server["product"]
+        of_node = rules.estate["hosts"][server["owner"]]["product"]
         if product != of_node and (product, of_node) != ("2000", "2003"):
             text = f"a virtual server of Exchange {product} on a node with {of_node}; expected {of_node}"
             rules.wrong((*place, "product"), text + (" or 2000" if of_node == "2003" else ""))

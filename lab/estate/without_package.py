@@ -10,7 +10,8 @@ from typing import Any
 from ..tables import table
 from .limits import Estate
 
-WINDOWS_UPDATES, PENDING_RESTART = "windows-updates", "pending-restart"
+WINDOWS_UPDATES = "windows-updates"
+PENDING_RESTART = "pending-restart"
 
 
 def keys_of(estate: Estate) -> tuple[str, ...]:
@@ -20,7 +21,8 @@ def keys_of(estate: Estate) -> tuple[str, ...]:
 
 def complete_offers(estate: Estate) -> None:
     """Move these updates from `updates` to `without_package`, and fill in what Windows Update offers each host."""
-    known, data = keys_of(estate), table("windows_updates")
+    known = keys_of(estate)
+    data = table("windows_updates")
     estate["without_package"] = [key for key in estate["updates"] if key in known]
     estate["updates"] = [key for key in estate["updates"] if key not in known]
     estate["tools"] = estate.get("tools") or {}

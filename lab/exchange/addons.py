@@ -33,9 +33,11 @@ def build_addons(host: Host) -> None:
         about = row["service"]
         image = str(row["program"]).rpartition("\\")[2]
         service = Service(about["name"], about["display"], image=image, path=row["program"], own_process=True)
-        service.start_type, service.after = "auto", list(about["after"])
+        service.start_type = "auto"
+        service.after = list(about["after"])
         if host.clustered and service.name in table("services")["cluster_managed_55"]:
-            service.start_type, service.cluster_managed = "manual", True
+            service.start_type = "manual"
+            service.cluster_managed = True
         host.services[service.name] = service
         if not service.cluster_managed:
             host.service_manager.set_at_once(service.name, "running", "boot")
@@ -80,7 +82,9 @@ def unpack(context: Context, target: str, package: dict[str, Any]) -> None:
 
 def run_setup(context: Context, image: str, name: str, package: dict[str, Any], arguments: list[str]) -> int:
     """Run a component's own setup; return 0, or 1603 if it is not installed or the account lacks the rights."""
-    host, world, row = context.host, context.world, table("exchange55")["addons"][name]
+    host = context.host
+    world = context.world
+    row = table("exchange55")["addons"][name]
     process = host.spawn(image, context.user, context.logon)
     code = 1
     try:

@@ -33,12 +33,14 @@ if TYPE_CHECKING:
 
 HOUR = 3600.0
 SYSTEM_STATE = "system_state"
-DATABASES, CONTROLLERS = "databases", "controllers"
+DATABASES = "databases"
+CONTROLLERS = "controllers"
 #: Age of a backup in hours if the estate gives none.
 USUAL = 6.0
 PROGRAM = "ntbackup.exe"
 #: Seconds that a backup of databases takes, and seconds since the start of one that is still running.
-_LENGTH, _RUNNING = 900.0, 600.0
+_LENGTH = 900.0
+_RUNNING = 600.0
 _CATEGORY = 3
 _DISK_ERROR = "-1022"
 #: Event of the later engine -> that of Exchange 5.5, which has no others.
@@ -102,7 +104,8 @@ class Backups:
 
         Their age counts from the beginning of the run, because its gates cannot know how long it will take.
         """
-        now, found = self._run, []
+        now = self._run
+        found = []
         young = f"younger than {hours:g} h"
         for owner, database in self.databases(host):
             if _can_be_backed_up(host) and not self._kept(owner, database.path).proves(now, hours):
@@ -267,7 +270,8 @@ class Backups:
             self._full_of(host, owner, some, end)
 
     def _full_of(self, host: Host, owner: str, databases: list[Database], end: float) -> None:
-        start, step = end - _LENGTH, _LENGTH / (len(databases) + 1)
+        start = end - _LENGTH
+        step = _LENGTH / (len(databases) + 1)
         self._engine(host, 210, databases[0], start)
         for number, database in enumerate(databases):
             self._kept(owner, database.path).good.append(end)

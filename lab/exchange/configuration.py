@@ -46,7 +46,8 @@ def replace_files(host: Host) -> None:
 
 
 def _text(host: Host, name: str) -> str:
-    changes, sections = host.more.site_settings.get(name) or {}, table("configuration")["files"][name]
+    changes = host.more.site_settings.get(name) or {}
+    sections = table("configuration")["files"][name]
     settings: dict[str, dict[str, Any]] = {key: {**own, **changes.get(key, {})} for key, own in sections.items()}
     if "agents" in settings:
         return _agents(host, settings["agents"])

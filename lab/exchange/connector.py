@@ -34,7 +34,8 @@ def level_of(product: str, service_pack: int) -> dict[str, Any] | None:
 
 def shipped_maps(product: str, service_pack: int) -> dict[str, str]:
     """Return the two maps as shipped, by file name."""
-    rules, level = table("connector"), level_of(product, service_pack)
+    rules = table("connector")
+    level = level_of(product, service_pack)
     more = [[name, *rules["more"][name]] for name in level["more"]] if level else []
     rows = [*rules["rules"], *more]
     old = [f"{name}#organizationalPerson#user#{theirs}#{ours}###" for name, theirs, ours in rows]
@@ -47,7 +48,8 @@ def build_connector(world: World) -> None:
     settings = world.estate.get("directory_connector")
     if not settings:
         return
-    host, rules = world.hosts[settings["host"]], table("connector")
+    host = world.hosts[settings["host"]]
+    rules = table("connector")
     level = level_of(host.product, int(settings.get("service_pack", host.service_pack)))
     if level is None:
         return
@@ -56,13 +58,15 @@ def build_connector(world: World) -> None:
         maps |= {name: maps[name] + f"{rule}\r\n" for name, rule in rules["custom"].items()}
         if settings.get("maps_given"):
             _give_maps(world, host.product)
-    folder, program = rules["folder"], rules["program"]
+    folder = rules["folder"]
+    program = rules["program"]
     host.files.write_virtual(f"{folder}\\{program}", 450560, tag={"version": level["version"]})
     for name, content in maps.items():
         host.files.write(f"{folder}\\{name}", content.encode("ascii"))
     row = rules["service"]
     service = Service(row["name"], row["display"], image=program, path=f"{folder}\\{program}", own_process=True)
-    service.start_type, service.after = "auto", ["RpcSs"]
+    service.start_type = "auto"
+    service.after = ["RpcSs"]
     host.services[service.name] = service
     host.service_manager.set_at_once(service.name, "running", "boot")
     _Policy(world).create(maps, level["agreement"], host)
@@ -98,7 +102,9 @@ def package_maps(product: str, service_pack: int) -> dict[str, bytes]:
 
 def run_setup(context: Context, path: str, package: dict[str, Any], arguments: list[str]) -> int:
     """Run the connector's own setup from an extracted service pack, and return its exit code."""
-    host, world, rules = context.host, context.world, table("connector")
+    host = context.host
+    world = context.world
+    rules = table("connector")
     process = host.spawn(path.rpartition("\\")[2], context.user, context.logon)
     code = 1
     try:
@@ -130,7 +136,8 @@ def run_setup(context: Context, path: str, package: dict[str, Any], arguments: l
 
 def _refusal(context: Context, package: dict[str, Any]) -> int:
     """Return the exit code if the connector cannot be upgraded here, else 0."""
-    account, host = context.account, context.host
+    account = context.account
+    host = context.host
     allowed = account is not None and account.exchange_admin and context.logon != "network"
     there = table("connector")["service"]["name"] in host.services
     return 0 if allowed and there and package["product"] == host.product else FATAL
@@ -138,7 +145,9 @@ def _refusal(context: Context, package: dict[str, Any]) -> int:
 
 def _replace(context: Context, source: str, package: dict[str, Any]) -> None:
     """Replace the program, the map files and the agreements' version; the estate decides about the directory's maps."""
-    host, world, rules = context.host, context.world, table("connector")
+    host = context.host
+    world = context.world
+    rules = table("connector")
     level = level_of(package["product"], package["service_pack"])
     if level is None:
         return
@@ -179,7 +188,8 @@ class _Policy:
 
     def _show(self, host: Host) -> None:
         """Add the connector to the site of its server [V, Exchange Server Analyzer; classes: R]."""
-        dn, known = self._configuration, {entry["dn"] for entry in self._entries}
+        dn = self._configuration
+        known = {entry["dn"] for entry in self._entries}
         own = f"Active Directory Connector ({host.computer_name})"
         for name, kind in (
             ("Sites", "sitesContainer"),

@@ -132,7 +132,8 @@ class CumulativeSetup(Installation):
         return self._upgrade(fault, stage)
 
     def _upgrade(self, fault: Fault | None, stage: str) -> int:
-        host, was = self._host, self._types()
+        host = self._host
+        was = self._types()
         first = host.exchange_upgrade_types = host.exchange_upgrade_types or was
         # If a failed setup has left services disabled, the next one cannot start them. It also takes the old snapshot
         # of the start types for its own [V, Microsoft's article on failed updates].
@@ -165,7 +166,8 @@ class CumulativeSetup(Installation):
             if step == "transport" and "own_port" in host.lacks:
                 return self._broken_off(_SHARED_PORT)
             if step == "files":
-                host.product, host.exchange_build = str(self._package["product"]), str(self._package["build"])
+                host.product = str(self._package["product"])
+                host.exchange_build = str(self._package["build"])
                 self._bring(removed=False)
                 replace_files(host)
         return self._completed(was)
@@ -234,7 +236,8 @@ class CumulativeSetup(Installation):
 
     def _failed_rules(self) -> list[str]:
         """Return the prerequisites that are not met."""
-        host, account = self._host, self._context.account
+        host = self._host
+        account = self._context.account
         self._line("Performing Microsoft Exchange Server Prerequisite Check", 1)
         found = list(refused(host))
         if host.exchange_upgrade == "Install":

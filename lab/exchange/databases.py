@@ -172,7 +172,9 @@ class SharedDisks:
     def _observe(self, kind: str, facts: dict[str, Any]) -> None:
         if kind != "resource":
             return
-        cluster, group, resource = facts["cluster"], facts["group"], facts["resource"]
+        cluster = facts["cluster"]
+        group = facts["group"]
+        resource = facts["resource"]
         known = self._volumes.get((cluster.name, resource.name))
         if known is None:
             return

@@ -80,7 +80,8 @@ class DirectorySetup(CumulativeSetup):
 
     def _refused(self, due: list[str]) -> str:
         """Return the rule that is not met, or an empty text."""
-        account, master = self._context.account, schema_master(self._world)
+        account = self._context.account
+        master = schema_master(self._world)
         groups = account.groups if account and self._context.logon != "network" else ()
         site = self._world.estate["hosts"][self._host.name]["site"]
         if "schema" in due and not {518, 519} <= set(groups):

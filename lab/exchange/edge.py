@@ -21,7 +21,9 @@ if TYPE_CHECKING:
     from ..windows.wmi import Instance
     from ..world import World
 
-ROLE, SERVICE, USER = "edge", "MSExchangeTransport", "edgeadmin"
+ROLE = "edge"
+SERVICE = "MSExchangeTransport"
+USER = "edgeadmin"
 COUNTERS = "Win32_PerfFormattedData_MSExchangeTransportQueues_MSExchangeTransportQueues"
 #: Number of messages in the queues at any time, including those that wait for the next hop to respond.
 BUSY = 40
@@ -35,8 +37,10 @@ class EdgeTransport:
 
         `poison`: messages that never leave, and that no other queue counts.
         """
-        self._world, self._host = world, host
-        self._minutes, self._poison = minutes, poison
+        self._world = world
+        self._host = host
+        self._minutes = minutes
+        self._poison = poison
         self._since = world.clock.time
         self._left = BUSY
         self.is_offline: Callable[[], bool] = lambda: False
@@ -80,7 +84,8 @@ class EdgeTransport:
     def _observe(self, kind: str, facts: dict[str, Any]) -> None:
         if kind != "service" or facts["host"] is not self._host or facts["service"].name != SERVICE:
             return
-        before, state = facts["before"], facts["state"]
+        before = facts["before"]
+        state = facts["state"]
         if before == "running":
             self._left = BUSY
         elif before == "paused":

@@ -16,7 +16,8 @@ if TYPE_CHECKING:
 
 #: Seconds after which the services that start with the host write their errors.
 _AT_WORK = 60.0
-_HOUR, _DAY = 3600.0, 86400.0
+_HOUR = 3600.0
+_DAY = 86400.0
 
 
 @dataclass(frozen=True)

@@ -33,7 +33,8 @@ if TYPE_CHECKING:
 STORE = "MSExchangeIS"
 #: "Successfully upgraded database to version ..." and "Database is too new ...": [V, Q244976] for 5.5, where the
 #: sources are MSExchangeIS Private and Public; the numbers and the sources on 2000: [R].
-UPGRADED, TOO_NEW = 1185, 1197
+UPGRADED = 1185
+TOO_NEW = 1197
 _SOURCES = {"mailbox": "MSExchangeIS Mailbox Store", "public": "MSExchangeIS Public Store"}
 #: A resource is tried twice in a row (see groups.py), and the cause of a failed upgrade affects both attempts.
 _FURTHER_ATTEMPTS = 1
@@ -82,7 +83,8 @@ def upgrades_itself(group: Group, resource: Resource, host: Host) -> bool:
 
     A fault represents a Cluster service account that lacks the rights for it [V, KB 887722].
     """
-    server, cluster = group.virtual_server, group.cluster
+    server = group.virtual_server
+    cluster = group.cluster
     if server is None:
         return True
     if server.refusals:
@@ -159,7 +161,8 @@ def has_suite(host: Host, package: dict[str, Any]) -> bool:
     """Return whether a host has all parts of a pack of the suite, or is of another edition."""
     if host.edition != package["edition"]:
         return True
-    exchange, windows = host.service_pack >= package["service_pack"], host.os_service_pack >= package["windows"]
+    exchange = host.service_pack >= package["service_pack"]
+    windows = host.os_service_pack >= package["windows"]
     return bool(exchange and windows and host.more.suite_service_pack >= package["suite"])
 
 

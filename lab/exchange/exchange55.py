@@ -22,9 +22,12 @@ if TYPE_CHECKING:
     from ..windows.host import Host
     from ..world import World
 
-ATTENDANT, STORE, DIRECTORY = "MSExchangeSA", "MSExchangeIS", "MSExchangeDS"
+ATTENDANT = "MSExchangeSA"
+STORE = "MSExchangeIS"
+DIRECTORY = "MSExchangeDS"
 #: Events of the store: "Database is too new to be upgraded", and that it cannot start [V, Q244976].
-TOO_NEW, CANNOT_START = 1197, 1005
+TOO_NEW = 1197
+CANNOT_START = 1005
 
 
 def build_exchange55(host: Host, settings: dict[str, Any]) -> None:
@@ -44,7 +47,8 @@ def libraries() -> list[str]:
 
 def set_libraries(host: Host) -> None:
     """Write the libraries with the version of the installed level, and the Performance Optimizer next to them."""
-    version, folder = level_version(host.product, host.service_pack), f"{host.exchange_root}\\bin"
+    version = level_version(host.product, host.service_pack)
+    folder = f"{host.exchange_root}\\bin"
     for name in libraries():
         host.files.write_virtual(f"{folder}\\{name}", 65536, tag={"version": version})
     host.files.write_virtual(f"{folder}\\perfwiz.exe", 262144, tag={"version": version, "tool": "perfwiz"})

@@ -68,7 +68,8 @@ def _own_mailbox(world: World) -> None:
 
     [V: its name and place, published listings of directories; its kind, SetupAssist of microsoft/CSS-Exchange]
     """
-    directory, name = world.directory_model, "SystemMailbox{e0dc1c29-89c3-4034-b678-e6c29d823ed9}"
+    directory = world.directory_model
+    name = "SystemMailbox{e0dc1c29-89c3-4034-b678-e6c29d823ed9}"
     mailbox = _entry(world, f"CN={name},CN=Users,{directory.base}", "user")["attributes"]
     mailbox |= {"mailNickname": [name], "msExchRecipientTypeDetails": [str(0x800000)]}
     if not (world.estate.get("directory") or {}).get("lost_mailbox"):

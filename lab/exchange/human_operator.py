@@ -30,7 +30,8 @@ if TYPE_CHECKING:
     from ..world import Context, World
 
 #: Folders where a run leaves its notes: on the drive of Windows, or in the folder of Windows.
-_BESIDE, _INSIDE = "C:\\mailops", "mailops"
+_BESIDE = "C:\\mailops"
+_INSIDE = "mailops"
 _STOP_SECONDS = 1800.0
 
 Need = tuple[str, str, str]
@@ -141,7 +142,8 @@ class HumanOperator:
 
     def _upgrade_is_asked_for(self, group: Group) -> bool:
         """Return whether a note on the owner of the group asks for the upgrade."""
-        server, owner = group.virtual_server, group.cluster.nodes[group.owner].host
+        server = group.virtual_server
+        owner = group.cluster.nodes[group.owner].host
         if server is None or group.busy or not owner.up:
             return False
         return any(name.lower() == server.network_name.lower() for unused, name in self._notes(owner, "virtual_server"))

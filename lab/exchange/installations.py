@@ -44,7 +44,10 @@ class AddonSetup:
     def __init__(
         self, context: Context, image: str, package: dict[str, Any], arguments: list[str], switches: list[str]
     ) -> None:
-        self._context, self._image, self._package, self._arguments = context, image, package, arguments
+        self._context = context
+        self._image = image
+        self._package = package
+        self._arguments = arguments
 
     def run(self) -> int:
         """Run the setup, and return its exit code."""

@@ -35,7 +35,8 @@ CANCELLED = 1602
 #: Seconds for which a user reads the first page of an installer that he then cancels.
 FIRST_PAGE = 60.0
 #: Exit codes of Windows Installer: a restart is necessary, or the installer itself has started one [R].
-ASKS, RESTARTS = 3010, 1641
+ASKS = 3010
+RESTARTS = 1641
 SUCCESS = (0, RESTARTS, ASKS)
 _QUIET = ("/quiet", "/passive", "/q", "/u")
 _NO_RESTART = ("/norestart", "/z")
@@ -84,7 +85,8 @@ class Packages:
         if key not in self._packages:
             raise EstateError(f"update: there is no package {key}; expected one of {', '.join(self._packages)}")
         found = dict(self._packages[key])
-        found["key"], found["language"] = key, None
+        found["key"] = key
+        found["language"] = None
         language = self.language(key)
         for marks in table("packages")["languages"]:
             # the mark of English in the name is replaced by that of the language: ENG, ENU, ENGLISH
@@ -112,7 +114,8 @@ class Packages:
     def place(self, volume: Volume) -> None:
         """Put every package's file on a volume."""
         for key in self._packages:
-            package, wrong = self.described(key), self.fault(key)
+            package = self.described(key)
+            wrong = self.fault(key)
             if wrong.get("missing"):
                 continue
             if package["kind"] == "cumulative_update":
@@ -120,10 +123,12 @@ class Packages:
                 continue
             part = "archive" if package["kind"] == "service_pack" else "hotfix"
             entry = Entry(package["file"], content=None, virtual_size=package["size"])
-            entry.virtual_sha256, entry.seed = package.get("sha256", ""), package["seed"]
+            entry.virtual_sha256 = package.get("sha256", "")
+            entry.seed = package["seed"]
             entry.tag = {"package": key, "part": part}
             if wrong.get("hash") == "wrong":
-                entry.virtual_sha256, entry.seed = "", f"{package['seed']}:altered"
+                entry.virtual_sha256 = ""
+                entry.seed = f"{package['seed']}:altered"
                 entry.tag["altered"] = True
             volume.root.children.setdefault(package["file"].lower(), entry)
 
@@ -144,9 +149,13 @@ class Installation:
     def __init__(
         self, context: Context, image: str, package: dict[str, Any], arguments: list[str], switches: list[str]
     ) -> None:
-        self._context, self._world, self._host = context, context.world, context.host
-        self._image, self._package = image, package
-        self._arguments, self._switches = arguments, switches
+        self._context = context
+        self._world = context.world
+        self._host = context.host
+        self._image = image
+        self._package = package
+        self._arguments = arguments
+        self._switches = switches
         self._service_pack = package["kind"] == "service_pack"
         self._in_use = False
         self._has_failed_step = False
@@ -154,7 +163,8 @@ class Installation:
 
     def run(self) -> int:
         """Install, and notify the observers of the start and the end (exit code None: it was interrupted)."""
-        host, package = self._host, self._package
+        host = self._host
+        package = self._package
         if self._kept_out():
             return BUSY
         others = [process.image.lower() for process in host.processes]
@@ -213,7 +223,8 @@ class Installation:
     # -- installation
 
     def _work(self, others: list[str]) -> int:
-        host, package = self._host, self._package
+        host = self._host
+        package = self._package
         if package.get("without_log_switch") and any(switch.startswith("/log") for switch in self._switches):
             return FATAL
         self._open_log()
@@ -266,7 +277,8 @@ class Installation:
 
     def _finish(self, code: int) -> int:
         """Handle the restart that the installation needs: the installer starts it, or leaves it pending."""
-        host, context = self._host, self._context
+        host = self._host
+        context = self._context
         done = code in SUCCESS and not self._in_use
         if self._service_pack and context.interactive and not host.clustered and done:
             # After a setup in a session of Terminal Services the article asks for a restart [V, KB 328839]. On Windows
@@ -297,7 +309,9 @@ class Installation:
 
     def _refusal(self, others: list[str]) -> str:
         """Return why the package cannot be installed here now, or an empty text."""
-        host, package, account = self._host, self._package, self._context.account
+        host = self._host
+        package = self._package
+        account = self._context.account
         windows = package["product"] == "windows"
         allowed = account is not None and host.is_administrator(account.name) and (windows or account.exchange_admin)
         if windows and self._context.user.upper() == "NT AUTHORITY\\SYSTEM":
@@ -329,7 +343,8 @@ class Installation:
 
         Setup checks that right first [V].
         """
-        account, directory = self._context.account, self._world.directory_model
+        account = self._context.account
+        directory = self._world.directory_model
         return directory.has_content_filter(self._host) or (account is not None and account.organization_admin)
 
     def _answer_file(self) -> str | None:
@@ -365,7 +380,8 @@ class Installation:
         return self._host.services[name].state.endswith("_pending")
 
     def _succeed(self) -> None:
-        host, package = self._host, self._package
+        host = self._host
+        package = self._package
         if self._service_pack:
             folder = table("products")["products"][host.product]["updates"]
             for hotfix in host.hotfixes:
@@ -489,7 +505,8 @@ class Installation:
 
     def _write(self, text: str) -> None:
         """Write to Setup's log. No source says whether it is ANSI or UTF-16 [U], so the estate decides."""
-        files, path = self._host.files, self._log_path
+        files = self._host.files
+        path = self._log_path
         encoding = self._host.setup.get("log", "ansi") if self._service_pack else "ansi"
         if encoding == "utf-16":
             mark = b"" if files.exists(path) else b"\xff\xfe"

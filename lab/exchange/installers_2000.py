@@ -34,7 +34,8 @@ class RequiringHotfix(Installation):
     """
 
     def _refusal(self, others: list[str]) -> str:
-        needed, packages = self._package["requires"], table("packages")["packages"].values()
+        needed = self._package["requires"]
+        packages = table("packages")["packages"].values()
         refusal = super()._refusal(others)
         windows = [each for each in packages if each.get("hotfix") == needed and each["product"] == "windows"]
         asked = not windows or any(for_windows_of(self._host, each) for each in windows)

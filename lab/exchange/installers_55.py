@@ -157,13 +157,18 @@ class GuiHotfix:
     def __init__(
         self, context: Context, image: str, package: dict[str, Any], arguments: list[str], switches: list[str]
     ) -> None:
-        self._context, self._image, self._package = context, image, package
-        self._arguments, self._switches = arguments, switches
+        self._context = context
+        self._image = image
+        self._package = package
+        self._arguments = arguments
+        self._switches = switches
 
     def run(self) -> int:
         """Start the installation, and return 0 long before it ends, whatever its result."""
-        context, rules = self._context, table("exchange55")["sms_installer"]
-        host, clock = context.host, context.world.clock
+        context = self._context
+        rules = table("exchange55")["sms_installer"]
+        host = context.host
+        clock = context.world.clock
         front = host.spawn(self._image, context.user, context.logon)
         code = 1
         try:
@@ -194,7 +199,9 @@ class _Course(Installation):
         return True
 
     def _refusal(self, others: list[str]) -> str:
-        host, package, account = self._host, self._package, self._context.account
+        host = self._host
+        package = self._package
+        account = self._context.account
         if not (account is not None and host.is_administrator(account.name)) and not is_system(self._context.user):
             return "Access is denied."
         if package["product"] != host.product or host.service_pack not in package["from"]:

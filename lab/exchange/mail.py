@@ -52,7 +52,8 @@ class Receiver:
     @property
     def listens(self) -> bool:
         """True if the server accepts connections now."""
-        host, rules = self.host, table("mail")
+        host = self.host
+        rules = table("mail")
         if self._group is not None and host.product != "5.5":
             return any(r.type == rules["resource"] and r.state == "online" for r in self._group.resources)
         online = self._group is None or self._group.state == "online"
@@ -103,7 +104,8 @@ def receivers(world: World) -> list[tuple[Receiver, Group | None]]:
 def build_queues(world: World) -> None:
     """Create the folders of the queues, and name them in the directory and the registry."""
     for receiver, group in receivers(world):
-        host, folder = receiver.host, receiver.folder
+        host = receiver.host
+        folder = receiver.folder
         if group is None or folder[:2] in host.files.volumes:
             host.files.make_dirs(folder)
         if host.product != "5.5":

@@ -20,9 +20,11 @@ def place_medium(volume: Volume, package: dict[str, Any], wrong: dict[str, Any])
     """Put the medium into a folder of its own; `wrong`: its defects that the estate asks for."""
     padded = "{:02}.{:02}.{:04}.{:03}".format(*(int(part) for part in str(package["build"]).split(".")))
     setup = _file(volume, package["file"], package["size"], {"package": package["key"], "part": "setup"})
-    setup.virtual_sha256, setup.seed = package.get("sha256", ""), package["seed"]
+    setup.virtual_sha256 = package.get("sha256", "")
+    setup.seed = package["seed"]
     if wrong.get("hash") == "wrong":
-        setup.virtual_sha256, setup.seed = "", f"{package['seed']}:altered"
+        setup.virtual_sha256 = ""
+        setup.seed = f"{package['seed']}:altered"
         setup.tag["altered"] = True
     folder = package["file"].rpartition("\\")[0]
     _file(volume, f"{folder}\\{_VERSION}", 36256, {"version": padded})

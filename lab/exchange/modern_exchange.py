@@ -53,7 +53,8 @@ def registry_view(host: Host) -> Tree:
     """Return the registry keys of setup: the folder, the build of the cumulative update, a key for each role."""
     if host.product not in products():
         return {}
-    product, root = products()[host.product], host.exchange_root
+    product = products()[host.product]
+    root = host.exchange_root
     parts = [int(part) for part in cumulative(host).split(".")]
     names = ("MsiProductMajor", "MsiProductMinor", "MsiBuildMajor", "MsiBuildMinor")
     tree: Tree = {
@@ -89,7 +90,8 @@ def enter(host: Host) -> None:
     Group, classes and attributes, and that 30000 is added to the build: [V]. That the entry of an Edge Transport server
     names the site that it is subscribed to: [R].
     """
-    world, directory = host.world, host.world.directory_model
+    world = host.world
+    directory = host.world.directory_model
     settings = (world.estate.get("hosts") or {}).get(host.name) or {}
     if host.role == "edge" and not settings.get("subscribed"):
         return
@@ -120,7 +122,8 @@ def enter(host: Host) -> None:
         site = f"CN={escaped(settings['site'])},CN=Sites,{directory.configuration}"
         entry["attributes"]["msExchServerSite"] = [site]
     if settings.get("dag"):
-        group, dags = above.partition(",")[2], "Database Availability Groups"
+        group = above.partition(",")[2]
+        dags = "Database Availability Groups"
         dag = f"CN={escaped(settings['dag'])},CN={dags},{group}"
         if dag not in known:
             directory._container(dag, "msExchMDBAvailabilityGroup", settings["dag"])

@@ -26,9 +26,11 @@ if TYPE_CHECKING:
     from ..world import Context
 
 SERVICES = "HKLM\\SYSTEM\\CurrentControlSet\\Services"
-IMAGE, ANSWERS = "perfwiz.exe", "Perfopt.inf"
+IMAGE = "perfwiz.exe"
+ANSWERS = "Perfopt.inf"
 #: Exit codes are undocumented: 0 after a complete run, these if nothing was changed [U].
-NO_ANSWERS, NOT_ALLOWED = 2, 5
+NO_ANSWERS = 2
+NOT_ALLOWED = 5
 _PATIENCE = 1800.0
 
 
@@ -126,12 +128,17 @@ class _Run:
     """A run of the Performance Optimizer."""
 
     def __init__(self, context: Context, process: Process, answers: Answers) -> None:
-        self._context, self._host, self._world = context, context.host, context.world
-        self._process, self._answers = process, answers
+        self._context = context
+        self._host = context.host
+        self._world = context.world
+        self._process = process
+        self._answers = answers
 
     def run(self) -> int:
         """Stop the services, change the settings, start the services again, and return the exit code."""
-        host, world, rules = self._host, self._world, table("optimizer")
+        host = self._host
+        world = self._world
+        rules = table("optimizer")
         world.emit("optimizer_started", host=host)
         self._log("Microsoft Exchange Server Performance Optimizer started.")
         ran = self._stop()
@@ -179,7 +186,8 @@ class _Run:
         self._world.clock.wait_until(lambda: not any(services[n].state.endswith("_pending") for n in names), _PATIENCE)
 
     def _tune(self) -> None:
-        rules, answers = table("optimizer"), self._answers
+        rules = table("optimizer")
+        answers = self._answers
         for row in rules["values"]:
             if row["for"] and not answers.server_type & row["for"]:
                 continue

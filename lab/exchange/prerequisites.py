@@ -20,7 +20,8 @@ if TYPE_CHECKING:
 _CODE = "cd981244-e9b8-405a-9026-6aeb9dcef1f1"
 #: Where the policy "Turn on Script Execution" is stored [R].
 POLICY = r"HKLM\SOFTWARE\Policies\Microsoft\Windows\PowerShell"
-_PACKAGE, _FOLDER = "installer_package", "folder"
+_PACKAGE = "installer_package"
+_FOLDER = "folder"
 
 
 def registry_view(host: Host) -> Tree:

@@ -25,7 +25,9 @@ from .installer import CANCELLED, FATAL, FIRST_PAGE, RESTARTS, SUCCESS, Installa
 from .modern_exchange import service_rows
 from .programs import set_exchange_files
 
-WRONG_PRODUCT, OLDER, UNKNOWN_SWITCH = 1642, 1648, 87
+WRONG_PRODUCT = 1642
+OLDER = 1648
+UNKNOWN_SWITCH = 87
 _INSTALLER = "msiexec.exe"
 _QUIET = ("/qn", "/quiet", "/passive", "/silent")
 _OF_THE_EXE = ("/passive", "/silent")
@@ -72,7 +74,8 @@ class SecurityUpdate(Installation):
             return self._patch()
 
     def _patch(self) -> int:
-        host, world = self._host, self._world
+        host = self._host
+        world = self._world
         if self._is_exe and any(switch not in _OF_THE_EXE for switch in self._switches):
             return UNKNOWN_SWITCH
         self._log("=== Verbose logging started ===")
@@ -127,7 +130,8 @@ class SecurityUpdate(Installation):
 
     def _refused(self) -> int:
         """Return the exit code with which the installer refuses to start, or 0."""
-        host, account = self._host, self._context.account
+        host = self._host
+        account = self._context.account
         allowed = is_system(self._context.user) or (account is not None and host.is_administrator(account.name))
         if not allowed or self._context.logon == "network":
             return FATAL

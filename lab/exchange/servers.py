@@ -24,10 +24,13 @@ TRANSACTIONS = "Distributed Transaction Coordinator"
 #: "The version on this computer does not match the version on the server" [V, KB 328839].
 VERSION_MISMATCH = 0xC1037B44
 #: The group is not in the state that the upgrade requires (5023 as HRESULT) [R]; no access to the directory [R].
-WRONG_STATE, NO_ACCESS, NOT_FOUND = 0x8007139F, 0x80070005, 0x80071395
+WRONG_STATE = 0x8007139F
+NO_ACCESS = 0x80070005
+NOT_FOUND = 0x80071395
 UPGRADE_SECONDS = 25.0
 #: Containers of an organisation for the settings of its spam filter [V, Exchange 2003 SDK].
-DELIVERY, CONTENT_FILTER = "CN=Message Delivery,CN=Global Settings", "CN=UCE Content Filter"
+DELIVERY = "CN=Message Delivery,CN=Global Settings"
+CONTENT_FILTER = "CN=UCE Content Filter"
 #: The first SMTP virtual server below the entry of its server [V, KB 321757], and the classes of these entries [R].
 #: msExchSmtpQueueDirectory is the folder of its queue: [V, Exchange Server Analyzer].
 _SMTP = (
@@ -107,7 +110,8 @@ def set_virtual_server(group: Group, service_pack: int) -> None:
 
 def upgrade_obstacle(group: Group, host: Host) -> tuple[int, str]:
     """Return (code, reason) why "Upgrade Exchange Virtual Server" would fail from this host now, or (0, "")."""
-    server, cluster = group.virtual_server, group.cluster
+    server = group.virtual_server
+    cluster = group.cluster
     if server is None:
         return NOT_FOUND, f"{group.name} is not an Exchange virtual server."
     if table("products")["products"][server.product]["virtual_server_upgrade"] != "manual":
@@ -150,7 +154,8 @@ def upgrade_virtual_server(context: Context, name: str) -> tuple[int, str]:
     `name`: the group's or the network name. Return (code, reason): 0 after a success (or if there is nothing to do),
     else an HRESULT. Faults `upgrade NAME` apply here.
     """
-    world, host = context.world, context.host
+    world = context.world
+    host = context.host
     if host.cluster is None:
         return NOT_FOUND, "This computer is not a node of a cluster."
     try:

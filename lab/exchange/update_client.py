@@ -42,7 +42,9 @@ REVISION = (r"HKLM\SOFTWARE\Microsoft\Windows NT\CurrentVersion", "UBR", "REG_DW
 KEY = "windows-updates"
 """Its name among the things that a host is installing."""
 _MARK = "windows_update"
-_FAILED, _BUSY, _NO_ANSWER = 0x80070643, 0x80240016, 0x8024401C
+_FAILED = 0x80070643
+_BUSY = 0x80240016
+_NO_ANSWER = 0x8024401C
 """ERROR_INSTALL_FAILURE, WU_E_INSTALL_NOT_ALLOWED and WU_E_PT_HTTP_STATUS_REQUEST_TIMEOUT."""
 _DAY = 86400.0
 _USUAL = {"state": "installed", "category_names": ["CriticalUpdates", "SecurityUpdates", "UpdateRollups"]}
@@ -55,7 +57,9 @@ class UpdateClient:
     """Windows Update on one host."""
 
     def __init__(self, host: Host, offers: list[Offer], mark_stays: str | None = None) -> None:
-        self._host, self._offers, self._mark_stays = host, offers, mark_stays
+        self._host = host
+        self._offers = offers
+        self._mark_stays = mark_stays
         self._failures: Counter[str] = Counter()
         self._passes: Counter[str] = Counter()
         self._downloaded: set[str] = set()
@@ -95,16 +99,22 @@ class UpdateClient:
 
     def restarted(self) -> None:
         """Let the updates take effect that have waited for the start of Windows."""
-        waiting, self._waiting = self._waiting, []
+        waiting = self._waiting
+        self._waiting = []
         for each in waiting:
             self._take_effect(each)
         if self._mark_stays:
-            self._host.pending_restart, self._host.more.restart_mark = True, self._mark_stays
+            self._host.pending_restart = True
+            self._host.more.restart_mark = self._mark_stays
 
     def call(self, arguments: Mapping[str, Any]) -> Result:
         """Search, download or install, and return the result. ``timeout`` among the arguments is the task's limit."""
-        given, host, clock = {**_USUAL, **arguments}, self._host, self._host.world.clock
-        faults, limit, boot = host.world.faults, float(given.get("timeout") or _DAY), host.boot_time
+        given = {**_USUAL, **arguments}
+        host = self._host
+        clock = self._host.world.clock
+        faults = host.world.faults
+        limit = float(given.get("timeout") or _DAY)
+        boot = host.boot_time
         fault = faults.take("windows_update", host=host.name, target=given["state"])
         if not host.up:
             return {**_NOTHING, **_LOST}
@@ -128,7 +138,8 @@ class UpdateClient:
 
     def _session(self, given: Mapping[str, Any]) -> Result:
         """Do the work of one call on the host."""
-        world, minutes = self._host.world, table("windows_updates")
+        world = self._host.world
+        minutes = table("windows_updates")
         world.clock.sleep(minutes["search_minutes"] * 60)
         reasons = [(each, _filtered(each, given)) for each in self.offered()]
         chosen = [each for each, why in reasons if not why]
@@ -188,7 +199,8 @@ class UpdateClient:
 
     def _work(self, key: str, *, restart: bool) -> bool:
         """Take the time of an installation, with its faults. Return whether it has succeeded."""
-        host, world = self._host, self._host.world
+        host = self._host
+        world = self._host.world
         package = {"key": key, "kind": "tasks", "product": "windows"}
         host.installing.append(key)
         world.emit("installer_started", host=host, package=package, logon="batch")
@@ -204,7 +216,8 @@ class UpdateClient:
             elif host.up:
                 code = RESTART if restart else 0
             if code == RESTART:
-                host.pending_restart, host.more.restart_mark = True, _MARK
+                host.pending_restart = True
+                host.more.restart_mark = _MARK
             return code in (0, RESTART)
         finally:
             host.installing.remove(key)

@@ -16,13 +16,17 @@ from ..world import Context
 from .dialogs import dialog
 from .servers import for_windows_of
 
-ACCESS_DENIED, RESTART = 5, 3010
-ALREADY_THERE, NOT_APPLICABLE, SERVICE_DISABLED = 0x240006, 0x80240017, 0x80070422
+ACCESS_DENIED = 5
+RESTART = 3010
+ALREADY_THERE = 0x240006
+NOT_APPLICABLE = 0x80240017
+SERVICE_DISABLED = 0x80070422
 
 
 def install(context: Context, package: dict[str, Any]) -> int:
     """Install a package without a window, and return the exit code of wusa.exe."""
-    host, world = context.host, context.world
+    host = context.host
+    world = context.world
     account = context.account
     if context.logon == "network" or (account is not None and not host.is_administrator(account.name)):
         return ACCESS_DENIED

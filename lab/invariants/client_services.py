@@ -20,8 +20,12 @@ SMTP, TRANSPORT = MAIL = ("smtp", "transport")
 #: Obstacles: the server or a service does not run; it is out of its pool; Managed Availability alone has made the
 #: component inactive; somebody else has; its health page answers with an error; it refuses users, which that page
 #: does not show, or not in a way that differs from a restriction by address.
-STOPPED, OUT_OF_POOL, BY_HEALTH, ON_REQUEST = "stopped", "out_of_pool", "by_health", "on_request"
-BROKEN, REFUSES = "broken", "refuses"
+STOPPED = "stopped"
+OUT_OF_POOL = "out_of_pool"
+BY_HEALTH = "by_health"
+ON_REQUEST = "on_request"
+BROKEN = "broken"
+REFUSES = "refuses"
 
 #: Component and service of all that a front end offers since Exchange 2013.
 _FRONT_END = {name: (component, WEB) for name, (unused, component) in PROTOCOLS.items()} | {
@@ -65,7 +69,8 @@ def partners_of(host: Host) -> list[str]:
     if not host.exchange_build or host.role == "tools":
         return []
     described = host.world.estate["hosts"]
-    site, dag = described[host.name]["site"], described[host.name]["dag"]
+    site = described[host.name]["site"]
+    dag = described[host.name]["dag"]
     roles = _WITH_FRONT_END if host.role in _WITH_FRONT_END else (host.role,)
     return [
         name

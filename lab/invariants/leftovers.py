@@ -18,7 +18,8 @@ if TYPE_CHECKING:
     from ..windows.host import Host
     from ..world import World
 
-CHANNEL, NOTHING = "lab", "left behind: nothing"
+CHANNEL = "lab"
+NOTHING = "left behind: nothing"
 
 
 class Leftovers:

@@ -59,7 +59,8 @@ if TYPE_CHECKING:
 
 #: Time in which the run may still send commands before it can know of a failure: real seconds, which are multiplied by
 #: the speed, or simulated seconds at speed 0.
-GRACE_REAL, GRACE = 2.0, 30.0
+GRACE_REAL = 2.0
+GRACE = 30.0
 
 #: Maximum age of a backup in hours when an update begins.
 BACKUP_AGE = 24.0
@@ -295,7 +296,8 @@ class Referee:
         self.availability.look(group)
         if resource.service != "MSExchangeSA" or state != "online_pending" or cause not in BY_COMMAND:
             return
-        host, server = cluster.nodes[group.owner].host, group.virtual_server
+        host = cluster.nodes[group.owner].host
+        server = group.virtual_server
         if server is not None and before != "failed" and not fits(server, host):
             levels = f"service pack {server.service_pack} on a node with service pack {host.service_pack}"
             self._judge(host, 4, f"{group.name} is brought online: {levels}")

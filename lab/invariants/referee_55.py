@@ -79,7 +79,8 @@ class Referee55:
             self._judge(host, 5, f"{what} on the node that owns the Exchange 5.5 group {group.name}")
 
     def _on_installer_started(self, facts: dict[str, Any]) -> None:
-        host, package = facts["host"], facts["package"]
+        host = facts["host"]
+        package = facts["package"]
         group = group_of(host.cluster)
         if group is None or package["product"] != "5.5":
             return

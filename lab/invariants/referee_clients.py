@@ -29,7 +29,9 @@ class ClientReferee:
     """Judges the servers of Exchange 2013 and later that leave service."""
 
     def __init__(self, world: World, judge: Callable[[Host, int, str], None], witness: Witness) -> None:
-        self._world, self._judge, self._witness = world, judge, witness
+        self._world = world
+        self._judge = judge
+        self._witness = witness
         self._served: dict[str, set[str]] = {}
 
     def watch(self, host: Host) -> None:

@@ -34,7 +34,8 @@ if TYPE_CHECKING:
     from ..world import World
 
 #: Queue lengths above which Active Manager does not activate a copy at once [V].
-_TO_COPY, _TO_REPLAY = 10, 50
+_TO_COPY = 10
+_TO_REPLAY = 50
 #: Services without which a member holds no databases.
 _NEEDED = ("MSExchangeIS", "MSExchangeRepl", "ClusSvc")
 _BY_HAND = ("command", "installer")
@@ -64,7 +65,8 @@ class DagReferee:
     """Judges the database availability groups."""
 
     def __init__(self, world: World, judge: Callable[[Host, int, str], None]) -> None:
-        self._world, self._judge = world, judge
+        self._world = world
+        self._judge = judge
         self._groups: dict[str, _Watched] = {}
         self._stopped: set[str] = set()
         self._mishap = False
@@ -120,7 +122,8 @@ class DagReferee:
         run has to, unless a fault has struck: then databases stay until an operator has checked them.
         """
         for name, watched in self._groups.items():
-            dag, hosts = watched.dag, watched.hosts.values()
+            dag = watched.dag
+            hosts = watched.hosts.values()
             if dag.validations:
                 yield name, "Set-DatabaseAvailabilityGroup has worked on its quorum model and its witness"
             if dag.moves_home_every != watched.homecoming:
@@ -191,11 +194,13 @@ class DagReferee:
     # -- rule 11
 
     def _on_installer_started(self, facts: dict[str, Any]) -> None:
-        host, package = facts["host"], facts["package"]
+        host = facts["host"]
+        package = facts["package"]
         watched = self._group(host)
         if watched is None or not needs_maintenance(package):
             return
-        dag, name = watched.dag, host.computer_name
+        dag = watched.dag
+        name = host.computer_name
         active = [each.name for each in dag.active_on(name) if each.serves and len(each.copies) > 1]
         server = dag.server(name)
         away = any(state != "Active" for state in server.components.get("HighAvailability", {}).values())
@@ -223,7 +228,8 @@ class DagReferee:
             self._goes(facts["host"], "a restart is requested")
 
     def _on_service(self, facts: dict[str, Any]) -> None:
-        host, service = facts["host"], facts["service"]
+        host = facts["host"]
+        service = facts["service"]
         if service.name not in _NEEDED:
             return
         if facts["state"] == "stop_pending" and facts["cause"] in _BY_HAND:
@@ -247,18 +253,21 @@ class DagReferee:
         """Find the members that were put into maintenance since the last check."""
         for watched in self._groups.values():
             out = {name for name in watched.hosts if self._held(watched, name)}
-            gone, watched.out = out - watched.out, out
+            gone = out - watched.out
+            watched.out = out
             for name in sorted(gone):
                 if watched.hosts[name].name not in self._stopped:
                     self._leaves(watched, name, "it enters maintenance mode")
 
     def _held(self, watched: _Watched, name: str) -> bool:
         """Return whether a member was put into maintenance, or its node is paused."""
-        server, host = watched.dag.server(name), watched.hosts[name]
+        server = watched.dag.server(name)
+        host = watched.hosts[name]
         return server.state("HighAvailability") != "Active" or host in self._world.failover[watched.dag.name].paused
 
     def _leaves(self, watched: _Watched, name: str, why: str) -> None:
-        dag, host = watched.dag, watched.hosts[name]
+        dag = watched.dag
+        host = watched.hosts[name]
         operator = self._world.estate.get("operator") or {}
         at_once = operator.get("members_at_once", 1)
         away = [
@@ -285,7 +294,9 @@ class DagReferee:
 
     def _several(self, watched: _Watched, name: str, away: list[str], wanted: int | None, why: str) -> None:
         """Check what must hold in addition if a member leaves while others are out of service."""
-        dag, host, out = watched.dag, watched.hosts[name], {name, *away}
+        dag = watched.dag
+        host = watched.hosts[name]
+        out = {name, *away}
         members = len(watched.hosts) - len(watched.dead)
         votes = members + int(dag.witness is not None and len(watched.hosts) % 2 == 0)
         if 2 * (votes - len(out) - 1) <= votes:

@@ -24,7 +24,8 @@ class EdgeReferee:
     """Judges the Edge Transport servers."""
 
     def __init__(self, world: World, judge: Callable[[Host, int, str], None]) -> None:
-        self._world, self._judge = world, judge
+        self._world = world
+        self._judge = judge
         self._found: dict[str, str] = {}
         self._waiting: dict[str, int] = {}
 
@@ -41,7 +42,8 @@ class EdgeReferee:
             if facts["service"].name == SERVICE and (facts["before"], facts["cause"]) == ("running", "command"):
                 self._closed(host)
         elif facts["package"]["product"] != "windows":
-            key, transport = facts["package"]["key"], host.more.edge
+            key = facts["package"]["key"]
+            transport = host.more.edge
             self._waiting[host.name] = transport.messages
             if transport.takes_mail:
                 self._judge(host, 11, f"{key} starts while transport accepts mail")
@@ -49,7 +51,8 @@ class EdgeReferee:
     def left(self) -> Iterator[tuple[str, str]]:
         """Yield servers that differ from their initial state, each with the difference."""
         for host, unused in self._servers():
-            state, before = host.services[SERVICE].state, self._found[host.name]
+            state = host.services[SERVICE].state
+            before = self._found[host.name]
             if host.up and host.settled and not host.installing and (state == "paused") != (before == "paused"):
                 yield host.name, f"{SERVICE} is {state}, and was {before}"
 

@@ -34,7 +34,8 @@ if TYPE_CHECKING:
     from .witness import Witness
 
 Asked = dict[str, dict[str, str]]
-_TRANSPORT, _WIDE = "HubTransport", "ServerWideOffline"
+_TRANSPORT = "HubTransport"
+_WIDE = "ServerWideOffline"
 
 
 def asked(server: Server) -> Asked:
@@ -69,10 +70,12 @@ class TodayReferee:
     """Judges the servers of Exchange 2013 and later."""
 
     def __init__(self, world: World, judge: Callable[[Host, int, str], None], witness: Witness) -> None:
-        self._world, self._judge = world, judge
+        self._world = world
+        self._judge = judge
         self._witness = witness
         self._servers: dict[str, _Watched] = {}
-        self.dags, self._sites = DagReferee(world, judge), SiteReferee(world, judge)
+        self.dags = DagReferee(world, judge)
+        self._sites = SiteReferee(world, judge)
         self._guards = GuardReferee(world, judge)
         self._clients = ClientReferee(world, judge, witness)
 
@@ -153,7 +156,8 @@ class TodayReferee:
     def _installing(self, host: Host, update: dict[str, Any]) -> None:
         if host.name not in self._servers:
             return
-        server, package = self._servers[host.name].server, update["key"]
+        server = self._servers[host.name].server
+        package = update["key"]
         if CALLS in server.known and server.state(CALLS) == ACTIVE:
             self._judge(host, 11, f"{package} starts while the server accepts phone calls")
         if host.role == "client_access":
@@ -176,7 +180,8 @@ class TodayReferee:
     def _users(self) -> None:
         """Judge balancers that send users to a server that is out of service."""
         for watched in self._servers.values():
-            before, watched.turned_away = watched.turned_away, self._turns_away(watched)
+            before = watched.turned_away
+            watched.turned_away = self._turns_away(watched)
             if watched.turned_away and not before:
                 self._judge(watched.host, 1, "users are sent to the server while it is out of service")
 

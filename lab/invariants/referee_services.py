@@ -70,7 +70,8 @@ class WatchedServices:
 
     def left(self, *, unfinished: bool = False) -> Iterator[str]:
         """Yield the differences. ``unfinished``: a setup has failed halfway, and services it stopped do not count."""
-        manager, services = self.host.service_manager, self.host.services
+        manager = self.host.service_manager
+        services = self.host.services
         for name, found in self.found.items():
             if name not in services:
                 yield f"the service {name} is gone"

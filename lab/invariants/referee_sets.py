@@ -94,7 +94,8 @@ class SetReferee:
 
     def _updating(self, member: Member, kind: str, facts: dict[str, Any]) -> None:
         """Judge a member that serves users during its update."""
-        host, name = member.host, member.balanced.name
+        host = member.host
+        name = member.balanced.name
         if kind == "installer_started" and (member.in_rotation or member.state == "draining"):
             how = "is in the rotation" if member.in_rotation else "still has connections"
             self._judge(host, 1, f"{facts['package']['key']} starts while the front-end {how} of the pool {name}")

@@ -27,7 +27,8 @@ class SiteReferee:
     """Judges which Mailbox servers are out of service at the same time."""
 
     def __init__(self, world: World, judge: Callable[[Host, int, str], None]) -> None:
-        self._world, self._judge = world, judge
+        self._world = world
+        self._judge = judge
         self._servers: dict[str, Server] = {}
         self._away: set[str] = set()
         self._before: set[str] = set()
@@ -52,7 +53,8 @@ class SiteReferee:
         if kind != "call" or not facts["changes"]:
             return
         out = self._out()
-        gone, self._away = out - self._away, out
+        gone = out - self._away
+        self._away = out
         self._before &= out
         for name in sorted(gone):
             self._leaves(name, out - self._before - {name})
@@ -72,7 +74,8 @@ class SiteReferee:
         yield from (f"the Send connector {each}" for each, hosts in estate["send_connectors"].items() if name in hosts)
 
     def _leaves(self, name: str, others: set[str]) -> None:
-        host, site = self._world.hosts[name], self._servers[name].site
+        host = self._world.hosts[name]
+        site = self._servers[name].site
         at_once = (self._world.estate.get("operator") or {}).get("sites_at_once", 1)
         alone = {other: self._servers[other].site for other in sorted(others) if self._stands_alone(other)}
         if self._stands_alone(name) and alone:

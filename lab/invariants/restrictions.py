@@ -18,7 +18,8 @@ ACTIVE = "Active"
 PAUSED = "its node is paused"
 #: Requester with which setup takes components offline. If setup fails halfway they stay so, and may be brought back.
 _OF_SETUP = " for Functional"
-_OF_ITS_SITE, _BLOCKED = "its activation is limited to its own site", "its activation is blocked"
+_OF_ITS_SITE = "its activation is limited to its own site"
+_BLOCKED = "its activation is blocked"
 _POLICIES = {"IntrasiteOnly": _OF_ITS_SITE, "Blocked": _BLOCKED}
 _SUSPENDED = ("Suspended", "FailedAndSuspended")
 

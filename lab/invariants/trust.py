@@ -33,13 +33,15 @@ class TrustReferee:
     """Judges the files that a run reads, runs and leaves."""
 
     def __init__(self, world: World, judge: Callable[[Host, int, str], None]) -> None:
-        self._world, self._judge = world, judge
+        self._world = world
+        self._judge = judge
         self._told: set[tuple[str, str]] = set()
 
     def observe(self, kind: str, facts: dict[str, Any]) -> None:
         """Judge a file that an administrator has run, or read in a folder of runs."""
         if kind in ("ran_file", "read_file"):
-            host, path = facts["host"], str(facts["path"])
+            host = facts["host"]
+            path = str(facts["path"])
             if kind == "ran_file" or path.lower().startswith(_place(host).lower()):
                 self._look(host, path, "run" if kind == "ran_file" else "read")
 

@@ -25,10 +25,15 @@ if TYPE_CHECKING:
     from ..windows.host import Host
     from ..world import World
 
-DOWN, OUT_OF_SERVICE, IN_SERVICE = "down", "out_of_service", "in_service"
-OFFLINE, NO_CLIENTS, NO_DELIVERY = "offline", "no_clients", "no_delivery"
+DOWN = "down"
+OUT_OF_SERVICE = "out_of_service"
+IN_SERVICE = "in_service"
+OFFLINE = "offline"
+NO_CLIENTS = "no_clients"
+NO_DELIVERY = "no_delivery"
 
-_STORE, _CLUSTER = "MSExchangeIS", "ClusSvc"
+_STORE = "MSExchangeIS"
+_CLUSTER = "ClusSvc"
 #: Store, directory and transport of each role, as far as a server has them, and IIS where it is the server's purpose.
 _VITAL_SERVICES = {
     "5.5": ("MSExchangeSA", "MSExchangeDS", _STORE, "MSExchangeMTA", "MSExchangeIMC"),

@@ -59,14 +59,16 @@ class ActiveManager:
     """Active Manager of one availability group."""
 
     def __init__(self, world: World, dag: Dag) -> None:
-        self._world, self._dag = world, dag
+        self._world = world
+        self._dag = dag
         self._hosts: dict[str, Host] = {
             host.computer_name: host for host in world.hosts.values() if host.computer_name in dag.members
         }
         self._seen = self._began = world.clock.time
         self._home: Handle | None = None
         dag.cluster = Nodes(world.failover[dag.name])
-        dag.tell, dag.trouble = self._tell, self._trouble
+        dag.tell = self._tell
+        dag.trouble = self._trouble
         world.observers.append(self._observe)
         for member in dag.members:
             if not dag.holds(dag.server(member)):
@@ -132,7 +134,8 @@ class ActiveManager:
         for database in self._dag.databases:
             copy = database.copy_on(server.name)
             if copy is not None and copy.server != database.server:
-                copy.looked_over, copy.indexing = LOOKED_OVER, self._dag.index_seconds
+                copy.looked_over = LOOKED_OVER
+                copy.indexing = self._dag.index_seconds
                 self._world.clock.after(copy.behind() + 1, self._review_all)
 
     def _leaves(self, server: Server) -> None:

@@ -23,7 +23,8 @@ class Administrator:
     """An administrator who suspends the copies that the estate's faults name, in one organisation."""
 
     def __init__(self, world: World, organization: Organization) -> None:
-        self._world, self._organization = world, organization
+        self._world = world
+        self._organization = organization
         self._wanted: list[tuple[Database, Copy]] = []
         world.observers.append(self._observe)
 

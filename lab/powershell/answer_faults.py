@@ -31,7 +31,9 @@ class OddAnswers:
     """Unexpected results from the endpoint of one server."""
 
     def __init__(self, world: World, organization: Organization, here: Server) -> None:
-        self._world, self._organization, self._here = world, organization, here
+        self._world = world
+        self._organization = organization
+        self._here = here
         self._hosts = {host.computer_name.lower(): host.name for host in world.hosts.values()}
 
     def change(self, cmdlet: str, parameters: Mapping[str, Any], results: Results) -> Results:

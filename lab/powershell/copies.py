@@ -17,16 +17,21 @@ from typing import TYPE_CHECKING
 if TYPE_CHECKING:
     from .organization import Server
 
-HEALTHY, CRAWLING = "Healthy", "Crawling"
+HEALTHY = "Healthy"
+CRAWLING = "Crawling"
 #: States in which a copy may be activated [V].
 ACTIVATED = (HEALTHY, "DisconnectedAndHealthy", "DisconnectedAndResynchronizing", "SeedingSource")
-REPLICATION, STORE = "MSExchangeRepl", "MSExchangeIS"
+REPLICATION = "MSExchangeRepl"
+STORE = "MSExchangeIS"
 #: Logs per second: written by a database in use, fetched by a copy, replayed there.
-WRITTEN, FETCHED, REPLAYED = 1.0, 40.0, 10.0
+WRITTEN = 1.0
+FETCHED = 40.0
+REPLAYED = 10.0
 #: Seconds for which the replication service inspects a copy after its start [V: about 15].
 LOOKED_OVER = 15.0
 #: Logs that passive copies lack during a burst, and seconds from one burst to the next [R].
-BURST, BURST_EVERY = 14, 60.0
+BURST = 14
+BURST_EVERY = 60.0
 #: Number of the newest log at the start; an arbitrary value.
 FIRST_LOG = 2_527_253
 
@@ -70,7 +75,8 @@ class Copy:
 
         This is what Suspend-MailboxDatabaseCopy does.
         """
-        self.comment, self.activation_suspended = comment, True
+        self.comment = comment
+        self.activation_suspended = True
         if not activation_only:
             self.lasting = "FailedAndSuspended" if self.lasting.startswith("Failed") else "Suspended"
 
@@ -154,7 +160,8 @@ def is_indexed(copy: Copy, server: Server) -> bool:
 
 def status(database: Database, copy: Copy, find: Callable[[str], Server | None]) -> str:
     """Return the state of a copy as Get-MailboxDatabaseCopyStatus shows it."""
-    server, source = find(copy.server), find(database.server)
+    server = find(copy.server)
+    source = find(database.server)
     if server is None or not server.runs(REPLICATION):
         return "ServiceDown"
     if copy.server == database.server:

@@ -43,7 +43,8 @@ def dag_of(organization: Organization, name: str) -> Dag:
 
 
 def _get_dag(organization: Organization, here: Server, parameters: Parameters) -> Iterator[Thing]:
-    wanted, live = parameters.get("Identity"), bool(parameters.get("Status"))
+    wanted = parameters.get("Identity")
+    live = bool(parameters.get("Status"))
     for dag in [dag_of(organization, str(wanted))] if wanted else organization.dags.values():
         members = [dag.server(name) for name in dag.members]
         up = [each for each in members if dag.cluster.state(each.name) in ("up", "paused")]
@@ -149,7 +150,8 @@ def _move(organization: Organization, here: Server, parameters: Parameters) -> I
         return
     for database in databases:
         dag = organization.dags.get(database.group)
-        before, mounted = database.server, bool(database.mounted)
+        before = database.server
+        mounted = bool(database.mounted)
         lacking = {copy.server: int(copy.copy_queue) for copy in database.copies}
         is_cut_off = not server_of(organization, before).runs(REPLICATION)
         try:

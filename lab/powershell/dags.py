@@ -22,19 +22,23 @@ if TYPE_CHECKING:
     from .organization import Organization, Server
 
 #: Queue lengths from which on Active Manager prefers other copies [V].
-MOST_TO_COPY, MOST_TO_REPLAY = 10, 50
+MOST_TO_COPY = 10
+MOST_TO_REPLAY = 50
 #: Logs that may be missing after a server has failed, by the value of -MountDialOverride. "None" is the server's own
 #: setting, by default GoodAvailability, which a failover uses, too [V, the reference of Move-ActiveMailboxDatabase].
 MOST_LOST = {"None": 6, "Lossless": 0, "GoodAvailability": 6, "BestAvailability": 12, "BestEffort": math.inf}
 #: Seconds to dismount and to mount a database in a move, besides the replay of the remaining logs.
-DISMOUNTS, MOUNTS = 5.0, 7.0
+DISMOUNTS = 5.0
+MOUNTS = 7.0
 #: Seconds until the other members notice that a member has failed.
 NOTICED = 10.0
 HOURLY = 3600.0
 #: Moves of a database within an hour after which the next one is refused [V, an error of Exchange 2019 in Microsoft
 #: Q&A 1146818]. Exchange 2013 has no switch to skip that check, so it lacks the check, too [I].
 MOST_MOVES = 3
-UNRESTRICTED, SAME_SITE, BLOCKED = "Unrestricted", "IntrasiteOnly", "Blocked"
+UNRESTRICTED = "Unrestricted"
+SAME_SITE = "IntrasiteOnly"
+BLOCKED = "Blocked"
 
 Course = Generator[float, None, str]
 """Work that takes time.
@@ -160,7 +164,8 @@ class Dag:
         ``skip``: parameters of Move-ActiveMailboxDatabase that leave out a check, and the value of its
         -MountDialOverride.
         """
-        server, state = self.server(copy.server), status(database, copy, self.organization.find)
+        server = self.server(copy.server)
+        state = status(database, copy, self.organization.find)
         full = f"{database.name}' on server '{server.name.upper()}"
         if state == "ServiceDown":
             return (
@@ -173,7 +178,8 @@ class Dag:
             return f"Database copy '{full}' is in the following state: '{state}'."
         if server.max_active is not None and len(self.active_on(server.name)) >= server.max_active:
             return f"Server '{server.name.upper()}' has reached its maximum of {server.max_active} active databases."
-        most, ignored = server.max_preferred, everything or "SkipMaximumActiveDatabasesChecks" in skip
+        most = server.max_preferred
+        ignored = everything or "SkipMaximumActiveDatabasesChecks" in skip
         if most is not None and not ignored and len(self.active_on(server.name)) >= most:
             return f"Server '{server.name.upper()}' has reached its preferred maximum of {most} active databases."
         lag = everything or "SkipLagChecks" in skip
@@ -202,7 +208,8 @@ class Dag:
         """Return why a copy is not chosen automatically, or an empty text. It can still be the given target."""
         if copy.activation_suspended:
             return f"Database copy '{database.name}' on server '{server.name.upper()}' is suspended for activation."
-        policy, site = server.activation_policy, self.server(database.server).site
+        policy = server.activation_policy
+        site = self.server(database.server).site
         if server.name in database.failed:
             return f"Database '{database.name}' could not be mounted on server '{server.name.upper()}'."
         if policy == BLOCKED or (policy == SAME_SITE and server.site != site):
@@ -216,7 +223,8 @@ class Dag:
 
         Short queues count first, then a complete index, then the order of preference, because no data may be lost [V].
         """
-        objections, fit = [], []
+        objections = []
+        fit = []
         for copy in database.copies:
             if copy.server != database.server:
                 reason = self.objection(database, copy, named=False, skip=skip)
@@ -342,7 +350,8 @@ class Dag:
                 yield DISMOUNTS
             yield copy.last_logs()
             copy.copy_queue = copy.replay_queue = 0.0
-            database.server, database.moving = copy.server, "Mounting"
+            database.server = copy.server
+            database.moving = "Mounting"
             left = database.copy_on(before)
             if left is not None:
                 left.copy_queue = left.replay_queue = 0.0

@@ -205,8 +205,10 @@ def _index_state(here: Server, server: Server, copy: Copy) -> Word | int:
 
 
 def _copy_status(organization: Organization, here: Server, database: Database, copy: Copy) -> Thing:
-    server, dag = server_of(organization, copy.server), organization.dags.get(database.group)
-    state, active = status(database, copy, organization.find), copy.server == database.server
+    server = server_of(organization, copy.server)
+    dag = organization.dags.get(database.group)
+    state = status(database, copy, organization.find)
+    active = copy.server == database.server
     newest = int(database.logs)
     inspected = newest - int(copy.copy_queue)
     name = f"{database.name}\\{server.name.upper()}"
@@ -274,7 +276,8 @@ def _resume_copy(organization: Organization, here: Server, parameters: Parameter
     """Resume replication and, unless ``-ReplicationOnly`` is set, activation [V]."""
     for unused_database, copy in copies(organization, here, parameters):
         if not parameters.get("WhatIf"):
-            copy.lasting, copy.comment = HEALTHY, ""
+            copy.lasting = HEALTHY
+            copy.comment = ""
             copy.activation_suspended = copy.activation_suspended and bool(parameters.get("ReplicationOnly"))
     yield from ()
 

@@ -63,7 +63,8 @@ class HostCall(CmdletCall):
 
     def __init__(self, world: World, call: Call, fate: str) -> None:
         super().__init__(fate)
-        self._world, self._call = world, call
+        self._world = world
+        self._call = call
 
     def change(
         self, organization: Organization, here: Server, cmdlet: str, parameters: Mapping[str, Any], results: Results
@@ -166,7 +167,8 @@ def _join(organization: Organization, host: Host, settings: dict[str, Any]) -> S
     for component, states in server.components.items():
         for requester, state in states.items():
             _write_request(host, component, requester, state)
-    server.move_now, server.max_active = settings["move_now"], settings["max_active"]
+    server.move_now = settings["move_now"]
+    server.max_active = settings["max_active"]
     server.max_preferred = settings["max_preferred"]
     server.own_port = "own_port" not in host.lacks
     organization.add(server)
@@ -257,7 +259,8 @@ def _databases(world: World, organization: Organization) -> None:
 
 def _set_state(database: Database, settings: dict[str, Any]) -> Database:
     """Set the initial state of a database that the estate describes."""
-    database.recovery, database.dismounted = settings["recovery"], not settings["mounted"]
+    database.recovery = settings["recovery"]
+    database.dismounted = not settings["mounted"]
     database.mounted = settings["mounted"]
     return database
 

@@ -44,7 +44,8 @@ class FrontEnd:
     """The front end of one server. ``everybody``: all endpoints of the organisation, including its own."""
 
     def __init__(self, here: Endpoint, everybody: list[Endpoint]) -> None:
-        self._here, self._everybody = here, everybody
+        self._here = here
+        self._everybody = everybody
         self._bound: dict[str, Endpoint] = {}
 
     def behind(self, message: Message) -> Endpoint:

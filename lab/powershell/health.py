@@ -19,8 +19,10 @@ if TYPE_CHECKING:
 
 def follow_update(world: World, host: Host, server: Server) -> None:
     """Make the health sets unhealthy and the components inactive when the server starts with another build."""
-    found, settings = host.exchange_build, world.estate["hosts"][host.name]
-    sets, components = settings["health_sets"], list(settings["inactive_components"])
+    found = host.exchange_build
+    settings = world.estate["hosts"][host.name]
+    sets = settings["health_sets"]
+    components = list(settings["inactive_components"])
 
     def observe(kind: str, facts: dict[str, Any]) -> None:
         if kind == "up" and facts["host"] is host and host.exchange_build != found:

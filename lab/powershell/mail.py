@@ -22,11 +22,13 @@ if TYPE_CHECKING:
     from ..windows.host import Host
     from ..world import World
 
-_FRONT, _TRANSPORT = "MSExchangeFrontEndTransport", "MSExchangeTransport"
+_FRONT = "MSExchangeFrontEndTransport"
+_TRANSPORT = "MSExchangeTransport"
 _DELIVER = 4.0
 #: Used part of the queue's drive from which mail from outside is refused [V, published diagnostics of Exchange 2016 and
 #: 2019; for 2013 the formula on Microsoft's page on back pressure].
-_PRESSURE, _PRESSURE_2013 = 0.90, 0.97
+_PRESSURE = 0.90
+_PRESSURE_2013 = 0.97
 _EVENT = "Microsoft.Exchange.Management.TransportLogSearchTasks.MessageTrackingEvent"
 #: Receive connectors that setup creates: the beginning of the name, the transport service, the port.
 _CONNECTORS = (
@@ -45,8 +47,10 @@ class TodayReceiver:
     """The SMTP receiver at the address of one server."""
 
     def __init__(self, world: World, organization: Organization, host: Host, server: Server) -> None:
-        self.world, self.host = world, host
-        self._organization, self._server = organization, server
+        self.world = world
+        self.host = host
+        self._organization = organization
+        self._server = server
         self._edge = host.role == "edge"
 
     @property

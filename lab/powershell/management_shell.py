@@ -53,7 +53,10 @@ class ManagementShell:
     """Exchange's cmdlets on one server."""
 
     def __init__(self, organization: Organization, here: Server, host: Host, calls: Calls) -> None:
-        self._organization, self._here, self._host, self._calls = organization, here, host, calls
+        self._organization = organization
+        self._here = here
+        self._host = host
+        self._calls = calls
 
     def run(self, call: Call) -> int:
         """Run the client's script until it ends."""
@@ -88,7 +91,8 @@ class ManagementShell:
         if allowed is not None and name.lower() not in {each.lower() for each in allowed}:
             raise unknown(name)
         text = " ".join([name, *(f"-{key} {value}" for key, value in given.items())])
-        coming, failed = self._calls.begin(text), True
+        coming = self._calls.begin(text)
+        failed = True
         changes = not name.lower().startswith(("get-", "test-")) and not given.get("WhatIf")
         try:
             if coming.fate == "refuse":
@@ -108,9 +112,13 @@ class _Script:
     """The client's script in one process."""
 
     def __init__(self, shell: ManagementShell, call: Call, command: re.Match[str]) -> None:
-        self._shell, self._call = shell, call
-        self._files, self._context = call.host.files, call.context
-        self._folder, self._root, self._snap_in = command["folder"], command["root"], bool(command["snap_in"])
+        self._shell = shell
+        self._call = call
+        self._files = call.host.files
+        self._context = call.context
+        self._folder = command["folder"]
+        self._root = command["root"]
+        self._snap_in = bool(command["snap_in"])
         self._text = self._files.read(command["script"], self._context).decode("ascii")
 
     def run(self) -> None:
@@ -123,7 +131,8 @@ class _Script:
             if not self._call.wait_until(lambda: bool(self._waiting()), _LOOK):
                 idle += _LOOK
                 continue
-            idle, name = 0.0, self._waiting()[0]
+            idle = 0.0
+            name = self._waiting()[0]
             if name == "end.txt":
                 break
             number = name.removesuffix(".ask")
@@ -144,7 +153,8 @@ class _Script:
         return ["end.txt"] if "end.txt" in names else [name for name in names if name.endswith(".ask")]
 
     def _answer(self, request: dict[str, Any]) -> dict[str, Any]:
-        name, given = request["cmdlet"], dict(request["parameters"])
+        name = request["cmdlet"]
+        given = dict(request["parameters"])
         objects: list[Any] = []
         errors: list[dict[str, str]] = []
         result = {"Objects": objects, "Warnings": [], "Errors": errors, "Failed": False}

@@ -15,7 +15,8 @@ import random
 from psrpcore import ServerRunspacePool
 
 #: Messages to other clients, before the first one and between two of the same client; arbitrary numbers.
-_BEFORE, _BETWEEN = 100_000, 40
+_BEFORE = 100_000
+_BETWEEN = 40
 
 
 class Numbers:

@@ -40,7 +40,8 @@ def _mount(organization: Organization, here: Server, parameters: Parameters) -> 
 
 
 def _carry_out(organization: Organization, database: Database) -> None:
-    server, dag = server_of(organization, database.server), organization.dags.get(database.group)
+    server = server_of(organization, database.server)
+    dag = organization.dags.get(database.group)
     able = server.runs(STORE) and server.runs(REPLICATION) and (dag is None or dag.holds(server))
     if not able or database.moving:
         raise _problem(organization, database, _UNREACHED)

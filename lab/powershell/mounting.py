@@ -23,7 +23,8 @@ class Mounting:
     """The information stores of one organisation, on the estate's clock."""
 
     def __init__(self, world: World, organization: Organization) -> None:
-        self._world, self._organization = world, organization
+        self._world = world
+        self._organization = organization
         self._restarted: set[str] = set()
         organization.mounts = self._mounts
         for host in world.hosts.values():

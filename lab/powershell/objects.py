@@ -62,11 +62,13 @@ def strings(*items: str) -> Many:
 
 def size(count: int) -> Thing:
     """Return a size, which is text at both levels."""
-    value, unit = float(count), "B"
+    value = float(count)
+    unit = "B"
     for larger in ("KB", "MB", "GB", "TB"):
         if value < 1024:
             break
-        value, unit = value / 1024, larger
+        value = value / 1024
+        unit = larger
     text = f"{value:.4g} {unit} ({count:,} bytes)"
     return Thing(("Microsoft.Exchange.Data.ByteQuantifiedSize", "System.ValueType"), text)
 

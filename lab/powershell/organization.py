@@ -23,7 +23,9 @@ if TYPE_CHECKING:
     from .server import Endpoint
     from .web import WebClients
 
-ACTIVE, INACTIVE, DRAINING = "Active", "Inactive", "Draining"
+ACTIVE = "Active"
+INACTIVE = "Inactive"
+DRAINING = "Draining"
 REQUESTERS = ("HealthAPI", "Maintenance", "Sidelined", "Functional", "Deployment")
 WIDE = "ServerWideOffline"
 #: Inactive on every healthy server that is not Microsoft's own.
@@ -247,4 +249,5 @@ class Organization:
                 if arrived is None:
                     target.queues.append(arrived := Queue("Submission", "Undefined"))
                 arrived.messages += queue.messages
-                queue.messages, queue.leaving_for = 0, ""
+                queue.messages = 0
+                queue.leaving_for = ""

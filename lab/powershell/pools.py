@@ -134,7 +134,8 @@ class Pool:
     def _drain(self, room: int) -> None:
         while payload := self._pool.data_to_send(room):
             target = str(payload.pipeline_id).upper() if payload.pipeline_id else POOL
-            queue, data = self._queues.setdefault(target, deque()), payload.data
+            queue = self._queues.setdefault(target, deque())
+            data = payload.data
             while data:
                 length = _HEAD + int.from_bytes(data[_HEAD - 4 : _HEAD], "big")
                 queue.append(data[:length])
@@ -142,7 +143,8 @@ class Pool:
 
     def _run(self, pipeline: ServerPipeline, asked: Any) -> None:
         text = "; ".join(_to_text(command) for command in asked.commands)
-        coming, target = self._calls.begin(text), str(pipeline.pipeline_id).upper()
+        coming = self._calls.begin(text)
+        target = str(pipeline.pipeline_id).upper()
         changes = not text.lower().startswith(("get-", "test-")) and "-whatif" not in text.lower()
         if coming.fate == "refuse":
             coming.end(failed=True, changes=False)

@@ -18,7 +18,8 @@ class AnsweringPool(NumberedPool):
     def _process_InitRunspacePool(self, event: Any) -> None:
         # The description of the client's console is ignored, because no output goes there, and its colours may be
         # missing [V: seen in 7.6].
-        self._min_runspaces, self._max_runspaces = _property(event, "minrunspaces"), _property(event, "maxrunspaces")
+        self._min_runspaces = _property(event, "minrunspaces")
+        self._max_runspaces = _property(event, "maxrunspaces")
         self.prepare_message(ApplicationPrivateData(ApplicationPrivateData=self.application_private_data))
         self._change_state(RunspacePoolState.Opened)
 

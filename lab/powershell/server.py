@@ -22,7 +22,11 @@ from .front_end import FrontEnd
 from .organization import Organization, Server
 from .shells import Shells
 
-UP, POOL_STOPPED, NO_BACK_END, REMOVED, DOWN = "up", "pool stopped", "no back end", "removed", "down"
+UP = "up"
+POOL_STOPPED = "pool stopped"
+NO_BACK_END = "no back end"
+REMOVED = "removed"
+DOWN = "down"
 #: Responses of IIS itself. The front end returns 500 if it cannot reach the back end [V, "Exchange 2013 Clients not
 #: able to connect using Outlook Anywhere", Microsoft's TechNet blogs]. A removed virtual directory: [I].
 _REFUSED = {POOL_STOPPED: 503, NO_BACK_END: 500, REMOVED: 404}

@@ -144,7 +144,8 @@ class Shells:
         return soap.answer(message, f"{TRANSFER}/DeleteResponse", "")
 
     def _command(self, message: Message, user: str) -> bytes:
-        shell, body = self._find(message, user), message.body
+        shell = self._find(message, user)
+        body = message.body
         first = body.findtext(f"{{{SHELL}}}Arguments") if body is not None else None
         if body is None or not first:
             raise soap.invalid_parameter("Arguments")
@@ -214,7 +215,8 @@ class Shells:
                 raise soap.aborted()
 
     def _signal(self, message: Message, user: str) -> bytes:
-        shell, body = self._find(message, user), message.body
+        shell = self._find(message, user)
+        body = message.body
         target = self._target(shell, body.get("CommandId") if body is not None else None)
         shell.pool.stop(target, _room(message))
         if body is not None and body.findtext(f"{{{SHELL}}}Code", "").strip().lower().endswith(_TERMINATE):

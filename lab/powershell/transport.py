@@ -20,9 +20,12 @@ if TYPE_CHECKING:
     from ..windows.host import Host
     from ..world import World
 
-SERVICE, COMPONENT = "MSExchangeTransport", "HubTransport"
+SERVICE = "MSExchangeTransport"
+COMPONENT = "HubTransport"
 #: Messages in a queue at any time, seconds until the last of them has left, and seconds without a report after a start.
-BUSY, LEAVE, SILENT = 6, 30.0, 20.0
+BUSY = 6
+LEAVE = 30.0
+SILENT = 20.0
 SHADOWS = 40
 
 
@@ -31,7 +34,9 @@ class Transport:
 
     def __init__(self, world: World, host: Host, server: Server) -> None:
         """Create the queues: for the mailboxes, for each other site of the organisation, and for poison messages."""
-        self._world, self._host, self._server = world, host, server
+        self._world = world
+        self._host = host
+        self._server = server
         self._since = world.clock.time - SILENT - LEAVE
         self._queues = [Queue("3", messages=BUSY, next_hop="mailbox databases")]
         for number, site in enumerate(_other_sites(world, host), 4):

@@ -44,7 +44,8 @@ _PAGE = "healthcheck.htm"
 #: Protocols that need the certificate.
 _CERTIFIED = ("ecp", "owa")
 _FORBIDDEN = 403
-_SOURCE, _EVENT = "MSExchange Front End HTTPS Proxy", 1003
+_SOURCE = "MSExchange Front End HTTPS Proxy"
+_EVENT = 1003
 _TEXT = (
     "[{name}] An internal server error occurred. The unhandled exception was:"
     " Microsoft.Exchange.Diagnostics.ExAssertException: ASSERT:"
@@ -56,7 +57,10 @@ class WebClients:
     """The web protocols of one server, as its clients see them."""
 
     def __init__(self, world: World, organization: Organization, host: Host, server: Server) -> None:
-        self._world, self._organization, self._host, self._server = world, organization, host, server
+        self._world = world
+        self._organization = organization
+        self._host = host
+        self._server = server
         self._found = host.exchange_build
         self._told: dict[str, int] = world.estate["hosts"][host.name]["protocols"]
         self._denied: list[str] = world.estate["hosts"][host.name]["denied_pages"]

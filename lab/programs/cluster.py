@@ -30,7 +30,9 @@ GENERAL = {
     "priv": "priv",
     "privproperties": "priv",
 }
-INVALID_PARAMETER, RPC_UNAVAILABLE, NO_ENDPOINT = 87, 1722, 1753
+INVALID_PARAMETER = 87
+RPC_UNAVAILABLE = 1722
+NO_ENDPOINT = 1753
 
 
 def _changing(argv: Sequence[str]) -> bool:

@@ -14,8 +14,11 @@ from .cluster_options import CANCELLED, IO_PENDING, Options
 from .cluster_tables import number, show_groups, show_owners, show_properties
 
 # Default timeouts in seconds: /move 20 [V, cc783967]; /on and /off 10 [R].
-MOVE_WAIT, STATE_WAIT = 20.0, 10.0
-NOT_OWNER, ONLINE_FAILED, RESOURCE_FAILED = 5016, 5018, 5038
+MOVE_WAIT = 20.0
+STATE_WAIT = 10.0
+NOT_OWNER = 5016
+ONLINE_FAILED = 5018
+RESOURCE_FAILED = 5038
 
 
 def run(call: Call, target: Cluster, options: Options) -> int:

@@ -11,7 +11,8 @@ from ..windows.cluster import Cluster, Node
 from .cluster_options import Options
 from .cluster_tables import number, show_nodes, show_properties
 
-NODE_UP, NODE_DOWN = 5061, 5062
+NODE_UP = 5061
+NODE_DOWN = 5062
 
 
 def run(call: Call, target: Cluster, options: Options) -> int:

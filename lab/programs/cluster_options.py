@@ -47,7 +47,8 @@ OPTIONS = {
 FOR_EVER = 30 * 86400.0
 #: Exit code of cluster.exe if its timeout ends before the change does: it "cancels the command" [V, cc783967,
 #: cc785087]. No document says whether the cluster continues the change, and which exit code either case has [U].
-IO_PENDING, CANCELLED = 997, 1223
+IO_PENDING = 997
+CANCELLED = 1223
 
 
 class UsageError(Exception):
@@ -139,7 +140,8 @@ def _take_option(options: Options, word: str) -> None:
     if not options.kind:
         if options.option:
             raise UsageError(f"'{word}'")
-        options.option, options.value = name, value
+        options.option = name
+        options.value = value
         options.changing = name in ("rename", "ren", "create", "evict") or (name.startswith("quorum") and bool(value))
         return
     known = OPTIONS.get(name)

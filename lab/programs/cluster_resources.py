@@ -14,7 +14,8 @@ from .cluster_options import CANCELLED, IO_PENDING, Options
 from .cluster_tables import Property, number, show_owners, show_properties, show_resources
 
 STATE_WAIT = 10.0  # default timeout of /on and /off in seconds [V, cc785087]
-ONLINE_FAILED, RESOURCE_FAILED = 5018, 5038
+ONLINE_FAILED = 5018
+RESOURCE_FAILED = 5038
 
 
 def run(call: Call, target: Cluster, options: Options) -> int:

@@ -14,7 +14,8 @@ from collections.abc import Iterable, Sequence
 from ..shell.call import Call
 from ..windows.cluster import Cluster, Group, Node, Resource
 
-NAME, OWNER = 20, 15
+NAME = 20
+OWNER = 15
 # A row of a property listing: type flag, property, displayed value.
 Property = tuple[str, str, str]
 

@@ -54,7 +54,9 @@ def cmd(call: Call) -> int:
         if switch == "v":
             delayed = not word.lower().endswith(":off")
     shell = call.shell.child()
-    shell.frame, shell.loops, shell.echo = None, {}, not quiet
+    shell.frame = None
+    shell.loops = {}
+    shell.echo = not quiet
     shell.delayed = False
     code = 0
     try:

@@ -8,7 +8,9 @@ from __future__ import annotations
 from ..errors import Win32Error
 from ..shell.call import Call, program
 
-SAME, DIFFERENT, MISSING = 0, 1, 2
+SAME = 0
+DIFFERENT = 1
+MISSING = 2
 
 
 @program("fc")

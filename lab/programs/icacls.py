@@ -23,7 +23,8 @@ from ..windows import identities, rights
 from ..windows.rights import Ace, Rights
 from ..windows.systems import TODAY
 
-INVALID_PARAMETER, NONE_MAPPED = 87, 1332
+INVALID_PARAMETER = 87
+NONE_MAPPED = 1332
 _CHANGING = ("/grant", "/deny", "/inheritance", "/remove", "/save", "/setowner")
 #: Sets of rights by their letters, then single rights [V, the reference; R for the numbers of W].
 _SETS = {"F": rights.FULL, "M": rights.MODIFY, "RX": rights.READ_EXECUTE, "R": 0x120089, "W": 0x100116, "N": 0}
@@ -59,7 +60,8 @@ class _Refused(Exception):
 
     def __init__(self, said: str, code: int) -> None:
         super().__init__(said)
-        self.said, self.code = said, code
+        self.said = said
+        self.code = code
 
 
 @dataclass
@@ -91,13 +93,16 @@ def icacls(call: Call) -> int:
     paths = [folder + name for name in call.disk.glob(call.argv[0])] if set(mask) & set("*?") else [call.argv[0]]
     if "/t" in order.switches:
         paths = [each for path in paths for each in _tree(call, path)]
-    saved, failed, code = "", 0, 0
+    saved = ""
+    failed = 0
+    code = 0
     for path in paths:
         try:
             saved += _work(call, path, order)
         except Win32Error as problem:
             call.complain(f"{path}: {call.win32(problem.code)}")
-            failed, code = failed + 1, problem.code
+            failed = failed + 1
+            code = problem.code
     if order.save:
         call.disk.write(order.save, saved.encode("utf-16-le"))
     call.line(call.text("icacls.done", done=len(paths) - failed, failed=failed))
@@ -114,7 +119,8 @@ def _tree(call: Call, path: str) -> Iterator[str]:
 
 def _read(call: Call) -> _Order:
     """Parse the arguments after the path."""
-    order, words = _Order(), list(call.argv[1:])
+    order = _Order()
+    words = list(call.argv[1:])
     if not call.argv:
         raise _Refused(call.text("icacls.parameter", word=""), INVALID_PARAMETER)
     while words:
@@ -144,7 +150,9 @@ def _read(call: Call) -> _Order:
 
 def _work(call: Call, path: str, order: _Order) -> str:
     """Change, save or show one file, and return its text for /save. Raises Win32Error."""
-    files, context, itself = call.host.files, call.context, "/l" in order.switches
+    files = call.host.files
+    context = call.context
+    itself = "/l" in order.switches
     files.entry(path, context, itself=itself)
     lineage = files.lineage(path, context, itself=itself)
 
@@ -239,7 +247,8 @@ def takeown(call: Call) -> int:
     if not place or place >= len(words) or set(words) - {"/f", "/a", words[place]}:
         call.complain(call.text("takeown.syntax"))
         return 1
-    path, user = call.argv[place], call.context.user
+    path = call.argv[place]
+    user = call.context.user
     to_group = "/a" in words
     if to_group and call.context.token.sids is not None:
         call.complain(call.text("takeown.no_administrator"))

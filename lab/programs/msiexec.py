@@ -17,7 +17,9 @@ from ..shell.run import run_command
 from ..windows import installer_service, msi
 from ..windows.systems import TODAY
 
-NOT_FOUND, NO_PATCH, USAGE = 1635, 1636, 1639
+NOT_FOUND = 1635
+NO_PATCH = 1636
+USAGE = 1639
 
 
 @program("msiexec", changing=True, systems=TODAY)
@@ -43,8 +45,10 @@ def _install(call: Call, path: str, log: str | None) -> int:
     given = dict(word.split("=", 1) for word in call.argv if "=" in word)
     if "/norestart" in map(str.lower, call.argv):
         given["REBOOT"] = "ReallySuppress"
-    entry, lines = call.disk.find(path), ["=== Verbose logging started ==="]
-    host, context = call.host, call.context
+    entry = call.disk.find(path)
+    lines = ["=== Verbose logging started ==="]
+    host = call.host
+    context = call.context
     code = msi.NOT_OPENED
     if entry is not None:
         client = host.spawn("msiexec.exe", context.user, context.logon, command=f'msiexec.exe /i "{path}"')

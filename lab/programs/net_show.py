@@ -9,7 +9,8 @@ from ..shell.call import Call
 from ..windows.local_groups import local_groups
 
 FAILED = 2
-BAD_NETPATH, NO_SUCH_GROUP = 53, 1376
+BAD_NETPATH = 53
+NO_SUCH_GROUP = 1376
 RULE = "-" * 79
 
 

@@ -18,7 +18,8 @@ from ..tables import table
 from ..windows.host import Host
 from ..windows.services import Service
 
-FAILED, PENDING = 2, 2189
+FAILED = 2
+PENDING = 2189
 
 
 def patience(host: Host, service: Service) -> float | None:

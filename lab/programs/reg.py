@@ -182,7 +182,8 @@ def _add(call: Call, options: Options) -> int:
 
 def _import(call: Call) -> int:
     """Import a file in the format REGEDIT4, whose texts are in the ANSI code page [V, KB 310516]."""
-    entry, page = call.disk.find(call.argv[1]), f"cp{call.host.ansi_codepage}"
+    entry = call.disk.find(call.argv[1])
+    page = f"cp{call.host.ansi_codepage}"
     first, *lines = (entry.content if entry and entry.content else b"\n").decode(page).splitlines()
     rows = [_ROW.fullmatch(line) for line in lines if line]
     if first != "REGEDIT4" or not all(rows):

@@ -50,7 +50,9 @@ OPENING = FUNCTIONS | {
     **dict.fromkeys(("stop", "pause", "continue"), "OpenService"),
 }
 READING = ("query", "queryex", "qc", "qdescription", "enumdepend", "getdisplayname", "getkeyname")
-NO_SUCH_SERVICE, ACCESS_DENIED, RPC_UNAVAILABLE = 1060, 5, 1722
+NO_SUCH_SERVICE = 1060
+ACCESS_DENIED = 5
+RPC_UNAVAILABLE = 1722
 
 
 def _changing(argv: Sequence[str]) -> bool:

@@ -88,7 +88,8 @@ def moment(value: float | None, never: str) -> str:
 
 
 def _cell(call: Call, task: Task, column: str) -> str:
-    disabled, missing = call.text("schtasks.disabled"), call.text("schtasks.missing_value")
+    disabled = call.text("schtasks.disabled")
+    missing = call.text("schtasks.missing_value")
     fixed = {
         "mode": call.text("schtasks.mode"),
         "folder": missing,

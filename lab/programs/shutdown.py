@@ -14,7 +14,8 @@ from ..windows.systems import SINCE_2003
 
 DEFAULT_DELAY = 30.0
 REASON = re.compile(r"(?:[up]+:)?\d{1,3}:\d{1,5}$", re.IGNORECASE)
-LONGEST_DELAY, LONGEST_COMMENT = 600, 127
+LONGEST_DELAY = 600
+LONGEST_COMMENT = 127
 
 
 class UsageError(Exception):
@@ -59,7 +60,8 @@ def _failed(call: Call, code: int) -> int:
 
 
 def _read(argv: Sequence[str]) -> tuple[str, float, str]:
-    action, machine = "", ""
+    action = ""
+    machine = ""
     delay = DEFAULT_DELAY
     words = iter(argv)
     for word in words:

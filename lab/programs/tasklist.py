@@ -51,13 +51,16 @@ def fits(row: Row, text: str) -> bool | None:
     found = FILTER.match(text)
     if found is None:
         return None
-    field, operator, wanted = found[1].lower(), found[2].lower(), found[3]
+    field = found[1].lower()
+    operator = found[2].lower()
+    wanted = found[3]
     if field == "imagename" and operator in ("eq", "ne"):
         return matches(row.image, wanted) == (operator == "eq")
     if field == "username" and operator in ("eq", "ne"):
         return (row.user.lower() == wanted.lower()) == (operator == "eq")
     if field in ("pid", "memusage") and wanted.isdigit():
-        value, number = row.pid if field == "pid" else row.memory // 1024, int(wanted)
+        value = row.pid if field == "pid" else row.memory // 1024
+        number = int(wanted)
         return {
             "eq": value == number,
             "ne": value != number,
@@ -75,7 +78,10 @@ def tasklist(call: Call) -> int:
 
     Exit 0 even if no process is found [V].
     """
-    form, heading, services, filters = "table", True, False, []
+    form = "table"
+    heading = True
+    services = False
+    filters = []
     words = iter(call.argv)
     for word in words:
         option = word.lower()

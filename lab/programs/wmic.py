@@ -100,7 +100,8 @@ def wmic(call: Call) -> int:
     if found is None or found["verb"].lower() != "get":
         call.err(call.text("wmic.alias", text=call.raw.strip()) + "\r\n")
         return 44135
-    alias, where = found["alias"].lower(), (found["where"] or "").strip()
+    alias = found["alias"].lower()
+    where = (found["where"] or "").strip()
     if where[:1] in ('"', "(") and len(where) > 1:
         where = where[1:-1]
     if alias in FILES:

@@ -89,14 +89,17 @@ def _compare(record: Record, name: str, operator: str, wanted: str) -> bool:
     if operator == "like":
         pattern = re.escape(wanted).replace("%", ".*").replace("_", ".")
         return re.fullmatch(pattern, value, re.IGNORECASE | re.DOTALL) is not None
-    one, other = _comparable(value), _comparable(wanted)
+    one = _comparable(value)
+    other = _comparable(wanted)
     if type(one) is not type(other):
-        one, other = value.lower(), wanted.lower()
+        one = value.lower()
+        other = wanted.lower()
     if operator == "=":
         return one == other
     if operator in ("<>", "!="):
         return one != other
-    less, equal = one < other, one == other  # type: ignore[operator]
+    less = one < other  # type: ignore[operator]
+    equal = one == other
     return {"<": less, "<=": less or equal, ">": not less and not equal, ">=": not less}[operator]
 
 

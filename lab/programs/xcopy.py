@@ -36,7 +36,8 @@ SWITCHES = {
     "x",
     "n",
 }
-NO_FILES, CANNOT_START = 1, 4
+NO_FILES = 1
+CANNOT_START = 4
 
 
 @program("xcopy", changing=True)
@@ -62,7 +63,8 @@ def xcopy(call: Call) -> int:
 def _copy(call: Call, source: str, target: str, switches: set[str]) -> int:
     disk = call.disk
     if disk.is_dir(source):
-        folder, mask = source.rstrip("\\") + "\\", "*"
+        folder = source.rstrip("\\") + "\\"
+        mask = "*"
     else:
         folder, mask = split_last(source)
     try:

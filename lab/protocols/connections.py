@@ -69,7 +69,8 @@ class Loopback:
                 for listener in held.values():
                     listener.close()
                 continue
-            self.prefix, self._claimed = prefix, held
+            self.prefix = prefix
+            self._claimed = held
             return offset
         raise OSError(f"no free loopback network: {last}")
 

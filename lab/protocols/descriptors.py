@@ -13,9 +13,13 @@ from ..windows import identities
 from ..windows.rights import Ace
 
 #: SE_DACL_PRESENT, SE_DACL_AUTO_INHERITED, SE_DACL_PROTECTED and SE_SELF_RELATIVE.
-PRESENT, AUTO_INHERITED, PROTECTED, SELF_RELATIVE = 0x0004, 0x0400, 0x1000, 0x8000
+PRESENT = 0x0004
+AUTO_INHERITED = 0x0400
+PROTECTED = 0x1000
+SELF_RELATIVE = 0x8000
 _HEAD = struct.Struct("<BBHIIII")
-_ALLOWED, _DENIED = 0, 1
+_ALLOWED = 0
+_DENIED = 1
 
 
 @dataclass(frozen=True)
@@ -33,7 +37,8 @@ def pack(owner: str, group: str, aces: Sequence[Ace] | None, control: int) -> by
 
     `aces` None with PRESENT in `control` stands for a null list.
     """
-    parts, places = b"", []
+    parts = b""
+    places = []
     for sid in (owner, group):
         places.append(_HEAD.size + len(parts) if sid else 0)
         parts += identities.pack_sid(identities.parse_sid(sid)) if sid else b""

@@ -206,7 +206,8 @@ class _Connection:
         self._send()
 
     def _bind(self, request: sansldap.BindRequest) -> Code:
-        credential, token = request.authentication, None
+        credential = request.authentication
+        token = None
         if isinstance(credential, sansldap.SaslCredential):
             code, text, token = self._log_on_sealed(credential)
         else:
@@ -275,7 +276,8 @@ class _Connection:
         room = min(limit, paged.size) if paged else limit
         if paged and len(found) > 1 and self.server.weather.blows(PAGES):
             room = min(room, len(found) // 2)
-        now, later = found[:room], found[room:]
+        now = found[:room]
+        later = found[room:]
         self._tell(request, now)
         below = self._below(request, scope)
         if below and self.server.weather.blows(REFERRED):
@@ -295,7 +297,8 @@ class _Connection:
 
     def _tell(self, request: sansldap.SearchRequest, found: list[Found]) -> None:
         """Send entries. The root entry has no attributes of a class, and its values are sent whole [R]."""
-        weather, most = self.server.weather, MOST
+        weather = self.server.weather
+        most = MOST
         many = any(len(values) > 2 for entry in found if entry.dn for values in entry.attributes.values())
         if many and weather.blows(RANGES):
             most = int(weather.between(RANGES, 2, 4))
@@ -332,7 +335,9 @@ class _Connection:
         secured = self.server.handshake(self.connection)
         if secured is None:
             raise ConnectionAbortedError("no TLS")
-        self.connection, self.secure, self.user = secured, True, None
+        self.connection = secured
+        self.secure = True
+        self.user = None
 
 
 def _sent(value: str | bytes) -> bytes:

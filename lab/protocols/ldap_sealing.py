@@ -53,7 +53,8 @@ class SealedConnection:
     """A connection on which each message is protected by the keys of a logon, behind its length."""
 
     def __init__(self, connection: socket.socket, logon: SaslLogon) -> None:
-        self._connection, self._logon = connection, logon
+        self._connection = connection
+        self._logon = logon
 
     def recv(self, size: int) -> bytes:
         """Return the next message, whatever its length, or nothing at the end of the connection."""

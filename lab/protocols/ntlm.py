@@ -122,14 +122,16 @@ def encrypt(context: spnego.ContextProxy, message: bytes, protocol: str = PROTOC
 
 def decrypt(context: spnego.ContextProxy, body: bytes) -> bytes:
     """Return the message in an encrypted body. Raises ValueError if this context cannot read it."""
-    length, start = _LENGTH.search(body), _CONTENT.search(body)
+    length = _LENGTH.search(body)
+    start = _CONTENT.search(body)
     if not length or not start or start.end() + 4 > len(body):
         raise ValueError("no encrypted message")
     data = body[start.end() :]
     (size,) = struct.unpack("<i", data[:4])
     if not 0 < size < len(data):
         raise ValueError("no signature")
-    header, sealed = data[4 : 4 + size], data[4 + size :]
+    header = data[4 : 4 + size]
+    sealed = data[4 + size :]
     # NTLM does not pad, so the sealed part is as long as the message.
     sealed = sealed[: int(length.group(1))]
     try:

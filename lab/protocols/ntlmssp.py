@@ -27,12 +27,20 @@ if TYPE_CHECKING:
     from .ntlm import Accounts
 
 _SIGNATURE = b"NTLMSSP\0"
-UNICODE, EXTENDED, KEY_EXCHANGE, SEAL = 0x1, 0x00080000, 0x40000000, 0x20
-STRONG, MEDIUM = 0x20000000, 0x80000000
-TARGET_DOMAIN, TARGET_INFO, VERSION = 0x00010000, 0x00800000, 0x02000000
+UNICODE = 0x1
+EXTENDED = 0x00080000
+KEY_EXCHANGE = 0x40000000
+SEAL = 0x20
+STRONG = 0x20000000
+MEDIUM = 0x80000000
+TARGET_DOMAIN = 0x00010000
+TARGET_INFO = 0x00800000
+VERSION = 0x02000000
 #: Unicode, request target, sign, seal, NTLM, always sign, extended session security, 128 bits, key exchange, 56 bits.
 _OFFERED = 0xE0088237
-_WITH_MIC, _AV_FLAGS, _AV_END = 0x2, 6, 0
+_WITH_MIC = 0x2
+_AV_FLAGS = 6
+_AV_END = 0
 _REFUSALS = {1330: Status.PASSWORD_EXPIRED, 1909: Status.ACCOUNT_LOCKED_OUT}
 _VERSIONS = {"server2003": struct.pack("<BBH", 5, 2, 3790) + b"\0\0\0\x0f"}
 
@@ -150,10 +158,12 @@ class Acceptor:
             raise NtError(Status.LOGON_FAILURE)
         (kind,) = struct.unpack_from("<I", inner, 8)
         if kind == 1:
-            answer, state = self._challenge_message(inner), spnego_tokens.INCOMPLETE
+            answer = self._challenge_message(inner)
+            state = spnego_tokens.INCOMPLETE
         elif kind == 3 and self._told:
             self._check(inner)
-            answer, state = b"", spnego_tokens.COMPLETE
+            answer = b""
+            state = spnego_tokens.COMPLETE
         else:
             raise NtError(Status.LOGON_FAILURE)
         return spnego_tokens.answer(state, answer) if self._wrapped else answer
@@ -183,7 +193,8 @@ class Acceptor:
         parts = [message[place : place + length] for length, unused, place in fields]
         (flags,) = struct.unpack_from("<I", message, 60)
         letters = "utf-16-le" if flags & UNICODE else "cp850"
-        domain, user = parts[2].decode(letters), parts[3].decode(letters)
+        domain = parts[2].decode(letters)
+        user = parts[3].decode(letters)
         account = account_of(self._accounts, self._host, domain, user) if user else None
         if account is None:
             raise NtError(Status.LOGON_FAILURE)
@@ -202,7 +213,8 @@ class Acceptor:
             if message[72:88] != right:
                 raise NtError(Status.LOGON_FAILURE)
         self._flags &= flags
-        self.account, self.complete = account, True
+        self.account = account
+        self.complete = True
         if self._flags & EXTENDED:
             for side in ("Client", "Server"):
                 cipher = ARC4.new(self._key("sealing", side))

@@ -31,16 +31,32 @@ from .weather import REPELLED
 
 __all__ = ["Caller", "Endpoint"]
 
-REQUEST, RESPONSE, FAULT, BIND, BIND_ACK, BIND_NAK = 0, 2, 3, 11, 12, 13
-ALTER, ALTER_RESPONSE, AUTH3, SHUTDOWN, CANCEL, ORPHANED = 14, 15, 16, 17, 18, 19
-FIRST, LAST, NOT_EXECUTED, OBJECT = 0x01, 0x02, 0x20, 0x80
+REQUEST = 0
+RESPONSE = 2
+FAULT = 3
+BIND = 11
+BIND_ACK = 12
+BIND_NAK = 13
+ALTER = 14
+ALTER_RESPONSE = 15
+AUTH3 = 16
+SHUTDOWN = 17
+CANCEL = 18
+ORPHANED = 19
+FIRST = 0x01
+LAST = 0x02
+NOT_EXECUTED = 0x20
+OBJECT = 0x80
 HEADER = struct.Struct("<BBBB4sHHI")
 LITTLE_ENDIAN = b"\x10\0\0\0"
 NDR = uuid.UUID("8a885d04-1ceb-11c9-9fe8-08002b104860")
 #: Fragments of named pipes on Windows [V, captures]; largest call that is accepted.
-MAX_FRAGMENT, MAX_CALL = 4280, 2**22
-ACCEPTED, PROVIDER_REJECTED = 0, 2
-NO_INTERFACE, NO_SYNTAX = 1, 2
+MAX_FRAGMENT = 4280
+MAX_CALL = 2**22
+ACCEPTED = 0
+PROVIDER_REJECTED = 2
+NO_INTERFACE = 1
+NO_SYNTAX = 2
 
 
 class Endpoint:
@@ -179,7 +195,8 @@ class Endpoint:
 
     def _response(self, call: int, context: int, answer: bytes) -> Iterator[bytes]:
         room = self.caller.server.weather.room((self._fragment - HEADER.size - 8 - self._security.room) // 8 * 8)
-        place, flags = 0, FIRST
+        place = 0
+        flags = FIRST
         while True:
             part = answer[place : place + room]
             place += len(part)

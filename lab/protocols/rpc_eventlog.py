@@ -14,7 +14,10 @@ from .rpc_svcctl import no_buffer
 from .smb_status import NtError, Status
 
 EVENTLOG = interface("eventlog", "82273fdc-e32a-18c3-3f78-827929dc23ea", "0.0")
-SEQUENTIAL, SEEK, FORWARDS, BACKWARDS = 0x1, 0x2, 0x4, 0x8
+SEQUENTIAL = 0x1
+SEEK = 0x2
+FORWARDS = 0x4
+BACKWARDS = 0x8
 LOGS = ("Application", "System", "Security")
 #: EventType, and the severity in the upper bits of the number.
 KINDS = {
@@ -136,7 +139,9 @@ def _nothing(write: NdrWriter) -> None:
 def read(call: RpcCall) -> int:
     """Handle ElfrReadELW: as many records as fit, from the end of the last read or from a given record on."""
     log = call.handle(LogHandle)
-    flags, record, room = call.read.u32(), call.read.u32(), min(call.read.u32(), _MOST)
+    flags = call.read.u32()
+    record = call.read.u32()
+    room = min(call.read.u32(), _MOST)
     backwards = bool(flags & BACKWARDS)
     if bool(flags & SEQUENTIAL) == bool(flags & SEEK) or backwards == bool(flags & FORWARDS):
         raise NtError(Status.INVALID_PARAMETER)
@@ -157,7 +162,8 @@ def read(call: RpcCall) -> int:
         place = log.place - 1 if backwards else log.place + 1
     else:
         place = log.place
-    data, step = b"", -1 if backwards else 1
+    data = b""
+    step = -1 if backwards else 1
     while 0 <= place < len(found):
         packed = pack(found[place], _number(found, place), call.host.computer_name)
         if len(data) + len(packed) > room:
@@ -172,7 +178,8 @@ def read(call: RpcCall) -> int:
         call.write.u32(0)
         call.write.u32(len(pack(found[place], _number(found, place), call.host.computer_name)))
         return int(Status.BUFFER_TOO_SMALL)
-    log.place, log.backwards = place, backwards
+    log.place = place
+    log.backwards = backwards
     call.write.array(data + bytes(room - len(data)))
     call.write.u32(len(data))
     call.write.u32(0)

@@ -12,7 +12,8 @@ from .rpc_ndr import NdrReader, NdrWriter
 def read_sid(read: NdrReader) -> Sid:
     """Read a conformant security identifier."""
     count = read.u32()
-    _unused, number = read.u8(), read.u8()
+    _unused = read.u8()
+    number = read.u8()
     authority = int.from_bytes(read.raw(6), "big")
     return (authority, *(read.u32() for unused_index in range(min(count, number))))
 

@@ -16,11 +16,18 @@ from .smb_status import NtError
 
 LSARPC = interface("lsarpc", "12345778-1234-abcd-ef00-0123456789ab", "0.0")
 
-NONE_MAPPED, SOME_NOT_MAPPED, NO_SUCH_PRIVILEGE = 0xC0000073, 0x00000107, 0xC0000060
-OBJECT_NAME_NOT_FOUND, INVALID_PARAMETER, ACCESS_DENIED = 0xC0000034, 0xC000000D, 0xC0000022
+NONE_MAPPED = 0xC0000073
+SOME_NOT_MAPPED = 0x00000107
+NO_SUCH_PRIVILEGE = 0xC0000060
+OBJECT_NAME_NOT_FOUND = 0xC0000034
+INVALID_PARAMETER = 0xC000000D
+ACCESS_DENIED = 0xC0000022
 INVALID_INFO_CLASS = 0xC0000003
 SERVICE_LOGON = "SeServiceLogonRight"
-PRIMARY_DOMAIN, ACCOUNT_DOMAIN, DNS_DOMAIN, ROLE = 3, 5, 12, 6
+PRIMARY_DOMAIN = 3
+ACCOUNT_DOMAIN = 5
+DNS_DOMAIN = 12
+ROLE = 6
 
 
 class Policy(Handle):
@@ -48,8 +55,10 @@ def _query(call: RpcCall) -> int:
     """Handle LsarQueryInformationPolicy and its second form: the domain, the host's own accounts, the host's role."""
     call.handle(Policy)
     level = call.read.u16()
-    write, world = call.write, call.world
-    domain, host = world.prefix, call.host
+    write = call.write
+    world = call.world
+    domain = world.prefix
+    host = call.host
     if level not in (PRIMARY_DOMAIN, ACCOUNT_DOMAIN, ROLE, DNS_DOMAIN) or (level == DNS_DOMAIN and host.os == "nt4"):
         raise NtError(INVALID_INFO_CLASS)
     write.pointer()

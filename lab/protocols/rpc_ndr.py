@@ -60,7 +60,9 @@ class NdrReader:
 
     def varying(self, width: int = 2) -> bytes:
         """Read a conformant and varying array of characters of that width, and return its bytes."""
-        most, offset, count = self.u32(), self.u32(), self.u32()
+        most = self.u32()
+        offset = self.u32()
+        count = self.u32()
         if offset or count > most:
             raise BadStub
         return self.raw(count * width)
@@ -91,7 +93,8 @@ class NdrReader:
         Its characters follow the structure that contains it.
         """
         self.align(4)
-        length, room = self.u16(), self.u16()
+        length = self.u16()
+        room = self.u16()
         return length, room, self.pointer()
 
     def unicode(self) -> str | None:
@@ -205,7 +208,8 @@ class NdrWriter:
     def settle(self) -> None:
         """Write the data behind the pointers of a complete structure."""
         while self._later:
-            waiting, self._later = self._later, []
+            waiting = self._later
+            self._later = []
             for action in waiting:
                 action()
 

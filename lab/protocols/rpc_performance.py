@@ -20,10 +20,18 @@ if TYPE_CHECKING:
     from ..windows.host import Host
 
 INVALID_PARAMETER = 87
-SYSTEM, PROCESS = 2, 230
-UP_TIME, PROCESS_ID, ELAPSED, PARENT_ID, WORKING_SET, PROCESSES = 674, 784, 684, 1410, 180, 248
+SYSTEM = 2
+PROCESS = 230
+UP_TIME = 674
+PROCESS_ID = 784
+ELAPSED = 684
+PARENT_ID = 1410
+WORKING_SET = 180
+PROCESSES = 248
 #: PERF_ELAPSED_TIME, PERF_COUNTER_RAWCOUNT, PERF_COUNTER_LARGE_RAWCOUNT.
-ELAPSED_TIME, RAW, LARGE_RAW = 0x30240500, 0x00010000, 0x00010100
+ELAPSED_TIME = 0x30240500
+RAW = 0x00010000
+LARGE_RAW = 0x00010100
 FREQUENCY = 10_000_000
 #: (counter, its type, its size)
 _SYSTEM = ((PROCESSES, RAW, 4), (UP_TIME, ELAPSED_TIME, 8))
@@ -65,7 +73,8 @@ def _block(host: Host, objects: list[bytes]) -> bytes:
 
 def _definitions(counters: tuple[tuple[int, int, int], ...]) -> tuple[bytes, int]:
     """Return the definitions of counters, and the length of their block of values."""
-    rows, place = b"", 8
+    rows = b""
+    place = 8
     for number, kind, size in counters:
         place += -place % size
         rows += _COUNTER.pack(_COUNTER.size, number, 0, number, 0, 0, 0, kind, size, place)
@@ -87,7 +96,8 @@ def _values(counters: tuple[tuple[int, int, int], ...], length: int, values: dic
 
 def _object(number: int, counters: tuple[tuple[int, int, int], ...], instances: int, body: bytes, host: Host) -> bytes:
     """Return an object. Its timer is the system's clock, so an elapsed time is sent as the moment of its start [R]."""
-    rows, head = _definitions(counters)[0], 64
+    rows = _definitions(counters)[0]
+    head = 64
     definition = head + len(rows)
     numbers = (definition + len(body), definition, head, number, 0, number, 0, 100, len(counters), 0, instances, 0)
     return struct.pack("<IIIIIIIIIiiI", *numbers) + struct.pack("<QQ", filetime(host.now), FREQUENCY) + rows + body

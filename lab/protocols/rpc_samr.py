@@ -14,7 +14,10 @@ from .rpc_ndr import NdrWriter
 from .smb_status import NtError
 
 SAMR = interface("samr", "12345778-1234-abcd-ef00-0123456789ac", "1.0")
-ACCESS_DENIED, NO_SUCH_DOMAIN, NO_SUCH_ALIAS, NONE_MAPPED = 0xC0000022, 0xC00000DF, 0xC0000151, 0xC0000073
+ACCESS_DENIED = 0xC0000022
+NO_SUCH_DOMAIN = 0xC00000DF
+NO_SUCH_ALIAS = 0xC0000151
+NONE_MAPPED = 0xC0000073
 
 
 class Server(Handle):
@@ -187,7 +190,8 @@ def members(call: RpcCall) -> int:
         raise NtError(ACCESS_DENIED)
     with call.journal(f"samr GetMembersInAlias {alias.name}", changes=False):
         known = [identities.by_name(call.world, call.host, name) for name in alias.members]
-    write, sids = call.write, [each.sid for each in known if each is not None]
+    write = call.write
+    sids = [each.sid for each in known if each is not None]
     write.u32(len(sids))
     write.pointer(bool(sids))
     if sids:

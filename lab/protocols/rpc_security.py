@@ -15,11 +15,16 @@ from .smb_status import NtError
 if TYPE_CHECKING:
     from .smb_server import SmbServer
 
-SPNEGO, NTLM = 9, 10
-CONNECT, INTEGRITY, PRIVACY = 2, 5, 6
-ACCESS_DENIED, UNKNOWN_TYPE = 5, 0x1C00001B
+SPNEGO = 9
+NTLM = 10
+CONNECT = 2
+INTEGRITY = 5
+PRIVACY = 6
+ACCESS_DENIED = 5
+UNKNOWN_TYPE = 0x1C00001B
 #: Length of the verifier's header, and of a signature.
-HEAD, SIGNATURE = 8, 16
+HEAD = 8
+SIGNATURE = 16
 #: Offset of the stub in a request and in a response.
 _STUB = 24
 
@@ -68,8 +73,10 @@ class Security:
             return packet[: len(packet) - length - HEAD] if length else packet
         if not length or self._context is None or not self._context.complete or not self._context.protects:
             raise RpcFault(ACCESS_DENIED)
-        token, head = packet[-length:], packet[-length - HEAD : -length]
-        body, stub = packet[:_STUB], packet[_STUB : -length - HEAD]
+        token = packet[-length:]
+        head = packet[-length - HEAD : -length]
+        body = packet[:_STUB]
+        stub = packet[_STUB : -length - HEAD]
         if self._level == PRIVACY:
             stub = self._context.decrypt(stub)
         if self._context.sign(body + stub + head, "Client") != token:
@@ -85,7 +92,8 @@ class Security:
         whole = len(packet) + HEAD + SIGNATURE
         packet = packet[:8] + struct.pack("<HH", whole, SIGNATURE) + packet[12:]
         head = self.verifier(b"", padding)
-        body, stub = packet[:_STUB], packet[_STUB:]
+        body = packet[:_STUB]
+        stub = packet[_STUB:]
         # Seal the stub before signing its plain text, because both use the same cipher stream.
         sent = self._context.encrypt(stub) if self._level == PRIVACY else stub
         return body + sent + head + self._context.sign(body + stub + head)

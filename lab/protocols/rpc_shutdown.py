@@ -21,7 +21,9 @@ def _order(call: RpcCall) -> int:
     if call.read.pointer():
         call.read.u16()
     optional_unicode(call.read)
-    delay, _unused_force, restart = call.read.u32(), call.read.u8(), bool(call.read.u8())
+    delay = call.read.u32()
+    _unused_force = call.read.u8()
+    restart = bool(call.read.u8())
     with call.journal(f"InitiateShutdown {'restart' if restart else 'power off'} in {delay} s", changes=True):
         call.host.shutdown(restart=restart, delay=float(delay))
     return 0

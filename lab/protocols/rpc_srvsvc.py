@@ -13,10 +13,13 @@ from .smb_trees import ShareRow, rows
 SRVSVC = interface("srvsvc", "4b324fc8-1670-01d3-1278-5a47bf6ee188", "3.0")
 WKSSVC = interface("wkssvc", "6bffd098-a112-3610-9833-46c3f87e345a", "1.0")
 
-ACCESS_DENIED, INVALID_LEVEL, NO_SUCH_SHARE = 5, 124, 2310
+ACCESS_DENIED = 5
+INVALID_LEVEL = 124
+NO_SUCH_SHARE = 2310
 PLATFORM_NT = 500
 #: Workstation, server, NT, server of NT; additional flag of a domain controller.
-SERVER_TYPE, CONTROLLER = 0x00009003, 0x00000008
+SERVER_TYPE = 0x00009003
+CONTROLLER = 0x00000008
 
 
 def version_of(call: RpcCall) -> tuple[int, int]:
@@ -56,7 +59,8 @@ def _no_shares(write: NdrWriter) -> None:
 def _enum(call: RpcCall) -> int:
     """Handle NetrShareEnum, and its form for permanent shares only."""
     call.read.text_pointer()
-    level, _unused = call.read.u32(), call.read.u32()
+    level = call.read.u32()
+    _unused = call.read.u32()
     if call.read.pointer():
         call.read.u32()
         call.read.pointer()
@@ -98,7 +102,8 @@ def _no_union(write: NdrWriter) -> None:
 def share_info(call: RpcCall) -> int:
     """Handle NetrShareGetInfo."""
     call.read.text_pointer()
-    name, level = call.read.text(), call.read.u32()
+    name = call.read.text()
+    level = call.read.u32()
     with call.journal(f"srvsvc NetrShareGetInfo {name}", changes=False):
         row = next((each for each in rows(call.world, call.host) if each.name.lower() == name.lower()), None)
     call.write.u32(level)
@@ -118,7 +123,9 @@ def share_info(call: RpcCall) -> int:
 def server_info(call: RpcCall) -> int:
     """Handle NetrServerGetInfo."""
     call.read.text_pointer()
-    level, write, host = call.read.u32(), call.write, call.host
+    level = call.read.u32()
+    write = call.write
+    host = call.host
     with call.journal("srvsvc NetrServerGetInfo", changes=False):
         major, minor = version_of(call)
     write.u32(level)
@@ -160,7 +167,8 @@ def time_of_day(call: RpcCall) -> int:
     call.read.text_pointer()
     host = call.host
     with call.journal("srvsvc NetrRemoteTOD", changes=False):
-        now, up = host.local_time, call.world.clock.time - host.boot_time
+        now = host.local_time
+        up = call.world.clock.time - host.boot_time
     values = (
         int(host.now),
         int(up * 1000) & 0xFFFFFFFF,
@@ -185,7 +193,9 @@ def time_of_day(call: RpcCall) -> int:
 def workstation_info(call: RpcCall) -> int:
     """Handle NetrWkstaGetInfo."""
     call.read.text_pointer()
-    level, write, host = call.read.u32(), call.write, call.host
+    level = call.read.u32()
+    write = call.write
+    host = call.host
     with call.journal("wkssvc NetrWkstaGetInfo", changes=False):
         major, minor = version_of(call)
     write.u32(level)

@@ -23,8 +23,14 @@ from .weather import GROWN, LOCKED
 SVCCTL = interface("svcctl", "367abb81-9844-35f1-ad32-98f038001003", "2.0")
 NEWER = ("2000", "server2003")
 
-MORE_DATA, INSUFFICIENT_BUFFER, INVALID_PARAMETER, INVALID_LEVEL = 234, 122, 87, 124
-NO_SUCH_SERVICE, INVALID_CONTROL, NOT_STARTED, DATABASE_LOCKED = 1060, 1052, 1062, 1055
+MORE_DATA = 234
+INSUFFICIENT_BUFFER = 122
+INVALID_PARAMETER = 87
+INVALID_LEVEL = 124
+NO_SUCH_SERVICE = 1060
+INVALID_CONTROL = 1052
+NOT_STARTED = 1062
+DATABASE_LOCKED = 1055
 STATES = {
     "stopped": 1,
     "start_pending": 2,
@@ -36,9 +42,13 @@ STATES = {
 }
 START_TYPES = {"boot": 0, "system": 1, "auto": 2, "manual": 3, "disabled": 4}
 START_WORDS = {number: word for word, number in START_TYPES.items()}
-OWN_PROCESS, SHARE_PROCESS, INTERACTIVE = 0x10, 0x20, 0x100
-ACTIVE, INACTIVE = 1, 2
-CONTROL_STOP, CONTROL_INTERROGATE = 1, 4
+OWN_PROCESS = 0x10
+SHARE_PROCESS = 0x20
+INTERACTIVE = 0x100
+ACTIVE = 1
+INACTIVE = 2
+CONTROL_STOP = 1
+CONTROL_INTERROGATE = 4
 #: Stop and shutdown are accepted while a service runs.
 ACCEPTS = 0x05
 #: Seconds until the service control manager gives up a start; a little more than it waits for a program.
@@ -203,7 +213,8 @@ def _status_ex(call: RpcCall, service: Service) -> bytes:
 def query_status_ex(call: RpcCall) -> int:
     """Handle RQueryServiceStatusEx."""
     service = call.handle(ServiceHandle).service
-    level, room = call.read.u32(), call.read.u32()
+    level = call.read.u32()
+    room = call.read.u32()
     with call.journal(f"svcctl QueryServiceStatus {service.name}", changes=False):
         data = _status_ex(call, service)
     code = INVALID_LEVEL if level else INSUFFICIENT_BUFFER if room < len(data) else 0
@@ -215,7 +226,8 @@ def query_status_ex(call: RpcCall) -> int:
 @SVCCTL.operation(1, refused=_no_status)
 def control(call: RpcCall) -> int:
     """Handle RControlService: stop and interrogate. The model's services accept no other control."""
-    service, number = call.handle(ServiceHandle).service, call.read.u32()
+    service = call.handle(ServiceHandle).service
+    number = call.read.u32()
     if number == CONTROL_INTERROGATE:
         with call.journal(f"svcctl QueryServiceStatus {service.name}", changes=False):
             if service.state == "stopped":
@@ -235,7 +247,8 @@ def _start(call: RpcCall) -> int:
     For a program that is not a service, the response is sent when the program has ended or timed out.
     """
     service = call.handle(ServiceHandle).service
-    host, clock = call.host, call.world.clock
+    host = call.host
+    clock = call.world.clock
     if call.caller.server.weather.blows(LOCKED):
         raise Win32Error(DATABASE_LOCKED, service.name)
     with call.journal(f"svcctl StartService {service.name}", changes=not is_tool(service.name)):
@@ -275,7 +288,8 @@ def fill(
             rows.append(row)
             used += size
     buffer = bytearray(room)
-    end, place = room, 0
+    end = room
+    place = 0
     for status, name, display in rows:
         offsets = []
         for part in (display, name):
@@ -289,7 +303,9 @@ def fill(
 
 
 def _list(call: RpcCall, wide: bool, head: Callable[[Service], bytes], *, grouped: bool) -> int:
-    kinds, states, room = call.read.u32(), call.read.u32(), call.read.u32()
+    kinds = call.read.u32()
+    states = call.read.u32()
+    room = call.read.u32()
     resume = call.read.optional()
     if grouped:
         optional_text(call, wide)
@@ -345,7 +361,8 @@ def _no_dependents(write: NdrWriter) -> None:
 def list_dependents(call: RpcCall, wide: bool) -> int:
     """Handle REnumDependentServices: direct and indirect dependent services, in the order in which they must stop."""
     service = call.handle(ServiceHandle).service
-    states, room = call.read.u32(), min(call.read.u32(), 0x40000)
+    states = call.read.u32()
+    room = min(call.read.u32(), 0x40000)
     with call.journal(f"svcctl EnumDependentServices {service.name}", changes=False):
         chosen = [other for other in dependents(call, service) if _matches(other, 0x3F, states)]
     data, needed, count = fill(call, chosen, room, wide, lambda other: struct.pack("<7I", *status_of(other)))

@@ -58,7 +58,8 @@ def decrypt(key: bytes, data: bytes) -> bytes | None:
     """Return a secret that was sealed by DES with parts of the session key, or None if the data is not sealed."""
     if len(data) % 8 or len(data) < 8 or len(key) < 7:
         return None
-    plain, rest = b"", key
+    plain = b""
+    rest = key
     for place in range(0, len(data), 8):
         plain += DES.new(des_key(rest[:7]), DES.MODE_ECB).decrypt(data[place : place + 8])
         rest = rest[7:]
@@ -92,9 +93,12 @@ def _refused_creation(write: NdrWriter) -> None:
 def create_service(call: RpcCall, wide: bool) -> int:
     """Handle RCreateService."""
     call.handle(Manager)
-    name, display = text(call, wide), optional_text(call, wide)
+    name = text(call, wide)
+    display = optional_text(call, wide)
     call.read.u32()
-    kind, start, _unused_error = call.read.u32(), call.read.u32(), call.read.u32()
+    kind = call.read.u32()
+    start = call.read.u32()
+    _unused_error = call.read.u32()
     path = text(call, wide)
     optional_text(call, wide)
     call.read.optional()
@@ -135,7 +139,9 @@ def delete_service(call: RpcCall) -> int:
 def change_config(call: RpcCall, wide: bool) -> int:
     """Handle RChangeServiceConfig."""
     service = call.handle(ServiceHandle).service
-    kind, start, _unused_error = call.read.u32(), call.read.u32(), call.read.u32()
+    kind = call.read.u32()
+    start = call.read.u32()
+    _unused_error = call.read.u32()
     path = optional_text(call, wide)
     optional_text(call, wide)
     call.read.optional()
@@ -175,7 +181,8 @@ def _no_config(write: NdrWriter) -> None:
 @both(17, 29, refused=_no_config)
 def query_config(call: RpcCall, wide: bool) -> int:
     """Handle RQueryServiceConfig."""
-    service, room = call.handle(ServiceHandle).service, call.read.u32()
+    service = call.handle(ServiceHandle).service
+    room = call.read.u32()
     with call.journal(f"svcctl QueryServiceConfig {service.name}", changes=False):
         rows = [path_of(call, service), "", "/".join(service.after), service.account, service.display]
         needed = 36 + sum(len(pack_text(call, row, wide)) for row in rows)
@@ -243,7 +250,8 @@ def key_name(call: RpcCall) -> int:
 def query_config2(call: RpcCall) -> int:
     """Handle RQueryServiceConfig2W: description and failure actions, which the model's services do not have."""
     call.handle(ServiceHandle)
-    level, room = call.read.u32(), call.read.u32()
+    level = call.read.u32()
+    room = call.read.u32()
     data = {1: bytes(4), 2: bytes(20)}.get(level)
     if data is None:
         raise Win32Error(INVALID_LEVEL, str(level))

@@ -16,8 +16,11 @@ from .rpc_ndr import NdrReader, NdrWriter
 
 WINREG = interface("winreg", "338cd001-2244-31f1-aaaa-900038001003", "1.0")
 
-FILE_NOT_FOUND, MORE_DATA, NO_MORE_ITEMS = 2, 234, 259
-INVALID_PARAMETER, KEY_HAS_CHILDREN = 87, 1020
+FILE_NOT_FOUND = 2
+MORE_DATA = 234
+NO_MORE_ITEMS = 259
+INVALID_PARAMETER = 87
+KEY_HAS_CHILDREN = 1020
 ACCESS_DENIED = 5
 ROOTS = {
     0: "HKEY_CLASSES_ROOT",
@@ -41,7 +44,8 @@ TYPES = {
     "REG_QWORD": 11,
 }
 WORDS = {number: word for word, number in TYPES.items()}
-CREATED, OPENED_EXISTING = 1, 2
+CREATED = 1
+OPENED_EXISTING = 2
 #: Version that the remote registry reports ([MS-RRP] 3.1.5.24).
 VERSION = 5
 Row = tuple[str, str, bytes]
@@ -208,7 +212,8 @@ def delete_value(call: RpcCall) -> int:
 def set_value(call: RpcCall) -> int:
     """Handle BaseRegSetValue."""
     key = call.handle(KeyHandle)
-    name, number = call.read.unicode() or "", call.read.u32()
+    name = call.read.unicode() or ""
+    number = call.read.u32()
     data = call.read.array()
     kind = WORDS.get(number)
     if kind is None:
@@ -234,7 +239,8 @@ def _no_name(write: NdrWriter) -> None:
 @WINREG.operation(9, refused=_no_name)
 def enum_key(call: RpcCall) -> int:
     """Handle BaseRegEnumKey."""
-    key, index = call.handle(KeyHandle), call.read.u32()
+    key = call.handle(KeyHandle)
+    index = call.read.u32()
     _unused, room, there = call.read.unicode_head()
     if there:
         call.read.varying()
@@ -254,7 +260,8 @@ def enum_key(call: RpcCall) -> int:
 def query_info(call: RpcCall) -> int:
     """Handle BaseRegQueryInfoKey."""
     key = call.handle(KeyHandle)
-    names, rows = key.keys(call), key.values(call)
+    names = key.keys(call)
+    rows = key.values(call)
     call.write.unicode("", nul=True)
     longest_key = max((2 * len(name) + 2 for name in names), default=0)
     longest_name = max((2 * len(row[0]) + 2 for row in rows), default=0)
@@ -299,7 +306,8 @@ def _no_value(write: NdrWriter) -> None:
 @WINREG.operation(10, refused=_no_value_name)
 def enum_value(call: RpcCall) -> int:
     """Handle BaseRegEnumValue."""
-    key, index = call.handle(KeyHandle), call.read.u32()
+    key = call.handle(KeyHandle)
+    index = call.read.u32()
     _unused, name_room, there = call.read.unicode_head()
     if there:
         call.read.varying()
@@ -323,12 +331,14 @@ def query_value(call: RpcCall) -> int:
     buffer, _unused_asked, room, asked = _read_room(call.read)
     if isinstance(key, PerformanceHandle):
         with call.journal(f"winreg read HKEY_PERFORMANCE_DATA {name}", changes=False):
-            number, data = TYPES["REG_BINARY"], rpc_performance.data(call.host, name)
+            number = TYPES["REG_BINARY"]
+            data = rpc_performance.data(call.host, name)
     elif isinstance(key, KeyHandle):
         found = next((row for row in key.values(call) if row[0].lower() == name.lower()), None)
         if found is None:
             raise Win32Error(FILE_NOT_FOUND, name)
-        number, data = TYPES[found[1]], found[2]
+        number = TYPES[found[1]]
+        data = found[2]
     else:
         raise Win32Error(INVALID_PARAMETER, name)
     if buffer and len(data) > room:

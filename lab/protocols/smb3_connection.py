@@ -33,16 +33,22 @@ if TYPE_CHECKING:
 _MAGIC = b"\xfeSMB"
 #: Magic, size, charge, status, command, credits, flags, next message, number, process, share, session, signature.
 _HEADER = struct.Struct("<4sHHIHHIIQIIQ16s")
-_RESPONSE, _SIGNED = 0x1, 0x8
+_RESPONSE = 0x1
+_SIGNED = 0x8
 _DIALECT = 0x0311
 _LARGE_MESSAGES = 0x4
-_SIGNING, _SIGNING_REQUIRED = 0x1, 0x2
-_INTEGRITY, _ENCRYPTION = 1, 2
-_SHA512, _AES_128_GCM = 1, 2
+_SIGNING = 0x1
+_SIGNING_REQUIRED = 0x2
+_INTEGRITY = 1
+_ENCRYPTION = 2
+_SHA512 = 1
+_AES_128_GCM = 2
 #: Most bytes that are read or written at once [R: 8 MB since Windows Server 2012].
 _MOST = 2**23
-_SHARE_DISK, _SHARE_PIPE = 1, 2
-NEGOTIATE, SESSION_SETUP = 0, 1
+_SHARE_DISK = 1
+_SHARE_PIPE = 2
+NEGOTIATE = 0
+SESSION_SETUP = 1
 
 
 @dataclass
@@ -105,7 +111,8 @@ class Smb3Connection(Connection):
             raise
         except Exception:
             self.server.trouble()
-            status, body = Status.UNEXPECTED_IO_ERROR, _ERROR
+            status = Status.UNEXPECTED_IO_ERROR
+            body = _ERROR
         self.break_now_and_then()
         return [self._pack(request, status, body)]
 
@@ -242,7 +249,8 @@ class Smb3Connection(Connection):
         """Open or create a file or a folder."""
         values = request.body("BBIQQIIIIIHHII")
         access, _unused, sharing, disposition, options, offset, length = values[5:12]
-        name, tree = request.part(offset, length).decode("utf-16-le", "replace"), self._tree(request)
+        name = request.part(offset, length).decode("utf-16-le", "replace")
+        tree = self._tree(request)
         # Without shared write access, a file cannot be opened while another process writes to it.
         if not sharing & 2 and tree.disk().held(tree.path(name)):
             raise NtError(Status.SHARING_VIOLATION)

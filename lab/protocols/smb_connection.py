@@ -70,7 +70,10 @@ PARTS = (
     ),
     smb_trees,
 )
-NEGOTIATE, SESSION_SETUP, ECHO, NT_CANCEL = 0x72, 0x73, 0x2B, 0xA4
+NEGOTIATE = 0x72
+SESSION_SETUP = 0x73
+ECHO = 0x2B
+NT_CANCEL = 0xA4
 #: Commands for later parts of a transaction, which are signed with the sequence number of the first part.
 _SECONDARY = (0x26, 0x33, 0xA1)
 _EPOCH = 11644473600
@@ -141,7 +144,8 @@ class Connection:
         """
         if self._ended:
             raise Reset
-        key, number = self._key, self._sequence
+        key = self._key
+        number = self._sequence
         if key is not None and message.command not in _SECONDARY:
             self._sequence += 1 if message.command == NT_CANCEL else 2
             if message.signature != signature_of(message.packet, key, number):
@@ -177,7 +181,8 @@ class Connection:
         if message.command == ECHO:
             return self._echo(message)
         reply = self._reply(message)
-        number, offset = message.command, HEADER.size
+        number = message.command
+        offset = HEADER.size
         while number != NO_NEXT:
             try:
                 block = message.block(number, offset)
@@ -197,7 +202,8 @@ class Connection:
             reply.blocks.append((number, answer))
             if answer.status or number not in ANDX or block.next_offset <= offset:
                 break
-            number, offset = block.next_command, block.next_offset
+            number = block.next_command
+            offset = block.next_offset
         reply.flags2 = self._flags2(message)
         more = [answer for unused, answer in reply.blocks if isinstance(answer, smb_transactions.Series)]
         if more:
@@ -207,7 +213,9 @@ class Connection:
     def _series_reply(self, message: Message, reply: Reply, part: Answer) -> Reply:
         """Return one message of a transaction's response, which may take several."""
         single = self._reply(message)
-        single.status, single.tid, single.uid = reply.status, reply.tid, reply.uid
+        single.status = reply.status
+        single.tid = reply.tid
+        single.uid = reply.uid
         single.blocks = [(reply.blocks[0][0], part)]
         return single
 
@@ -249,7 +257,8 @@ class Connection:
     def begin_signing(self, key: bytes) -> None:
         """Sign all messages from the next response on. The key of the first logon applies to the whole connection."""
         if self._key is None:
-            self._key, self._sequence = key, 2
+            self._key = key
+            self._sequence = 2
 
     def session(self, message: Message) -> LogonSession:
         """Return the logon session of a message. Raises NtError if there is none."""

@@ -19,7 +19,8 @@ from .smb_status import NtError, Status
 if TYPE_CHECKING:
     from .smb_connection import Connection
 
-BLOCK, BLOCKS_PER_UNIT = 512, 8
+BLOCK = 512
+BLOCKS_PER_UNIT = 8
 
 
 def _name(message: Message, block: Block) -> str:

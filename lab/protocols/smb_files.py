@@ -19,14 +19,30 @@ if TYPE_CHECKING:
     from .smb_connection import Connection
     from .smb_trees import Tree
 
-SUPERSEDE, OPEN, CREATE, OPEN_IF, OVERWRITE, OVERWRITE_IF = range(6)
+SUPERSEDE = 0
+OPEN = 1
+CREATE = 2
+OPEN_IF = 3
+OVERWRITE = 4
+OVERWRITE_IF = 5
 _MAY_CREATE = (SUPERSEDE, CREATE, OPEN_IF, OVERWRITE_IF)
 _REPLACES = (SUPERSEDE, OVERWRITE, OVERWRITE_IF)
 #: CreateAction of the response.
-SUPERSEDED, OPENED, CREATED, OVERWRITTEN = range(4)
-DIRECTORY_FILE, NON_DIRECTORY_FILE, DELETE_ON_CLOSE, OPEN_REPARSE_POINT = 0x01, 0x40, 0x1000, 0x200000
-READ_DATA, WRITE_DATA, APPEND_DATA, DELETE = 0x1, 0x2, 0x4, 0x10000
-GENERIC_READ, GENERIC_WRITE, GENERIC_ALL = 0x80000000, 0x40000000, 0x10000000
+SUPERSEDED = 0
+OPENED = 1
+CREATED = 2
+OVERWRITTEN = 3
+DIRECTORY_FILE = 0x01
+NON_DIRECTORY_FILE = 0x40
+DELETE_ON_CLOSE = 0x1000
+OPEN_REPARSE_POINT = 0x200000
+READ_DATA = 0x1
+WRITE_DATA = 0x2
+APPEND_DATA = 0x4
+DELETE = 0x10000
+GENERIC_READ = 0x80000000
+GENERIC_WRITE = 0x40000000
+GENERIC_ALL = 0x10000000
 MAXIMUM_ALLOWED = 0x02000000
 #: Access rights to owner and access list.
 SECURITY = rights.READ_CONTROL | rights.WRITE_DAC | rights.WRITE_OWNER
@@ -54,7 +70,8 @@ class OpenFile:
     ) -> None:
         """Open the file. `itself`: open a link instead of the folder that it points to."""
         self.itself = itself
-        self.tid, self.uid = tree.tid, uid
+        self.tid = tree.tid
+        self.uid = uid
         self.tree = tree
         self.path = path
         self.access = access

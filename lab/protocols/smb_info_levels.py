@@ -13,8 +13,11 @@ from datetime import UTC, datetime
 from ..windows.files import Entry, Volume
 from .smb_status import NtError, Status
 
-DIRECTORY, ARCHIVE, REPARSE_POINT = 0x10, 0x20, 0x400
-SECTOR, SECTORS_PER_UNIT = 512, 8
+DIRECTORY = 0x10
+ARCHIVE = 0x20
+REPARSE_POINT = 0x400
+SECTOR = 512
+SECTORS_PER_UNIT = 8
 _EPOCH = 11644473600
 _TRANSLATED = str.maketrans({"<": "*", ">": "?", '"': "."})
 
@@ -146,7 +149,8 @@ def describe(file: Described, level: int) -> bytes:
 def describe_volume(volume: Volume, level: int, serial: int, unicode: bool) -> bytes:
     """Return the information of a level about a volume. Raises NtError if the level is unknown."""
     unit = SECTOR * SECTORS_PER_UNIT
-    total, free = volume.capacity // unit, volume.free_bytes // unit
+    total = volume.capacity // unit
+    free = volume.free_bytes // unit
     if level == 0x0001:
         most = 0xFFFFFFFF
         return struct.pack("<IIIIH", 0, SECTORS_PER_UNIT, min(total, most), min(free, most), SECTOR)

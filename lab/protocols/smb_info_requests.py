@@ -21,7 +21,10 @@ if TYPE_CHECKING:
     from .smb_connection import Connection
     from .smb_trees import Tree
 
-BASIC, DISPOSITION, ALLOCATION, END_OF_FILE = (0x0101, 1004), (0x0102, 1013), (0x0103, 1019), (0x0104, 1020)
+BASIC = (0x0101, 1004)
+DISPOSITION = (0x0102, 1013)
+ALLOCATION = (0x0103, 1019)
+END_OF_FILE = (0x0104, 1020)
 RENAME = (1010,)
 
 
@@ -97,7 +100,8 @@ def set_file(connection: Connection, transaction: Transaction) -> Outcome:
 
 
 def _change(connection: Connection, tree: Tree, path: str, level: int, data: bytes, opened: OpenFile | None) -> None:
-    files, server = tree.disk(), connection.server
+    files = tree.disk()
+    server = connection.server
     if level in BASIC:
         if len(data) < 32:
             raise NtError(Status.INVALID_PARAMETER)
@@ -145,7 +149,8 @@ def _rename(connection: Connection, opened: OpenFile, data: bytes) -> None:
         raise NtError(Status.INVALID_PARAMETER)
     replace, _unused_root, length = struct.unpack_from("<III", data)
     name = data[12 : 12 + length].decode("utf-16-le", "replace")
-    files, source = opened.files, opened.path
+    files = opened.files
+    source = opened.path
     target = opened.tree.path(name) if "\\" in name else source.rpartition("\\")[0] + "\\" + name
     with connection.server.change("rename", source, also=target):
         if files.exists(target) and target.lower() != source.lower():

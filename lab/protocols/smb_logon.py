@@ -23,14 +23,18 @@ if TYPE_CHECKING:
     from .smb_connection import Connection
 
 DIALECT = b"NT LM 0.12"
-USER_SECURITY, ENCRYPTED, SIGNING, SIGNING_REQUIRED = 0x01, 0x02, 0x04, 0x08
+USER_SECURITY = 0x01
+ENCRYPTED = 0x02
+SIGNING = 0x04
+SIGNING_REQUIRED = 0x08
 EXTENDED = 0x80000000
 #: Unicode, large files, NT SMBs, remote APIs, NT status codes, NT find, levels of NT, large reads and writes
 CAPABILITIES = 0x04 | 0x08 | 0x10 | 0x20 | 0x40 | 0x200 | 0x2000 | 0x4000 | 0x8000
 #: NT 4.0: without the levels of NT, and without large writes [R]
 CAPABILITIES_NT4 = 0x04 | 0x08 | 0x10 | 0x20 | 0x40 | 0x200 | 0x4000
 #: MaxBufferSize of Windows 2000 and later with 512 MB, and of NT 4.0 [R]
-BUFFER, BUFFER_NT4 = 16644, 4356
+BUFFER = 16644
+BUFFER_NT4 = 4356
 #: Values of NativeOS and NativeLanMan [V, widely quoted captures]
 NATIVE = {
     "nt4": ("Windows NT 4.0", "NT LAN Manager 4.0"),
@@ -55,7 +59,8 @@ def negotiate(connection: Connection, message: Message, block: Block) -> Answer:
     offered = [word.rstrip(b"\0") for word in block.data.split(b"\x02")[1:]]
     if DIALECT not in offered:
         return Answer(struct.pack("<H", 0xFFFF))
-    host, server = connection.host, connection.server
+    host = connection.host
+    server = connection.server
     extended = host.os != "nt4" and bool(message.flags2 & FLAGS2_EXTENDED_SECURITY)
     connection.extended = extended
     connection.dialect = True
@@ -120,8 +125,10 @@ def _blob_answer(connection: Connection, message: Message, token: bytes, status:
 def _with_answers(connection: Connection, message: Message, block: Block) -> Answer:
     values = block.unpack("HHHIHHII")
     fields = message.fields(block)
-    lan_manager, answer = fields.take(values[4]), fields.take(values[5])
-    user, domain = fields.text(), fields.text()
+    lan_manager = fields.take(values[4])
+    answer = fields.take(values[5])
+    user = fields.text()
+    domain = fields.text()
     accounts = connection.server.accounts
     account = account_of(accounts, connection.host, domain, user) if user else None
     proof = None

@@ -41,8 +41,10 @@ def nt_create(connection: Connection, message: Message, block: Block) -> Answer:
     """Handle SMB_COM_NT_CREATE_ANDX, for files, directories and named pipes."""
     values = block.unpack("BHIIIQIIIIIB")
     _unused, _unused_length, _unused_flags, root, access, _unused_size, _unused_attributes = values[:7]
-    disposition, options = values[8], values[9]
-    tree, session = connection.tree(message), connection.session(message)
+    disposition = values[8]
+    options = values[9]
+    tree = connection.tree(message)
+    session = connection.session(message)
     name = message.fields(block).text()
     if root:
         base = connection.opened(root)
@@ -70,7 +72,8 @@ def nt_create(connection: Connection, message: Message, block: Block) -> Answer:
 def open_andx(connection: Connection, message: Message, block: Block) -> Answer:
     """Handle SMB_COM_OPEN_ANDX, the older form."""
     _unused_flags, mode, _unused_search, _unused_attributes, _unused_time, how = block.unpack("HHHHIH")
-    tree, session = connection.tree(message), connection.session(message)
+    tree = connection.tree(message)
+    session = connection.session(message)
     access = {0: READ_DATA, 1: WRITE_DATA, 2: READ_DATA | WRITE_DATA, 3: READ_DATA}.get(mode & 7, READ_DATA)
     disposition = {(0, 1): CREATE, (1, 0): OPEN, (1, 1): OPEN_IF, (2, 0): OVERWRITE, (2, 1): OVERWRITE_IF}.get(
         (how & 3, how >> 4 & 1), OPEN
@@ -96,7 +99,8 @@ def read_andx(connection: Connection, message: Message, block: Block) -> Answer:
     offset = low + (block.unpack("HIHHIHI")[6] << 32 if len(block.words) >= 24 else 0)
     if high_count & 0xFFFF != 0xFFFF:
         count |= (high_count & 0xFFFF) << 16
-    opened, status = connection.opened(fid), 0
+    opened = connection.opened(fid)
+    status = 0
     if isinstance(opened, OpenPipe):
         data, left = opened.read(count)
         status = Status.BUFFER_OVERFLOW if left else 0
@@ -114,7 +118,11 @@ def read_andx(connection: Connection, message: Message, block: Block) -> Answer:
 def write_andx(connection: Connection, message: Message, block: Block) -> Answer:
     """Handle SMB_COM_WRITE_ANDX, for files and pipes."""
     values = block.unpack("HIIHHHHH")
-    fid, offset, high_count, count, place = values[0], values[1], values[5], values[6], values[7]
+    fid = values[0]
+    offset = values[1]
+    high_count = values[5]
+    count = values[6]
+    place = values[7]
     if len(block.words) >= 28:
         offset += block.unpack("HIIHHHHHI")[8] << 32
     count |= high_count << 16

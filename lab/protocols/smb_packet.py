@@ -262,7 +262,8 @@ class Reply:
             words = answer.words
             whole = bool(words) or self.status == 0
             if command in ANDX and whole:
-                words, before = struct.pack("<BBH", NO_NEXT, 0, 0) + words, start
+                words = struct.pack("<BBH", NO_NEXT, 0, 0) + words
+                before = start
             out += bytes((len(words) // 2,)) + words
             data = answer.data(len(out) + 2) if callable(answer.data) else answer.data
             # A large read has its length elsewhere.

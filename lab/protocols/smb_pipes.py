@@ -28,7 +28,8 @@ class OpenPipe:
     """An open pipe in message mode: each packet of a response is a message, and a read returns one at most."""
 
     def __init__(self, tree: Tree, uid: int, name: str, endpoint: Endpoint) -> None:
-        self.tid, self.uid = tree.tid, uid
+        self.tid = tree.tid
+        self.uid = uid
         self.name = name
         self.endpoint = endpoint
         self._answers: deque[bytes] = deque()

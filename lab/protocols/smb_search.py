@@ -21,7 +21,10 @@ from .smb_status import NtError, Status
 if TYPE_CHECKING:
     from .smb_connection import Connection
 
-CLOSE_AFTER, CLOSE_AT_END, RETURN_KEYS, CONTINUE = 0x1, 0x2, 0x4, 0x8
+CLOSE_AFTER = 0x1
+CLOSE_AT_END = 0x2
+RETURN_KEYS = 0x4
+CONTINUE = 0x8
 OLD_LEVEL = 0x0001
 #: Rows begin at multiples of this offset.
 ALIGNED = 8
@@ -124,9 +127,11 @@ def _fill(search: Search, level: int, most: int, flags: int, transaction: Transa
         name, entry = search.rows[search.told]
         if level == OLD_LEVEL:
             key = struct.pack("<I", search.told + 1) if flags & RETURN_KEYS else b""
-            row, gap = listed_old(entry, name, unicode, key), 0
+            row = listed_old(entry, name, unicode, key)
+            gap = 0
         else:
-            row, gap = listed(entry, name, level, search.told + 1, unicode), -len(part.data) % ALIGNED
+            row = listed(entry, name, level, search.told + 1, unicode)
+            gap = -len(part.data) % ALIGNED
         if part.count and len(part.data) + gap + len(row) > transaction.max_data:
             break
         part.data += bytes(gap)

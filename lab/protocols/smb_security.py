@@ -29,7 +29,9 @@ if TYPE_CHECKING:
     from .smb_connection import Connection
 
 #: Parts of a descriptor ([MS-DTYP] 2.4.7): owner, group, access list.
-OWNER, GROUP, LIST = 0x1, 0x2, 0x4
+OWNER = 0x1
+GROUP = 0x2
+LIST = 0x4
 
 
 #: Parameters of NT_TRANSACT_CREATE before the name, which begins at the next even offset.
@@ -45,8 +47,12 @@ def create(connection: Connection, transaction: Transaction) -> Outcome:
     if len(transaction.parameters) < _CREATE.size:
         raise NtError(Status.INVALID_SMB)
     values = _CREATE.unpack_from(transaction.parameters)
-    access, disposition, options, length = values[2], values[6], values[7], values[8]
-    tree, session = connection.tree(transaction.message), connection.session(transaction.message)
+    access = values[2]
+    disposition = values[6]
+    options = values[7]
+    length = values[8]
+    tree = connection.tree(transaction.message)
+    session = connection.session(transaction.message)
     name = fields_of(transaction, _CREATE.size).text()
     descriptor = _read(transaction.data[:length], OWNER | LIST) if length else None
 
@@ -55,7 +61,8 @@ def create(connection: Connection, transaction: Transaction) -> Outcome:
             _set(files, path, descriptor, OWNER | LIST, itself=True)
 
     opened, action = open_file(connection, tree, session.uid, name, access, disposition, options, made)
-    entry, moment = opened.entry, connection.filetime(opened.entry.modified)
+    entry = opened.entry
+    moment = connection.filetime(opened.entry.modified)
     answer = struct.pack("<BBHII4Q", 0, 0, keep(connection, opened), action, 0, *[moment] * 4)
     answer += struct.pack("<IQQHHB", attributes(entry), entry.size, entry.size, 0, 0, int(entry.is_dir))
     return Outcome(answer)
@@ -66,7 +73,8 @@ def query(connection: Connection, transaction: Transaction) -> Outcome:
     """Handle NT_TRANSACT_QUERY_SECURITY_DESC."""
     opened, wanted = _about(connection, transaction)
     _demand(opened, rights.READ_CONTROL)
-    files, host = opened.files, connection.host
+    files = opened.files
+    host = connection.host
     with connection.server.look("query rights of", opened.path):
         lineage = files.lineage(opened.path, itself=opened.itself)
     if not files.has_rights(opened.path):
@@ -117,7 +125,8 @@ def _read(data: bytes, wanted: int) -> Descriptor:
 
 def _set(files: Files, path: str, descriptor: Descriptor, wanted: int, *, itself: bool) -> None:
     lineage = files.lineage(path, itself=itself)
-    entry, own = lineage[-1], rights.rights_of(lineage, files.system)
+    entry = lineage[-1]
+    own = rights.rights_of(lineage, files.system)
     if wanted & LIST:
         for child in entry.children.values():
             # Existing files keep the rights that they have inherited.

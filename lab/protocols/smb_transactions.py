@@ -17,7 +17,8 @@ if TYPE_CHECKING:
     from .smb_connection import Connection
 
 #: Length of the words in a response's block, and offset of its parameters.
-_WORDS, _PLACE = 20, HEADER.size + 1 + 20 + 2
+_WORDS = 20
+_PLACE = HEADER.size + 1 + 20 + 2
 #: Lowest offset of the parameters in a response to NT_TRANSACT.
 _NT_PLACE = HEADER.size + 1 + 36 + 2
 #: Most bytes of parameters and data in one message. Every client has a buffer at least as large as that of Windows
@@ -80,10 +81,12 @@ def secondary(connection: Connection, message: Message, block: Block) -> Answer:
         raise NtError(Status.INVALID_SMB)
     values = block.unpack("HHHHHHHH")
     whole = pending.transaction
-    parameters, data = bytearray(whole.parameters), bytearray(whole.data)
+    parameters = bytearray(whole.parameters)
+    data = bytearray(whole.data)
     _copy(parameters, values[4], message.packet, values[3], values[2])
     _copy(data, values[7], message.packet, values[6], values[5])
-    whole.parameters, whole.data = bytes(parameters), bytes(data)
+    whole.parameters = bytes(parameters)
+    whole.data = bytes(data)
     pending.missing -= values[2] + values[5]
     if pending.missing > 0:
         return SILENT
@@ -106,14 +109,16 @@ def nt_transact(connection: Connection, message: Message, block: Block) -> Answe
         raise NtError(Status.NOT_SUPPORTED)
     if max(parameter_count, data_count) > len(message.packet):
         raise NtError(Status.INVALID_SMB)
-    parameters, data = bytearray(total_parameters), bytearray(total_data)
+    parameters = bytearray(total_parameters)
+    data = bytearray(total_data)
     _copy(parameters, 0, message.packet, parameter_place, parameter_count)
     _copy(data, 0, message.packet, data_place, data_count)
     setup = block.words[38 : 38 + 2 * setup_count]
     outcome = handler(
         connection, Transaction(message, setup, "", bytes(parameters), bytes(data), max_parameters, max_data)
     )
-    told, content = outcome.parameters, outcome.data
+    told = outcome.parameters
+    content = outcome.data
     place = _NT_PLACE + -_NT_PLACE % 4
     data_place = place + len(told) + -len(told) % 4
     words = bytes(3) + struct.pack(

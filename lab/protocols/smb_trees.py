@@ -24,7 +24,8 @@ if TYPE_CHECKING:
 EXTENDED_RESPONSE = 0x0008
 SEARCH_BITS = 0x0001
 #: Access masks: all rights, and the rights to read ([MS-SMB2] 2.2.13.1).
-ALL_ACCESS, READ_ACCESS = 0x001F01FF, 0x001200A9
+ALL_ACCESS = 0x001F01FF
+READ_ACCESS = 0x001200A9
 #: Drive that stands for a share in its `Files`.
 SHARE_DRIVE = "C:"
 
@@ -100,8 +101,10 @@ def rows(world: World, host: Host) -> list[ShareRow]:
 
 def open_share(connection: Connection, session: LogonSession, name: str) -> Tree:
     """Connect to a share. Raises NtError if there is no such share, or access is denied."""
-    host, world = connection.host, connection.world
-    tid, wanted = connection.next_tid(), name.upper()
+    host = connection.host
+    world = connection.world
+    tid = connection.next_tid()
+    wanted = name.upper()
     if wanted == "IPC$":
         return Tree(tid, session.uid, "IPC$", None)
     share = world.shares.get(f"\\\\{host.computer_name.lower()}\\{name.lower()}")

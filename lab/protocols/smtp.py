@@ -131,9 +131,11 @@ class SmtpServer:
             if call.fault == "refuse":
                 self._world.end_call(call, None, False)
                 raise Reset
-            code, answer = 452, "4.3.1 Insufficient system resources"
+            code = 452
+            answer = "4.3.1 Insufficient system resources"
             if not self._receiver.refuses():
-                code, answer = 250, f"2.6.0 <{self._receiver.take(text)}@{self._world.domain}> Queued mail for delivery"
+                code = 250
+                answer = f"2.6.0 <{self._receiver.take(text)}@{self._world.domain}> Queued mail for delivery"
             self._world.end_call(call, None if call.fault == "drop" else code, False)
         if call.fault == "drop":
             raise Reset

@@ -276,7 +276,8 @@ def fault(request: Message, problem: Fault, machine: str) -> bytes:
             text = "The data source could not process the request. "
             sentence = f"{_PROVIDER}{start}{sentence}</f:Message></f:WSManFault></f:ProviderFault>"
         elif problem.by_plugin:
-            text, sentence = "", f"{_PLUGIN}{sentence}</f:ProviderFault>"
+            text = ""
+            sentence = f"{_PLUGIN}{sentence}</f:ProviderFault>"
         detail = f"<s:Detail>{start}{sentence}</f:Message></f:WSManFault></s:Detail>"
     kind = ("Sender" if problem.sender else "Receiver") if problem.subcode else "MustUnderstand"
     subcode = f"<s:Subcode><s:Value>{problem.subcode}</s:Value></s:Subcode>" if problem.subcode else ""

@@ -10,8 +10,13 @@ from dataclasses import dataclass
 #: iso.org.dod.internet.security.mechanism.snego, and Microsoft's number of NTLM
 _SPNEGO = bytes.fromhex("06062b0601050502")
 NTLM = bytes.fromhex("060a2b06010401823702020a")
-_INIT, _RESPONSE, _SEQUENCE, _OCTETS, _STATE = 0x60, 0xA1, 0x30, 0x04, 0x0A
-INCOMPLETE, COMPLETE = 1, 0
+_INIT = 0x60
+_RESPONSE = 0xA1
+_SEQUENCE = 0x30
+_OCTETS = 0x04
+_STATE = 0x0A
+INCOMPLETE = 1
+COMPLETE = 0
 
 
 class BadToken(ValueError):

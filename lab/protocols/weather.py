@@ -20,23 +20,37 @@ from .soap import Message
 if TYPE_CHECKING:
     from ..world import World
 
-CLOSED, IDLE, LOGON = "connections closed after an answer", "connections closed while idle", "logons asked for anew"
-LATE, UNREADY = "answers that came too late", "answers that were not ready yet"
-SMALL, SLOW, CROWDED = "answers in small parts", "slow searches in WMI", "commands beyond a user's limit"
-BOUND, FEW = "shells handed to another server", "shells for fewer cmdlets"
+CLOSED = "connections closed after an answer"
+IDLE = "connections closed while idle"
+LOGON = "logons asked for anew"
+LATE = "answers that came too late"
+UNREADY = "answers that were not ready yet"
+SMALL = "answers in small parts"
+SLOW = "slow searches in WMI"
+CROWDED = "commands beyond a user's limit"
+BOUND = "shells handed to another server"
+FEW = "shells for fewer cmdlets"
 WORDED = "refusals in another form"
 UNLOADED = "shells whose profile was unloaded"
-PAGES, REFERRED = "short pages of the directory", "references to other directories"
-RANGES, AWAY = "ranges of values in the directory", "connections that the directory closed"
+PAGES = "short pages of the directory"
+REFERRED = "references to other directories"
+RANGES = "ranges of values in the directory"
+AWAY = "connections that the directory closed"
 ENGAGED = "searches that the directory was too busy for"
 # Servers before WinRM, which use SMB and remote procedure calls:
-ENDED, OVERDUE = "SMB connections closed after an answer", "SMB answers that came too late"
-UNPIPED, OCCUPIED = "pipes closed after an answer", "pipes without a free instance"
-PIECES, REPELLED = "remote calls answered in pieces", "remote calls that a server was too busy for"
-LOCKED, GROWN = "starts of services while their list was locked", "lists of services that grew while they were read"
+ENDED = "SMB connections closed after an answer"
+OVERDUE = "SMB answers that came too late"
+UNPIPED = "pipes closed after an answer"
+OCCUPIED = "pipes without a free instance"
+PIECES = "remote calls answered in pieces"
+REPELLED = "remote calls that a server was too busy for"
+LOCKED = "starts of services while their list was locked"
+GROWN = "lists of services that grew while they were read"
 # Receivers of mail:
-GREETED, LINES = "late greetings by SMTP", "replies by SMTP in several lines"
-DEFERRED, DISMISSED = "messages put off for the moment", "SMTP connections closed after a reply"
+GREETED = "late greetings by SMTP"
+LINES = "replies by SMTP in several lines"
+DEFERRED = "messages put off for the moment"
+DISMISSED = "SMTP connections closed after a reply"
 
 # Least and greatest number of occasions between two events of a kind.
 _OF_WINRM = {
@@ -146,7 +160,8 @@ class Weather:
     """The weather at one server. ``world``: None if it is always calm."""
 
     def __init__(self, world: World | None, host: str) -> None:
-        self._world, self._host = world, host
+        self._world = world
+        self._host = host
         self._number: int | None = None
         self._draws: dict[str, random.Random] = {}
         self._left: dict[str, int] = {}
@@ -157,7 +172,9 @@ class Weather:
         number = None if self._world is None else self._world.weather
         if number != self._number:
             # The seed has changed, so everything is drawn again.
-            self._number, self._draws, self._left = number, {}, {}
+            self._number = number
+            self._draws = {}
+            self._left = {}
         if self._world is None or number is None:
             return False
         if kind not in self._draws:

@@ -272,7 +272,8 @@ class HttpConnection:
 
     def _answer(self, request: Request) -> Response:
         path, _mark, self.query = request.target.partition("?")
-        self.cookie, self.new_cookie = request.headers.get("cookie", ""), ""
+        self.cookie = request.headers.get("cookie", "")
+        self.new_cookie = ""
         if path.rstrip("/").lower() != self.server.path:
             return self.server.page(request) or Response(404)
         if request.method == "POST":
@@ -292,7 +293,9 @@ class HttpConnection:
             if refused:
                 return refused
         elif self.answered and self.server.weather.blows(LOGON):
-            self.user, self.context, self.answered = None, None, False
+            self.user = None
+            self.context = None
+            self.answered = False
         if self.user is None:
             return self._challenge()
         if not request.body:
@@ -328,7 +331,8 @@ class HttpConnection:
             return (None if self.user else self._challenge()), []
         self.protocol = KERBEROS_PROTOCOL if scheme.lower() == "kerberos" else PROTOCOL
         if self.context is None or self.context.complete:
-            self.context, self.user = self.server.accounts.context(), None
+            self.context = self.server.accounts.context()
+            self.user = None
             self.logon = f"logon-{uuid.uuid4()}"
         try:
             answer = self.server.accounts.step(self.context, token)
@@ -375,7 +379,9 @@ class HttpConnection:
             return 200, soap.identity(self.server.version(told=user is not None))
         if user is None:
             raise BadRequest(401)
-        message.query, message.cookie, message.logon = self.query, self.cookie, self.logon
+        message.query = self.query
+        message.cookie = self.cookie
+        message.logon = self.logon
         message.awaited = self._awaits_answer
         # Responses of Windows Server 2016 name their activity, but not all of its faults do [V, recordings].
         message.traced = self.server.generation != "1.0"

@@ -38,7 +38,8 @@ if TYPE_CHECKING:
 MAX_SHELLS = 5
 IDLE_TIMEOUT = 180.0
 #: The same since Windows Server 2012 [R; V for the time, in recorded answers of Server 2016].
-MAX_SHELLS_TODAY, IDLE_TIMEOUT_TODAY = 30, 7200.0
+MAX_SHELLS_TODAY = 30
+IDLE_TIMEOUT_TODAY = 7200.0
 #: Exit code of a command that was stopped by control-C (STATUS_CONTROL_C_EXIT).
 INTERRUPTED = 0xC000013A
 #: Real seconds after which a command starts even if its client has neither sent input nor requested output.
@@ -166,7 +167,8 @@ class RemoteShell:
 
     def touch(self) -> None:
         """Record that the shell is used now."""
-        self.used, self._used_real = self.world.clock.time, realtime.monotonic()
+        self.used = self.world.clock.time
+        self._used_real = realtime.monotonic()
 
     def idle(self, *, patient: bool) -> bool:
         """Return whether the shell has been idle for too long.
@@ -284,9 +286,12 @@ class ShellTable:
 def run_direct(context: Context, line: str) -> Result:
     """Run a program without cmd.exe: no operators, no variables (WINRS_SKIP_CMD_SHELL)."""
     load()
-    shell, out, err = Shell(context), Capture(), Capture()
+    shell = Shell(context)
+    out = Capture()
+    err = Capture()
     name, rest = first_word(line.strip())
-    interrupted, code = False, 1
+    interrupted = False
+    code = 1
     try:
         code = shell.execute(name, rest, Streams(Source("", ends=False), out, err))
     except ExitShell as ended:

@@ -47,13 +47,15 @@ RESOURCES = "http://schemas.microsoft.com/wbem/wsman/1/wmi/"
 #: The same classes with the URIs of DMTF's binding (DSP0227), which name the namespace in a selector [V, MS-WSMV
 #: 3.1.4.1.1; R: also those that are no classes of DMTF].
 CIM_RESOURCES = "http://schemas.dmtf.org/wbem/wscim/1/cim-schema/2/"
-_NAMESPACE, _DEFAULT = "__cimnamespace", "root/hardware"
+_NAMESPACE = "__cimnamespace"
+_DEFAULT = "root/hardware"
 QUERIES = "http://schemas.microsoft.com/wbem/wsman/1/WQL"
 _XSI = 'xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"'
 _CIM = 'xmlns:cim="http://schemas.dmtf.org/wbem/wscim/1/common"'
 _SELECT = re.compile(r"\s*select\s+(.+?)\s+from\s+(\w+)(?:\s+where\s+(.+?))?\s*", re.IGNORECASE | re.DOTALL)
 _FILE_NAME = re.compile(r"\bname\s*=\s*'((?:\\.|[^'\\])*)'", re.IGNORECASE)
-SERVICE, SERVICE_DISABLED = "Winmgmt", 1058
+SERVICE = "Winmgmt"
+SERVICE_DISABLED = 1058
 #: Error of MoveClusterGroup while the cluster group is still moving [V, its documentation].
 IO_PENDING = 997
 METHODS = TASK_METHODS | CLUSTER_METHODS | FILE_METHODS | SHARE_METHODS | PROCESS_METHODS
@@ -234,7 +236,9 @@ class WmiOperations:
         found = _SELECT.fullmatch(query)
         if found is None:
             raise invalid_query()
-        chosen, class_, where = found[1], found[2].lower(), found[3] or ""
+        chosen = found[1]
+        class_ = found[2].lower()
+        where = found[3] or ""
         try:
             fits = parse(where) if where else None
         except QueryError as error:
@@ -296,7 +300,8 @@ class WmiOperations:
     # -- methods
 
     def _method(self, message: Message, method: Method) -> bytes:
-        body, name = message.body, message.action.rpartition("/")[2]
+        body = message.body
+        name = message.action.rpartition("/")[2]
         if body is None or body.tag != f"{{{message.resource}}}{name}_INPUT":
             raise soap.invalid_parameter("INPUT")
         # names of parameters are case-sensitive [V]
@@ -352,13 +357,15 @@ def _limit(message: Message) -> int:
 
 def _take(context: _Context, limit: int, message: Message) -> str:
     """Return the next instances: as many as the client wants and an envelope holds."""
-    room, taken = message.envelope_size - _ENVELOPE_ROOM, 0
+    room = message.envelope_size - _ENVELOPE_ROOM
+    taken = 0
     for item in context.items[:limit]:
         room -= len(item.encode())
         if room < 0 and taken:
             break
         taken += 1
-    items, context.items = context.items[:taken], context.items[taken:]
+    items = context.items[:taken]
+    context.items = context.items[taken:]
     return "".join(items)
 
 

@@ -33,12 +33,14 @@ _NAMESPACE = "http://schemas.microsoft.com/wbem/wsman/1/wmi/root/cimv2/"
 _CLASSES = {"sd": "Win32_SecurityDescriptor", "ace": "Win32_ACE", "tr": "Win32_Trustee"}
 _ACCESS_DENIED = 2
 #: SE_SELF_RELATIVE, SE_DACL_AUTO_INHERITED and SE_DACL_PRESENT; SE_DACL_PROTECTED [V, MS-DTYP 2.4.6].
-_CONTROL, _PROTECTED = 0x8404, 0x1000
+_CONTROL = 0x8404
+_PROTECTED = 0x1000
 
 
 def _get_descriptor(host: Host, unused: Words, keys: Words) -> str:
     """Handle GetSecurityDescriptor. The system's list (SACL) needs a privilege of its own, and is never returned."""
-    path, files = keys["Path"], host.files
+    path = keys["Path"]
+    files = host.files
     try:
         files.entry(path, itself=True)
     except Win32Error as problem:
@@ -76,7 +78,8 @@ def _entry(ace: Ace, known: dict[str, Principal]) -> str:
 
 def _trustee(tag: str, sid: str, known: dict[str, Principal]) -> str:
     """Return a trustee. An account that no longer exists has no name [R]."""
-    somebody, packed = known.get(sid), identities.pack_sid(identities.parse_sid(sid))
+    somebody = known.get(sid)
+    packed = identities.pack_sid(identities.parse_sid(sid))
     content = (
         _value("tr:Domain", somebody.domain if somebody else None)
         + _value("tr:Name", somebody.name if somebody else None)

@@ -19,7 +19,8 @@ from .wmi_tasks import RETURNS_0, Method
 if TYPE_CHECKING:
     from ..windows.host import Host
 
-SMB, CLASS = "root/microsoft/windows/smb", "MSFT_SmbMapping"
+SMB = "root/microsoft/windows/smb"
+CLASS = "MSFT_SmbMapping"
 #: Key for the logon of the connection, which a method gets besides its parameters.
 LOGON = "logon of the connection"
 _SYSTEM = "NT AUTHORITY\\SYSTEM"

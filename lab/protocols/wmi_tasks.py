@@ -24,11 +24,14 @@ if TYPE_CHECKING:
 
 TASK = "http://schemas.microsoft.com/windows/2004/02/mit/task"
 INFO = "http://schemas.microsoft.com/wbem/wsman/1/wmi/Root/Microsoft/Windows/TaskScheduler/MSFT_TaskDynamicInfo"
-INVALID_DATA, ALREADY_EXISTS, INVALID_DESCRIPTOR = 13, 183, 1338
+INVALID_DATA = 13
+ALREADY_EXISTS = 183
+INVALID_DESCRIPTOR = 1338
 NO_LOGON_SESSION = 1312
 """Error for a task with a password if a policy forbids storing it [R]."""
 #: SCHED_S_TASK_RUNNING, SCHED_S_TASK_HAS_NOT_RUN [V].
-RUNNING, NEVER_RUN = 267009, 267011
+RUNNING = 267009
+NEVER_RUN = 267011
 
 
 @dataclass(frozen=True)
@@ -68,7 +71,8 @@ def _register(host: Host, given: dict[str, str], unused: dict[str, str]) -> str:
     if not command:
         raise Win32Error(INVALID_DATA, name)
     arguments = task.findtext(f".//{{{TASK}}}Exec/{{{TASK}}}Arguments")
-    user, password = given["User"], given.get("Password")
+    user = given["User"]
+    password = given.get("Password")
     if not is_system(user):
         host.logon(user, password or "")
         if host.registry.value(*tasks.KEEPS_NO_PASSWORDS) == ("REG_DWORD", 1):

@@ -24,9 +24,11 @@ from .run import BROKEN, GOOD, JOURNAL, STOPPED, clean, load, write_judgement
 from .running_tasks import RunningTasks
 from .simulation import Lab
 
-PID_FILE, LOG_FILE = "lab.pid", "lab.log"
+PID_FILE = "lab.pid"
+LOG_FILE = "lab.log"
 #: Maximum of real seconds until a detached lab listens, and until it has ended.
-START_LIMIT, STOP_LIMIT = 30.0, 20.0
+START_LIMIT = 30.0
+STOP_LIMIT = 20.0
 
 
 class InUse(Exception):

@@ -16,7 +16,9 @@ from typing import Any
 from .inventory import as_text, called, inventory, setup_password
 from .simulation import Lab
 
-NETWORK, SERVERS, REFUSALS = "network.json", "servers.yml", "refusals.log"
+NETWORK = "network.json"
+SERVERS = "servers.yml"
+REFUSALS = "refusals.log"
 FILES = (NETWORK, SERVERS, REFUSALS)
 #: Folder next to them, for the files that the collection would write elsewhere on the control node.
 DIVERTED = "diverted-files"

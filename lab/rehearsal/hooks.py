@@ -15,7 +15,8 @@ from typing import Any
 
 import yaml
 
-SETTING, NOTES = "mailops_exchange_hooks", "hooks.txt"
+SETTING = "mailops_exchange_hooks"
+NOTES = "hooks.txt"
 _FOLDER = "hooks"
 
 

@@ -18,13 +18,17 @@ from contextlib import suppress
 from pathlib import Path
 
 # Constants from linux/sched.h, linux/sockios.h and linux/if.h.
-_NEW_USER, _NEW_NETWORK = 0x10000000, 0x40000000
-_GET_FLAGS, _SET_FLAGS, _UP = 0x8913, 0x8914, 0x1
+_NEW_USER = 0x10000000
+_NEW_NETWORK = 0x40000000
+_GET_FLAGS = 0x8913
+_SET_FLAGS = 0x8914
+_UP = 0x1
 
 
 def close_network() -> bool:
     """Leave every network except an own loopback, and return whether the system allowed it."""
-    user, group = os.getuid(), os.getgid()
+    user = os.getuid()
+    group = os.getgid()
     library = ctypes.CDLL(None, use_errno=True)
     try:
         if library.unshare(_NEW_USER | _NEW_NETWORK):

@@ -26,7 +26,9 @@ from ..estate.mishaps import Fault, draw, words
 from .hooks import read_notes
 from .run import BROKEN, GOOD, RECORD, REFEREE, STOPPED, VIOLATION, Request, Say, load, rehearse
 
-REPORT, OUTPUT, FAULTS = "nights.json", "output.txt", "faults.yml"
+REPORT = "nights.json"
+OUTPUT = "output.txt"
+FAULTS = "faults.yml"
 WELL = "night"
 #: Real seconds between two checks of a run's progress.
 _LOOK = 30.0

@@ -24,7 +24,8 @@ CALLBACKS = Path(__file__).with_name("callback")
 KERBEROS = "krb5.conf"
 _NO_KERBEROS = "[libdefaults]\ndns_lookup_kdc = false\ndns_lookup_realm = false\n"
 #: Empty Ansible configuration. Without it, Ansible would read the one in the working folder.
-CONFIGURATION, HOME = "ansible.cfg", ".ansible"
+CONFIGURATION = "ansible.cfg"
+HOME = ".ansible"
 #: Seconds that a playbook has to end after an interrupt.
 GRACE = 5.0
 
@@ -119,7 +120,8 @@ class Playbook:
     def __init__(self, folder: Path, prefix: str, output: Path | None = None) -> None:
         """With `output`, a file for its output, the playbook ignores the Ansible settings of this machine."""
         self._command = find_ansible()
-        self._folder, self._output = folder, output
+        self._folder = folder
+        self._output = output
         self.environment = environment(folder, prefix, alone=output is not None)
         self._process: subprocess.Popen[bytes] | None = None
         self._guard = threading.Lock()

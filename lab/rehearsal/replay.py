@@ -33,7 +33,8 @@ from .replay_windows import Moments, ReplayedWindows
 from .run import BROKEN, GOOD, STOPPED, clean
 
 UNANSWERED = "unanswered.txt"
-DOMAIN, USER = "replay.example", "REPLAY\\replay"
+DOMAIN = "replay.example"
+USER = "REPLAY\\replay"
 """Account that logs on if the capture does not name one."""
 _FIRST = 21
 

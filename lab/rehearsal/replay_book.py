@@ -116,7 +116,8 @@ class Book:
 
     def knows_rights_of_runs(self, server: str) -> bool:
         """Return whether the capture shows by WMI who may write to the runs' folder on a server."""
-        asked, path = "Win32_LogicalFileSecuritySetting.GetSecurityDescriptor", {"Path": r"%SystemRoot%\mailops"}
+        asked = "Win32_LogicalFileSecuritySetting.GetSecurityDescriptor"
+        path = {"Path": r"%SystemRoot%\mailops"}
         return self.wmi(server, "root/cimv2", asked, path) is not None
 
     def _answer(self, server: str, channel: str, text: str) -> Entry | None:

@@ -24,7 +24,8 @@ from .replay_book import Book
 from .replay_defaults import is_absent
 from .replay_host import ReplayedHost, make_host
 
-ACCESS_DENIED, NO_ANSWER = 5, 1359
+ACCESS_DENIED = 5
+NO_ANSWER = 1359
 """ERROR_INTERNAL_ERROR [V, Microsoft's system error codes], which no client takes for an answer."""
 _NAMES = re.compile(r"(lsarpc lookupsids) .*")
 _PATHS = re.compile(r"[a-z]:\\\S+")
@@ -39,7 +40,8 @@ class ReplayedCalls(SmbServer):
         self, book: Book, server: str, passwords: dict[str, str], accounts: Accounts, trouble: Callable[[], None]
     ) -> None:
         """Build the host. `server` is its name in the capture."""
-        self.book, self.server = book, server
+        self.book = book
+        self.server = server
         host = make_host(book, server, passwords, self._miss)
         self._replayed: ReplayedHost = host
         host.world.batch_line = self._line

@@ -27,7 +27,10 @@ def run(book: Book, server: str, line: str) -> tuple[int, str, str, str]:
     whole = book.program(server, line)
     if whole is not None:
         return *whole, book.when(server, line)
-    code, out, err, at = 0, "", "", ""
+    code = 0
+    out = ""
+    err = ""
+    at = ""
     for command in commands(line):
         said = _ECHO.fullmatch(command)
         group = _GROUP.fullmatch(command)
@@ -41,9 +44,11 @@ def run(book: Book, server: str, line: str) -> tuple[int, str, str, str]:
             asked = group[1] if group else command
             code, more, errors = _answer(book, server, asked)
             at = max(at, book.when(server, asked))
-            out, err = out + more, err + errors
+            out = out + more
+            err = err + errors
             if group and group[2]:
-                out, err = out + errors, err.removesuffix(errors)
+                out = out + errors
+                err = err.removesuffix(errors)
     return code, out, err, at
 
 

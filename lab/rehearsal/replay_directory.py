@@ -41,7 +41,9 @@ class ReplayedDirectory(LdapServer):
         """Prepare the server. ``domain`` is that of the account that logs on."""
         self.book = book
         self.world = cast(Any, SimpleNamespace(domain=domain))
-        self.accounts, self.context, self.trouble = accounts, context, trouble
+        self.accounts = accounts
+        self.context = context
+        self.trouble = trouble
         self.view = cast(Any, self)
         # A capture does not have what a logon by SASL needs to know of the computer.
         self.host = None

@@ -45,7 +45,8 @@ class _Pool(Pool):
     def __init__(self, book: Book, moments: Moments, *given: Any, **options: Any) -> None:
         # The objects are written with all their captured types.
         super().__init__(*given, **{**options, "full": True})
-        self._book, self._moments = book, moments
+        self._book = book
+        self._moments = moments
 
     def _bind(self, asked: Any) -> tuple[Cmdlet, dict[str, Any]]:
         command = asked.commands[0]
@@ -73,7 +74,8 @@ def value(thing: Any) -> Any:
         return Many("System.Collections.ArrayList", tuple(map(value, thing)))
     if not isinstance(thing, Mapping):
         return thing
-    kind, text = thing.get("is"), thing.get("text")
+    kind = thing.get("is")
+    text = thing.get("text")
     match kind:
         case "datetime":
             return datetime.fromisoformat(str(text))

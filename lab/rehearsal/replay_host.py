@@ -58,7 +58,9 @@ class _Services(ServiceManager):
 
     def __init__(self, host: ReplayedHost, absent: set[str], whole: bool, miss: Callable[[str], Win32Error]) -> None:
         super().__init__(host)
-        self._absent, self._whole, self._miss = absent, whole, miss
+        self._absent = absent
+        self._whole = whole
+        self._miss = miss
 
     def find(self, name: str) -> Service:
         """Return a service by its name. Raises Win32Error, with code 1060 only if the server reported that."""
@@ -84,7 +86,9 @@ def make_host(book: Book, server: str, passwords: dict[str, str], miss: Callable
     version = _text(registry, _WINDOWS, "CurrentVersion")
     host = ReplayedHost(world, server, server.upper()[:15], _SYSTEMS.get(version, "server2003"), channel="rpc")
     world.hosts[server] = host
-    host.answered, host.faults, host.open_files = set(), {}, ExitStack()
+    host.answered = set()
+    host.faults = {}
+    host.open_files = ExitStack()
     host.more = Additions()
     host.controller = bool(book.servers[server].get("controller"))
     host.registry = Registry(host, [(root, lambda unused: registry) for root in ROOTS.values()])
@@ -118,7 +122,8 @@ class _Answers:
 
     def put_in_windows(self, root: str) -> None:
         """Move the runs' folder of earlier releases from the drive to the Windows folder, where runs have it now."""
-        place, before = f"{root}{_OWN}".casefold(), f"c:{_OWN}"
+        place = f"{root}{_OWN}".casefold()
+        before = f"c:{_OWN}"
         named = [str(each.get("of")).casefold() for each in self._entries]
         if any(name.startswith(place) for name in named):
             return
@@ -139,7 +144,8 @@ def _registry(entries: Iterable[Entry]) -> Tree:
     """Return the captured keys with their values, and their subkeys, which may have no entry of their own."""
     tree: Tree = {}
     for entry in entries:
-        answer, path = entry.get("answer"), str(entry["of"])
+        answer = entry.get("answer")
+        path = str(entry["of"])
         if answer is not None:
             tree[path] = {str(row["name"]): _value(row["type"], row["data"]) for row in answer.get("values") or []}
             for name in answer.get("keys") or []:
@@ -180,13 +186,15 @@ def _services(host: ReplayedHost, found: _Answers, miss: Callable[[str], Win32Er
         host.answered.add(f"svcctl queryservicestatus {service.name}".casefold())
     absent = set()
     for entry in found.all("service"):
-        name, answer = str(entry["of"]), entry.get("answer")
+        name = str(entry["of"])
+        answer = entry.get("answer")
         if answer is None:
             absent.add(name.casefold())
             continue
         known = next((each for each in host.services.values() if each.name.casefold() == name.casefold()), None)
         service = known or host.services.setdefault(name, Service(name, name, own_process=True))
-        service.state, service.start_type = answer["state"], answer.get("start_type") or service.start_type
+        service.state = answer["state"]
+        service.start_type = answer.get("start_type") or service.start_type
         host.answered |= {
             f"svcctl query{what} {service.name}".casefold() for what in ("servicestatus", "serviceconfig")
         }
@@ -207,7 +215,8 @@ def _files(host: ReplayedHost, found: _Answers) -> None:
         # The run read files in this folder, so only administrators had access to it.
         host.files.entry(f"{host.system_root}{_OWN}").rights = _CLOSED
     for entry in found.all("file", "text", "version", "held"):
-        path, asked = str(entry["of"]).casefold(), entry["asked"]
+        path = str(entry["of"]).casefold()
+        asked = entry["asked"]
         if asked != "file":
             host.answered.add(f"smb read {path}")
         if asked == "file" or entry.get("answer") is None:
@@ -216,7 +225,8 @@ def _files(host: ReplayedHost, found: _Answers) -> None:
         folder = str(entry["of"]).rstrip("\\")
         host.answered.add(f"smb list {folder}\\*".casefold())
     for entry in found.all("drive"):
-        drive, free = str(entry["of"])[:2].upper(), entry.get("answer")
+        drive = str(entry["of"])[:2].upper()
+        free = entry.get("answer")
         if free is None:
             host.answered.add(f"smb connect {drive[0]}$".casefold())
         else:
@@ -232,7 +242,9 @@ def _known(found: _Answers) -> dict[str, dict[str, Any]]:
         known.setdefault(path.casefold(), {"path": path}).update(facts)
 
     for entry in found.all("version", "held", "text", "file", "folder"):
-        path, asked, answer = str(entry["of"]), entry["asked"], entry.get("answer")
+        path = str(entry["of"])
+        asked = entry["asked"]
+        answer = entry.get("answer")
         if answer is None:
             continue
         if asked == "folder":
@@ -245,7 +257,8 @@ def _known(found: _Answers) -> dict[str, dict[str, Any]]:
 
 
 def _put(host: ReplayedHost, known: Mapping[str, Any]) -> None:
-    files, path = host.files, str(known["path"])
+    files = host.files
+    path = str(known["path"])
     volume = files.volumes.setdefault(path[:2].upper(), Volume())
     if known.get("folder"):
         files.make_dirs(path)
@@ -254,7 +267,8 @@ def _put(host: ReplayedHost, known: Mapping[str, Any]) -> None:
         files.make_dirs(path.rpartition("\\")[0])
         files.write(path, _bytes(known["text"]))
     else:
-        size, version = int(known.get("size", _PROGRAM)), known.get("version")
+        size = int(known.get("size", _PROGRAM))
+        version = known.get("version")
         volume.capacity += size
         files.write_virtual(path, size, tag={"version": version} if version else None)
     files.entry(path).modified = float(known.get("modified") or 0)

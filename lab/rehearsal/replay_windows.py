@@ -54,8 +54,10 @@ class ReplayedWindows(Service):
         self, book: Book, server: str, accounts: Accounts, trouble: Callable[[], None], moments: Moments
     ) -> None:
         """Prepare the service. ``server`` is its name in the capture."""
-        self.book, self.server = book, server
-        self.accounts, self.trouble = accounts, trouble
+        self.book = book
+        self.server = server
+        self.accounts = accounts
+        self.trouble = trouble
         self.moments = moments
         self._done: dict[str, list[Any]] = {}
         self._left: dict[str, list[str]] = {}
@@ -117,7 +119,8 @@ class ReplayedWindows(Service):
         line = (body.findtext(f"{{{SHELL}}}Command") or "") if body is not None else ""
         code, out, err, at = replay_console.run(self.book, self.server, line)
         self.moments.set(at)
-        number, page = str(uuid.uuid4()).upper(), self.book.page(self.server)
+        number = str(uuid.uuid4()).upper()
+        page = self.book.page(self.server)
         streams = [text.replace("\n", "\r\n").encode(page, "replace") for text in (out, err)]
         self._done[number] = [code & 0xFFFFFFFF, *streams]
         content = f"<rsp:CommandResponse><rsp:CommandId>{number}</rsp:CommandId></rsp:CommandResponse>"
@@ -132,7 +135,8 @@ class ReplayedWindows(Service):
         room = max(1024, message.envelope_size - _ENVELOPE_ROOM) * 3 // 4
         parts = []
         for at, name in ((1, "stdout"), (2, "stderr")):
-            data, left[at] = left[at][:room], left[at][room:]
+            data = left[at][:room]
+            left[at] = left[at][room:]
             room -= len(data)
             if data:
                 text = base64.b64encode(data).decode()
@@ -183,7 +187,8 @@ class ReplayedWindows(Service):
 
     def _page(self, message: Message, verb: str, prefix: str, rows: list[str], *, at_once: bool = True) -> bytes:
         """Return the instances that fit an envelope. The first answer has none unless the client wants them."""
-        room, taken = message.envelope_size - _ENVELOPE_ROOM, 0
+        room = message.envelope_size - _ENVELOPE_ROOM
+        taken = 0
         while at_once and taken < len(rows) and (not taken or len(rows[taken].encode()) < room):
             room -= len(rows[taken].encode())
             taken += 1

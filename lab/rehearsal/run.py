@@ -28,11 +28,17 @@ from .running_tasks import ATTENDANCE, RunningTasks
 from .settle import settle
 from .simulation import Lab
 
-RECORD, RECORD_PAGE, REFEREE, JOURNAL = "record.json", "record.html", "referee.json", "journal.jsonl"
+RECORD = "record.json"
+RECORD_PAGE = "record.html"
+REFEREE = "referee.json"
+JOURNAL = "journal.jsonl"
 #: The plan for the change board, which the callback writes next to the record.
 PLANS = ("plan.md", "plan.html", "plan.json")
 OVERRIDES = "mailops_exchange_overrides"
-GOOD, STOPPED, VIOLATION, BROKEN = 0, 2, 3, 1
+GOOD = 0
+STOPPED = 2
+VIOLATION = 3
+BROKEN = 1
 
 Say = Callable[[str], None]
 

@@ -23,7 +23,9 @@ from ..world import World
 ATTENDANCE = "attendance.log"
 #: After its last report, the main process counts as busy for this multiple of the usual time between the end of a task
 #: and the start of the next one, which shows how busy the machine is. Minimum and maximum are in real seconds.
-_PATIENCE, _SHORTEST, _LONGEST = 4.0, 0.05, 3.0
+_PATIENCE = 4.0
+_SHORTEST = 0.05
+_LONGEST = 3.0
 #: Real seconds without a report or call after which tasks no longer count as busy: they wait for something else, or
 #: were killed. Less than the 30 s after which the client of a waiting call times out.
 _SILENCE = 20.0
@@ -53,7 +55,8 @@ class RunningTasks:
         self._rest = b""
         self._usual = _SHORTEST
         self._told = self._heard = self._looked = -_SILENCE
-        self._process, self._blocked = "", 0
+        self._process = ""
+        self._blocked = 0
         self._ended = False
         self._hosts: set[str] = set()
         self._tasks: set[str] = set()
@@ -93,7 +96,8 @@ class RunningTasks:
         if now - max(self._told, self._heard) < _LULL:
             return 0
         if now - self._looked >= _LULL:
-            self._looked, self._blocked = now, _count_blocked_children(self._process)
+            self._looked = now
+            self._blocked = _count_blocked_children(self._process)
         return self._blocked
 
     def _take(self, line: str) -> None:
@@ -101,7 +105,9 @@ class RunningTasks:
         moment, what, subject = line.split(" ", 2)
         when = float(moment)
         if what == "play":
-            self._hosts, self._tasks, self._process = set(), set(), subject
+            self._hosts = set()
+            self._tasks = set()
+            self._process = subject
         elif what == "begin":
             if self._ended:
                 self._usual += (when - self._told - self._usual) / 8

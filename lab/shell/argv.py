@@ -43,7 +43,8 @@ def split_arguments(text: str) -> list[str]:
         elif char in " \t" and not quoted:
             if started:
                 arguments.append("".join(current))
-            current, started = [], False
+            current = []
+            started = False
         else:
             current.append(char)
             started = True

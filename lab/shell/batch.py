@@ -71,8 +71,10 @@ def run_label(shell: Shell, label: str, rest: str, streams: Streams) -> int:
 
 
 def _run_frame(shell: Shell, frame: Frame, streams: Streams) -> int:
-    outer, outer_loops = shell.frame, shell.loops
-    shell.frame, shell.loops = frame, {}
+    outer = shell.frame
+    outer_loops = shell.loops
+    shell.frame = frame
+    shell.loops = {}
     try:
         while (line := _next_line(frame)) is not None:
             try:
@@ -92,7 +94,8 @@ def _run_frame(shell: Shell, frame: Frame, streams: Streams) -> int:
     finally:
         while frame.saved:
             frame.restore(shell)
-        shell.frame, shell.loops = outer, outer_loops
+        shell.frame = outer
+        shell.loops = outer_loops
     return shell.errorlevel
 
 

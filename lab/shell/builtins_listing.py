@@ -59,7 +59,8 @@ class _Listing:
         call = self.call
         path = call.disk.resolve_pattern(operand)
         if call.disk.is_dir(path):
-            folder, mask = path.rstrip("\\") + "\\", "*"
+            folder = path.rstrip("\\") + "\\"
+            mask = "*"
         else:
             folder, mask = split_last(path)
         try:

@@ -23,12 +23,14 @@ def _number(text: str) -> int | None:
 
 def _compare(kind: str, left: str, right: str, ignore_case: bool) -> bool:
     """Compare two operands as integers if both are, else as text (documented in ``if /?``)."""
-    first, second = _number(left), _number(right)
+    first = _number(left)
+    second = _number(right)
     if first is not None and second is not None:
         order = (first > second) - (first < second)
     else:
         if ignore_case:
-            left, right = left.lower(), right.lower()
+            left = left.lower()
+            right = right.lower()
         order = (left > right) - (left < right)
     return {
         "equ": order == 0,

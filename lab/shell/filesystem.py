@@ -152,7 +152,8 @@ class Disk:
         folder, name = split_last(full)
         stem, dot, extension = name.rpartition(".")
         if not dot:
-            stem, extension = name, ""
+            stem = name
+            extension = ""
         drive = full[:2] if full[1:2] == ":" else ""
         parts: list[str] = []
         if "a" in letters:

@@ -127,9 +127,11 @@ def _options(text: str) -> _Options:
         # The delimiters end before the next blank, but a blank at the very end is one of them.
         cut = rest.find(" ")
         if cut < 0 or not rest[cut:].strip():
-            options.delimiters, text = rest, text[:found]
+            options.delimiters = rest
+            text = text[:found]
         else:
-            options.delimiters, text = rest[:cut], text[:found] + rest[cut:]
+            options.delimiters = rest[:cut]
+            text = text[:found] + rest[cut:]
     for word in text.split():
         name, _unused, value = word.partition("=")
         if name.lower() == "skip":

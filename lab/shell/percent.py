@@ -35,7 +35,8 @@ def apply_modifier(value: str, modifier: str) -> str | None:
         position = value.lower().find(search[1:].lower())
         return value if position < 0 else replacement + value[position + len(search) - 1 :]
     result: list[str] = []
-    lowered, wanted = value.lower(), search.lower()
+    lowered = value.lower()
+    wanted = search.lower()
     index = 0
     while (found := lowered.find(wanted, index)) >= 0:
         result += [value[index:found], replacement]

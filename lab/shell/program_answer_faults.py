@@ -28,8 +28,10 @@ def run(program: Program, call: Call) -> int:
     if fault.do == "exit":
         program.run(call)
         return int(fault.settings["code"])
-    screen, call.streams = call.streams, call.streams.copy()
-    call.streams.sinks[1], call.streams.sinks[2] = Discard(), Discard()
+    screen = call.streams
+    call.streams = call.streams.copy()
+    call.streams.sinks[1] = Discard()
+    call.streams.sinks[2] = Discard()
     code = program.run(call)
     call.streams = screen
     if fault.do == "other":

@@ -47,7 +47,8 @@ def run_line(context: Context, line: str, stdin: bytes = b"") -> Result:
     ``stdin``: the data sent to the shell's input. If it is empty, a program that reads its input waits.
     """
     shell = Shell(_own(context))
-    out, err = Capture(), Capture()
+    out = Capture()
+    err = Capture()
     source = Source(stdin.decode(shell.encoding, errors="replace"), ends=bool(stdin))
     interrupted = False
     try:
@@ -57,7 +58,8 @@ def run_line(context: Context, line: str, stdin: bytes = b"") -> Result:
     except ExitShell as ended:
         code = ended.code
     except ProcessEnded:
-        code, interrupted = 1, True
+        code = 1
+        interrupted = True
     return Result(code, out.text, err.text, shell.changing, interrupted)
 
 

@@ -27,9 +27,14 @@ from .run import first_word
 if TYPE_CHECKING:
     from ..windows.host import Host
 
-FILE_NOT_FOUND, INVALID_PARAMETER, INVALID_NAME = 2, 87, 123
-INVALID_ACCOUNT, LOGON_FAILED = 1057, 1069
-MARKED_FOR_DELETE, EXISTS, DUPLICATE_NAME = 1072, 1073, 1078
+FILE_NOT_FOUND = 2
+INVALID_PARAMETER = 87
+INVALID_NAME = 123
+INVALID_ACCOUNT = 1057
+LOGON_FAILED = 1069
+MARKED_FOR_DELETE = 1072
+EXISTS = 1073
+DUPLICATE_NAME = 1078
 _LOOK = 0.25
 
 
@@ -55,7 +60,8 @@ def create(
         if display and display.lower() in (other.display.lower(), other.name.lower()):
             raise Win32Error(DUPLICATE_NAME, display)
     service = Service(name, display or name, start_type=start_type, image=path.rpartition("\\")[2])
-    service.path, service.own_process = path, own_process
+    service.path = path
+    service.own_process = own_process
     host.services[name] = service
     try:
         set_account(host, service, account, password)
@@ -70,12 +76,14 @@ def create(
 def set_account(host: Host, service: Service, account: str, password: str) -> None:
     """Set the account that a service runs under; raises Win32Error 1057. Only a start checks the password."""
     if is_system(account):
-        service.account, service.password = "LocalSystem", ""
+        service.account = "LocalSystem"
+        service.password = ""
         return
     known = host.world.accounts.get(host.world.account_key(account))
     if known is None:
         raise Win32Error(INVALID_ACCOUNT, account)
-    service.account, service.password = known.name, password
+    service.account = known.name
+    service.password = password
 
 
 def delete(host: Host, service: Service) -> None:
@@ -108,7 +116,8 @@ def may_log_on(host: Host, account: str) -> bool:
 
 def _starting(host: Host, service: Service) -> Generator[float | Flow, None, int]:
     """Run the program of a service, and return the error with which the start ends."""
-    world, user = host.world, SYSTEM
+    world = host.world
+    user = SYSTEM
     if not is_system(service.account):
         try:
             user = world.logon(service.account, service.password).name

@@ -20,7 +20,8 @@ def transfer(call: Call, source: str, target: str) -> None:
     Raises Win32Error (2, 3, 5, 53, 67, 112, 1326 ...).
     """
     disk = call.disk
-    first, second = disk.resolve(source), disk.resolve(target)
+    first = disk.resolve(source)
+    second = disk.resolve(target)
     size = disk.entry(first).size
     if not disk.is_dir(split_last(second)[0]):
         raise Win32Error(3, second)

@@ -23,7 +23,9 @@ if TYPE_CHECKING:
     from ..world import World
     from .host import Host
 
-NLB, HARDWARE, NONE = "nlb", "hardware", "none"
+NLB = "nlb"
+HARDWARE = "hardware"
+NONE = "none"
 #: States in which a member gets new connections.
 IN_ROTATION = ("converging", "converged")
 
@@ -152,7 +154,8 @@ class Balancing:
         if member.state not in IN_ROTATION:
             return False
         self._cancel(member)
-        clock, random = self._world.clock, self._world.random
+        clock = self._world.clock
+        random = self._world.random
         member.connections = int(table("balancing")["connections"])
         last = member.drain_minutes * 60
         ends = sorted([*(random.uniform(0, last) for unused in range(member.connections - 1)), last])
@@ -216,7 +219,9 @@ class Balancing:
         member.connections = 0
 
     def _enter(self, member: Member, state: str, cause: str) -> None:
-        before, member.state, member.cause = member.state, state, cause
+        before = member.state
+        member.state = state
+        member.cause = cause
         self._world.changed()
         self._world.emit("rotation", host=member.host, member=member, state=state, before=before, cause=cause)
         if member.balancer == NLB and state in ("converging", "stopped", "suspended") and before != state:

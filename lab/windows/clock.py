@@ -91,7 +91,8 @@ class Clock:
         with self.lock:
             if self.speed != 1:
                 self.now()
-                self.speed, self.pace = 0.0, self.speed
+                self.pace = self.speed
+                self.speed = 0.0
 
     # -- events
 
@@ -251,7 +252,8 @@ class Clock:
         if self._next() > limit:
             return False
         handle = heapq.heappop(self._events)[2]
-        action, handle.action = handle.action, None
+        action = handle.action
+        handle.action = None
         self._happened += handle.awaited
         self._time = max(self._time, handle.when)
         if action is not None:
@@ -319,7 +321,8 @@ class Clock:
     def _pass_time(self, until: float) -> None:
         """Let time pass up to `until`, or towards it if there is a pace: no client has anything to do before."""
         if self.pace:
-            begun, before = realtime.monotonic(), self._time
+            begun = realtime.monotonic()
+            before = self._time
             self.lock.wait(min((until - before) / self.pace, _LONGEST_REAL_WAIT))
             until = min(until, before + (realtime.monotonic() - begun) * self.pace)
         self._time = max(self._time, until)

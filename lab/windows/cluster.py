@@ -25,11 +25,19 @@ if TYPE_CHECKING:
     from ..world import World
     from .host import Host
 
-RESOURCE_NOT_FOUND, GROUP_NOT_FOUND, NODE_NOT_FOUND = 5007, 5013, 5042
-OBJECT_ALREADY_EXISTS, OBJECT_NOT_FOUND = 5010, 4312
-INVALID_STATE, ALL_NODES_NOT_AVAILABLE = 5023, 5037
-NODE_DOWN, NODE_NOT_PAUSED, NODE_PAUSED, CANT_HOST = 5050, 5058, 5070, 5071
-INVALID_ON_QUORUM, NODE_SHUTTING_DOWN = 5068, 5073
+RESOURCE_NOT_FOUND = 5007
+GROUP_NOT_FOUND = 5013
+NODE_NOT_FOUND = 5042
+OBJECT_ALREADY_EXISTS = 5010
+OBJECT_NOT_FOUND = 4312
+INVALID_STATE = 5023
+ALL_NODES_NOT_AVAILABLE = 5037
+NODE_DOWN = 5050
+NODE_NOT_PAUSED = 5058
+NODE_PAUSED = 5070
+CANT_HOST = 5071
+INVALID_ON_QUORUM = 5068
+NODE_SHUTTING_DOWN = 5073
 NOT_RUNNING = 1753
 GROUP_MOVING = 5908
 
@@ -364,7 +372,8 @@ class Cluster:
 
     def add_possible_owner(self, name: str, node: str) -> None:
         """Add a node to a resource's possible owners; raises Win32Error 5007, 5042 or 5010 (it is one already)."""
-        resource, member = self.resource(name), self.node(node)
+        resource = self.resource(name)
+        member = self.node(node)
         if member.name in resource.possible_owners:
             raise Win32Error(OBJECT_ALREADY_EXISTS, node)
         resource.possible_owners = [n for n in self.nodes if n in (*resource.possible_owners, member.name)]
@@ -372,7 +381,8 @@ class Cluster:
 
     def remove_possible_owner(self, name: str, node: str) -> None:
         """Remove a node from a resource's possible owners; raises Win32Error 5007, 5042, 4312 (not one) or 5071."""
-        resource, member = self.resource(name), self.node(node)
+        resource = self.resource(name)
+        member = self.node(node)
         if member.name not in resource.possible_owners:
             raise Win32Error(OBJECT_NOT_FOUND, node)
         if self.groups[resource.group].owner == member.name:

@@ -20,7 +20,8 @@ if TYPE_CHECKING:
     from ..faults import Fault
     from .cluster import Cluster, Group, Node, Resource
 
-ONLINE_FAILED, RESOURCE_FAILED = 5018, 5038
+ONLINE_FAILED = 5018
+RESOURCE_FAILED = 5038
 ATTEMPTS = 2
 ATTENDANT = "MSExchangeSA"
 
@@ -116,7 +117,8 @@ class GroupWork:
             if (yield from self._bring_online(group, wanted, cause, fault)):
                 return
             self._world.emit("move_failed", cluster=cluster, group=group, cause=cause)
-            fault, cause = None, "failure"
+            fault = None
+            cause = "failure"
             if source.name not in tried and source.takes_groups and source.name in group.possible_owners:
                 following: Node | None = source
             else:
@@ -191,7 +193,8 @@ class GroupWork:
         """Set the state of a resource, update the services on the nodes, and notify the observers."""
         if resource.state == state:
             return
-        before, resource.state = resource.state, state
+        before = resource.state
+        resource.state = state
         group = self._cluster.groups[resource.group]
         if resource.service:
             self.follow(group.owner, resource.service, cause)
@@ -202,7 +205,8 @@ class GroupWork:
 
     def follow(self, node: str, service: str, cause: str) -> None:
         """Run a service that the cluster manages only on nodes where a resource of that kind is online."""
-        member, host = self._cluster.nodes[node].member, self._cluster.nodes[node].host
+        member = self._cluster.nodes[node].member
+        host = self._cluster.nodes[node].host
         known = host.services.get(service)
         if known is None or not known.cluster_managed:
             return
@@ -247,7 +251,8 @@ class GroupWork:
         return True
 
     def _own(self, group: Group, node: Node, cause: str) -> None:
-        before, group.owner = group.owner, node.name
+        before = group.owner
+        group.owner = node.name
         for service in sorted({resource.service for resource in group.resources} - {""}):
             self.follow(before, service, cause)
         self._world.changed()

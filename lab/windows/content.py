@@ -52,7 +52,8 @@ def _generated(seed: str, size: int, version: str, offset: int, count: int) -> b
     count = max(0, min(count, size - offset))
     if not count:
         return b""
-    block, start = _block(seed), offset % BLOCK
+    block = _block(seed)
+    start = offset % BLOCK
     if start + count <= BLOCK:
         whole = block[start : start + count]
     else:
@@ -92,7 +93,9 @@ def recognise(world: World, entry: Entry) -> None:
             continue
         digest = digest or hashlib.sha256(entry.content).hexdigest()
         if world.packages.package(key)["sha256"] == digest:
-            entry.content, entry.virtual_size = None, package["size"]
-            entry.virtual_sha256, entry.seed = package.get("sha256", ""), package["seed"]
+            entry.content = None
+            entry.virtual_size = package["size"]
+            entry.virtual_sha256 = package.get("sha256", "")
+            entry.seed = package["seed"]
             entry.tag = {"package": key, "part": _PARTS.get(package["kind"], "hotfix")}
             return

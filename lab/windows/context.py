@@ -16,7 +16,8 @@ if TYPE_CHECKING:
     from .host import Host, Process
     from .scratch import Job
 
-PASSWORD_EXPIRED, ACCOUNT_LOCKED_OUT = 1330, 1909
+PASSWORD_EXPIRED = 1330
+ACCOUNT_LOCKED_OUT = 1909
 
 
 @dataclass

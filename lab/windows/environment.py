@@ -51,8 +51,10 @@ def temporary_of(host: Host, user: str) -> str:
 
 def environment(host: Host, user: str) -> dict[str, str]:
     """Return the variables of a new process of an account, and create the folders that they name."""
-    world, root = host.world, host.system_root
-    profile, temporary = profile_of(host, user), temporary_of(host, user)
+    world = host.world
+    root = host.system_root
+    profile = profile_of(host, user)
+    temporary = temporary_of(host, user)
     for folder in (profile, temporary):
         if not host.files.exists(folder):
             host.files.make_dirs(folder)

@@ -27,7 +27,10 @@ if TYPE_CHECKING:
     from .host import Host
 
 SERVICE = "ClusSvc"
-UP, DOWN, PAUSED, JOINING = "up", "down", "paused", "joining"
+UP = "up"
+DOWN = "down"
+PAUSED = "paused"
+JOINING = "joining"
 
 
 @dataclass(eq=False)
@@ -74,7 +77,8 @@ class FailoverCluster:
                 SERVICE, "Cluster Service", start_type="auto", image="clussvc.exe", own_process=True, after=["RpcSs"]
             )
             host.service_manager.set_at_once(SERVICE, "running", "boot")
-            member.joined, member.told = True, UP
+            member.joined = True
+            member.told = UP
         self._quorum = True
         self._share_votes()
         world.observers.append(self._observe)
@@ -160,7 +164,8 @@ class FailoverCluster:
     def found(self, paused: Iterable[Host] = (), weights: dict[str, int] | None = None) -> None:
         """Set the initial state from the estate: paused nodes, and the vote weights that an administrator has set."""
         for host in paused:
-            self.members[host.name].paused, self.members[host.name].told = True, PAUSED
+            self.members[host.name].paused = True
+            self.members[host.name].told = PAUSED
         for name, weight in (weights or {}).items():
             self.members[name].weight = weight
         self._share_votes()
@@ -178,7 +183,8 @@ class FailoverCluster:
             self._later()
         if kind != "service" or facts["service"].name != SERVICE or facts["host"].name not in self.members:
             return
-        member, state = self.members[facts["host"].name], facts["state"]
+        member = self.members[facts["host"].name]
+        state = facts["state"]
         if state == "running":
             fault = self.world.faults.take("restart", host=member.host.name, do="quarantine")
             if fault:
@@ -199,7 +205,8 @@ class FailoverCluster:
 
         [V, Microsoft's "Failover Clustering system log events"; the form of the time: a public report]
         """
-        host, member.quarantined = member.host, True
+        host = member.host
+        member.quarantined = True
         until = f"{datetime.fromtimestamp(host.now + seconds, UTC):%Y/%m/%d-%H:%M:%S}.000"
         text = (
             f"Cluster node '{host.computer_name}' has been quarantined by 'cluster nodes' and cannot join the cluster."
@@ -259,7 +266,8 @@ class FailoverCluster:
             self._own_core(member.host)
 
     def _own_core(self, host: Host) -> None:
-        before, self.core_owner = self.core_owner, host
+        before = self.core_owner
+        self.core_owner = host
         self.world.changed()
         self.world.emit("cluster_core", cluster=self, host=host, before=before)
 
@@ -271,7 +279,8 @@ class FailoverCluster:
             self.world.changed()
             self.world.emit("cluster_quorum", cluster=self, there=there)
         for member in self.members.values():
-            before, member.told = member.told, self.state(member.host)
+            before = member.told
+            member.told = self.state(member.host)
             if member.told != before:
                 self.world.changed()
                 self.world.emit("cluster_node", cluster=self, host=member.host, state=member.told, before=before)

@@ -15,7 +15,9 @@ from ..errors import Win32Error
 from .content import sha256 as generated_sha256
 from .rights import Rights
 
-PATH_NOT_FOUND, BAD_NETPATH, INVALID_NAME = 3, 53, 123
+PATH_NOT_FOUND = 3
+BAD_NETPATH = 53
+INVALID_NAME = 123
 
 
 @dataclass
@@ -104,9 +106,11 @@ def _split(path: str) -> tuple[str, tuple[str, ...]]:
         words = [word for word in path[2:].split("\\") if word]
         if len(words) < 2:
             raise Win32Error(BAD_NETPATH, path)
-        root, rest = f"\\\\{words[0]}\\{words[1]}", words[2:]
+        root = f"\\\\{words[0]}\\{words[1]}"
+        rest = words[2:]
     elif path[1:2] == ":":
-        root, rest = path[:2].upper(), path[2:].split("\\")
+        root = path[:2].upper()
+        rest = path[2:].split("\\")
     else:
         raise Win32Error(PATH_NOT_FOUND, path)
     parts: list[str] = []

@@ -36,10 +36,16 @@ __all__ = [
     "split_path",
 ]
 
-FILE_NOT_FOUND, ACCESS_DENIED, INVALID_DRIVE = 2, 5, 15
-BAD_NET_NAME, FILE_EXISTS, DISK_FULL = 67, 80, 112
-DIR_NOT_EMPTY, NOT_A_DIRECTORY = 145, 267
-SHARING_VIOLATION, CANT_RESOLVE = 32, 1921
+FILE_NOT_FOUND = 2
+ACCESS_DENIED = 5
+INVALID_DRIVE = 15
+BAD_NET_NAME = 67
+FILE_EXISTS = 80
+DISK_FULL = 112
+DIR_NOT_EMPTY = 145
+NOT_A_DIRECTORY = 267
+SHARING_VIOLATION = 32
+CANT_RESOLVE = 1921
 #: Maximum number of links that a path may lead through [R].
 _LINKS = 63
 
@@ -184,7 +190,8 @@ class Files:
         """Write a big file that has a size and a hash, but no content, and create missing directories."""
         self.make_dirs(path.rpartition("\\")[0], context)
         entry = Entry("", content=None, virtual_size=size, tag=dict(tag or {}))
-        entry.virtual_sha256, entry.seed = sha256, f"{path.rpartition(chr(92))[2].upper()}:{size}"
+        entry.virtual_sha256 = sha256
+        entry.seed = f"{path.rpartition(chr(92))[2].upper()}:{size}"
         self._put(path, entry, context)
 
     def copy(self, source: str, target: str, context: Context | None = None) -> None:
@@ -192,7 +199,8 @@ class Files:
         found = self._file(source, context)
         self._demand(source, context, access.READ_DATA)
         copied = Entry("", content=found.content, virtual_size=found.virtual_size, tag=dict(found.tag))
-        copied.virtual_sha256, copied.seed = found.virtual_sha256, found.seed
+        copied.virtual_sha256 = found.virtual_sha256
+        copied.seed = found.seed
         self._put(target, copied, context)
 
     def delete(self, path: str, context: Context | None = None) -> None:

@@ -22,14 +22,25 @@ if TYPE_CHECKING:
     from ..world import World
     from .host import Host
 
-USER, DOMAIN_GROUP, DOMAIN, ALIAS, WELL_KNOWN, UNKNOWN = 1, 2, 3, 4, 5, 8
-FIRST_RID, DOMAIN_USERS = 1103, 513
+USER = 1
+DOMAIN_GROUP = 2
+DOMAIN = 3
+ALIAS = 4
+WELL_KNOWN = 5
+UNKNOWN = 8
+FIRST_RID = 1103
+DOMAIN_USERS = 513
 BUILTIN = (5, 32)
 Sid = tuple[int, ...]
 
-EVERYONE, CREATOR_OWNER, AUTHENTICATED, SYSTEM = "S-1-1-0", "S-1-3-0", "S-1-5-11", "S-1-5-18"
-LOCAL_SERVICE, NETWORK_SERVICE = "S-1-5-19", "S-1-5-20"
-ADMINISTRATORS, USERS = "S-1-5-32-544", "S-1-5-32-545"
+EVERYONE = "S-1-1-0"
+CREATOR_OWNER = "S-1-3-0"
+AUTHENTICATED = "S-1-5-11"
+SYSTEM = "S-1-5-18"
+LOCAL_SERVICE = "S-1-5-19"
+NETWORK_SERVICE = "S-1-5-20"
+ADMINISTRATORS = "S-1-5-32-544"
+USERS = "S-1-5-32-545"
 TRUSTED_INSTALLER = "S-1-5-80-956008885-3418522649-1831038044-1853292631-2271478464"
 #: Identifier, key of the domain's name, key of the name.
 _EVERYWHERE = (
@@ -95,7 +106,8 @@ def group_of(world: World, owner: str) -> str:
 
 def principals(world: World, host: Host) -> list[Principal]:
     """Return all accounts, groups and domains that a host can resolve."""
-    base, prefix = domain_sid(world.prefix), world.prefix
+    base = domain_sid(world.prefix)
+    prefix = world.prefix
     own = domain_sid(host.computer_name)
     groups = sentence(host.language, "builtin")
     found = [Principal(base, prefix, "", DOMAIN), Principal(own, host.computer_name, "", DOMAIN)]

@@ -19,7 +19,8 @@ from .systems import TODAY
 if TYPE_CHECKING:
     from .host import Host
 
-SERVICE, LINGERS = "msiserver", 600.0
+SERVICE = "msiserver"
+LINGERS = 600.0
 IN_PROGRESS = r"HKLM\SOFTWARE\Microsoft\Windows\CurrentVersion\Installer\InProgress"
 
 

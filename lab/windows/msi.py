@@ -20,11 +20,18 @@ from .msi_tables import Tables, read_tables
 if TYPE_CHECKING:
     from .host import Host
 
-FATAL, UNKNOWN_PRODUCT, NOT_OPENED, INVALID, RESTARTS, NEEDS_RESTART = 1603, 1605, 1619, 1620, 1641, 3010
-_TYPE_BITS, _PROGRAM_IN_PROPERTY = 0x3F, 50
+FATAL = 1603
+UNKNOWN_PRODUCT = 1605
+NOT_OPENED = 1619
+INVALID = 1620
+RESTARTS = 1641
+NEEDS_RESTART = 3010
+_TYPE_BITS = 0x3F
+_PROGRAM_IN_PROPERTY = 50
 """The only type of custom action that is run [V, Windows Installer's page on type 50]."""
 _WINDOWS = r"HKLM\SOFTWARE\Microsoft\Windows\CurrentVersion"
-_UNINSTALL, _PRODUCTS = rf"{_WINDOWS}\Uninstall", rf"{_WINDOWS}\Installer\UserData\S-1-5-18\Products"
+_UNINSTALL = rf"{_WINDOWS}\Uninstall"
+_PRODUCTS = rf"{_WINDOWS}\Installer\UserData\S-1-5-18\Products"
 
 
 def install(host: Host, content: bytes, given: Mapping[str, str], log: list[str], run: Callable[[str], int]) -> int:

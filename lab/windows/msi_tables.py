@@ -15,7 +15,9 @@ from string import ascii_lowercase, ascii_uppercase, digits
 import olefile
 
 _LETTERS = f"{digits}{ascii_uppercase}{ascii_lowercase}._"
-_TABLE, _ONE, _TWO = 0x4840, 0x4800, 0x3800
+_TABLE = 0x4840
+_ONE = 0x4800
+_TWO = 0x3800
 #: Columns of the tables that the lab uses: t is a text, n a number of two bytes [V, Windows Installer's reference].
 #: The last column of CustomAction has four bytes, and is not used.
 _COLUMNS = {
@@ -36,7 +38,8 @@ def read_tables(content: bytes) -> Tables | None:
     try:
         with olefile.OleFileIO(content) as file:
             streams = {_name(path[0]): file.openstream(path).read() for path in file.listdir()}
-        texts, at = [""], 0
+        texts = [""]
+        at = 0
         for size, _uses in struct.iter_unpack("<HH", streams["_StringPool"][4:]):
             texts.append(streams["_StringData"][at : at + size].decode("cp1252"))
             at += size

@@ -12,8 +12,12 @@ from __future__ import annotations
 import struct
 from functools import cache
 
-_PE, _SECTION_RAW, _SECTION_ADDRESS = 0x80, 0x200, 0x1000
-_VERSION_TYPE, _ENGLISH, _FOLDER = 16, 1033, 0x80000000
+_PE = 0x80
+_SECTION_RAW = 0x200
+_SECTION_ADDRESS = 0x1000
+_VERSION_TYPE = 16
+_ENGLISH = 1033
+_FOLDER = 0x80000000
 _RESOURCES = 2
 _FIXED = struct.pack("<I", 0xFEEF04BD)
 """Signature of VS_FIXEDFILEINFO."""
@@ -50,7 +54,8 @@ def version_of(content: bytes) -> str:
 
 def _resources(version: str) -> bytes:
     """Return the resource section: tables for type, name and language, the data entry, and the version resource."""
-    size, tables = 24, b""
+    size = 24
+    tables = b""
     for level, number in enumerate((_VERSION_TYPE, 1, _ENGLISH)):
         below = size * (level + 1)
         tables += struct.pack("<IIHHHH", 0, 0, 0, 0, 0, 1)
@@ -62,7 +67,8 @@ def _resources(version: str) -> bytes:
 
 def _version(version: str) -> bytes:
     numbers = [int(part) for part in version.split(".")]
-    high, low = numbers[0] << 16 | numbers[1], numbers[2] << 16 | numbers[3]
+    high = numbers[0] << 16 | numbers[1]
+    low = numbers[2] << 16 | numbers[3]
     fixed = _FIXED + struct.pack("<IIIII", 0x10000, high, low, high, low)
     fixed += struct.pack("<IIIIIII", 0x3F, 0, 0x40004, 1, 0, 0, 0)
     key = "VS_VERSION_INFO\0".encode("utf-16-le")

@@ -21,7 +21,8 @@ Values = dict[str, tuple[str, Data]]
 #: Keys and their values, by full path below the root.
 Tree = dict[str, Values]
 
-FILE_NOT_FOUND, ACCESS_DENIED = 2, 5
+FILE_NOT_FOUND = 2
+ACCESS_DENIED = 5
 ROOTS = {
     "HKLM": "HKEY_LOCAL_MACHINE",
     "HKCU": "HKEY_CURRENT_USER",
@@ -83,7 +84,8 @@ class Registry:
     @contextmanager
     def standing_still(self) -> Iterator[None]:
         """Read each view only once within the block, for a program that reads many keys at one moment."""
-        before, self._standing = self._standing, {}
+        before = self._standing
+        self._standing = {}
         try:
             yield
         finally:

@@ -38,7 +38,8 @@ class TransferableLock:
             return True
         got = self._block.acquire(blocking, timeout)
         if got:
-            self._owner, self.count = me, 1
+            self._owner = me
+            self.count = 1
         return got
 
     def release(self) -> None:
@@ -63,18 +64,22 @@ class TransferableLock:
         return self._owner == threading.get_ident()
 
     def _release_save(self) -> int:
-        count, self.count, self._owner = self.count, 0, None
+        count = self.count
+        self.count = 0
+        self._owner = None
         self._block.release()
         return count
 
     def _acquire_restore(self, count: int) -> None:
         self._block.acquire()
-        self._owner, self.count = threading.get_ident(), count
+        self._owner = threading.get_ident()
+        self.count = count
 
     def lend(self, owner: int | None, count: int) -> tuple[int | None, int]:
         """Make another thread the owner without releasing the lock; return the previous owner and count."""
         saved = (self._owner, self.count)
-        self._owner, self.count = owner, count
+        self._owner = owner
+        self.count = count
         return saved
 
 
@@ -84,7 +89,8 @@ class Handle:
     __slots__ = ("action", "awaited", "when")
 
     def __init__(self, when: float, action: Callable[[], object], awaited: bool = True) -> None:
-        self.when, self.awaited = when, awaited
+        self.when = when
+        self.awaited = awaited
         self.action: Callable[[], object] | None = action
 
     def cancel(self) -> None:
@@ -191,7 +197,8 @@ class Background:
             self._back.acquire()
             self._active = False
             baton.lend(*saved)
-        error, self._error = self._error, None
+        error = self._error
+        self._error = None
         if error is not None:
             raise error
 

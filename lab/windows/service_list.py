@@ -83,7 +83,8 @@ def build_services(host: Host, beyond: dict[str, Any], more: list[Row]) -> Servi
         if service.name.startswith("MSExchange"):
             service.display = sentence(host.world.language, service.name, service.display)
         if host.cluster_name and service.name in managed:
-            service.cluster_managed, service.start_type = True, "manual"
+            service.cluster_managed = True
+            service.start_type = "manual"
     if "ClusSvc" in services:
         services["ClusSvc"].account = f"{host.world.prefix}\\cluster"
     for name, wanted in beyond.items():
@@ -109,7 +110,8 @@ def _check_needs(host: Host, services: Services, name: str, needs: list[str]) ->
     for each in needs:
         if each not in services:
             raise EstateError(f"{here}: found {each}, expected a service of the host")
-    seen, left = set(), [services[each].name for each in needs]
+    seen = set()
+    left = [services[each].name for each in needs]
     while left:
         one = left.pop()
         if one == services[name].name:

@@ -26,9 +26,16 @@ from .systems import TODAY
 if TYPE_CHECKING:
     from .host import Host, Process
 
-DEPENDENT_RUNNING, CANNOT_CONTROL, ALREADY_RUNNING, DISABLED = 1051, 1061, 1056, 1058
-INVALID_CONTROL, FILE_NOT_FOUND, ACCESS_DENIED = 1052, 2, 5
-NO_SUCH_SERVICE, NOT_STARTED, TERMINATED = 1060, 1062, 1067
+DEPENDENT_RUNNING = 1051
+CANNOT_CONTROL = 1061
+ALREADY_RUNNING = 1056
+DISABLED = 1058
+INVALID_CONTROL = 1052
+FILE_NOT_FOUND = 2
+ACCESS_DENIED = 5
+NO_SUCH_SERVICE = 1060
+NOT_STARTED = 1062
+TERMINATED = 1067
 NO_REPORT = 1053
 #: Seconds that the manager waits for a service to respond: ServicesPipeTimeout's default [V, event 7009].
 PATIENCE = 30.0
@@ -36,7 +43,9 @@ PATIENCE = 30.0
 DELAY = 120.0
 
 #: How a service refuses to stop -> the error. A `deaf` service accepts the control, but keeps running.
-PROTECTED, DENIED, DEAF = "protected", "denied", "deaf"
+PROTECTED = "protected"
+DENIED = "denied"
+DEAF = "deaf"
 REFUSALS = {
     **dict.fromkeys((PROTECTED, DENIED), ACCESS_DENIED),
     "dependents": DEPENDENT_RUNNING,
@@ -297,7 +306,8 @@ class ServiceManager:
 
     def _late(self, service: Service, cause: str) -> bool:
         """Return whether the service does not respond yet."""
-        world, host = self._host.world, self._host
+        world = self._host.world
+        host = self._host
         if cause in ("installer", "itself"):
             # After an installer this would have no effect, because the restart is still to come.
             return False
@@ -328,7 +338,9 @@ class ServiceManager:
             self._set(service, "stopped", cause)
 
     def _set(self, service: Service, state: str, cause: str) -> None:
-        before, service.state, service.cause = service.state, state, cause
+        before = service.state
+        service.state = state
+        service.cause = cause
         host = self._host
         if state == "running" and service.own_process and service.process is None:
             process = host.spawn(service.image, service.account, "service")
@@ -336,7 +348,8 @@ class ServiceManager:
             service.process = process
             service.helpers = [host.spawn(image, service.account, "service") for image in service.workers]
         elif state == "stopped" and service.process is not None:
-            process, service.process = service.process, None
+            process = service.process
+            service.process = None
             process.on_end = None
             for each in [process, *service.helpers]:
                 host.end_process(each, 0)

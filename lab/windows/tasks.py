@@ -15,7 +15,9 @@ from .systems import TODAY
 if TYPE_CHECKING:
     from .host import Host, Process
 
-FILE_NOT_FOUND, FILE_EXISTS, SERVICE_NOT_ACTIVE = 2, 80, 1062
+FILE_NOT_FOUND = 2
+FILE_EXISTS = 80
+SERVICE_NOT_ACTIVE = 1062
 LOGON_TYPE_NOT_GRANTED = 1385
 #: Registry key and value of a policy that forbids storing passwords [V, published security templates].
 KEEPS_NO_PASSWORDS = (r"HKLM\SYSTEM\CurrentControlSet\Control\Lsa", "DisableDomainCreds")
@@ -156,7 +158,8 @@ def _start(host: Host, task: Task) -> None:
     world.changed()
     refusal = task.refusal or _batch_refusal(host, task.user)
     if refusal:
-        task.status, task.last_result = "Could not start", hresult(refusal)
+        task.status = "Could not start"
+        task.last_result = hresult(refusal)
         return
     task.status = "Running"
     # Before User Account Control an account always has all its rights.
@@ -167,7 +170,8 @@ def _start(host: Host, task: Task) -> None:
 
     def ended(exit_code: int) -> None:
         task.process = None
-        task.status, task.last_result = "", exit_code
+        task.status = ""
+        task.last_result = exit_code
         world.changed()
 
     def program() -> None:

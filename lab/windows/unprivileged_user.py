@@ -24,7 +24,8 @@ if TYPE_CHECKING:
     from ..world import World
     from .host import Host
 
-NAME, BEFORE = "mailops", "C:\\mailops"
+NAME = "mailops"
+BEFORE = "C:\\mailops"
 SID = "S-1-5-21-1004336348-1177238915-682003330-1013"
 #: Identifiers of a user without administrator rights; `SID` is his own.
 NOBODY = frozenset({identities.EVERYONE, identities.AUTHENTICATED, identities.USERS})
@@ -53,7 +54,8 @@ class UnprivilegedUser:
     def come_before(self) -> None:
         """Plant the files in the folder of earlier releases, before any run."""
         for host in self._world.machines.values():
-            context, files = self._context(host), host.files
+            context = self._context(host)
+            files = host.files
             for folder in (BEFORE, f"{BEFORE}\\roll"):
                 files.make_dirs(folder, context)
                 for name, content in _PLANTED.items():
@@ -71,7 +73,8 @@ class UnprivilegedUser:
         self._seen[host.name] = self._world.generation
 
     def _try(self, host: Host, path: str, folder: Entry) -> None:
-        files, context = host.files, self._context(host)
+        files = host.files
+        context = self._context(host)
         if id(folder) not in self._known:
             self._known.add(id(folder))
             if rights.granted(files.lineage(path), files.system, _TOKEN.sids or NOBODY) & rights.ADD_FILE:

@@ -26,7 +26,9 @@ MEGABYTE = 2**20
 LOCAL_DISK = 3
 #: Microsoft's layout for databases whose disks are replaced by spare ones [V, its page on AutoReseed]: each volume is
 #: mounted in a folder of its own, and in one for each of its databases; four databases share a volume [V, the same].
-VOLUMES, DATABASES, TOGETHER = r"C:\ExchangeVolumes", r"C:\ExchangeDatabases", 4
+VOLUMES = r"C:\ExchangeVolumes"
+DATABASES = r"C:\ExchangeDatabases"
+TOGETHER = 4
 _NOT_IN_NAMES = re.compile(r'[<>:"/\\|?*]')
 
 

@@ -25,7 +25,8 @@ if TYPE_CHECKING:
     from .files import Entry
     from .host import Host
 
-COMPACT_DISC, ALIAS_SID = 5, 4
+COMPACT_DISC = 5
+ALIAS_SID = 4
 EVENT_TYPES = {"error": 1, "warning": 2, "information": 3}
 SEVERITIES = {"error": 3, "warning": 2, "information": 1}
 STATES = {
@@ -37,13 +38,17 @@ STATES = {
 }
 MODES = {"auto": "Auto", "manual": "Manual", "disabled": "Disabled", "boot": "Boot", "system": "System"}
 #: States of a task [V, TaskScheduler]: ready, running.
-TASK_READY, TASK_RUNNING = 3, 4
+TASK_READY = 3
+TASK_RUNNING = 4
 #: States of a node; 4294967295 is unknown [V, cluster API].
 NODE_STATES = {failover.UP: 0, failover.DOWN: 1, failover.PAUSED: 2, failover.JOINING: 3}
 #: Part of a node's status [V, CLUSTER_NODE_STATUS].
 QUARANTINED = 2
 #: Types and states of groups [V, CLUSGROUP_TYPE and CLUSTER_GROUP_STATE of the cluster API].
-CORE_GROUP, AVAILABLE_STORAGE, ONLINE, OFFLINE = 1, 2, 0, 1
+CORE_GROUP = 1
+AVAILABLE_STORAGE = 2
+ONLINE = 0
+OFFLINE = 1
 
 
 @dataclass(frozen=True)
@@ -260,7 +265,8 @@ def cluster_groups(host: Host) -> list[Instance]:
     Both are marked as core groups. The names are in the language of Windows [R].
     """
     cluster = failover.asked_from(host)
-    core, first = cluster.core_owner, next(iter(cluster.members.values())).host
+    core = cluster.core_owner
+    first = next(iter(cluster.members.values())).host
     rows = [
         (AVAILABLE_STORAGE, "Available Storage", first, OFFLINE),
         (CORE_GROUP, sentence(host.language, "quorum_group"), core, ONLINE),
@@ -285,7 +291,9 @@ def clusters(host: Host) -> list[Instance]:
 
 
 Class = tuple[str, Callable[["Host"], list[Instance]]]
-COMMON, SCHEDULER, CLUSTER = "root/cimv2", "root/microsoft/windows/taskscheduler", "root/mscluster"
+COMMON = "root/cimv2"
+SCHEDULER = "root/microsoft/windows/taskscheduler"
+CLUSTER = "root/mscluster"
 #: Classes by namespace, both in lower case: the name as written, and the function that returns the instances.
 CLASSES: dict[str, dict[str, Class]] = {
     COMMON: {
