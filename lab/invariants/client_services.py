@@ -16,7 +16,9 @@ if TYPE_CHECKING:
     from ..windows.host import Host
 
 #: The steps of incoming mail: a server accepts it, and since Exchange 2013 a Transport service delivers it.
-SMTP, TRANSPORT = MAIL = ("smtp", "transport")
+SMTP = "smtp"
+TRANSPORT = "transport"
+MAIL = (SMTP, TRANSPORT)
 #: Obstacles: the server or a service does not run; it is out of its pool; Managed Availability alone has made the
 #: component inactive; somebody else has; its health page answers with an error; it refuses users, which that page
 #: does not show, or not in a way that differs from a restriction by address.
