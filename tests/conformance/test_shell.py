@@ -29,7 +29,7 @@ from .page import ROOT, relied_on_by
 
 STAND_INS = (
     Path(__file__).with_name("data") / "RemoteExchange.ps1",
-    ROOT / "tests/lab/powershell/modules/Exchange/Exchange.psm1",
+    ROOT / "tests/support/services/powershell_modules/Exchange/Exchange.psm1",
 )
 REQUEST = {"Identity": "EX1", "Component": "HubTransport"}
 
