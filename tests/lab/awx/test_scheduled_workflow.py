@@ -19,6 +19,7 @@ from ansible_collections.mailops.exchange.tests.lab.awx import awx_guide as guid
 from ansible_collections.mailops.exchange.tests.lab.awx.awx_api import Awx, serve
 from ansible_collections.mailops.exchange.tests.support.data.signed_packages import needs_osslsigncode
 from ansible_collections.mailops.exchange.tests.support.estates import new_update as job
+from ansible_collections.mailops.exchange.tests.support.estates.new_update import installed  # noqa: F401
 from ansible_collections.mailops.exchange.tests.support.playbooks.awx_jobs import Job, Jobs, Templates, Workflow
 from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import ROOT, Serving, write
 
@@ -66,7 +67,7 @@ def words(page: str) -> str:
 
 @guide.NEEDS_MODULES
 @needs_osslsigncode
-def test_three_months_by_the_schedule(tmp_path: Path, installed: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_three_months_by_the_schedule(tmp_path: Path, installed: Path, monkeypatch: pytest.MonkeyPatch) -> None:  # noqa: F811
     awx, records = set_up(tmp_path), tmp_path / "records"
     shutil.copytree(ROOT / "lab", installed / job.COLLECTION / "lab")
     monkeypatch.setenv("ANSIBLE_COLLECTIONS_PATH", f"{installed}:{os.environ['ANSIBLE_COLLECTIONS_PATH']}")

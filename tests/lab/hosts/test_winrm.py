@@ -269,7 +269,8 @@ def test_restart(fresh: Callable[..., Lab], monkeypatch: pytest.MonkeyPatch) -> 
 
 
 def test_a_request_for_a_restart_that_got_lost_is_made_again(fresh: Callable[..., Lab]) -> None:
-    lab = fresh(faults=[{"host": "n1", "on": "call 2", "do": "refuse"}])
+    # The first two calls read the start of Windows and its clock.
+    lab = fresh(faults=[{"host": "n1", "on": "call 3", "do": "refuse"}])
     with opened(lab) as session:
         result = restart_and_wait(session, "update", 3600)
         assert result["before"] != result["after"]

@@ -23,6 +23,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan impo
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.documents import render_plan_files
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.times import to_timestamp
 from ansible_collections.mailops.exchange.tests.support.data.planner_world import two_nodes
+from ansible_collections.mailops.exchange.tests.support.data.time_zones import in_rome  # noqa: F401
 from ansible_collections.mailops.exchange.tests.support.sessions.planning import planned
 
 START = "2099-01-10 22:00 Asia/Tokyo"

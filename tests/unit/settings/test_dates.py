@@ -14,6 +14,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings import dates, spec, values
+from ansible_collections.mailops.exchange.tests.support.data.time_zones import in_rome  # noqa: F401
 
 ROME = timezone(timedelta(hours=1))
 

@@ -17,7 +17,11 @@ from hypothesis import strategies as st
 from tzlocal.windows_tz import win_tz
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings import dates, spec, values, window
-from ansible_collections.mailops.exchange.tests.support.data.time_zones import NOW, ZONES
+from ansible_collections.mailops.exchange.tests.support.data.time_zones import (
+    NOW,
+    ZONES,
+    in_rome,  # noqa: F401
+)
 
 SATURDAY = "Saturday 22:00 Europe/Berlin"
 CLOCKS = st.builds("{:02}:{:02}".format, st.integers(0, 3) | st.integers(0, 23), st.sampled_from([0, 15, 30]))

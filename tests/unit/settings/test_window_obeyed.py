@@ -23,7 +23,12 @@ from ansible.errors import AnsibleFilterError
 from ansible_collections.mailops.exchange.plugins.filter.settings import parse_time, resolve_window
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.window_fit import describe_window
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings import window
-from ansible_collections.mailops.exchange.tests.support.data.time_zones import CHANGES, NOW, ZONES
+from ansible_collections.mailops.exchange.tests.support.data.time_zones import (
+    CHANGES,
+    NOW,
+    ZONES,
+    in_rome,  # noqa: F401
+)
 
 ROLE = yaml.safe_load((Path(__file__).parents[3] / "roles/exchange_roll/vars/main.yml").read_text(encoding="utf-8"))
 JINJA = NativeEnvironment()

@@ -103,7 +103,7 @@ def answer_file_lines(settings: Mapping[str, Any] | None) -> list[str]:
     lines += ["Dont Restart=0", "Analyze Disks=0", "Move Files=0"]
     if "limit_memory" in specified:
         lines.append(
-            f"Deadline Memory Usage={_whole_number('limit_memory', specified['limit_memory'], 1 << 20, minimum=1)}"
+            f"Limit Memory Usage={_whole_number('limit_memory', specified['limit_memory'], 1 << 20, minimum=1)}"
         )
     return lines
 
