@@ -132,6 +132,25 @@ def test_the_update_is_finished_under_its_old_approval(tmp_path: Path, released_
             assert {step["host"] for step in record["steps"] if step["step"] == "start_services"} == set(hosts)
 
 
+def test_a_repeated_service_pack_on_a_cluster_is_finished(tmp_path: Path, released_tree: Path) -> None:
+    """A step of the operator's first Setup fails, and the last release is killed during his second one."""
+    estate = {"speed": 0, **ESTATES["2003 cluster"], "packages": {"exchange2003-sp2": {"by_hand": True}}}
+    with Lab(complete(estate), [{"host": "n2", "on": "install", "do": "component_fails", "times": 1}]) as lab:
+        node = ControlNode(lab, tmp_path)
+        settings = ["-e", json.dumps(extra("2003 cluster"))]
+        assert not node.apply(released_tree, *settings)
+        assert node.read("record.json")["outcome"] == "stopped"
+        settings += ["-e", json.dumps({"approved_plan": node.read("plan.json")["digest"]})]
+
+        kill_during_first_installer(lab)
+        assert node.apply(released_tree, *settings), node.output[-4000:]
+        assert not node.apply(THIS_TREE, *settings)
+        record = node.read("record.json")
+        assert (record["outcome"], record["out_of_service"]) == ("done", {}), record["problems"]
+        assert lab.world.referee.report()["installations"] == {"n1": 1, "n2": 2}
+        assert lab.trouble == []
+
+
 def test_exchange_55_is_finished_after_a_kill_while_its_operator_is_awaited(
     tmp_path: Path, released_tree: Path
 ) -> None:

@@ -13,9 +13,9 @@ from typing import Any
 import pytest
 import yaml
 
-from ansible_collections.mailops.exchange.tests.lab.awx.awx_api import TOKEN, Awx
 from ansible_collections.mailops.exchange.tests.support.playbooks.awx_jobs import TOOLS, User
 from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import LIMIT, ROOT
+from ansible_collections.mailops.exchange.tests.support.services.awx_api import TOKEN, Awx
 
 GUIDE = ROOT / "docs/awx.md"
 MODULES = ROOT / ".cache/tree/ansible_collections/awx/awx"

@@ -23,7 +23,6 @@ import yaml
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports import mail
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings import statement_text
-from ansible_collections.mailops.exchange.tests.lab.awx.awx_api import HIDDEN, TOKEN, Awx, handed_on, injected, serve
 from ansible_collections.mailops.exchange.tests.lab.awx.awx_guide import (
     ADMINISTRATOR,
     APPROVER,
@@ -48,6 +47,14 @@ from ansible_collections.mailops.exchange.tests.support.playbooks.awx_jobs impor
     answered,
 )
 from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import LIMIT, ROOT, serving, two_nodes
+from ansible_collections.mailops.exchange.tests.support.services.awx_api import (
+    HIDDEN,
+    TOKEN,
+    Awx,
+    handed_on,
+    injected,
+    serve,
+)
 from ansible_collections.mailops.exchange.tests.support.sessions.reverse_proxy import Front
 
 TEAMS = {kind: [user.team] for kind, user in USERS.items()}

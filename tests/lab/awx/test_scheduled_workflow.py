@@ -16,12 +16,12 @@ from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.lab.rehearsal.inventory import inventory, stand_ins
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.tests.lab.awx import awx_guide as guide
-from ansible_collections.mailops.exchange.tests.lab.awx.awx_api import Awx, serve
 from ansible_collections.mailops.exchange.tests.support.data.signed_packages import needs_osslsigncode
 from ansible_collections.mailops.exchange.tests.support.estates import new_update as job
 from ansible_collections.mailops.exchange.tests.support.estates.new_update import installed  # noqa: F401
 from ansible_collections.mailops.exchange.tests.support.playbooks.awx_jobs import Job, Jobs, Templates, Workflow
 from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import ROOT, Serving, write
+from ansible_collections.mailops.exchange.tests.support.services.awx_api import Awx, serve
 
 WORKFLOW = "Exchange maintenance"
 ESTATE = {

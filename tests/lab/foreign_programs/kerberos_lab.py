@@ -19,7 +19,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock impor
 from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench
 
 from ...support.services import kdc
-from .slapd import ADDRESS, free_port
+from ...support.services.slapd import ADDRESS, free_port
 
 REALM = "CONTOSO.EXAMPLE"
 USER = "exsetup"

@@ -25,8 +25,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.settings import k
 
 from ...support.estates.exchange_site import PASSWORD, Site, served
 from ...support.services import kdc
+from ...support.services.slapd import free_port
 from ...support.sessions.wire_clients import make
-from .slapd import free_port
 
 pytest.importorskip("gssapi", reason="Kerberos' libraries are not there (make kerberos)")
 pytest.importorskip("krb5", reason="Kerberos' libraries are not there (make kerberos)")

@@ -31,7 +31,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.director
     Directory,
     DirectoryError,
 )
-from ansible_collections.mailops.exchange.tests.lab.foreign_programs.slapd import program, slapd
+from ansible_collections.mailops.exchange.tests.support.services.slapd import program, slapd
 from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import run
 
 pytestmark = pytest.mark.skipif(program("slapd") is None, reason="slapd is not installed (Debian package slapd)")

@@ -26,7 +26,7 @@ from pypsrp.shell import SignalCode, WinRS
 from pypsrp.wsman import OptionSet, WSMan
 
 from ...support.services.powershell_engine import LIMIT, QUIET, program
-from .session import NOBODY, PACKET
+from ...support.services.powershell_session import NOBODY, PACKET
 
 _NAMESPACE = "http://schemas.microsoft.com/powershell"
 _NOTHING_YET = 2150858793

@@ -24,7 +24,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.s
 
 from ...support.services.powershell_engine import QUIET, program
 
-_MODULES = Path(__file__).parent / "modules"
+_MODULES = Path(__file__).parents[2] / "support/services/powershell_modules"
 _OWN = "'Get-Missing', 'Get-Noted', 'Get-Received', 'Start-Work', 'Test-Behaviour', 'Test-Work', "
 """Names of the tests, which the script would refuse."""
 _FILES = {

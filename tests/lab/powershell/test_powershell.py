@@ -27,7 +27,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors impo
 
 from ...support.estates.exchange_site import ADMIN, PASSWORD, Site, served
 from ...support.services.powershell_engine import Engine, program
-from .exchange import RealShells, answering
+from ...support.services.powershell_exchange import RealShells, answering
 from .local import local_server
 
 pytestmark = pytest.mark.skipif(program() is None, reason="no pwsh (make powershell, or PowerShell 7 on the PATH)")

@@ -24,8 +24,8 @@ from typing import IO, Any, NamedTuple
 
 from ansible_runner.interface import run
 
-from ansible_collections.mailops.exchange.tests.lab.awx.awx_api import Awx, handed_on, injected
 from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import LIMIT, ROOT, Serving
+from ansible_collections.mailops.exchange.tests.support.services.awx_api import Awx, handed_on, injected
 
 PROJECT = ROOT / "roles/awx_setup/files/project"
 TOOLS = Path(sys.executable).parent

@@ -14,7 +14,7 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 
-from ...lab.foreign_programs.slapd import ADDRESS, free_port, program
+from .slapd import ADDRESS, free_port, program
 
 PROGRAMS = ("kdb5_util", "kadmin.local", "krb5kdc")
 #: Seconds until it answers. This is a timeout of the test, not a measurement.

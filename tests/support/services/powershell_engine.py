@@ -17,7 +17,7 @@ import threading
 import time
 from pathlib import Path
 
-from ...lab.powershell.session import Session
+from .powershell_session import Session
 
 INSTALLED = Path(__file__).parents[3] / ".cache" / "powershell" / "bin" / "pwsh"
 """Path to which `make powershell` installs it."""

@@ -29,8 +29,8 @@ from ansible_collections.mailops.exchange.lab.protocols.soap import SHELL, Messa
 from ansible_collections.mailops.exchange.lab.protocols.winrm import WinrmServer
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 
-from ...lab.powershell.exchange import RealShells
 from .powershell_engine import LIMIT, QUIET, Engine, program
+from .powershell_exchange import RealShells
 
 _WINDOWS, _EXCHANGE = f"{RESOURCE}Microsoft.PowerShell", f"{RESOURCE}{CONFIGURATION}"
 _STARTS = re.compile(r"(?i)powershell(?:\.exe)? .*-EncodedCommand (\S+)")

@@ -176,7 +176,7 @@ def test_it_refuses_such_plays(monkeypatch: pytest.MonkeyPatch, more: dict[str, 
 
 
 def test_only_sweeps_use_it() -> None:
-    files = (path for folder in ("lab", "unit") for path in (ROOT / "tests" / folder).rglob("*.py"))
+    files = (path for folder in ("lab", "support", "unit") for path in (ROOT / "tests" / folder).rglob("*.py"))
     assert {path.stem for path in files if re.search(r"imitated=True|Conductor\(", path.read_text("utf-8"))} == {
         # Every call, weather and field
         "test_any_stop",
@@ -184,7 +184,7 @@ def test_only_sweeps_use_it() -> None:
         "odd_answers",
         "test_weather",
         "test_missing_fields",
-        "faulty_estates",
+        "faulty",
         # Every line of an inventory, and every end of a Setup
         "test_missing_lines",
         "test_unwatched_setup",
@@ -199,7 +199,7 @@ def test_only_sweeps_use_it() -> None:
         "test_growth",
         "test_earlier_approvals",
         # The imitation itself
-        "lab_runs",
+        "bench",
         "test_imitation",
     }
 

@@ -28,6 +28,8 @@ from ansible_collections.mailops.exchange.tests.unit.up_to_2003.exchange.attende
     Server,
 )
 
+pytestmark = pytest.mark.ci
+
 MARK = rf"{FOLDER}\{SP2}-failed.txt"
 OPENED = b"Beginning Exchange Server setup actions\r\n"
 HOTFIX_LOG = r"C:\WINDOWS\KB912442.log"
@@ -175,7 +177,6 @@ def test_a_repeat_that_release_1_9_has_begun_is_judged(has_event: bool, status: 
     assert server.observe()["attempt"] == status
 
 
-@pytest.mark.ci
 def test_a_restart_before_setup_changes_only_the_boot_time_for_the_next_one() -> None:
     server = Server(HOTFIX, attended=False, service_pack=2)
     server.update = {**server.update, "restart": "always"}

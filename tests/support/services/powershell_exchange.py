@@ -15,9 +15,9 @@ from ansible_collections.mailops.exchange.lab.powershell.shells import Shells
 from ansible_collections.mailops.exchange.lab.protocols import soap
 from ansible_collections.mailops.exchange.lab.protocols.soap import Message
 
-from ...support.estates.exchange_site import Site, served
-from ...support.services.powershell_engine import Engine
-from .session import POOL, Session
+from ..estates.exchange_site import Site, served
+from .powershell_engine import Engine
+from .powershell_session import POOL, Session
 
 
 class Pool:
