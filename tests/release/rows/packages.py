@@ -40,6 +40,11 @@ ROWS = {
     "a_hotfix_of_5_5_is_on_a_cd": Row(
         WITH_FIX, with_keys(FIX, package={"path": rf"X:\{PACKAGE['file']}", "sha256": "a" * 64}), APPLY
     ),
+    "an_operator_installs_a_security_update": Row(
+        {"update": "exchange-2026-10-su", "hosts": {"s1": {"product": "se"}}},
+        commands={**APPLY, "verify": USUAL["verify"]},
+        settings={"mailops_exchange_setup_method": "operator"},
+    ),
     "an_operator_needs_no_command_line": Row(
         {"update": SP2, "hosts": {"s1": {}}},
         with_keys(SP2, command="/q"),
