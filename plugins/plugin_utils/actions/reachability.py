@@ -97,12 +97,12 @@ def read_when_reachable(
 def wait_for_controller(session: Session, error: Exception, address: str, seconds: float) -> bool:
     """Return whether a task has failed for lack of DNS or a KDC, and the host can be reached again after a wait.
 
-    Only a host that a run has changed is waited for, and in vain only once in a run.
+    Only a host that a run has changed is waited for. After one wait has timed out, the run does not wait again.
     """
     if not isinstance(error, Unreachable) or error.why not in NO_CONTROLLER:
         return False
-    has_waited_in_vain = f"{session.host} has waited in vain for DNS or a KDC"
-    if not (session.mutated or was_changed_recently(address)) or session.run_facts.knows(has_waited_in_vain):
+    has_timed_out = f"the wait of {session.host} for DNS or a KDC has timed out"
+    if not (session.mutated or was_changed_recently(address)) or session.run_facts.knows(has_timed_out):
         return False
 
     def probe() -> None:
@@ -115,7 +115,7 @@ def wait_for_controller(session: Session, error: Exception, address: str, second
     try:
         read_when_reachable(session, probe, seconds, starting=True)
     except Unreachable:
-        session.run_facts.remember(has_waited_in_vain)
+        session.run_facts.remember(has_timed_out)
         return False
     return True
 

@@ -257,7 +257,7 @@ def _with_remedy(error: HostError, endpoint: Endpoint, server: str) -> HostError
             "minutes"
         )
     elif why == NO_DNS:
-        error.remedy = "check the control node's DNS servers"
+        error.remedy = "check the control node's DNS servers, and the server's name"
     elif why == NO_SUCH_NAME:
         error.remedy = "correct the server's name, or the control node's DNS"
     elif why == LOGON_REFUSED and endpoint.auth == "kerberos" and missing_library():

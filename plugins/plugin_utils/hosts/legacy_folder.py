@@ -112,8 +112,8 @@ class LegacyFolder:
     def trusts_job_file(self, path: str) -> bool:
         """Return ``trusts`` for a file of a job, or True while WMI is stopped, as by Exchange's setup.
 
-        Then nobody can say who wrote the file. Starting a setup while another one runs would be worse than waiting in
-        vain, and the server's version also shows how a setup has ended.
+        Then nobody can say who wrote the file. Starting a setup while another one runs would be worse than a
+        needless wait, and the server's version also shows how a setup has ended.
         """
         try:
             return self.trusts(path)

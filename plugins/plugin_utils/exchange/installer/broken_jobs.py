@@ -27,7 +27,7 @@ from ..catalogue import security_updates
 from ..catalogue.modern_exchange import read_installed
 from ..maintenance.running_installers import has_open_installation
 from ..state_files import attempts
-from . import windows_installer
+from . import marks, windows_installer
 from .outcome import IN_USE_FILE
 from .setup_job import SetupJob
 
@@ -88,7 +88,7 @@ def find_failed_reinstallation(
         results = windows_installer.read_results(session, start)
         last_result = windows_installer.find_last_result(results, _read_build_and_kb(key, job))
         # An administrator may have run the package since.
-        if not (last_result and windows_installer.is_success(last_result)):
+        if not windows_installer.is_success(last_result):
             return {"update": key, "exit_code": state.exit_code}
     return None
 
@@ -135,7 +135,7 @@ def update_folders(session: Session, list_command: str) -> list[str]:
 def half_installed_by_operator(session: Session, key: str) -> BrokenUpdate:
     """Return the description of an operator's security update that has broken off after its files."""
     folder = session.run_path(key)
-    return {"update": key, "folder": folder, "half_installed": True, "mark": f"{folder}\\{IN_USE_FILE}"}
+    return {"update": key, "folder": folder, "half_installed": True, "mark": marks.path_in(folder)}
 
 
 def _has_operator_broken_off(session: Session, key: str) -> bool:
@@ -148,7 +148,7 @@ def _has_operator_broken_off(session: Session, key: str) -> bool:
         return False
     results = windows_installer.read_results(session, attempt.called_at)
     last_result = windows_installer.find_last_result(results, build_and_kb)
-    return not (last_result and windows_installer.is_success(last_result))
+    return not windows_installer.is_success(last_result)
 
 
 def read_broken_update(session: Session, key: str, job: SetupJob, state: JobState) -> BrokenUpdate | None:
@@ -165,7 +165,7 @@ def read_broken_update(session: Session, key: str, job: SetupJob, state: JobStat
     last_result = windows_installer.find_last_result(
         windows_installer.read_results(session, events_count_since(job, state)), build_and_kb
     )
-    if last_result and windows_installer.is_success(last_result):
+    if windows_installer.is_success(last_result):
         return None
     was_interrupted = state.phase == "interrupted"
     if not installed_build:

@@ -118,7 +118,7 @@ class ManualInstall:
             if has_run:
                 with suppress(HostError):
                     log = describe_operators_log(session, installer)
-                    timeout.remedy = setup_prompt.advice_after_vain_setup(installer, log, mark_paths)
+                    timeout.remedy = setup_prompt.advice_without_result(installer, log, mark_paths)
             withdraw_call(session, installer.folder)
             raise
 

@@ -23,7 +23,12 @@ _UNPROVEN = "No Setup of this update is known to have succeeded. Delete this fil
 
 def path(installer: Installer) -> str:
     """Return the path of the mark in the update's folder."""
-    return f"{installer.folder}\\{IN_USE_FILE}"
+    return path_in(installer.folder)
+
+
+def path_in(folder: str) -> str:
+    """Return the path of the mark in a folder, for callers that know only the update's key."""
+    return f"{folder}\\{IN_USE_FILE}"
 
 
 def is_mark(text: str | None) -> bool:

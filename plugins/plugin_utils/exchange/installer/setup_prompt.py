@@ -123,7 +123,7 @@ def _may_be_on_server(session: Session, location: str | None) -> bool:
         return True
 
 
-def advice_after_vain_setup(installer: Installer, log: str, marks: Sequence[str]) -> str:
+def advice_without_result(installer: Installer, log: str, marks: Sequence[str]) -> str:
     """Return what to do about a Setup that has run without a result. ``log``: where it has its log."""
     return (
         f"Setup has run, but nothing shows that it has installed {installer.title}. It may have been cancelled, ended "

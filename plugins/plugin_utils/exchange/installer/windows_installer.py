@@ -101,9 +101,9 @@ def find_success(events: Sequence[Event], update: Update) -> float | None:
     return last.time if last and is_success(last) else None
 
 
-def is_success(result: Event) -> bool:
-    """Return whether an event says that a patch was installed."""
-    return result.id == _INSTALLED_EVENT
+def is_success(result: Event | None) -> bool:
+    """Return whether there is a result, and it says that a patch was installed."""
+    return result is not None and result.id == _INSTALLED_EVENT
 
 
 def find_last_result(events: Sequence[Event], names: Iterable[object]) -> Event | None:

@@ -47,7 +47,7 @@ RUNNING: Final = "running"
 PAUSED: Final = "paused"
 STOPPED: Final = "stopped"
 # Class and properties as monitoring tools query them, names of the counters as in Microsoft's lists [V]. Messages that
-# cannot be delivered at all (poison, unreachable) are not included, because they would be waited for in vain.
+# cannot be delivered at all (poison, unreachable) are not included, because the wait for them would never end.
 _QUEUE_COUNTER_CLASS = "Win32_PerfFormattedData_MSExchangeTransportQueues_MSExchangeTransportQueues"
 _MISSING_COUNTERS_SECONDS = 60.0
 """Seconds for which the counters may be missing."""
