@@ -37,6 +37,7 @@ class SetupWatch:
         self._attempt = attempt
         self._quiet_positions = attempt.log_positions
         """The logs when the server last lacked the update. Saving them would lose the cause of a failure."""
+        self._positions_without_failure = attempt.log_positions
         self._counted_positions = attempt.log_positions
         self._counted_stamps: list[str | None] = []
 
@@ -56,12 +57,12 @@ class SetupWatch:
             return True
         self.follow_restart(unless_proved=True)
         positions = self._count_lines()
-        if positions == self._quiet_positions or installer_processes.running_programs(session, installer):
+        # The log comes first. Over RPC, listing processes loads the performance libraries that Setup has to replace.
+        if not self._has_logged_failure(positions) or installer_processes.running_programs(session, installer):
             return False
-        # Setup may have ended since the first reading.
+        # Setup may have ended since the first reading, and may have revoked its error.
         if lists_update(installer, read_version_facts(session)):
-            _was_written, lines = read_new_lines(session, installer, self._quiet_positions)
-            return bool(log_problems(installer.update, lines))
+            return self._has_logged_failure(self._count_lines())
         # Nothing shows whether the programs of a package that returns early are still at work.
         if not installer.returns_early:
             self._quiet_positions = positions
@@ -78,6 +79,18 @@ class SetupWatch:
         attempt = self._attempt.after_restart(read_boot_stamp(session, boot_time))
         attempts.save(session, self._installer.key, attempt)
         self._attempt = attempt
+
+    def _has_logged_failure(self, positions: Mapping[str, int]) -> bool:
+        """Return whether the logs, which have these lengths, show a failure since the server last lacked the update."""
+        if positions in (self._quiet_positions, self._positions_without_failure):
+            return False
+        # Setup may keep others from reading its log. The next check tries again.
+        with suppress(CommandFailed):
+            _was_written, lines = read_new_lines(self._session, self._installer, self._quiet_positions)
+            if log_problems(self._installer.update, lines):
+                return True
+            self._positions_without_failure = positions
+        return False
 
     def _count_lines(self) -> Mapping[str, int]:
         """Return the length of each log. Some channels have to fetch a whole log for that, so they check it first."""

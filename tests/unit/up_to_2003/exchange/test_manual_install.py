@@ -79,6 +79,25 @@ def test_a_second_try_counts_unless_the_first_may_still_have_run(returns_early: 
     assert server.by_operator(SHORT)["success"] is succeeds
 
 
+def test_no_processes_are_listed_while_a_good_setup_replaces_files(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Over RPC that would put Exchange's performance libraries in use."""
+    server = Server(attended=False)
+    after(server, 30, lambda: server.host.files.write(LOG, OPENED))
+    after(server, 90, lambda: server.host.files.append(LOG, b"Copying files\r\n"))
+    after(server, 200, lambda: setattr(server.host, "service_pack", 2))
+    list_processes = server.session.processes
+    listings_during_setup = []
+
+    def processes() -> object:
+        if server.host.files.exists(LOG) and server.host.service_pack < 2:
+            listings_during_setup.append(server.session.clock.now())
+        return list_processes()
+
+    monkeypatch.setattr(server.session, "processes", processes)
+    assert server.by_operator(600)["success"]
+    assert listings_during_setup == []
+
+
 def test_a_failure_keeps_its_cause_if_nobody_tries_again() -> None:
     server = Server(attended=False)
     after(server, 60, lambda: server.host.files.write(LOG, FAILED_STEP))
