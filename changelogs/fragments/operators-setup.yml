@@ -13,7 +13,7 @@ bugfixes:
   - >-
     apply - a server that got its update after the plan, without a call, is restarted, and a follow-up task names the log of that
     Setup.
-  - apply - a follow-up task names a server that has got its update by hand, and still awaits a restart.
+  - apply - a follow-up task names a server that already has its update but awaits a restart, as after a Setup between two runs.
   - update_install - an operator can repeat a cumulative update that has broken off.
   - update_install - the group of Exchange 5.5 returns to its updated node if a restart after Setup has failed it over.
   - apply - an unanswered call no longer switches off the backup check, and an old report of a failure no longer stops a later run.

@@ -415,7 +415,9 @@ def facts_for_plan(facts: HostFacts, front_end: bool | None, *, internet_facing:
     host is finished even after a failure elsewhere or after the maintenance window.
     """
     result = facts.copy()
-    result.pop("gate_facts", None)
+    preflight_facts = result.pop("gate_facts", None)
+    if preflight_facts and (restart_reasons := preflight_facts.get("pending_restart")):
+        result["restart_reasons"] = restart_reasons
     has_left_cluster = facts["cluster"] is not None and facts["cluster"]["service"] != "running"
     is_left_stopped = not is_in_maintenance(facts) and is_stopped_by_run(facts)
     result["under_way"] = saved_progress(facts).unfinished or has_left_cluster or is_left_stopped

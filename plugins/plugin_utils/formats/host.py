@@ -653,6 +653,8 @@ class HostFacts(TypedDict):
     # These are added for the planner.
     under_way: NotRequired[bool]
     """Whether an earlier run has begun here. Then the host is finished even after a failure or after the window."""
+    restart_reasons: NotRequired[list[str]]
+    """Why a restart is pending, if one is. They are from ``gate_facts``."""
     front_end: NotRequired[bool | None]
     internet_facing: NotRequired[bool]
     """With ``front_end``: as set by the operator."""

@@ -24,6 +24,7 @@ from .serviced import describe_left_out_cu
 from .task_updates import article_names
 from .unclear_rows import describe_unclear_exchange
 from .verdict import windows_doubts
+from .waiting_restart import UPDATE_RESTART_REASONS
 from .windows_notices import SURVIVED_RESTART
 
 Entries = Mapping[str, Update]
@@ -56,9 +57,7 @@ def restart_tasks(hosts: Mapping[str, HostFacts], planned: Collection[str], cata
         exchange = facts.get("exchange")
         if host in planned or not exchange or not exchange.get("pending_restart"):
             continue
-        if versions.is_modern(exchange) and (
-            not planned or facts.get("windows_restart") or facts.get(SURVIVED_RESTART)
-        ):
+        if versions.is_modern(exchange) and (not planned or _is_restart_of_windows(facts)):
             continue
         updates = [catalogue[key] for key in facts["installations"] if key in catalogue]
         packaged = [update for update in updates if kind_of(update).has_package and levels.applies(update, exchange)]
@@ -68,6 +67,13 @@ def restart_tasks(hosts: Mapping[str, HostFacts], planned: Collection[str], cata
                 "run Setup there, check its log, and restart the server."
             )
     return tasks
+
+
+def _is_restart_of_windows(facts: HostFacts) -> bool:
+    """Return whether Windows' own updates explain a pending restart, also in a run that does not ask for them."""
+    if facts.get("windows_restart") or facts.get(SURVIVED_RESTART):
+        return True
+    return not UPDATE_RESTART_REASONS.isdisjoint(facts.get("restart_reasons", ()))
 
 
 def _security_updates_between(catalogue: Entries, old_build: object, new_build: object) -> Iterator[Update]:

@@ -128,3 +128,19 @@ def test_a_security_update_that_comes_after_the_plan_gets_one_restart(tmp_path: 
         assert history.setups == 1
         assert history.restarts_since_setup == 1
         assert "nobody has checked" in done.last_lines.lower()
+
+
+@pytest.mark.parametrize(("mark", "is_named"), [("servicing", False), ("renames", True)])
+def test_a_pending_restart_of_an_updated_server_is_named_unless_it_is_that_of_windows(
+    tmp_path: Path, mark: str, is_named: bool
+) -> None:
+    with window(tmp_path, ESTATES["se_dag"], method="command") as played:
+        played.install_by_hand("ex1")
+        played.pass_minutes(60)
+        played.restart("ex1")
+        played.world.hosts["ex1"].pending_restart = True
+        played.world.hosts["ex1"].more.restart_mark = mark
+
+        done = played.type("apply")
+        assert done.run.outcome == "done"
+        assert ("ex1: It has its update" in done.last_lines) is is_named

@@ -12,12 +12,15 @@ import pytest
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import no_exchange
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.follow_up import restart_tasks
+from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.waiting_restart import SERVICING_RESTART_REASON
 
 CATALOGUE = load()
 SP2 = "exchange2003-sp2"
 SU = "exchangese-rtm-kb5128895"
 LEGACY = {"product": "2003", "service_pack": 2, "build": 7638}
 MODERN = {"product": "se", "service_pack": 0, "build": CATALOGUE[SU]["result"]["build"]}
+AFTER_WSUS = {"restart_reasons": [SERVICING_RESTART_REASON]}
+AFTER_SETUP = {"restart_reasons": ["files are to be renamed at the next start"]}
 
 
 @pytest.mark.parametrize(
@@ -30,6 +33,8 @@ MODERN = {"product": "se", "service_pack": 0, "build": CATALOGUE[SU]["result"]["
         pytest.param(SU, MODERN, {}, ["ex2"], True, id="ahead of its partner"),
         pytest.param(SU, MODERN, {}, [], False, id="between two updates of Exchange"),
         pytest.param(SU, MODERN, {"windows_restart": True}, ["ex2"], False, id="Windows updates say it"),
+        pytest.param(SU, MODERN, AFTER_WSUS, ["ex2"], False, id="Windows updates that the run does not ask for"),
+        pytest.param(SU, MODERN, AFTER_SETUP, ["ex2"], True, id="only files wait"),
     ],
 )
 def test_a_pending_restart_is_named_only_where_it_may_be_that_of_a_setup(
