@@ -17,6 +17,10 @@ import pytest
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.lockout_guard import try_on_one_host_first
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts import restart
+from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.boot_times import (
+    has_restarted_since,
+    read_boot_stamp,
+)
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import (
     LOGON_REFUSED,
     CommandFailed,
@@ -176,6 +180,18 @@ def test_clock_events_and_restart(lab: Lab, session: RpcSession) -> None:
     assert session.events("System", source="Nobody") == []
     with pytest.raises(Unreadable, match="No such log"):
         session.events("No such log")
+
+
+def test_an_uptime_counter_that_wraps_is_no_restart(tmp_path: Path) -> None:
+    """It counts milliseconds in 32 bits, which last 49.7 days."""
+    with lab_of(tmp_path, "2000", "en") as lab, opened(lab) as session:
+        clock = lab.world.clock
+        for host in lab.world.hosts.values():
+            host.boot_time = clock.time - 2**32 / 1000 + 600
+        stamp = read_boot_stamp(session)
+        with clock.lock:
+            clock.sleep(900)
+        assert not has_restarted_since(session, stamp)
 
 
 def test_files(lab: Lab, session: RpcSession, tmp_path: Path) -> None:

@@ -10,13 +10,18 @@ from collections.abc import Callable
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.action import update_install
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer import install
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.installer import Installer
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.job_install import JobInstall
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.operator_call import OperatorCalled
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.setup_proof import read_success_time
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files.attempts import Attempt
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.boot_times import read_boot_stamp
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import CommandFailed, WaitTimeout
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.jobs import JobState
 from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import on
+from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import LabSession, world_of
 from ansible_collections.mailops.exchange.tests.unit.up_to_2003.exchange.attended_server import (
     FAILED_STEP,
     FOLDER,
@@ -62,9 +67,12 @@ def test_a_stopped_scanner_is_not_the_work_of_an_unanswered_call() -> None:
     assert "scanners" not in server.observe()
 
 
-def test_a_report_without_any_setup_leaves_the_attempt_waiting() -> None:
+@pytest.mark.parametrize("has_log", [False, True], ids=["no Setup", "no known phrase"])
+def test_a_report_without_a_known_failure_leaves_the_attempt_waiting(has_log: bool) -> None:
     server = Server(attended=False)
     server.call(0)
+    if has_log:
+        server.host.files.write(LOG, OPENED)
     server.host.files.write(REPORT, b"too late")
     assert server.observe()["attempt"] == "waiting"
 
@@ -134,6 +142,30 @@ def test_nothing_else_proves_a_repeat(sign: str) -> None:
     assert f"delete {MARK}" in timeout.value.remedy
     assert server.host.files.exists(MARK)
     assert server.observe()["attempt"] == "waiting"
+
+
+@pytest.mark.parametrize(("node", "is_proof"), [("n1", True), ("n2", False)])
+def test_only_its_own_event_proves_the_repeat_of_a_node(node: str, is_proof: bool) -> None:
+    hosts = {name: {"cluster": "mail", "service_pack": 2} for name in ("n1", "n2")}
+    clusters = {"mail": {"virtual_servers": {"EVS1": {"owner": "n1"}}}}
+    session = LabSession(world_of({"update": SP2, "hosts": hosts, "clusters": clusters}), "n1")
+    attempt = Attempt(read_boot_stamp(session), "operator", was_shown=True, called_at=int(session.local_time()))
+    session.clock.sleep(60)
+    session.world.hosts[node].log_event("Application", "MSExchangeSetup", 1001, "information", "Setup has completed.")
+    assert session.events("Application", source="MSExchangeSetup", ids=[1001])
+    success_time = read_success_time(session, Installer(load()[SP2], session.run_folder), attempt)
+    assert (success_time is not None) is is_proof
+
+
+def test_a_failed_hotfix_counts_as_installed_once_its_mark_is_deleted() -> None:
+    server = Server(HOTFIX, attended=False, service_pack=2)
+    after(server, 60, lambda: server.host.files.write(HOTFIX_LOG, HOTFIX_FAILED))
+    after(server, 60, lambda: server.host.hotfixes.append("KB912442"))
+    assert not server.by_operator(SHORT)["success"]
+    assert server.observe()["unproven"]
+    server.host.files.delete(rf"{FOLDER}\{HOTFIX}\in-use.txt")
+    result = server.by_operator(SHORT)
+    assert (result["success"], result["changed"]) == (True, False)
 
 
 def test_a_suite_whose_exchange_is_up_to_date_waits_for_its_operator() -> None:
