@@ -164,9 +164,12 @@ def read_interfering(
     The scanners that the prompts of ``installations`` have stopped count as saved, which they are when the run starts.
     """
     interfering = interfering_services.observe(session, find_interfering(extra, keep), is_protected, services)
+    has_state_file = bool(interfering["note"])
     for installation in installations:
         if stopped := installation.get("scanners"):
             interfering["note"] = {**stopped, **(interfering["note"] or {})}
+            if installation.get("attempt") == "waiting" and not has_state_file:
+                interfering["is_of_unanswered_call"] = True
     if scanners := sorted(filter(is_mail_scanner, {*interfering["running"], *(interfering["note"] or ())})):
         interfering["mail_scanners"] = scanners
     return interfering

@@ -339,6 +339,8 @@ class Interfering(TypedDict):
     """Service -> the services that depend on it."""
     mail_scanners: NotRequired[list[str]]
     """Those of ``running`` and ``note`` that scan mail, if there are any."""
+    is_of_unanswered_call: NotRequired[bool]
+    """True if ``note`` has only stopped scanners of a prompt that no Setup has followed. No run has stopped them."""
 
 
 class BackupDue(TypedDict, total=False):

@@ -95,7 +95,9 @@ def saved_progress(facts: HostFacts) -> SavedProgress:
     """Return the progress on a server. ``facts``: the data that ``host_info`` returns for it."""
     maintenance = facts.get("maintenance") or {}
     installations = facts["installations"].values()
-    stopped_services = any(part.get("note") or part.get("optimizer") for part in facts_with_stopped_services(facts))
+    # A call alone changes nothing, so a scanner that happens to be stopped does not make the server an interrupted one.
+    parts = [part for part in facts_with_stopped_services(facts) if not part.get("is_of_unanswered_call")]
+    stopped_services = any(part.get("note") or part.get("optimizer") for part in parts)
     is_back_in_service = bool(facts.get("in_service"))
     phases = set()
     if not is_back_in_service:

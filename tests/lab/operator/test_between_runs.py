@@ -35,6 +35,20 @@ def test_an_unanswered_call_does_not_switch_off_the_check_of_backups(tmp_path: P
         assert len(played.prompts) == 1
 
 
+def test_a_scanner_that_a_late_operator_has_stopped_runs_after_the_next_window(tmp_path: Path) -> None:
+    estate = copy.deepcopy(ESTATES["2003"])
+    # Setup asks for no restart, which would start the scanner, too.
+    estate["hosts"]["ex1"] |= {"services": {SCANNER: "running"}, "setup": {"minutes": 2}}
+    with window(tmp_path, estate, habits=["comes_late", "leaves"], **AT_THE_FIRST_CALL) as played:
+        scanner = played.world.hosts["ex1"].services[SCANNER]
+        assert played.type("apply").run.outcome == "stopped"
+        played.pass_minutes(30)
+        assert scanner.state == "stopped"
+
+        assert played.type("apply").run.outcome == "done"
+        assert (scanner.state, scanner.start_type) == ("running", "auto")
+
+
 def test_a_report_without_a_setup_does_not_cost_the_next_window(tmp_path: Path) -> None:
     with window(tmp_path, ESTATES["se"], habits=["leaves"], **AT_THE_FIRST_CALL) as played:
         host = played.world.hosts["ex1"]

@@ -211,9 +211,6 @@ def _describe_open_attempt(
             changes |= {"phase": "finished", "restart_pending": outcome.restart_required}
     elif status == "void" and installer.kind.is_security_update:
         changes["unproven"] = False
-    # A call alone changes nothing, so a scanner that happens to be stopped does not make the server an interrupted one.
-    if status == "waiting":
-        return changes
     if scanners := mail_scanners.stopped_by_prompt(session, attempt, setup_runs=status == "running"):
         changes["scanners"] = scanners
     return changes

@@ -9,7 +9,7 @@ from collections.abc import Callable
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.action import update_install
+from ansible_collections.mailops.exchange.plugins.action import host_info, interfering_services, update_install
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer import install
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.installer import Installer
@@ -20,6 +20,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_fi
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.boot_times import read_boot_stamp
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import CommandFailed, WaitTimeout
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.jobs import JobState
+from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.saved_progress import saved_progress
 from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import on
 from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import LabSession, world_of
 from ansible_collections.mailops.exchange.tests.unit.up_to_2003.exchange.attended_server import (
@@ -59,12 +60,17 @@ def log_success(server: Server) -> None:
     server.host.log_event("Application", "MSExchangeSetup", 1001, "information", "Exchange Setup has completed.")
 
 
-def test_a_stopped_scanner_is_not_the_work_of_an_unanswered_call() -> None:
+@pytest.mark.parametrize("was_restored", [True, False], ids=["after a timeout", "after a kill"])
+def test_a_stopped_scanner_alone_does_not_make_an_unanswered_call_an_interruption(was_restored: bool) -> None:
     server = Server(attended=False, services={"SMSMSE": "running"})
     server.stop_services("SMSMSE")
     server.call(0)
+    if was_restored:
+        assert on(server.session, interfering_services.ActionModule, {"state": "restored"})["changed"]
     server.session.stop_service("SMSMSE", 60)
-    assert "scanners" not in server.observe()
+    facts = on(server.session, host_info.ActionModule, {"updates": [SP2]})
+    assert list(facts["interfering"]["note"]) == ["SMSMSE"]
+    assert saved_progress(facts).begun is not was_restored
 
 
 @pytest.mark.parametrize("has_log", [False, True], ids=["no Setup", "no known phrase"])
