@@ -22,6 +22,7 @@ from ansible_collections.mailops.exchange.tests.support.playbooks.user_tasks imp
 
 MARK = rf"C:\WINDOWS\mailops\{SP2}-failed.txt"
 NO_RESTART = {"minutes": 2}
+PROCESS_LIST = "winreg read HKEY_PERFORMANCE_DATA 230"
 
 
 def estate_with(name: str, **server: Any) -> Estate:
@@ -128,3 +129,18 @@ def test_an_operator_brings_a_cd_if_the_catalogue_names_no_package(tmp_path: Pat
         (tmp_path / CATALOGUE).write_text(yaml.safe_dump(catalogue))
         assert played.type("apply").run.outcome == "done"
         assert played.unchanged_servers() == []
+
+
+def test_no_processes_are_listed_while_setup_replaces_the_performance_libraries(tmp_path: Path) -> None:
+    with window(tmp_path, estate_with("5.5", setup={"minutes": 20})) as played:
+        host = played.world.hosts["ex1"]
+        calls = []
+
+        def observe(kind: str, _facts: dict[str, Any]) -> None:
+            if kind == "call" and host.files.exists(r"C:\Exchange Server Setup.log") and host.service_pack < 4:
+                calls.append(played.world.journal.entries[-1]["call"])
+
+        played.world.observers.append(observe)
+        assert played.type("apply").run.outcome == "done"
+        assert calls
+        assert PROCESS_LIST not in calls
