@@ -28,8 +28,8 @@ ESTATE: dict[str, Any] = {
     "clusters": {"mail": {"virtual_servers": {"EVS1": {"owner": "n1", "preferred_owners": ["n1"]}}}},
 }
 FAILURE = [{"host": "n2", "on": "install", "do": "exit", "code": 1603}]
-#: Texts that differ in each run: times, remaining waits, temporary names, and the folder of the record.
-TIMES = re.compile(r"[0-9a-f]{8,}(\.\d+)?([+-]\d{3})?|\d\d:\d\d(:\d\d)?|(?<=/wait:)\d+|\w+(?=/failed-)")
+#: Texts that differ in each run: times, uptimes, remaining waits, temporary names, and the folder of the record.
+TIMES = re.compile(r"[0-9a-f]{8,}(\.\d+)?([+-]\d{3})?|\d\d:\d\d(:\d\d)?|(?<=/wait:)\d+|(?<=uptime )\d+|\w+(?=/failed-)")
 WORDS = ("host", "step", "object", "changed", "status", "unpredictable", "before", "after")
 
 
