@@ -1,6 +1,6 @@
 release_summary: |
-  A run ends right whatever its operator does. He may restart the server, cancel Setup, try again, come late, or take another server
-  first. Check mode runs the tasks of the roles, so it reports what a real run would change.
+  An operator who runs Setup may now restart the server, cancel Setup, try again, come late, or take another server first.
+  Check mode runs the tasks of the roles, so it reports what a real run would change.
 
   This release has no breaking changes. It finishes an update that 1.9.0 has begun, and approved plans stay approved. Some runs that
   would have reported a false result now stop: the entries below list them.

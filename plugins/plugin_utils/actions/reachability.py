@@ -97,7 +97,7 @@ def read_when_reachable(
 def wait_for_controller(session: Session, error: Exception, address: str, seconds: float) -> bool:
     """Return whether a task has failed for lack of DNS or a KDC, and the host can be reached again after a wait.
 
-    Only a host that a run has changed is waited for. After one wait has timed out, the run does not wait again.
+    Only a host that a run has changed is waited for. If that wait times out, the run does not wait for this host again.
     """
     if not isinstance(error, Unreachable) or error.why not in NO_CONTROLLER:
         return False
