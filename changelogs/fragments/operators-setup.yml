@@ -8,7 +8,7 @@ bugfixes:
     update_install - an operator's repeated Setup, and his security update, succeed only with the installer's event, or when somebody
     deletes the file that the prompt names. A half-installed security update keeps its server in maintenance mode, as after a job.
   - >-
-    update_install - a hotfix for Exchange 2003 or earlier that has failed although the registry shows it is installed again, unless
+    update_install - a failed hotfix for Exchange 2003 or earlier is installed again even if the registry shows it, unless
     somebody deletes the file that the failure names.
   - >-
     apply - a server that got its update after the plan, without a call, is restarted, and a follow-up task names the log of that
