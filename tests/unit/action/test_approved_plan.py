@@ -20,6 +20,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.run.plan_text imp
 from ansible_collections.mailops.exchange.tests.support.data.planner_world import World, two_nodes
 from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import run
 
+pytestmark = pytest.mark.ci
+
 ACTION = importlib.import_module("ansible_collections.mailops.exchange.plugins.action.rolling_plan")
 
 

@@ -19,6 +19,8 @@ from ansible_collections.mailops.exchange.tests.support.data.defaults import mak
 from ansible_collections.mailops.exchange.tests.support.data.planner_world import SP2, two_nodes
 from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import run
 
+pytestmark = pytest.mark.ci
+
 LAB = """
 import json, os, sys
 from pathlib import Path

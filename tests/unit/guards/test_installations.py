@@ -26,6 +26,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors impo
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.jobs import Job
 from ansible_collections.mailops.exchange.tests.support.estates.modern import lab_of, session_to
 
+pytestmark = pytest.mark.ci
+
 BUILD, LATER_BUILD = "15.2.1748.10", "15.2.1748.26"
 
 

@@ -15,6 +15,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors impo
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.failover import FailoverCluster
 from ansible_collections.mailops.exchange.tests.support.sessions.failover_lab import cluster_of
 
+pytestmark = pytest.mark.ci
+
 
 def changes(lab: Lab) -> list[str]:
     return [entry["call"] for entry in lab.world.journal.entries if "SELECT" not in entry["call"]]

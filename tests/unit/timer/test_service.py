@@ -57,6 +57,7 @@ def test_an_environment_that_breaks_during_the_run_gives_no_false_result(site):
     assert (result.status, result.mailer.returncode) == (0, 1)
 
 
+@pytest.mark.ci
 def test_the_mailer_ends_only_after_a_sendmail_that_delivers_in_the_background(tmp_path):
     sendmail = tmp_path / "sendmail"
     script = '#!/bin/sh\ncat >"$0.queue"\nsetsid sh -c \'sleep 1; mv "$0.queue" "$0.sent"\' "$0" <&- >&- 2>&- &\n'

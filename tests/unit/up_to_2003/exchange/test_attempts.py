@@ -35,8 +35,9 @@ from ansible_collections.mailops.exchange.tests.unit.up_to_2003.exchange.attende
     Server,
 )
 
+pytestmark = pytest.mark.ci
 
-@pytest.mark.ci
+
 @pytest.mark.parametrize("method", ["command", "operator"])
 def test_a_late_failure_is_reported_once_with_the_file_to_delete(method: str) -> None:
     server = Server(fails=True)
@@ -49,7 +50,6 @@ def test_a_late_failure_is_reported_once_with_the_file_to_delete(method: str) ->
     assert not (again.get("failed") or again["changed"] or server.host.files.exists(CALL))
 
 
-@pytest.mark.ci
 @pytest.mark.parametrize("method", ["command", "operator"])
 @pytest.mark.parametrize("event", ["later service pack", "deleted log", "deleted attempt"])
 def test_a_failed_attempt_does_not_stay_open_for_ever(method: str, event: str) -> None:
@@ -85,7 +85,6 @@ def test_a_report_counts_although_setup_has_never_had_a_log() -> None:
     assert server.evaluate()["failed"]
 
 
-@pytest.mark.ci
 @pytest.mark.parametrize("is_due", [True, False], ids=["before Setup", "after Setup"])
 def test_only_a_restart_after_setup_counts(is_due: bool) -> None:
     server = Server(setup={"minutes": 5, "exit_code": 3010})
@@ -115,7 +114,6 @@ def test_a_hotfix_whose_operator_has_reported_a_failure_counts_as_missing() -> N
     assert server.observe()["in_use"] == []
 
 
-@pytest.mark.ci
 @pytest.mark.parametrize(
     ("terminal_services", "pending_before", "exit_code", "restart"),
     [
@@ -136,7 +134,6 @@ def test_only_the_restart_of_an_unwatched_setup_is_due(
     assert server.observe()["restart_pending"] is restart
 
 
-@pytest.mark.ci
 @pytest.mark.parametrize("minutes", [0, 4, 30], ids=["before Setup", "during Setup", "after Setup"])
 def test_the_task_after_a_call_evaluates_that_setup(minutes: int) -> None:
     server = Server(fails=True)
@@ -196,7 +193,6 @@ def test_a_command_never_starts_beside_a_scanner_that_was_only_saved() -> None:
     assert not [broken for broken in server.session.world.referee.violations if "SMSMSE" in broken.what]
 
 
-@pytest.mark.ci
 @pytest.mark.parametrize("sign", ["setup", "store", "none"])
 def test_the_scanner_is_disabled_when_the_operator_begins_without_stopping_it(sign: str) -> None:
     server = Server(attended=False, services={"SMSMSE": "running"})

@@ -18,6 +18,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installe
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import WaitTimeout
 from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import LabSession, world_of
 
+pytestmark = pytest.mark.ci
+
 HOTFIX = "exchange2003-kb912442"
 
 
