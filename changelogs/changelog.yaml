@@ -592,24 +592,23 @@ releases:
         - The new playbook ``ready`` runs the preflight checks, makes the plan, and
           lists what is still to download or to confirm. The new playbook ``confirm``
           stores that you have read the release notes of a KB number.
-      release_summary: |
-        The modules that install, restart or end maintenance mode now check the server themselves, whichever playbook calls them. The last
-        lines of every run give each server one state, and you one next step. One playbook sets up a timer, whose mails have the result in
-        their subject. A topology's role runs under ``serial: 1`` in a playbook of ten lines.
-
-        This release finishes an update that 1.3.0 has begun, and approved plans stay approved. Units that you have copied from the manual go
-        on working. **Some runs that worked are now refused, or fail**: read the breaking changes. ``docs/upgrading.md`` has the steps.
-
-        **After the upgrade:**
-
-        * If you have systemd units that you have copied from the manual: The units continue to work. If you want the
-          timer's mails, replace the units: run the playbook ``timer`` with ``--vault-password-file .vault-password``,
-          so that the playbook can read your vault. It keeps your vault, window and override, and disables the old
-          timers. See ``docs/unattended.md``.
-        * If you have an installation with ``KERBEROS=no``: When you upgrade, run ``make install`` with ``KERBEROS=no``
-          again. It may also ask you to specify ``FOLDER``.
-
-        It has not yet updated a real Windows or Exchange server.
+      release_summary: "The modules that install, restart or end maintenance mode\
+        \ now check the server themselves, whichever playbook calls them. The last\n\
+        lines of every run give each server one state, and you one next step. One\
+        \ playbook sets up a timer, whose mails have the result in\ntheir subject.\
+        \ A topology's role runs under ``serial: 1`` in a playbook of ten lines.\n\
+        \nThis release finishes an update that 1.3.0 has begun, and approved plans\
+        \ stay approved. Units that you have copied from the manual go\non working.\
+        \ **Some runs that worked are now refused, or fail**: read the breaking changes.\
+        \ ``docs/upgrading.md`` has the steps.\n\n**After the upgrade:**\n\n* If you\
+        \ have systemd units that you have copied from the manual: The units continue\
+        \ to work. If you want the\n  timer's mails, replace the units: run the playbook\
+        \ ``timer`` with ``--vault-password-file .vault-password``,\n  so that the\
+        \ playbook can read your vault. It keeps your vault, window and override,\
+        \ and disables the old\n  timers. See ``docs/unattended.md``.\n* If you have\
+        \ an installation with ``KERBEROS=no``: When you upgrade, run ``make install``\
+        \ with ``KERBEROS=no``\n  again. It may also ask you to specify ``FOLDER``.\n\
+        \nIt has not yet updated a real Windows or Exchange server.\n"
     fragments:
       - 1.4.0.yml
     release_date: '2026-12-29'
@@ -689,22 +688,20 @@ releases:
           the servers that ``--limit`` names, which is Microsoft's first cure for
           a broken OWA or ECP. The next step after a failed web check names it.
         - timer - ``timer_delay=yes`` updates one week later each month.
-      release_summary: |
-        A run keeps the last working server for a client protocol in service, and keeps an update that has damaged one server off the others.
-        In your own play, a role fails like any other, so ``rescue`` and ``always`` run. The timer's mails have the date of its next update,
-        and it can update one week later. The new playbook ``reinstall`` installs a security update again. The manual has one first path:
-        ``begin``, ``doctor``, ``ready``, ``apply`` and ``verify``.
-
-        This release has no breaking changes. It finishes an update that 1.4.0 has begun, and approved plans stay approved. Some runs that
-        would have harmed users, or have reported a false result, now stop: the bugfixes below list them.
-        **If you have a timer, rerun the playbook** ``timer``.
-
-        **After the upgrade:**
-
-        * If you have an interrupted update, after which the control node was restarted: When you rerun the update,
-          ``apply`` prints an option for taking over the old run's locks. Rerun with that option.
-
-        It has not yet updated a real Windows or Exchange server.
+      release_summary: "A run keeps the last working server for a client protocol\
+        \ in service, and keeps an update that has damaged one server off the others.\n\
+        In your own play, a role fails like any other, so ``rescue`` and ``always``\
+        \ run. The timer's mails have the date of its next update,\nand it can update\
+        \ one week later. The new playbook ``reinstall`` installs a security update\
+        \ again. The manual has one first path:\n``begin``, ``doctor``, ``ready``,\
+        \ ``apply`` and ``verify``.\n\nThis release has no breaking changes. It finishes\
+        \ an update that 1.4.0 has begun, and approved plans stay approved. Some runs\
+        \ that\nwould have harmed users, or have reported a false result, now stop:\
+        \ the bugfixes below list them.\n**If you have a timer, rerun the playbook**\
+        \ ``timer``.\n\n**After the upgrade:**\n\n* If you have an interrupted update,\
+        \ after which the control node was restarted: When you rerun the update,\n\
+        \  ``apply`` prints an option for taking over the old run's locks. Rerun with\
+        \ that option.\n\nIt has not yet updated a real Windows or Exchange server.\n"
       security_fixes:
         - locks - a text in a server's lock file could become a template on the control
           node if an operator copied the advised option to take over. Values in printed
@@ -862,29 +859,29 @@ releases:
         - timer - the questions tell the backup of the system state from that of the
           databases. ``timer_override_databases=yes`` extends the override to the
           databases. A stored answer stays as it is.
-      release_summary: |
-        A run does no more than it was asked to. ``apply`` can ask before it changes anything, and refuses slips that Ansible ignores, such as
-        ``-check``. The suggested next command stays within your limit and your approval. A rollout in stages has one change record.
-        ``make rehearse PLAYBOOK=site.yml`` tries a playbook of your own. The guides are half as long, and troubleshooting begins with symptoms.
-
-        This release has no breaking changes. It finishes an update that 1.5.0 has begun, and approved plans stay approved. Some runs that
-        would have harmed users, or have reported a false result, now stop: the entries below list them.
-
-        **After the upgrade:**
-
-        * If you have AWX, with settings in the group ``all``: Move them to ``exchange_servers``. See ``docs/awx.md``.
-        * If you have AWX, with a template *Exchange reinstall* that you have made yourself: The playbook ``awx`` adds a
-          survey that asks for the server's name, so remove the name from the template's *Limit* field.
-        * If you have a world-writable installation folder, such as one on a Windows drive under WSL: When you upgrade,
-          name that folder: ``make install FOLDER=...``.
-        * If you have your own tasks with the collection's modules: The modules now take more defaults from your
-          settings. If a task needs a different value, specify the option there. See
-          ``docs/reference/own-playbooks.md``.
-        * If you have a playbook that restarts a node without ``host_restart``, and then runs a ``cluster_*`` module:
-          Add a task that waits for the node. If the node is not responding yet, the ``cluster_*`` module now reports it
-          as unreachable.
-
-        It has not yet updated a real Windows or Exchange server.
+      release_summary: "A run does no more than it was asked to. ``apply`` can ask\
+        \ before it changes anything, and refuses slips that Ansible ignores, such\
+        \ as\n``-check``. The suggested next command stays within your limit and your\
+        \ approval. A rollout in stages has one change record.\n``make rehearse PLAYBOOK=site.yml``\
+        \ tries a playbook of your own. The guides are half as long, and troubleshooting\
+        \ begins with symptoms.\n\nThis release has no breaking changes. It finishes\
+        \ an update that 1.5.0 has begun, and approved plans stay approved. Some runs\
+        \ that\nwould have harmed users, or have reported a false result, now stop:\
+        \ the entries below list them.\n\n**After the upgrade:**\n\n* If you have\
+        \ AWX, with settings in the group ``all``: Move them to ``exchange_servers``.\
+        \ See ``docs/awx.md``.\n* If you have AWX, with a template *Exchange reinstall*\
+        \ that you have made yourself: The playbook ``awx`` adds a\n  survey that\
+        \ asks for the server's name, so remove the name from the template's *Limit*\
+        \ field.\n* If you have a world-writable installation folder, such as one\
+        \ on a Windows drive under WSL: When you upgrade,\n  name that folder: ``make\
+        \ install FOLDER=...``.\n* If you have your own tasks with the collection's\
+        \ modules: The modules now take more defaults from your\n  settings. If a\
+        \ task needs a different value, specify the option there. See\n  ``docs/reference/own-playbooks.md``.\n\
+        * If you have a playbook that restarts a node without ``host_restart``, and\
+        \ then runs a ``cluster_*`` module:\n  Add a task that waits for the node.\
+        \ If the node is not responding yet, the ``cluster_*`` module now reports\
+        \ it\n  as unreachable.\n\nIt has not yet updated a real Windows or Exchange\
+        \ server.\n"
       security_fixes:
         - make install - installs ansible-core 2.21.6 (2.19.15 on Python 3.11) and
           pyspnego 0.13.0, which have security fixes.
@@ -1021,27 +1018,25 @@ releases:
           are mounted.
         - update_install - warns if a service pack or cumulative update still awaits
           its restart.
-      release_summary: |
-        Exchange 5.5, 2000 and 2003 have the guards of the newer versions. What ran before an update runs after it, the scanner starts
-        before the mail, and a failure counts until it is repaired: a rerun no longer spreads it to the next server.
-        A task with ``delegate_to`` obeys the settings of the server that it contacts.
-
-        This release has no breaking changes. It finishes an update that 1.6.0 has begun, and approved plans stay approved. Some runs that
-        would have harmed users, or have reported a false result, now stop: the entries below list them.
-
-        **After the upgrade:**
-
-        * If you have a task that runs one of the collection's modules with ``delegate_to``: The settings of the
-          delegated server now take precedence. To keep using a setting of the play's host, pass it as a module option.
-          Do the same if the task warns that it cannot tell whether a value comes from ``set_fact``. See
-          ``docs/reference/own-playbooks.md``.
-        * If you have an unused back-end with Exchange 2003 or earlier, whose Information Store service you have
-          disabled: A disabled store now makes ``apply`` and ``verify`` fail. Override the preflight check
-          ``services_enabled`` for that server. See ``docs/reference/server-states.md``.
-        * If you have ``mailops_exchange_ask: true``: If you want ``apply`` to prompt for ``yes`` even when you pipe its
-          output to ``tee``, change the value to ``always``.
-
-        It has not yet updated a real Windows or Exchange server.
+      release_summary: "Exchange 5.5, 2000 and 2003 have the guards of the newer versions.\
+        \ What ran before an update runs after it, the scanner starts\nbefore the\
+        \ mail, and a failure counts until it is repaired: a rerun no longer spreads\
+        \ it to the next server.\nA task with ``delegate_to`` obeys the settings of\
+        \ the server that it contacts.\n\nThis release has no breaking changes. It\
+        \ finishes an update that 1.6.0 has begun, and approved plans stay approved.\
+        \ Some runs that\nwould have harmed users, or have reported a false result,\
+        \ now stop: the entries below list them.\n\n**After the upgrade:**\n\n* If\
+        \ you have a task that runs one of the collection's modules with ``delegate_to``:\
+        \ The settings of the\n  delegated server now take precedence. To keep using\
+        \ a setting of the play's host, pass it as a module option.\n  Do the same\
+        \ if the task warns that it cannot tell whether a value comes from ``set_fact``.\
+        \ See\n  ``docs/reference/own-playbooks.md``.\n* If you have an unused back-end\
+        \ with Exchange 2003 or earlier, whose Information Store service you have\n\
+        \  disabled: A disabled store now makes ``apply`` and ``verify`` fail. Override\
+        \ the preflight check\n  ``services_enabled`` for that server. See ``docs/reference/server-states.md``.\n\
+        * If you have ``mailops_exchange_ask: true``: If you want ``apply`` to prompt\
+        \ for ``yes`` even when you pipe its\n  output to ``tee``, change the value\
+        \ to ``always``.\n\nIt has not yet updated a real Windows or Exchange server.\n"
       security_fixes:
         - last lines - the advised command repeats only ``-e @FILE``, ``ansible_user``
           and the collection's variables without a password.
@@ -1176,32 +1171,31 @@ releases:
           are faster.
         - server_maintenance, update_install - add the results ``stranded`` and ``stopped_at``,
           respectively.
-      release_summary: |
-        The job of KB 328839 works from the manual alone. A hotfix needs only its name and its package, and a service pack of Exchange 2003
-        can run unattended outside clusters. What a server shows counts more than what a run has saved, and no advised command confirms
-        anything in your name.
-
-        This release has no breaking changes. It finishes an update that 1.7.0 has begun, and approved plans stay approved. Some runs that
-        would have harmed users, or have reported a false result, now stop: the entries below list them.
-
-        **After the upgrade:**
-
-        * If you have Exchange 5.5: Confirm the backup of the databases before each update, and after a service pack.
-          Configure the Performance Optimizer's answers, or run the Optimizer yourself. See ``docs/gates.md`` and
-          ``docs/exchange-2003/versions.md``.
-        * If you have Mailbox Manager or InterOrg Replication on 5.5: Set ``mailops_exchange_addon_source``, or upgrade
-          these add-ons yourself. See ``docs/exchange-2003/versions.md``.
-        * If you have an operator who installs Exchange 5.5 service packs: The Exchange services now keep running during
-          the hook ``before_installation``. The operator stops them later, when prompted. If your hook needs the
-          services stopped, begin it with the task ``mailops.exchange.exchange_services: {state: stopped}``. See
-          ``docs/exchange-2003/versions.md``.
-        * If you have a mounted store with *Do not mount this store at start-up*: Clear that box. Otherwise, the store
-          stays dismounted after the update, and the health check ``databases`` may fail. See
-          ``docs/exchange-2003/reference.md``.
-        * If you have an Exchange 2003 pool under Network Load Balancing that needs over 60 seconds to drain: Set
-          ``mailops_exchange_drain_timeout`` to the number of seconds that the pool needs.
-
-        It has not yet updated a real Windows or Exchange server.
+      release_summary: "The job of KB 328839 works from the manual alone. A hotfix\
+        \ needs only its name and its package, and a service pack of Exchange 2003\n\
+        can run unattended outside clusters. What a server shows counts more than\
+        \ what a run has saved, and no advised command confirms\nanything in your\
+        \ name.\n\nThis release has no breaking changes. It finishes an update that\
+        \ 1.7.0 has begun, and approved plans stay approved. Some runs that\nwould\
+        \ have harmed users, or have reported a false result, now stop: the entries\
+        \ below list them.\n\n**After the upgrade:**\n\n* If you have Exchange 5.5:\
+        \ Confirm the backup of the databases before each update, and after a service\
+        \ pack.\n  Configure the Performance Optimizer's answers, or run the Optimizer\
+        \ yourself. See ``docs/gates.md`` and\n  ``docs/exchange-2003/versions.md``.\n\
+        * If you have Mailbox Manager or InterOrg Replication on 5.5: Set ``mailops_exchange_addon_source``,\
+        \ or upgrade\n  these add-ons yourself. See ``docs/exchange-2003/versions.md``.\n\
+        * If you have an operator who installs Exchange 5.5 service packs: The Exchange\
+        \ services now keep running during\n  the hook ``before_installation``. The\
+        \ operator stops them later, when prompted. If your hook needs the\n  services\
+        \ stopped, begin it with the task ``mailops.exchange.exchange_services: {state:\
+        \ stopped}``. See\n  ``docs/exchange-2003/versions.md``.\n* If you have a\
+        \ mounted store with *Do not mount this store at start-up*: Clear that box.\
+        \ Otherwise, the store\n  stays dismounted after the update, and the health\
+        \ check ``databases`` may fail. See\n  ``docs/exchange-2003/reference.md``.\n\
+        * If you have an Exchange 2003 pool under Network Load Balancing that needs\
+        \ over 60 seconds to drain: Set\n  ``mailops_exchange_drain_timeout`` to the\
+        \ number of seconds that the pool needs.\n\nIt has not yet updated a real\
+        \ Windows or Exchange server.\n"
     fragments:
       - advice-and-downtime.yml
       - clone.yml
@@ -1353,27 +1347,20 @@ releases:
           matters.
         - update_install - ``state=evaluated`` checks a Setup that has ended while
           no task was watching, and never starts one.
-      release_summary: 'What a run has not seen no longer counts as good. The next
-        run evaluates a Setup that has ended after a kill or a timeout, and a
-
-        server that Setup has left offline no longer counts as in service. Exchange
-        2013 can be updated, slow servers get more time, and
-
-        Python 3.15 is supported.
-
-
-        This release has no breaking changes. It finishes an update that 1.8.0 has
-        begun, and approved plans stay approved. Some runs that
-
-        would have harmed users, or have reported a false result, now stop: the entries
-        below list them.
-
-        **If you take Edge Transport servers offline before a run, see** ``docs/upgrading.md``.
-
-
-        It has not yet updated a real Windows or Exchange server.
-
-        '
+      release_summary: "What a run has not seen no longer counts as good. The next\
+        \ run evaluates a Setup that has ended after a kill or a timeout, and a\n\
+        server that Setup has left offline no longer counts as in service. Exchange\
+        \ 2013 can be updated, slow servers get more time, and\nPython 3.15 is supported.\n\
+        \nThis release has no breaking changes. It finishes an update that 1.8.0 has\
+        \ begun, and approved plans stay approved. Some runs that\nwould have harmed\
+        \ users, or have reported a false result, now stop: the entries below list\
+        \ them.\n\n**After the upgrade:**\n\n* If you take an Edge Transport server\
+        \ offline with ``Set-ServerComponentState`` before a run: Earlier releases\
+        \ wrongly\n  reported that such a server accepts mail, and ended ``done``\
+        \ while it was still offline. The run now refuses to update that\n  server.\
+        \ Leave the server online, because the run pauses transport itself, or override\
+        \ the check ``in_service`` for it. See\n  ``docs/reference/server-states.md``.\n\
+        \nIt has not yet updated a real Windows or Exchange server.\n"
       security_fixes:
         - catalogue - the text of an answer file that is pasted into ``answer_file``
           no longer appears in the output and the change record.
@@ -1398,4 +1385,113 @@ releases:
       - unknown-front-ends.yml
       - unwatched-setup.yml
       - whole-sentences.yml
+    release_date: '2027-01-01'
+  1.10.0:
+    changes:
+      bugfixes:
+        - adc_schema_maps, directory_info, performance_optimizer, update_install,
+          virtual_server - a second run of the examples no longer takes an updated
+          server out of service, or replaces the export of the schema maps.
+        - apply - a correction of a server's clock no longer counts as a restart,
+          which could skip a restart or fail a good Setup.
+        - apply - a follow-up task names a server that already has its update but
+          awaits a restart, as after a Setup between two runs.
+        - apply - a server that a run has changed is waited for while the domain controller
+          is away, also if that is the only DNS server or KDC.
+        - apply - a server that got its update after the plan, without a call, is
+          restarted, and a follow-up task names the log of that Setup.
+        - apply - an unanswered call no longer switches off the backup check, and
+          an old report of a failure no longer stops a later run.
+        - apply, rehearse, reinstall - check mode runs the tasks of the roles, which
+          takes longer, so that each server that would change counts as changed, ``--diff``
+          shows before and after, and the terminal lists the steps. It also fails
+          where the real run would, as for a server whose services are disabled.
+        - catalogue - ``package.verify`` with the value ``size`` counts for an entry
+          without a hash.
+        - catalogue - a key below ``exit_codes`` or ``log`` of a security or cumulative
+          update keeps the other built-in keys, and approved digests stay valid.
+        - catalogue - a list of hashes that many entries share is parsed only once.
+        - change record - a run with the digest of a finished change no longer says
+          that its record lacks a part.
+        - change record - up to Exchange 2003, the column for missing updates says
+          "nothing planned" instead of "nothing".
+        - cluster_owners - a timeout names the whole limit and the option that raises
+          it, and so does the wait for upgrading databases.
+        - exchange_services - the timeout names the service of Exchange 5.5 that hangs
+          while it stops.
+        - plan - Exchange 5.5 beside a cluster, a service pack with ``upgrades_virtual_server``
+          set to false on an Exchange 2003 cluster, and nodes with different versions
+          or unsuitable possible owners get a refusal with the cause instead of a
+          crash.
+        - plan - an Edge Transport server that is out of service no longer counts
+          as cover for another one in the notices.
+        - update_install - a failed hotfix for Exchange 2003 or earlier is installed
+          again even if the registry shows it, unless somebody deletes the file that
+          the failure names.
+        - update_install - a package whose size has changed is checked for an operator,
+          too.
+        - update_install - a running hotfix with a name such as ``Q326322enui386.exe``
+          is seen on NT 4.0 and Windows 2000.
+        - update_install - an operator can repeat a cumulative update that has broken
+          off.
+        - update_install - an operator may restart the server before Setup or answer
+          Yes after it. The run waits for the server, and only a restart after Setup
+          replaces its own.
+        - update_install - an operator's good second try counts, if the run has seen
+          the first one end without the update.
+        - update_install - an operator's repeated Setup, and his security update,
+          succeed only with the installer's event, or when somebody deletes the file
+          that the prompt names. A half-installed security update keeps its server
+          in maintenance mode, as after a job.
+        - update_install - the group of Exchange 5.5 returns to its updated node if
+          a restart after Setup has failed it over.
+        - update_install - the prompt names no path of the control node, says if the
+          package is not on the server, and says not to begin after its deadline.
+          The task warns of the missing package, and a timeout says if a Setup has
+          run without a result.
+        - update_package - the documentation says that the option ``via`` has no effect.
+      minor_changes:
+        - examples - ``exchange2000-hotfix`` and ``exchange55-service-pack`` have
+          the files of the guide's jobs for these versions.
+        - lab - an estate can give its operator ``habits``, take away his CD (``has_cd``),
+          and switch off the events of installers (``setup.events``).
+        - lab - the operator can run a cumulative update, and the fault ``on clock``
+          corrects a server's clock during Setup.
+        - manual - it says which monitoring and management agents a run stops, and
+          has the exit codes of ``apply``. The timer, AWX and the installation have
+          one page each.
+        - plan - a notice says that a lookup in ``ansible_password``, other than ``env``
+          or ``file``, must work until the run ends.
+      release_summary: 'An operator who runs Setup may now restart the server, cancel
+        Setup, try again, come late, or take another server first.
+
+        Check mode runs the tasks of the roles, so it reports what a real run would
+        change.
+
+
+        This release has no breaking changes. It finishes an update that 1.9.0 has
+        begun, and approved plans stay approved. Some runs that
+
+        would have reported a false result now stop: the entries below list them.
+
+
+        **If your operators install security updates, if a script reads the result
+        of check mode, or if your catalogue file has**
+
+        ``exit_codes`` **or** ``log``, **see** ``docs/upgrading.md``.
+
+
+        It has not yet updated a real Windows or Exchange server.
+
+        '
+    fragments:
+      - catalogue-keys.yml
+      - examples-run-twice.yml
+      - lab-operator-habits.yml
+      - manual.yml
+      - one-check-mode.yml
+      - operators-setup.yml
+      - planner-and-real-servers.yml
+      - summary.yml
+      - timeout-advice.yml
     release_date: '2027-01-01'
