@@ -36,7 +36,6 @@ HOURLY = 3600.0
 #: Moves of a database within an hour after which the next one is refused [V, an error of Exchange 2019 in Microsoft
 #: Q&A 1146818]. Exchange 2013 has no switch to skip that check, so it lacks the check, too [I].
 MOST_MOVES = 3
-UNRESTRICTED = "Unrestricted"
 SAME_SITE = "IntrasiteOnly"
 BLOCKED = "Blocked"
 

@@ -17,11 +17,9 @@ if TYPE_CHECKING:
 
 SPNEGO = 9
 NTLM = 10
-CONNECT = 2
 INTEGRITY = 5
 PRIVACY = 6
 ACCESS_DENIED = 5
-UNKNOWN_TYPE = 0x1C00001B
 #: Length of the verifier's header, and of a signature.
 HEAD = 8
 SIGNATURE = 16

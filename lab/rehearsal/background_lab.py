@@ -26,8 +26,7 @@ from .simulation import Lab
 
 PID_FILE = "lab.pid"
 LOG_FILE = "lab.log"
-#: Maximum of real seconds until a detached lab listens, and until it has ended.
-START_LIMIT = 30.0
+#: Maximum of real seconds until a detached lab has ended.
 STOP_LIMIT = 20.0
 
 
