@@ -15,8 +15,8 @@ from ansible_collections.mailops.exchange.tests.support.estates.for_recovery imp
     ALONE,
     FAILED,
     OCTOBER,
+    bench_with_short_setups,
     installations,
-    lab_of,
 )
 from ansible_collections.mailops.exchange.tests.support.faults.administrator import left_behind, unavailable
 from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, Ended
@@ -53,7 +53,7 @@ def assert_ended_well(lab: Bench, run: Ended, cause: str) -> None:
 
 def test_a_second_apply_installs_its_own_update(tmp_path: Path) -> None:
     tool = site_tool(tmp_path, str(write(tmp_path, "patch.yml", [TOOL])))
-    with lab_of(tmp_path, DAG) as lab:
+    with bench_with_short_setups(tmp_path, DAG) as lab:
         run = lab.run(imports(tmp_path, ("apply", {"mailops_exchange_update": OCTOBER}), ("apply", tool)))
         assert (run.status, [each["outcome"] for each in (*run.earlier, run.record)]) == (0, ["done", "done"])
         installed = {(host, update) for host, step, update, _changed in run.steps if step == "install_update"}
@@ -62,7 +62,7 @@ def test_a_second_apply_installs_its_own_update(tmp_path: Path) -> None:
 
 
 def test_an_update_follows_its_check_mode_with_all_steps(tmp_path: Path) -> None:
-    with lab_of(tmp_path, DAG) as lab:
+    with bench_with_short_setups(tmp_path, DAG) as lab:
         run = lab.run(imports(tmp_path, ("rehearse", {}), ("apply", {}), ("verify", {})))
         assert (run.status, installations(lab), left_behind(lab)) == (0, {"m1": 1, "m2": 1}, [])
         assert lab.world.referee.report()["final"]["NORTH"]["databases"] == {"Staff": "m1"}
@@ -70,7 +70,7 @@ def test_an_update_follows_its_check_mode_with_all_steps(tmp_path: Path) -> None
 
 def test_maintenance_is_left_in_the_command_that_has_entered_it(tmp_path: Path) -> None:
     both = [("maintenance", {"maintenance": state}) for state in ("entered", "left")]
-    with lab_of(tmp_path, ALONE) as lab:
+    with bench_with_short_setups(tmp_path, ALONE) as lab:
         run = lab.run(imports(tmp_path, *both), limit=["post"], extra=hooks(tmp_path, "before_run", "always"))
         assert (run.status, printed(run), unavailable(lab), locks(lab)) == (0, ["before_run", "always"], [], [])
 
@@ -78,7 +78,7 @@ def test_maintenance_is_left_in_the_command_that_has_entered_it(tmp_path: Path) 
 def test_a_computed_end_of_the_window_comes(tmp_path: Path) -> None:
     """The end is always a second ahead, unless it is resolved once."""
     window = {"mailops_exchange_stop_after": "{{ '%Y-%m-%d %H:%M:%S' | strftime(now().timestamp() + 1) }}"}
-    with lab_of(tmp_path, ALONE) as lab:
+    with bench_with_short_setups(tmp_path, ALONE) as lab:
         run = lab.run(extra=window)
         assert (run.status, installations(lab)) == (FAILED, {})
         assert "The maintenance window ended at" in run.record["problems"][0]["what"]
@@ -88,7 +88,7 @@ def test_a_computed_end_of_the_window_comes(tmp_path: Path) -> None:
 @pytest.mark.parametrize("place", ["after_run", "always"])
 def test_the_rerun_after_a_failed_last_hook_restarts_nothing(tmp_path: Path, place: str) -> None:
     extra = site_tool(tmp_path, str(write(tmp_path, "patch.yml", [TOOL]))) | hooks(tmp_path, place)
-    with lab_of(tmp_path, ALONE) as lab:
+    with bench_with_short_setups(tmp_path, ALONE) as lab:
         first = lab.run(extra=extra | {"failing": place})
         assert (first.status, restarts(first), locks(lab)) == (FAILED, 1, [])
         again = lab.run(extra=extra)
@@ -107,7 +107,7 @@ def test_the_rerun_after_a_failed_last_hook_restarts_nothing(tmp_path: Path, pla
 def test_a_hook_that_ends_the_play_cannot_skip_the_end(tmp_path: Path, place: str, meta: str) -> None:
     extra = hooks(tmp_path, "always")
     extra["mailops_exchange_hooks"][place] = hidden(tmp_path, {"ansible.builtin.meta": meta})
-    with lab_of(tmp_path, ALONE) as lab:
+    with bench_with_short_setups(tmp_path, ALONE) as lab:
         assert_ended_well(lab, lab.run(extra=extra), f"(hook {place}) has ended the play")
         assert installations(lab) == ({"post": 1} if place.startswith("after") else {})
 
@@ -117,7 +117,7 @@ def test_a_hook_that_ends_the_play_cannot_skip_the_end(tmp_path: Path, place: st
 def test_a_last_hook_may_end_its_play(tmp_path: Path, place: str) -> None:
     extra = hooks(tmp_path, "always")
     extra["mailops_exchange_hooks"][place] = hidden(tmp_path, {"ansible.builtin.meta": "end_play"})
-    with lab_of(tmp_path, ALONE) as lab:
+    with bench_with_short_setups(tmp_path, ALONE) as lab:
         run = lab.run(extra=extra)
         assert (run.status, locks(lab), printed(run, "outcome")) == (0, [], ["done"] * (place != "always"))
 
@@ -127,13 +127,13 @@ def test_a_last_hook_may_end_its_play(tmp_path: Path, place: str) -> None:
 def test_an_include_that_is_missing_cannot_skip_the_end(tmp_path: Path, place: str) -> None:
     extra = hooks(tmp_path, "always")
     extra["mailops_exchange_hooks"][place] = hidden(tmp_path, {"ansible.builtin.include_role": {"name": "absent"}})
-    with lab_of(tmp_path, ALONE) as lab:
+    with bench_with_short_setups(tmp_path, ALONE) as lab:
         assert_ended_well(lab, lab.run(extra=extra), "absent")
 
 
 def test_a_role_that_is_missing_is_refused_before_the_first_change(tmp_path: Path) -> None:
     hook = write(tmp_path, "tidy.yml", [{"ansible.builtin.include_role": {"name": "absent"}}])
-    with lab_of(tmp_path, ALONE) as lab:
+    with bench_with_short_setups(tmp_path, ALONE) as lab:
         run = lab.run(extra={"mailops_exchange_hooks": {"after_installation": str(hook)}})
         assert (run.status, run.steps) == (FAILED, [])
         assert "the role absent is not found" in run.record["problems"][0]["what"]
@@ -141,7 +141,7 @@ def test_a_role_that_is_missing_is_refused_before_the_first_change(tmp_path: Pat
 
 def test_a_replaced_step_that_ends_the_play_is_not_used_to_restore_the_server(tmp_path: Path) -> None:
     own = {"mailops_exchange_step_tasks": {"restart_host": hidden(tmp_path, {"ansible.builtin.meta": "end_host"})}}
-    with lab_of(tmp_path, ALONE) as lab:
+    with bench_with_short_setups(tmp_path, ALONE) as lab:
         run = lab.run(extra=own | hooks(tmp_path, "always"))
         assert (run.status, unavailable(lab), locks(lab)) == (FAILED, [], [])
 
@@ -149,7 +149,7 @@ def test_a_replaced_step_that_ends_the_play_is_not_used_to_restore_the_server(tm
 @pytest.mark.parametrize("playbook", ["apply", "verify"])
 def test_a_check_that_ends_the_play_fails_the_playbook(tmp_path: Path, playbook: str) -> None:
     check = hidden(tmp_path, {"ansible.builtin.meta": "end_play"})
-    with lab_of(tmp_path, ALONE) as lab:
+    with bench_with_short_setups(tmp_path, ALONE) as lab:
         run = lab.run(playbook, extra=site_tool(tmp_path, str(write(tmp_path, "patch.yml", [TOOL])), check=check))
         assert (run.status, restarts(run)) == (FAILED, 0)
         assert "has ended the play" in run.record["problems"][0]["what"]
@@ -163,7 +163,7 @@ def test_a_handler_restarts_the_server_while_it_is_in_maintenance_mode(tmp_path:
         if not away and any("rebooting" in line for line in lab.said):
             away.append(bool(unavailable(lab)))
 
-    with lab_of(tmp_path, ALONE) as lab:
+    with bench_with_short_setups(tmp_path, ALONE) as lab:
         run = lab.run(extra=site_tool(tmp_path, patching_role(tmp_path, fails=fails)), between=watch)
         lab.settle()
         assert (run.status, away, unavailable(lab)) == (FAILED if fails else 0, [True], [])
@@ -173,6 +173,6 @@ def test_a_handler_restarts_the_server_while_it_is_in_maintenance_mode(tmp_path:
 @pytest.mark.parametrize(("faults", "failing"), [([FAILS], ""), ([], "before_run")])
 def test_a_playbook_of_your_own_has_the_same_end(tmp_path: Path, faults: list[Any], failing: str) -> None:
     playbook = write(tmp_path, "own.yml", yaml.safe_load(LONG_FORM))
-    with lab_of(tmp_path, DAG, *faults) as lab:
+    with bench_with_short_setups(tmp_path, DAG, *faults) as lab:
         run = lab.run(playbook, extra=hooks(tmp_path, "before_run", "always") | {"failing": failing})
         assert_ended_well(lab, run, "Not now" if failing else "1603")

@@ -19,9 +19,9 @@ from ansible_collections.mailops.exchange.tests.support.estates import topologie
 from ansible_collections.mailops.exchange.tests.support.estates.for_recovery import (
     ALONE,
     FAILED,
+    bench_with_short_setups,
     installations,
     interrupt,
-    lab_of,
 )
 from ansible_collections.mailops.exchange.tests.support.estates.for_reruns import in_three_hours
 from ansible_collections.mailops.exchange.tests.support.faults.administrator import server, unavailable, wait
@@ -125,7 +125,7 @@ def words(run: Ended) -> list[str]:
 
 @pytest.fixture
 def night(tmp_path: Path) -> Iterator[Night]:
-    with lab_of(tmp_path, ALONE) as lab:
+    with bench_with_short_setups(tmp_path, ALONE) as lab:
         found = Night(lab, tmp_path)
 
         def observe(event: str, unused: Any) -> None:
@@ -227,7 +227,7 @@ def test_a_hidden_pause_ends_ansible_itself(night: Night, place: str) -> None:
 
 def test_pause_works_for_front_ends_of_exchange_2003(tmp_path: Path) -> None:
     hook = str(write(tmp_path, "pause.yml", [PAUSE]))
-    with lab_of(tmp_path, topologies.ESTATES["2003 front ends"]) as lab:
+    with bench_with_short_setups(tmp_path, topologies.ESTATES["2003 front ends"]) as lab:
         run = lab.run(extra={"mailops_exchange_hooks": dict.fromkeys(("before_wave", "before_turn"), hook)})
         assert (run.status, installations(lab)) == (0, {"fe1": 1, "fe2": 1}), run.record["problems"]
 
@@ -258,7 +258,7 @@ NEW_HOOK = (say("new"), "was not approved")
 def test_a_refusal_keeps_no_interrupted_server_out_of_service(
     tmp_path: Path, estate: dict[str, Any], moment: str, hook: tuple[dict[str, Any], str]
 ) -> None:
-    with lab_of(tmp_path, estate) as lab:
+    with bench_with_short_setups(tmp_path, estate) as lab:
         installs = moment == "installer_started"
         killed = interrupt(lab, moment) if installs else lab.run(between=lambda kill: unavailable(lab) and kill())
         assert killed.killed and unavailable(lab)

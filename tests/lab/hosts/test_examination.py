@@ -13,7 +13,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts import host
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.models import Output
 from ansible_collections.mailops.exchange.tests.support.sessions import winrm_lab
 from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import FakeSession
-from ansible_collections.mailops.exchange.tests.support.sessions.rpc_lab import lab_of, leftovers, opened
+from ansible_collections.mailops.exchange.tests.support.sessions.rpc_lab import lab_with_one_host, leftovers, opened
 
 pytestmark = pytest.mark.ci
 
@@ -29,7 +29,7 @@ KITS = "reg, sc, wmic, schtasks, tasklist"
     ],
 )
 def test_the_programs_of_each_windows(tmp_path: Path, kind: str, language: str, there: str, foreign: str) -> None:
-    with lab_of(tmp_path, kind, language) as lab, opened(lab, read_only=True) as session:
+    with lab_with_one_host(tmp_path, kind, language) as lab, opened(lab, read_only=True) as session:
         found = {finding.id: finding for finding in host_checks.examine(session)}
         assert leftovers(session) == []
     assert {name: finding.result for name, finding in found.items()} == dict.fromkeys(found, "ok")

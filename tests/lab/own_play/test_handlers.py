@@ -10,7 +10,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.tests.support.estates.for_recovery import lab_of
+from ansible_collections.mailops.exchange.tests.support.estates.for_recovery import bench_with_short_setups
 from ansible_collections.mailops.exchange.tests.support.playbooks.hook_tasks import printed
 from ansible_collections.mailops.exchange.tests.support.playbooks.own_plays import ESTATES, playbook, problems, say
 from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import write
@@ -35,6 +35,6 @@ def test_when_the_handlers_run(tmp_path: Path, hook: dict[str, Any], in_play: bo
     tasks = [notifying("mute", "unmute"), {"import_role": {"name": f"mailops.exchange.{ROLE}"}}, say("after")]
     handlers = [{"name": name, **say(name)} for name in ("restart", "unmute")]
     own = playbook(tmp_path, ROLE, roles=[], tasks=tasks, handlers=handlers, vars=hooks if in_play else {})
-    with lab_of(tmp_path, ESTATES[ROLE]) as lab:
+    with bench_with_short_setups(tmp_path, ESTATES[ROLE]) as lab:
         run = lab.run(own, extra={} if in_play else hooks)
         assert (run.status, [line.split()[0] for line in printed(run, "did")]) == (0, order.split()), problems(run)

@@ -12,7 +12,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.tests.support.estates.for_recovery import FAILED, lab_of
+from ansible_collections.mailops.exchange.tests.support.estates.for_recovery import FAILED, bench_with_short_setups
 from ansible_collections.mailops.exchange.tests.support.estates.ordinary_dags import with_limits
 from ansible_collections.mailops.exchange.tests.support.faults.administrator import left_behind
 from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, bench
@@ -100,7 +100,7 @@ def test_the_paused_failback_after_a_failed_setup(
 def test_the_last_try_of_a_failback_in_another_dag(
     tmp_path: Path, command: str | Path, refusals: int, failing: set[str]
 ) -> None:
-    with lab_of(tmp_path, TWO_DAGS, setup_fails("s1"), side_by_side=True) as lab:
+    with bench_with_short_setups(tmp_path, TWO_DAGS, setup_fails("s1"), side_by_side=True) as lab:
 
         def refuse_the_failback(event: str, facts: dict[str, Any]) -> None:
             if event == "installer_started" and facts["host"].name == "m1":

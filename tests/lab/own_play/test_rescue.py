@@ -11,7 +11,11 @@ from typing import Any
 import pytest
 import yaml
 
-from ansible_collections.mailops.exchange.tests.support.estates.for_recovery import FAILED, installations, lab_of
+from ansible_collections.mailops.exchange.tests.support.estates.for_recovery import (
+    FAILED,
+    bench_with_short_setups,
+    installations,
+)
 from ansible_collections.mailops.exchange.tests.support.faults.administrator import left_behind, unavailable
 from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, Ended
 from ansible_collections.mailops.exchange.tests.support.playbooks.hook_tasks import hooks, printed
@@ -66,7 +70,7 @@ def assert_ended_once(lab: Bench, run: Ended, failed: str) -> None:
 def test_rescue_and_always_run_and_no_further_batch_begins(
     tmp_path: Path, rescue: list[Any], keywords: dict[str, Any], done: str
 ) -> None:
-    with lab_of(tmp_path, DAG, setup_fails("m2")) as lab:
+    with bench_with_short_setups(tmp_path, DAG, setup_fails("m2")) as lab:
         run = lab.run(guarded(tmp_path, "exchange_dag", *rescue, **keywords), extra=hooks(tmp_path, "always"))
         assert printed(run, "did") == [f"{word} m2" for word in done.split()]
         assert run.said.index("m2: ended always") < run.said.index("m2: did unmute m2")
@@ -76,7 +80,7 @@ def test_rescue_and_always_run_and_no_further_batch_begins(
 
 def test_a_rerun_finishes_a_cluster_whose_second_node_has_failed(tmp_path: Path) -> None:
     own = guarded(tmp_path, "exchange2003_cluster", say("page"))
-    with lab_of(tmp_path, CLUSTER, setup_fails("n1")) as lab:
+    with bench_with_short_setups(tmp_path, CLUSTER, setup_fails("n1")) as lab:
         run = lab.run(own, extra=hooks(tmp_path, "always"))
         assert printed(run, "did")[3:] == ["mute n1", "page n1", "unmute n1", "post n1"]
         assert_ended_once(lab, run, "n1")
@@ -86,7 +90,7 @@ def test_a_rerun_finishes_a_cluster_whose_second_node_has_failed(tmp_path: Path)
 def test_a_pool_stops_the_run_before_the_cluster(tmp_path: Path) -> None:
     own = guarded(tmp_path, "exchange2003_frontend", say("page"), serial=BATCHES)
     extra = hooks(tmp_path, "always") | {"mailops_exchange_set_failure": "serve_with_updated"}
-    with lab_of(tmp_path, merge(CLUSTER, POOL), setup_fails("fe2")) as lab:
+    with bench_with_short_setups(tmp_path, merge(CLUSTER, POOL), setup_fails("fe2")) as lab:
         run = lab.run(own, extra=extra)
         expected = ["mute fe1", "mute fe2", "page fe2", "unmute fe1", "unmute fe2", "post fe1", "post fe2"]
         assert printed(run, "did") == expected
@@ -95,7 +99,7 @@ def test_a_pool_stops_the_run_before_the_cluster(tmp_path: Path) -> None:
 
 def test_an_unchanged_pool_returns_to_service_and_fails_the_role(tmp_path: Path) -> None:
     own = guarded(tmp_path, "exchange2003_frontend", say("page"), serial=BATCHES)
-    with lab_of(tmp_path, POOL, setup_fails("fe1"), setup_fails("fe2")) as lab:
+    with bench_with_short_setups(tmp_path, POOL, setup_fails("fe1"), setup_fails("fe2")) as lab:
         run = lab.run(own)
         assert (run.status, printed(run, "did")[2:4]) == (FAILED, ["page fe1", "page fe2"])
         assert all(member.in_rotation for member in lab.world.balancing.sets["web"].members)
@@ -105,7 +109,7 @@ def test_an_unchanged_pool_returns_to_service_and_fails_the_role(tmp_path: Path)
 @pytest.mark.parametrize("failing", ["m2", "m2 s2"])
 def test_with_strategy_free_no_server_of_the_batch_is_cut_off(tmp_path: Path, failing: str) -> None:
     own = guarded(tmp_path, "exchange_dag", say("page"), serial=2, strategy="free")
-    with lab_of(tmp_path, TWO_DAGS, *map(setup_fails, failing.split()), side_by_side=True) as lab:
+    with bench_with_short_setups(tmp_path, TWO_DAGS, *map(setup_fails, failing.split()), side_by_side=True) as lab:
         run = lab.run(own, extra=hooks(tmp_path, "always"))
         assert set(printed(run, "did")) == {
             *(f"{word} {host}" for word in ("mute", "unmute", "post") for host in ("m2", "s2")),
@@ -123,7 +127,7 @@ def test_no_later_play_begins_on_a_server_that_is_not_updated(tmp_path: Path, ke
     front_ends = {**play, "hosts": "exchange_servers_to_update:&fe*", "serial": 2}
     nodes = {**play, "hosts": "exchange_servers_to_update:&n*"}
     extra = hooks(tmp_path, "always") | {"mailops_exchange_set_failure": "serve_with_updated"}
-    with lab_of(tmp_path, merge(CLUSTER, POOL), setup_fails("fe2")) as lab:
+    with bench_with_short_setups(tmp_path, merge(CLUSTER, POOL), setup_fails("fe2")) as lab:
         run = lab.run(write(tmp_path, "two.yml", [start, front_ends, nodes, finish]), extra=extra)
         assert printed(run, "did")[2:] == ["page fe2", "unmute fe1", "unmute fe2", "post fe1", "post fe2"]
         assert_ended_once(lab, run, "fe2")
@@ -132,7 +136,7 @@ def test_no_later_play_begins_on_a_server_that_is_not_updated(tmp_path: Path, ke
 def test_the_run_names_a_rescued_task_that_has_kept_a_server_from_the_role(tmp_path: Path) -> None:
     plays = yaml.safe_load(guarded(tmp_path, "exchange_dag", say("page")).read_text())
     plays[1]["tasks"][0]["block"][0] = {"name": "Mute the alerts", **FAILS, "no_log": True}
-    with lab_of(tmp_path, DAG) as lab:
+    with bench_with_short_setups(tmp_path, DAG) as lab:
         run = lab.run(write(tmp_path, "own.yml", plays), extra={"failing_on": "m2"})
         assert (run.status, unavailable(lab)) == (FAILED, [])
         assert "m2 is not updated: the task 'Mute the alerts' has failed" in problems(run)

@@ -13,7 +13,11 @@ import yaml
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.next_step import Cause
 from ansible_collections.mailops.exchange.tests.support.estates import topologies
-from ansible_collections.mailops.exchange.tests.support.estates.for_recovery import FAILED, installations, lab_of
+from ansible_collections.mailops.exchange.tests.support.estates.for_recovery import (
+    FAILED,
+    bench_with_short_setups,
+    installations,
+)
 from ansible_collections.mailops.exchange.tests.support.faults.administrator import (
     after,
     left_behind,
@@ -47,7 +51,7 @@ DELEGATED = {"role": "mailops.exchange.exchange2003_cluster"}
 @pytest.mark.ci
 def test_the_playbook_of_the_readme_updates_the_cluster(tmp_path: Path) -> None:
     (tmp_path / "site.yml").write_text(README_CLUSTER, encoding="utf-8")
-    with lab_of(tmp_path, CLUSTER) as lab:
+    with bench_with_short_setups(tmp_path, CLUSTER) as lab:
         run = lab.run(tmp_path / "site.yml")
         assert_updated(lab, run, CLUSTER)
         assert own_output(run) == ["n2 is in service.", "n1 is in service."]
@@ -59,7 +63,7 @@ def test_the_playbook_of_the_readme_updates_the_cluster(tmp_path: Path) -> None:
 @pytest.mark.parametrize("role", ESTATES)
 def test_in_check_mode_for_real_and_a_second_time(tmp_path: Path, role: str) -> None:
     own = playbook(tmp_path, role, **KEYWORDS.get(role, {}))
-    with lab_of(tmp_path, ESTATES[role]) as lab:
+    with bench_with_short_setups(tmp_path, ESTATES[role]) as lab:
         checked = lab.run(own, check=True)
         assert (checked.status, checked.outcome, changes(checked)) == (0, "planned", []), problems(checked)
         real = lab.run(own)
@@ -73,7 +77,7 @@ def test_in_check_mode_for_real_and_a_second_time(tmp_path: Path, role: str) -> 
 @pytest.mark.parametrize("role", ESTATES)
 def test_after_a_kill(tmp_path: Path, role: str) -> None:
     own = playbook(tmp_path, role, **KEYWORDS.get(role, {}))
-    with lab_of(tmp_path, ESTATES[role]) as lab:
+    with bench_with_short_setups(tmp_path, ESTATES[role]) as lab:
         after(lab, "installer_started", 30)
         assert lab.run(own).killed
         wait(lab, 1800)
@@ -91,7 +95,7 @@ def test_after_a_kill(tmp_path: Path, role: str) -> None:
 )
 def test_a_failed_task_of_the_user_leaves_no_server_out(tmp_path: Path, role: str, section: str, host: str) -> None:
     own = playbook(tmp_path, role, **{section: [FAILS]})
-    with lab_of(tmp_path, ESTATES[role]) as lab:
+    with bench_with_short_setups(tmp_path, ESTATES[role]) as lab:
         failed = lab.run(own, extra={"failing_on": host})
         lab.settle()
         assert (failed.status, failed.outcome, unavailable(lab)) == (FAILED, "stopped", [])
@@ -104,7 +108,7 @@ def test_a_failed_task_of_the_user_leaves_no_server_out(tmp_path: Path, role: st
 
 def test_an_interrupted_server_returns_before_a_task_of_the_user_can_fail(tmp_path: Path) -> None:
     own = playbook(tmp_path, "exchange_dag", pre_tasks=[FAILS])
-    with lab_of(tmp_path, DAG) as lab:
+    with bench_with_short_setups(tmp_path, DAG) as lab:
         after(lab, "installer_started", 30)
         assert lab.run(own).killed and unavailable(lab)
         wait(lab, 1800)
@@ -122,7 +126,7 @@ def test_after_a_failed_update_no_task_of_the_user_runs_but_the_end_does(tmp_pat
     if cause == "absent":
         missing = write(tmp_path, "missing.yml", [{"ansible.builtin.include_role": {"name": "{{ 'absent' }}"}}])
         extra["mailops_exchange_hooks"]["after_installation"] = str(missing)
-    with lab_of(tmp_path, DAG, *faults) as lab:
+    with bench_with_short_setups(tmp_path, DAG, *faults) as lab:
         run = lab.run(playbook(tmp_path, "exchange_dag"), extra=extra)
         lab.settle()
         assert (run.status, unavailable(lab), own_output(run)) == (FAILED, [], ["m2 is next."])
@@ -131,14 +135,14 @@ def test_after_a_failed_update_no_task_of_the_user_runs_but_the_end_does(tmp_pat
 
 
 def test_after_a_failed_start_no_task_of_the_user_runs(tmp_path: Path) -> None:
-    with lab_of(tmp_path, DAG) as lab:
+    with bench_with_short_setups(tmp_path, DAG) as lab:
         extra = hooks(tmp_path, "before_run") | {"failing": "before_run"}
         run = lab.run(playbook(tmp_path, "exchange_dag"), extra=extra)
         assert (run.status, own_output(run), installations(lab)) == (FAILED, [], {})
 
 
 def test_the_end_of_the_window_is_the_cause_of_the_next_step(tmp_path: Path) -> None:
-    with lab_of(tmp_path, DAG) as lab:
+    with bench_with_short_setups(tmp_path, DAG) as lab:
         run = lab.run(playbook(tmp_path, "exchange_dag"), extra={"mailops_exchange_stop_after": "2000-01-01 00:00"})
         assert (run.status, installations(lab)) == (FAILED, {})
         assert run.situation and run.situation.cause is Cause.WINDOW_ENDED
@@ -148,20 +152,20 @@ def test_a_pool_and_a_cluster_in_one_play_with_both_roles(tmp_path: Path) -> Non
     estate = merge(CLUSTER, POOL)
     roles = ["mailops.exchange.exchange2003_frontend", "mailops.exchange.exchange2003_cluster"]
     site_wide = {"become": True, "become_method": "runas", "become_user": "SYSTEM", "any_errors_fatal": True}
-    with lab_of(tmp_path, estate) as lab:
+    with bench_with_short_setups(tmp_path, estate) as lab:
         run = lab.run(playbook(tmp_path, "", roles=roles, serial=BATCHES, **site_wide))
         assert_updated(lab, run, estate)
         assert len(run.steps) == len([step for step in run.plan["steps"] if not step.get("unpredictable")])
 
 
 def test_an_order_that_follows_the_plan_is_accepted(tmp_path: Path) -> None:
-    with lab_of(tmp_path, CLUSTER) as lab:
+    with bench_with_short_setups(tmp_path, CLUSTER) as lab:
         run = lab.run(playbook(tmp_path, "exchange2003_cluster", order="reverse_sorted"), check=True)
         assert (run.status, own_output(run)[::2]) == (0, ["n2 is next.", "n1 is next."]), problems(run)
 
 
 def test_with_a_limit(tmp_path: Path) -> None:
-    with lab_of(tmp_path, topologies.ESTATES["2013 client access"]) as lab:
+    with bench_with_short_setups(tmp_path, topologies.ESTATES["2013 client access"]) as lab:
         lab.may_break(1, because="the limit leaves out the Mailbox server, which would come first")
         run = lab.run(playbook(tmp_path, "exchange_mailbox_server"), limit=["cas1"])
         assert (run.status, installations(lab)) == (0, {"cas1": 1}), problems(run)
@@ -190,7 +194,7 @@ def test_with_a_limit(tmp_path: Path) -> None:
 def test_a_play_that_cannot_work_is_refused(
     tmp_path: Path, role: str, keywords: dict[str, Any], words: str, before_locks: bool
 ) -> None:
-    with lab_of(tmp_path, ESTATES[role]) as lab:
+    with bench_with_short_setups(tmp_path, ESTATES[role]) as lab:
         run = lab.run(playbook(tmp_path, role, **keywords))
         assert (run.status, installations(lab), unavailable(lab)) == (FAILED, {}, [])
         assert problems(run).count(words) == 1, problems(run)
@@ -201,7 +205,7 @@ def test_a_play_that_cannot_work_is_refused(
 def test_tasks_that_can_fail_are_refused_while_a_hotfix_keeps_a_55_cluster_offline(tmp_path: Path) -> None:
     node = {"service_pack": 4}
     estate = merge(ESTATES["exchange55_cluster"], {"update": "exchange55-kb894689", "hosts": {"n1": node, "n2": node}})
-    with lab_of(tmp_path, estate) as lab:
+    with bench_with_short_setups(tmp_path, estate) as lab:
         run = lab.run(playbook(tmp_path, "exchange55_cluster"))
         assert (run.status, installations(lab), unavailable(lab), left_behind(lab)) == (FAILED, {}, [], [])
         assert problems(run).count("mail would stay offline") == 1
@@ -217,7 +221,7 @@ def test_tasks_that_can_fail_are_refused_while_a_hotfix_keeps_a_55_cluster_offli
     ],
 )
 def test_a_missing_import_is_refused(tmp_path: Path, plays: list[Any], words: str) -> None:
-    with lab_of(tmp_path, DAG) as lab:
+    with bench_with_short_setups(tmp_path, DAG) as lab:
         run = lab.run(write(tmp_path, "own.yml", plays))
         assert (run.status, run.steps, left_behind(lab)) == (FAILED, [], [])
         assert words in problems(run)
@@ -226,7 +230,7 @@ def test_a_missing_import_is_refused(tmp_path: Path, plays: list[Any], words: st
 def test_the_long_form_with_a_divided_pool_blames_no_member(tmp_path: Path) -> None:
     plays = yaml.safe_load(LONG_FORM)
     plays[1]["serial"] = 1
-    with lab_of(tmp_path, POOL) as lab:
+    with bench_with_short_setups(tmp_path, POOL) as lab:
         run = lab.run(write(tmp_path, "own.yml", plays))
         assert (run.status, unavailable(lab), run.record["sets"]["web"]["outages"]) == (FAILED, [], [])
         assert "have to be updated together" in problems(run) and "serial: [2]" in problems(run)

@@ -14,8 +14,8 @@ import yaml
 from ansible_collections.mailops.exchange.tests.support.estates.for_recovery import (
     FAILED,
     OCTOBER,
+    bench_with_short_setups,
     installations,
-    lab_of,
 )
 from ansible_collections.mailops.exchange.tests.support.faults.administrator import left_behind, unavailable
 from ansible_collections.mailops.exchange.tests.support.playbooks.hook_tasks import hooks, printed
@@ -57,7 +57,7 @@ def with_variables(folder: Path, on_import: dict[str, Any], in_play: dict[str, A
 def test_a_setting_that_would_not_count_is_refused(
     tmp_path: Path, on_import: dict[str, Any], in_play: dict[str, Any], check: bool, words: str, before_pre_tasks: bool
 ) -> None:
-    with lab_of(tmp_path, DAG) as lab:
+    with bench_with_short_setups(tmp_path, DAG) as lab:
         run = lab.run(with_variables(tmp_path, on_import, in_play), check=check)
         assert (run.status, installations(lab), unavailable(lab)) == (FAILED, {}, [])
         assert problems(run).count(words) == 1, problems(run)
@@ -67,7 +67,7 @@ def test_a_setting_that_would_not_count_is_refused(
 
 def test_a_last_hook_that_would_not_reach_finish_run_is_refused(tmp_path: Path) -> None:
     always = hooks(tmp_path, "always")
-    with lab_of(tmp_path, DAG) as lab:
+    with bench_with_short_setups(tmp_path, DAG) as lab:
         run = lab.run(with_variables(tmp_path, always, always), check=True)
         assert (run.status, "hooks.always is not set in finish_run" in problems(run)) == (FAILED, True), problems(run)
 
@@ -77,7 +77,7 @@ def test_settings_that_count_where_they_are_go_on_working(tmp_path: Path) -> Non
         "mailops_exchange_update": OCTOBER,
         "mailops_exchange_web_failure": "continue",
     }
-    with lab_of(tmp_path, DAG) as lab:
+    with bench_with_short_setups(tmp_path, DAG) as lab:
         run = lab.run(with_variables(tmp_path, {"mailops_exchange_lanes": 1}, in_play))
         assert_updated(lab, run, DAG)
         assert printed(run) == ["after_turn", "after_turn"]
@@ -89,12 +89,12 @@ def test_the_plays_of_the_long_form_have_to_share_their_vars_files(tmp_path: Pat
     file = write(tmp_path, "settings.yml", {"mailops_exchange_databases_home": "found"})
     for play in plays if shared else plays[1:2]:
         play["vars_files"] = [str(file)]
-    with lab_of(tmp_path, DAG) as lab:
+    with bench_with_short_setups(tmp_path, DAG) as lab:
         run = lab.run(write(tmp_path, "own.yml", plays), check=True)
         assert (run.status, "databases_home is 'found'" in problems(run)) == ((0, False) if shared else (FAILED, True))
 
 
 def test_the_update_on_the_import_counts_for_all_three_parts(tmp_path: Path) -> None:
-    with lab_of(tmp_path, DAG) as lab:
+    with bench_with_short_setups(tmp_path, DAG) as lab:
         del lab._inventory["all"]["children"]["exchange_servers"]["vars"]["mailops_exchange_update"]
         assert_updated(lab, lab.run(with_variables(tmp_path, {"mailops_exchange_update": OCTOBER}, {})), DAG)

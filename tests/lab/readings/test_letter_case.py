@@ -20,8 +20,8 @@ from ansible_collections.mailops.exchange.tests.support.estates.faulty import (
     ESTATES,
     SU,
     UPDATED,
-    lab_of,
     run_checks,
+    uncached_bench,
     usual_results,
 )
 from ansible_collections.mailops.exchange.tests.support.estates.for_guards import ENTER, LEAVE, PAIR, SINGLE, estate
@@ -44,7 +44,7 @@ _ACT = re.compile(r"(?:set|move|mount|redirect)-.*|\b(?:sc|net) (?:start|stop|co
 
 def update(name: str) -> dict[str, Any]:
     """Update an estate, and return what the run has said and done."""
-    with lab_of(UPDATES[name], extra=topologies.extra(name) if name in topologies.ESTATES else {}) as lab:
+    with uncached_bench(UPDATES[name], extra=topologies.extra(name) if name in topologies.ESTATES else {}) as lab:
         run = lab.run()
         assert run.outcome == "done", run.record["problems"]
         lab.settle()
@@ -77,7 +77,7 @@ def test_an_update_is_the_same(name: str, spelling: str) -> None:
 @pytest.mark.parametrize("name", ESTATES)
 def test_the_checks_find_the_same_faults(name: str, spelling: str) -> None:
     usual = usual_results(name)
-    with other_letter_case(spelling), lab_of(ESTATES[name].estate) as lab:
+    with other_letter_case(spelling), uncached_bench(ESTATES[name].estate) as lab:
         ESTATES[name].arrange(lab)
         assert run_checks(lab) == usual
 

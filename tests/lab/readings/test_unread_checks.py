@@ -11,8 +11,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.model impor
 from ansible_collections.mailops.exchange.tests.support.estates.faulty import (
     ESTATES,
     fail_reading,
-    lab_of,
     run_checks,
+    uncached_bench,
     usual_results,
 )
 
@@ -40,7 +40,7 @@ def test_a_failed_reading_hides_no_fault(name: str, reading: str) -> None:
     usual = usual_results(name)
     with_fault = [key for key, results in usual.items() if results & {"failed", "warning"} and "passed" not in results]
     assert set(faulty.checks.split()) - {check for check, _host in with_fault} == set()
-    with lab_of(faulty.estate) as lab:
+    with uncached_bench(faulty.estate) as lab:
         faulty.arrange(lab)
         was_asked = fail_reading(lab, reading)
         now = run_checks(lab)

@@ -19,7 +19,7 @@ from ansible_collections.mailops.exchange.tests.support.estates.for_reruns impor
     SITES,
     UPDATED,
     in_three_hours,
-    lab_of,
+    security_update_bench,
 )
 from ansible_collections.mailops.exchange.tests.support.faults import administrator
 from ansible_collections.mailops.exchange.tests.support.faults.administrator import (
@@ -42,7 +42,7 @@ def last_lines(run: Ended) -> str:
 def test_an_installer_that_has_ended_unobserved_leaves_no_task_and_no_job(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    with lab_of(tmp_path) as lab:
+    with security_update_bench(tmp_path) as lab:
         after(lab, "installer_started", 100)
         assert lab.run().killed
         lab.settle()
@@ -56,7 +56,7 @@ def test_the_hook_of_an_installer_that_has_ended_unobserved_runs(tmp_path: Path,
     hook = tmp_path / "hook.yml"
     hook.write_text("- {name: Hook, ansible.builtin.debug: {msg: hook has run}}")
     hooks = {"mailops_exchange_hooks": {"after_installation": str(hook)}}
-    with lab_of(tmp_path) as lab:
+    with security_update_bench(tmp_path) as lab:
         after(lab, "installer_started", 100)
         assert lab.run(extra=hooks).killed
         lab.settle()
@@ -74,7 +74,7 @@ def test_the_hook_of_an_installer_that_has_ended_unobserved_runs(tmp_path: Path,
 def test_the_lock_of_a_long_dead_run_is_deleted_from_a_server_that_needs_nothing(
     tmp_path: Path, days: int, out: str, *, stays: bool
 ) -> None:
-    with lab_of(tmp_path) as lab:
+    with security_update_bench(tmp_path) as lab:
         assert lab.run().outcome == "done"
         lock, files = {"run": "run-dead", "alive": lab.world.clock.time, "out": out}, lab.world.hosts["post"].files
         files.make_dirs(rf"{administrator.PLACE}\roll")
@@ -85,7 +85,7 @@ def test_the_lock_of_a_long_dead_run_is_deleted_from_a_server_that_needs_nothing
 
 
 def test_a_plan_next_to_a_running_update_names_that_run(tmp_path: Path) -> None:
-    with lab_of(tmp_path) as lab:
+    with security_update_bench(tmp_path) as lab:
         after(lab, "installer_started", 100)
         assert lab.run().killed
         # From another control node, a run counts as alive as long as its heartbeat is recent.
@@ -97,7 +97,7 @@ def test_a_plan_next_to_a_running_update_names_that_run(tmp_path: Path) -> None:
 
 
 def test_the_task_of_a_local_shell_is_deleted_after_a_crash(tmp_path: Path) -> None:
-    with lab_of(tmp_path, hosts={"post": {**SE, "build": UPDATED}}) as lab:
+    with security_update_bench(tmp_path, hosts={"post": {**SE, "build": UPDATED}}) as lab:
         host = lab.world.hosts["post"]
 
         def crash(kind: str, unused: Any) -> None:
@@ -115,7 +115,7 @@ def test_the_task_of_a_local_shell_is_deleted_after_a_crash(tmp_path: Path) -> N
 @pytest.mark.parametrize("dead", ["oslo", "m1"])
 def test_a_silent_server_keeps_no_other_one_in_maintenance_mode(tmp_path: Path, dead: str) -> None:
     estate = {"hosts": SITES | dict.fromkeys(MEMBERS, SE), "dags": {"NORTH": DAG}} if dead == "m1" else {"hosts": SITES}
-    with lab_of(tmp_path, **estate) as lab:
+    with security_update_bench(tmp_path, **estate) as lab:
         after(lab, "shutdown", 30)
         assert lab.run(limit=["bergen"]).killed
         lab.world.hosts[dead].crash(comes_back=False)
@@ -132,7 +132,9 @@ def test_a_silent_server_keeps_no_other_one_in_maintenance_mode(tmp_path: Path, 
 )
 def test_a_full_drive_keeps_no_server_in_maintenance_mode(tmp_path: Path, estate: dict[str, Any]) -> None:
     name = "m2" if estate else "post"
-    with lab_of(tmp_path, [{"host": name, "on": "install", "do": "exit", "code": 1603}], **estate) as lab:
+    with security_update_bench(
+        tmp_path, [{"host": name, "on": "install", "do": "exit", "code": 1603}], **estate
+    ) as lab:
         files = lab.world.hosts[name].files
         put = files._put
 
@@ -149,7 +151,7 @@ def test_a_full_drive_keeps_no_server_in_maintenance_mode(tmp_path: Path, estate
 
 
 def test_a_member_without_its_state_file_is_done_only_when_it_is_in_its_cluster(tmp_path: Path) -> None:
-    with lab_of(tmp_path, hosts=dict.fromkeys(MEMBERS, SE), dags={"NORTH": DAG}) as lab:
+    with security_update_bench(tmp_path, hosts=dict.fromkeys(MEMBERS, SE), dags={"NORTH": DAG}) as lab:
         after(lab, "installer_started", 100)
         (name,) = lab.run().record["out_of_service"]
         host = lab.world.hosts[name]
@@ -169,14 +171,14 @@ def test_a_member_without_its_state_file_is_done_only_when_it_is_in_its_cluster(
 
 
 def test_no_restart_is_advised_for_a_server_whose_installer_hangs(tmp_path: Path) -> None:
-    with lab_of(tmp_path, [{"host": "post", "on": "install", "do": "hang"}]) as lab:
+    with security_update_bench(tmp_path, [{"host": "post", "on": "install", "do": "hang"}]) as lab:
         assert "do not restart the server" in last_lines(lab.run())
 
 
 def test_a_server_whose_winrm_is_closed_is_called_up(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    with lab_of(tmp_path) as lab:
+    with security_update_bench(tmp_path) as lab:
         host, available = lab.world.hosts["post"], vars(WinrmServer)["available"].fget
         started = host.boot_time
         monkeypatch.setattr(WinrmServer, "available", property(lambda it: available(it) and host.boot_time == started))
@@ -186,7 +188,7 @@ def test_a_server_whose_winrm_is_closed_is_called_up(
 
 
 def test_a_wrong_password_is_reported_before_the_wait_for_the_window(tmp_path: Path) -> None:
-    with lab_of(tmp_path) as lab:
+    with security_update_bench(tmp_path) as lab:
         lab._inventory["all"]["children"]["exchange_servers"]["vars"]["ansible_password"] = "Mistyped-1"
         run = lab.run(extra=in_three_hours())
         assert "password" in str(run.record["problems"])
@@ -196,7 +198,7 @@ def test_a_wrong_password_is_reported_before_the_wait_for_the_window(tmp_path: P
 @pytest.mark.explore(release=["installer_started-100"])
 @pytest.mark.parametrize(("event", "seconds"), [("out", 30), ("installer_started", 100)])
 def test_a_server_without_mail_does_not_wait_for_the_window(tmp_path: Path, event: str, seconds: int) -> None:
-    with lab_of(tmp_path, hosts={"post": {**SE, "services": {"SNMP": "running"}}}) as lab:
+    with security_update_bench(tmp_path, hosts={"post": {**SE, "services": {"SNMP": "running"}}}) as lab:
         after(lab, event, seconds)
         assert lab.run().killed
         # Without release notes, the run ends right after its wait.
@@ -213,6 +215,6 @@ def test_a_server_without_mail_does_not_wait_for_the_window(tmp_path: Path, even
 
 
 def test_a_run_after_the_end_of_the_window_takes_no_lock(tmp_path: Path) -> None:
-    with lab_of(tmp_path) as lab:
+    with security_update_bench(tmp_path) as lab:
         run = lab.run(extra={"mailops_exchange_stop_after": "2000-01-01 00:00"})
         assert [entry["call"] for entry in run.calls if entry["changes"] and "run.json" in entry["call"]] == []

@@ -17,7 +17,7 @@ from ansible_collections.mailops.exchange.tests.support.estates.for_reruns impor
     SITES,
     UPDATED,
     in_three_hours,
-    lab_of,
+    security_update_bench,
 )
 from ansible_collections.mailops.exchange.tests.support.faults.administrator import after, server, wait
 from ansible_collections.mailops.exchange.tests.support.playbooks.bench import _Recorder
@@ -27,7 +27,7 @@ POOL = {name: {**SE, "load_balanced": "owa", "balancer": "nlb"} for name in ("we
 
 
 def test_a_server_rejoins_its_nlb_cluster_before_the_wait(tmp_path: Path) -> None:
-    with lab_of(tmp_path, hosts=POOL) as lab:
+    with security_update_bench(tmp_path, hosts=POOL) as lab:
         members, at_wait = lab.world.balancing.sets["owa"].members, []
 
         def out_of_pool() -> list[str]:
@@ -46,7 +46,7 @@ def test_a_server_rejoins_its_nlb_cluster_before_the_wait(tmp_path: Path) -> Non
 
 
 def test_a_server_rejoins_its_pool_by_custom_tasks_before_the_wait(tmp_path: Path) -> None:
-    with lab_of(tmp_path, hosts=dict.fromkeys(POOL, SE)) as lab:
+    with security_update_bench(tmp_path, hosts=dict.fromkeys(POOL, SE)) as lab:
         after(lab, "installer_started", 100)
         assert lab.run(extra=balancer(tmp_path, "in")).killed
         states = {"at_first": "{{ 'out' if inventory_hostname == 'web1' else 'in' }}"}
@@ -57,7 +57,7 @@ def test_a_server_rejoins_its_pool_by_custom_tasks_before_the_wait(tmp_path: Pat
 
 @pytest.mark.parametrize("has_plan", [True, False], ids=["with its plan", "digest only"])
 def test_an_approved_run_ends_maintenance_mode_although_a_server_is_silent(tmp_path: Path, *, has_plan: bool) -> None:
-    with lab_of(tmp_path, hosts=SITES) as lab:
+    with security_update_bench(tmp_path, hosts=SITES) as lab:
         after(lab, "shutdown", 30)
         killed = lab.run()
         assert killed.killed and list(killed.record["out_of_service"]) == ["bergen"]
@@ -84,7 +84,7 @@ def test_a_rerun_without_its_approved_plan_restores_service_and_updates_no_other
     tmp_path: Path, moment: str
 ) -> None:
     # The interrupted server is not the first host, which alone would go on after a failed task with run_once.
-    with lab_of(tmp_path, hosts=dict(reversed(SITES.items()))) as lab:
+    with security_update_bench(tmp_path, hosts=dict(reversed(SITES.items()))) as lab:
         after(lab, moment, 30)
         killed = lab.run()
         wait(lab, 1800)
@@ -111,7 +111,7 @@ def test_a_plan_leaves_the_plan_files_of_a_running_update_alone(
     def files() -> dict[str, bytes]:
         return {path.name: path.read_bytes() for path in tmp_path.glob("plan*")}
 
-    with lab_of(tmp_path) as lab:
+    with security_update_bench(tmp_path) as lab:
         host, kept = lab.world.hosts["post"], {}
 
         def plan(unused: Any) -> None:

@@ -17,8 +17,8 @@ from ansible_collections.mailops.exchange.tests.support.estates.for_recovery imp
     FAILED,
     ROLES,
     assert_restored,
+    bench_with_short_setups,
     interrupt,
-    lab_of,
 )
 from ansible_collections.mailops.exchange.tests.support.estates.for_reruns import SE
 from ansible_collections.mailops.exchange.tests.support.estates.monthly_updates import Seen, site_tool
@@ -52,7 +52,7 @@ def pending(lab: Bench) -> list[str]:
 @pytest.mark.parametrize("role", ["exchange_mailbox_server", "exchange_dag"])
 def test_a_much_later_run_makes_the_restart_of_interrupted_windows_updates(tmp_path: Path, role: str) -> None:
     estate, first = ROLES[role]
-    with lab_of(tmp_path, {**estate, "update": "windows-updates"}) as lab:
+    with bench_with_short_setups(tmp_path, {**estate, "update": "windows-updates"}) as lab:
         interrupt(lab, "installer_ended", seconds=0)
         assert pending(lab) == [first]
         later(lab)
@@ -72,7 +72,7 @@ def test_a_much_later_run_makes_the_restart_of_interrupted_windows_updates(tmp_p
 def test_a_run_with_another_update_makes_the_restart_of_an_earlier_one(
     tmp_path: Path, code: int, extra: dict[str, Any], file: str, status: int
 ) -> None:
-    with lab_of(tmp_path, {**ALONE, "hosts": {"post": {**SE, "setup": {"exit_code": code}}}}) as lab:
+    with bench_with_short_setups(tmp_path, {**ALONE, "hosts": {"post": {**SE, "setup": {"exit_code": code}}}}) as lab:
         interrupt(lab, "installer_started")
         later(lab)
         seen = Seen(lab)
@@ -83,7 +83,7 @@ def test_a_run_with_another_update_makes_the_restart_of_an_earlier_one(
 
 def test_a_restart_that_fails_after_a_failed_update_is_a_follow_up_task(tmp_path: Path) -> None:
     estate = {"update": "windows-updates", "hosts": {"post": SE}}
-    with lab_of(tmp_path, estate) as lab:
+    with bench_with_short_setups(tmp_path, estate) as lab:
         refusal = tmp_path / "restart.yml"
         refusal.write_text("- ansible.builtin.fail: {msg: The hypervisor refuses.}")
         interrupt(lab, "installer_ended", seconds=0)
@@ -96,7 +96,7 @@ def test_a_restart_that_fails_after_a_failed_update_is_a_follow_up_task(tmp_path
 
 
 def test_an_unreadable_server_is_not_restarted_if_nothing_was_installed(tmp_path: Path) -> None:
-    with lab_of(tmp_path, ALONE, NO_BUILD) as lab:
+    with bench_with_short_setups(tmp_path, ALONE, NO_BUILD) as lab:
         seen = Seen(lab)
         assert_restored(lab, lab.run(), "exchange_mailbox_server", "put_back")
         assert seen.restarts == []
@@ -104,7 +104,7 @@ def test_an_unreadable_server_is_not_restarted_if_nothing_was_installed(tmp_path
 
 def test_an_unreadable_server_is_restarted_if_the_result_of_its_tasks_was_refused(tmp_path: Path) -> None:
     endless = {"update_tasks_again": True, "update_tasks_restart": False, "update_tasks_articles": ["KB5000001"]}
-    with lab_of(tmp_path, ALONE, NO_BUILD) as lab:
+    with bench_with_short_setups(tmp_path, ALONE, NO_BUILD) as lab:
         lab.may_break(8, because="the update is a task file, so its restart follows no installer")
         seen = Seen(lab)
         run = lab.run(extra=site_tool(tmp_path, [{"ansible.builtin.set_fact": endless}]))
@@ -116,7 +116,7 @@ def test_an_unreadable_server_is_restarted_if_the_result_of_its_tasks_was_refuse
 @pytest.mark.parametrize("night", ["ordinary", "failed", "interrupted"])
 def test_the_mail_scanner_runs_before_the_server_takes_mail(tmp_path: Path, night: str) -> None:
     faults = [{"host": "post", "on": "install", "do": "exit", "code": 1603}] * (night == "failed")
-    with lab_of(tmp_path, SCANNED, *faults) as lab:
+    with bench_with_short_setups(tmp_path, SCANNED, *faults) as lab:
         if night == "interrupted":
             interrupt(lab, "installer_started")
         run = lab.run(extra=NOT_APPROVED if night == "interrupted" else {})
@@ -128,7 +128,7 @@ def test_the_mail_scanner_runs_before_the_server_takes_mail(tmp_path: Path, nigh
 
 
 def test_ending_maintenance_mode_by_its_playbook_starts_the_scanner_and_names_the_restart(tmp_path: Path) -> None:
-    with lab_of(tmp_path, SCANNED) as lab:
+    with bench_with_short_setups(tmp_path, SCANNED) as lab:
         interrupt(lab, "installer_started")
         run = lab.run("maintenance", limit=["post"], extra={"maintenance": "left"})
         assert (run.status, unavailable(lab)) == (0, [])

@@ -12,7 +12,12 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.tests.support.estates.for_reruns import SE, SITES, in_three_hours, lab_of
+from ansible_collections.mailops.exchange.tests.support.estates.for_reruns import (
+    SE,
+    SITES,
+    in_three_hours,
+    security_update_bench,
+)
 from ansible_collections.mailops.exchange.tests.support.faults.administrator import after, maintain, unavailable, wait
 from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, Ended
 from ansible_collections.mailops.exchange.tests.support.playbooks.hook_tasks import AROUND, hooks, printed
@@ -71,7 +76,7 @@ def interrupted(
     folder: Path, kind: str, *, first: bool, event: str = "shutdown", witness: bool = True
 ) -> Iterator[Bench]:
     """Yield a lab on which a run was killed while it updated bergen, and oslo has failed since."""
-    with lab_of(folder, **hosts_beside(kind, first=first)) as lab:
+    with security_update_bench(folder, **hosts_beside(kind, first=first)) as lab:
         after(lab, event, 30)
         assert lab.run(limit=["bergen"]).killed
         wait(lab, 1800)

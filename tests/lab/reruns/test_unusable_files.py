@@ -19,9 +19,9 @@ from ansible_collections.mailops.exchange.tests.support.estates.for_recovery imp
     OCTOBER,
     ROLES,
     assert_restored,
+    bench_with_short_setups,
     installations,
     interrupt,
-    lab_of,
 )
 from ansible_collections.mailops.exchange.tests.support.estates.for_reruns import SE, in_three_hours
 from ansible_collections.mailops.exchange.tests.support.faults.administrator import after, unavailable
@@ -47,7 +47,7 @@ def with_folder(folder: Path) -> dict[str, Any]:
 @pytest.mark.parametrize("mishap", MISHAPS)
 def test_the_server_comes_back_restarted_and_no_update_starts(tmp_path: Path, mishap: str) -> None:
     happen, word = MISHAPS[mishap]
-    with lab_of(tmp_path, {**ALONE, "hosts": {"post": {**SE, "setup": {"exit_code": 3010}}}}) as lab:
+    with bench_with_short_setups(tmp_path, {**ALONE, "hosts": {"post": {**SE, "setup": {"exit_code": 3010}}}}) as lab:
         extra = with_folder(tmp_path)
         interrupt(lab, "installer_started")
         happen(tmp_path)
@@ -64,7 +64,7 @@ def test_the_server_comes_back_restarted_and_no_update_starts(tmp_path: Path, mi
 @pytest.mark.parametrize("role", ["exchange_dag", "exchange2003_cluster"])
 def test_a_member_comes_back_and_its_partner_is_not_begun(tmp_path: Path, role: str) -> None:
     estate, first = ROLES[role]
-    with lab_of(tmp_path, estate) as lab:
+    with bench_with_short_setups(tmp_path, estate) as lab:
         extra = with_folder(tmp_path)
         interrupt(lab, "installer_started")
         MISHAPS["cabinet"][0](tmp_path)
@@ -76,7 +76,7 @@ def test_a_member_comes_back_and_its_partner_is_not_begun(tmp_path: Path, role: 
 
 
 def test_a_run_does_not_wait_for_its_window_with_an_unusable_file(tmp_path: Path) -> None:
-    with lab_of(tmp_path, ALONE) as lab:
+    with bench_with_short_setups(tmp_path, ALONE) as lab:
         extra = with_folder(tmp_path)
         interrupt(lab, "installer_started", seconds=0)
         MISHAPS["no YAML"][0](tmp_path)
@@ -87,7 +87,7 @@ def test_a_run_does_not_wait_for_its_window_with_an_unusable_file(tmp_path: Path
 
 def test_an_override_of_the_check_does_not_hide_the_file(tmp_path: Path) -> None:
     override = {"mailops_exchange_overrides": [{"gate": "package", "reason": "The share is checked by its owner."}]}
-    with lab_of(tmp_path, ALONE) as lab:
+    with bench_with_short_setups(tmp_path, ALONE) as lab:
         extra = with_folder(tmp_path)
         MISHAPS["cabinet"][0](tmp_path)
         run = lab.run(extra=extra | override)
@@ -102,7 +102,7 @@ def test_a_playbook_that_only_reads_fails_and_names_who_is_out_of_service(
 ) -> None:
     happen, word = MISHAPS[mishap]
     by_hand = {**SE, "components": {"ServerWideOffline": {"Maintenance": "Inactive"}}}
-    with lab_of(tmp_path, {**ALONE, "hosts": {"post": by_hand}}) as lab:
+    with bench_with_short_setups(tmp_path, {**ALONE, "hosts": {"post": by_hand}}) as lab:
         extra = with_folder(tmp_path)
         happen(tmp_path)
         run = lab.run(playbook, extra=extra)
@@ -111,7 +111,7 @@ def test_a_playbook_that_only_reads_fails_and_names_who_is_out_of_service(
 
 
 def test_the_playbook_maintenance_needs_no_catalogue(tmp_path: Path) -> None:
-    with lab_of(tmp_path, ALONE) as lab:
+    with bench_with_short_setups(tmp_path, ALONE) as lab:
         extra = with_folder(tmp_path)
         interrupt(lab, "out")
         MISHAPS["no YAML"][0](tmp_path)
@@ -123,7 +123,7 @@ def test_the_playbook_maintenance_needs_no_catalogue(tmp_path: Path) -> None:
 @pytest.mark.parametrize("mishap", ["half copied", "no folder", "no YAML"])
 def test_what_happens_to_the_files_after_the_plan_does_not_reach_the_run(tmp_path: Path, mishap: str) -> None:
     estate = {"update": [OCTOBER, "windows-updates"], "hosts": {"post": {**SE, "setup": {"exit_code": 3010}}}}
-    with lab_of(tmp_path, estate) as lab:
+    with bench_with_short_setups(tmp_path, estate) as lab:
         extra = with_folder(tmp_path)
         after(lab, "installer_started", 30, lambda: MISHAPS[mishap][0](tmp_path))
         assert_restored(lab, lab.run(extra=extra), "exchange_mailbox_server", "main", status=0)

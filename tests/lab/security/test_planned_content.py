@@ -15,7 +15,12 @@ import pytest
 
 from ansible_collections.mailops.exchange.lab.rehearsal.inventory import CATALOGUE
 from ansible_collections.mailops.exchange.tests.support.data.signed_packages import program
-from ansible_collections.mailops.exchange.tests.support.estates.for_recovery import ALONE, FAILED, installations, lab_of
+from ansible_collections.mailops.exchange.tests.support.estates.for_recovery import (
+    ALONE,
+    FAILED,
+    bench_with_short_setups,
+    installations,
+)
 from ansible_collections.mailops.exchange.tests.support.faults.administrator import after, unavailable
 from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, Ended
 from ansible_collections.mailops.exchange.tests.support.playbooks.hook_tasks import balancer
@@ -55,7 +60,7 @@ def assert_refused(lab: Bench, run: Ended, words: str) -> None:
 
 
 def test_the_name_of_a_package_chooses_no_place_on_the_server(tmp_path: Path) -> None:
-    with lab_of(tmp_path, ALONE) as lab:
+    with bench_with_short_setups(tmp_path, ALONE) as lab:
         disk = lab.world.hosts["post"].files
         disk.make_dirs(r"C:\Site")
         disk.write(r"C:\Site\backup.exe", b"ours")
@@ -66,7 +71,7 @@ def test_the_name_of_a_package_chooses_no_place_on_the_server(tmp_path: Path) ->
 
 @pytest.mark.parametrize("verify", ["hash", "size"])
 def test_a_package_that_is_exchanged_after_the_plan_is_not_copied(tmp_path: Path, verify: str) -> None:
-    with lab_of(tmp_path, ALONE) as lab:
+    with bench_with_short_setups(tmp_path, ALONE) as lab:
         settings = supply(tmp_path) | {"mailops_exchange_verify_package": verify}
         run = lab.run(extra=settings, between=once_locked(lab, lambda: supply(tmp_path, "another")))
         assert not [call["call"] for call in run.calls if call["changes"] and FILE in call["call"]]
@@ -74,14 +79,14 @@ def test_a_package_that_is_exchanged_after_the_plan_is_not_copied(tmp_path: Path
 
 
 def test_a_command_line_that_is_exchanged_after_the_plan_is_not_run(tmp_path: Path) -> None:
-    with lab_of(tmp_path, ALONE) as lab:
+    with bench_with_short_setups(tmp_path, ALONE) as lab:
         change = once_locked(lab, lambda: supply(tmp_path, command='"{package}" /passive & other.exe'))
         run = lab.run(extra=supply(tmp_path), between=change)
         assert "other.exe" not in str(run.calls) and (run.status, installations(lab)) == (0, {"post": 1})
 
 
 def test_the_verified_copy_is_installed_whatever_happens_to_its_source(tmp_path: Path) -> None:
-    with lab_of(tmp_path, ALONE) as lab:
+    with bench_with_short_setups(tmp_path, ALONE) as lab:
         disk = lab.world.hosts["post"].files
         run = lab.run(
             extra=supply(tmp_path),
@@ -101,7 +106,7 @@ def with_media(tmp_path: Path) -> Iterator[tuple[Bench, dict[str, Any]]]:
     site = write(tmp_path, "site.yml", {key: {"package": package}})
     settings = {"mailops_exchange_catalogue": [str(tmp_path / CATALOGUE), str(site)]}
     hosts = {"post": {"product": "2019", "build": "15.2.1544.25"}}
-    with lab_of(tmp_path, {"update": key, "directory": {"prepared_for": key}, "hosts": hosts}) as lab:
+    with bench_with_short_setups(tmp_path, {"update": key, "directory": {"prepared_for": key}, "hosts": hosts}) as lab:
         yield lab, settings
 
 
@@ -141,7 +146,7 @@ def test_a_hook_that_is_exchanged_is_not_included_and_the_server_comes_back(tmp_
     for folder, each in ((tmp_path, "inner.yml"), (tmp_path / "role/tasks", "main.yml")):
         write(folder, each, [{"ansible.builtin.debug": {"msg": "approved"}}])
     hooks = {"after_installation": str(write(tmp_path, "hook.yml", tasks))}
-    with lab_of(tmp_path, ALONE) as lab:
+    with bench_with_short_setups(tmp_path, ALONE) as lab:
         after(lab, "installer_started", 1, lambda: write(tmp_path, name, OTHER))
         assert_refused(lab, lab.run(extra={"mailops_exchange_hooks": hooks}), f"hook after_installation {CHANGED}")
 
@@ -150,7 +155,7 @@ def test_a_server_rejoins_its_pool_by_the_planned_tasks(tmp_path: Path) -> None:
     settings = balancer(tmp_path, "in")
     (tmp_path / "join.yml").rename(tmp_path / "inner.yml")
     write(tmp_path, "join.yml", [{"include_tasks": "inner.yml"}])
-    with lab_of(tmp_path, ALONE) as lab:
+    with bench_with_short_setups(tmp_path, ALONE) as lab:
         after(lab, "installer_started", 1, lambda: write(tmp_path, "inner.yml", OTHER))
         run = lab.run(extra=settings)
         assert "post: ended join owa" in str(run.said) and "not approved" not in str(run.said), run.record["problems"]
@@ -159,7 +164,7 @@ def test_a_server_rejoins_its_pool_by_the_planned_tasks(tmp_path: Path) -> None:
 
 def test_a_file_that_an_earlier_task_writes_is_included(tmp_path: Path) -> None:
     hooks = {"after_installation": str(write(tmp_path, "hook.yml", [{"include_tasks": "later.yml"}]))}
-    with lab_of(tmp_path, ALONE) as lab:
+    with bench_with_short_setups(tmp_path, ALONE) as lab:
         after(lab, "installer_started", 1, lambda: write(tmp_path, "later.yml", OTHER))
         run = lab.run(extra={"mailops_exchange_hooks": hooks})
         assert run.status == 0 and "not approved" in str(run.said), run.record["problems"]

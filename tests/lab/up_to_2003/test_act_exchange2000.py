@@ -31,7 +31,13 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchan
     upgrade,
     verify,
 )
-from ansible_collections.mailops.exchange.tests.support.estates.exchange2000 import SP3, Setup, cluster, lab_of, opened
+from ansible_collections.mailops.exchange.tests.support.estates.exchange2000 import (
+    SP3,
+    Setup,
+    cluster,
+    exchange2000_lab,
+    opened,
+)
 from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import CLUSTER, LabSession, world_of
 
 UPGRADE_FAILS = {"cluster": "mail", "on": "upgrade EVS1", "do": "error", "code": "c1037b44"}
@@ -60,7 +66,7 @@ def updated(lab: Lab) -> Setup:
 
 def test_a_move_waits_for_the_databases_however_long_they_take() -> None:
     said: list[str] = []
-    with lab_of(**cluster(database_minutes=60)) as lab:
+    with exchange2000_lab(**cluster(database_minutes=60)) as lab:
         updated(lab)
         with opened(lab, "n2", said) as session:
             result = move_group(session, "EVS1", "N2", 14400)
@@ -76,7 +82,7 @@ def test_a_move_waits_for_the_databases_however_long_they_take() -> None:
 def test_the_service_of_a_node_is_not_stopped_beside_a_hotfix_whose_name_is_cut() -> None:
     """Windows 2000 reports only 15 characters of Exchange2000-KB870540-x86-ENU.exe."""
     package = load()["exchange2000-kb870540"]["package"]["file"]
-    with lab_of(**cluster()) as lab, opened(lab, "n2") as session:
+    with exchange2000_lab(**cluster()) as lab, opened(lab, "n2") as session:
         with lab.world.clock.lock:
             lab.world.hosts["n2"].spawn(package, "CONTOSO\\exsetup", "interactive")
         with pytest.raises(Refused, match=r"an installer is running on this node: Exchange2000-KB\.exe"):
@@ -85,7 +91,7 @@ def test_the_service_of_a_node_is_not_stopped_beside_a_hotfix_whose_name_is_cut(
 
 def test_a_wait_that_costs_nothing_is_not_explained(monkeypatch: pytest.MonkeyPatch) -> None:
     said: list[str] = []
-    with lab_of(**cluster(database_minutes=60)) as lab:
+    with exchange2000_lab(**cluster(database_minutes=60)) as lab:
         updated(lab)
         with opened(lab, "n2", said) as session:
             monkeypatch.setattr(session.clock, "waits_take_no_time", True)
@@ -95,7 +101,7 @@ def test_a_wait_that_costs_nothing_is_not_explained(monkeypatch: pytest.MonkeyPa
 
 def test_its_readings_are_seldom(monkeypatch: pytest.MonkeyPatch) -> None:
     calls: list[str] = []
-    with lab_of(**cluster(database_minutes=60)) as lab:
+    with exchange2000_lab(**cluster(database_minutes=60)) as lab:
         updated(lab)
         with opened(lab, "n2") as session:
             run = session.run
@@ -107,7 +113,7 @@ def test_its_readings_are_seldom(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 def test_the_time_can_be_over_and_the_move_goes_on() -> None:
-    with lab_of(**cluster(database_minutes=90)) as lab:
+    with exchange2000_lab(**cluster(database_minutes=90)) as lab:
         updated(lab)
         with opened(lab, "n2") as session:
             with pytest.raises(WaitTimeout):
@@ -120,7 +126,7 @@ def test_the_time_can_be_over_and_the_move_goes_on() -> None:
 
 
 def test_an_upgrade_that_fails_leaves_mail_online_and_is_explained() -> None:
-    with lab_of(**cluster(), faults=[UPGRADE_FAILS]) as lab:
+    with exchange2000_lab(**cluster(), faults=[UPGRADE_FAILS]) as lab:
         updated(lab)
         with opened(lab, "n2") as session:
             with (
@@ -140,7 +146,7 @@ def test_an_upgrade_that_fails_leaves_mail_online_and_is_explained() -> None:
 
 
 def test_brought_online_on_an_updated_node_it_upgrades_itself_too() -> None:
-    with lab_of(**cluster(database_minutes=30)) as lab:
+    with exchange2000_lab(**cluster(database_minutes=30)) as lab:
         updated(lab)
         with opened(lab, "n2") as session:
             take_offline(session, "EVS1")
@@ -152,7 +158,7 @@ def test_brought_online_on_an_updated_node_it_upgrades_itself_too() -> None:
 
 
 def test_a_virtual_server_whose_level_the_directory_does_not_show_is_not_verified() -> None:
-    with lab_of(**cluster()) as lab, opened(lab, "n1") as session:
+    with exchange2000_lab(**cluster()) as lab, opened(lab, "n1") as session:
         with pytest.raises(CommandFailed, match="Active Directory does not show it upgraded to Exchange 2000"):
             verify(session, "EVS1", load()[SP3], Shown(lab), owner="N1", timeout=60)
         with pytest.raises(Refused, match="without Active Directory"):

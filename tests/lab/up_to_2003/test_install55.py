@@ -23,7 +23,7 @@ from ansible_collections.mailops.exchange.tests.support.estates.exchange55 impor
     account,
     down,
     end,
-    lab_of,
+    exchange55_lab,
     opened,
     staged,
     update_of,
@@ -45,7 +45,7 @@ def phase(lab: Lab, key: str = FIX) -> str:
 
 
 def test_a_service_pack_is_installed_while_exchange_is_stopped(tmp_path: Path) -> None:
-    with lab_of(tmp_path) as lab:
+    with exchange55_lab(tmp_path) as lab:
         package = staged(lab)
         with opened(lab) as session:
             services55.stop(session, 600)
@@ -63,7 +63,7 @@ def test_a_service_pack_is_installed_while_exchange_is_stopped(tmp_path: Path) -
     ],
 )
 def test_a_file_in_use_is_reported_with_its_remedy(tmp_path: Path, more: str, words: str) -> None:
-    with lab_of(tmp_path, more) as lab:
+    with exchange55_lab(tmp_path, more) as lab:
         result = installed(lab, SP4, staged(lab))
     assert result["success"] is False
     told = [problem for problem in result["problems"] if "was in use" in problem["what"]]
@@ -76,7 +76,7 @@ def test_the_log_is_found_where_exchange_lies_and_read_in_its_encoding(tmp_path:
     """The setup of a service pack writes its log to the root of Exchange's drive (Q158545), a hotfix to a subfolder."""
     faults = [{"host": "mbx1", "on": "install", "do": "file_in_use", "file": "gwperf.dll", "times": 1}]
     more, level = f"    exchange_drive: D\n    setup: {{log: {log}}}\n", 3 if key == SP4 else 4
-    with lab_of(tmp_path, more, update=key, service_pack=level, faults=faults) as lab:
+    with exchange55_lab(tmp_path, more, update=key, service_pack=level, faults=faults) as lab:
         package = staged(lab, key)
         result = installed(lab, key, package)
         assert "a file was in use during the installation: gwperf.dll" in [each["what"] for each in result["problems"]]
@@ -88,13 +88,13 @@ def test_the_log_is_found_where_exchange_lies_and_read_in_its_encoding(tmp_path:
 
 
 def test_a_service_pack_without_a_log_is_reported(tmp_path: Path) -> None:
-    with lab_of(tmp_path, "    setup: {log: none}\n") as lab:
+    with exchange55_lab(tmp_path, "    setup: {log: none}\n") as lab:
         result = installed(lab, SP4, staged(lab))
     assert result["success"] and " left no log (C:\\Exchange Server Setup.log)" in result["without_log"]
 
 
 def test_a_server_monitor_is_reported_as_the_cause(tmp_path: Path) -> None:
-    with lab_of(tmp_path, "  mbx2: {os: nt4, monitors: [mbx1]}\n") as lab:
+    with exchange55_lab(tmp_path, "  mbx2: {os: nt4, monitors: [mbx1]}\n") as lab:
         result = installed(lab, SP4, staged(lab))
     assert result["success"] is False
     told = [problem["remedy"] for problem in result["problems"] if "address.dll" in problem["what"]]
@@ -104,7 +104,7 @@ def test_a_server_monitor_is_reported_as_the_cause(tmp_path: Path) -> None:
 @pytest.mark.parametrize("language", ["en", "it", "de"])
 def test_a_hotfix_is_waited_for_behind_its_return(tmp_path: Path, language: str) -> None:
     said: list[str] = []
-    with lab_of(tmp_path, update=FIX, service_pack=4, language=language, speed=600) as lab:
+    with exchange55_lab(tmp_path, update=FIX, service_pack=4, language=language, speed=600) as lab:
         package = staged(lab, FIX)
         with opened(lab, progress=said.append) as session:
             result = install.install(session, update_of(FIX), package=package, **account(lab))
@@ -119,7 +119,7 @@ def test_a_hotfix_is_waited_for_behind_its_return(tmp_path: Path, language: str)
 @pytest.mark.parametrize("fault", [{"do": "exit", "code": 1603}, {"do": "file_in_use", "file": "store.exe"}])
 def test_a_hotfix_that_fails_returns_success_and_is_no_success(tmp_path: Path, fault: dict[str, Any]) -> None:
     faults = [{"host": "mbx1", "on": "install", "times": 1, **fault}]
-    with lab_of(tmp_path, update=FIX, service_pack=4, faults=faults) as lab:
+    with exchange55_lab(tmp_path, update=FIX, service_pack=4, faults=faults) as lab:
         package = staged(lab, FIX)
         result = installed(lab, FIX, package)
         assert (result["success"], result["exit_code"]) == (False, 0)
@@ -131,7 +131,7 @@ def test_a_hotfix_that_fails_returns_success_and_is_no_success(tmp_path: Path, f
 def test_a_hotfix_that_hangs_runs_for_everybody_to_see(tmp_path: Path) -> None:
     """It continues under the package's own name, of which NT 4.0 reports 15 characters."""
     faults = [{"host": "mbx1", "on": "install", "times": 1, "do": "hang"}]
-    with lab_of(tmp_path, update=FIX, service_pack=4, faults=faults) as lab:
+    with exchange55_lab(tmp_path, update=FIX, service_pack=4, faults=faults) as lab:
         package = staged(lab, FIX)
         with opened(lab) as session:
             assert services55.save_running(session) is True
@@ -155,7 +155,7 @@ def test_a_hotfix_that_hangs_runs_for_everybody_to_see(tmp_path: Path) -> None:
 def test_no_other_installer_beside_one_that_goes_on(tmp_path: Path) -> None:
     busy = "    processes: [Q894689.exe]\n"
     with (
-        lab_of(tmp_path, busy, update=FIX, service_pack=4) as lab,
+        exchange55_lab(tmp_path, busy, update=FIX, service_pack=4) as lab,
         pytest.raises(Refused, match=r"Q894689\.exe is running on this host"),
     ):
         installed(lab, FIX, staged(lab, FIX))
@@ -165,7 +165,7 @@ def test_a_run_that_is_killed_at_any_moment_installs_once(tmp_path: Path) -> Non
     for at in (60, 130, 200):
         folder = tmp_path / str(at)
         folder.mkdir()
-        with lab_of(folder, update=FIX, service_pack=4) as lab:
+        with exchange55_lab(folder, update=FIX, service_pack=4) as lab:
             package = staged(lab, FIX)
             with pytest.MonkeyPatch.context() as patch:
                 Breaks(at, kill=True).install(patch)
@@ -188,7 +188,7 @@ def test_a_store_that_contradicts_the_registry() -> None:
 @pytest.mark.parametrize(("minutes", "comes_back"), [(50, True), (85, True), (100_000, False)])
 def test_a_store_that_hangs_while_it_stops_is_named(tmp_path: Path, minutes: int, comes_back: bool) -> None:
     """Q279798 describes that. The further waits, as of the rescue, bring back a store that is only slow."""
-    with lab_of(tmp_path, speed=0) as lab, opened(lab) as session:
+    with exchange55_lab(tmp_path, speed=0) as lab, opened(lab) as session:
         delays.slow_service(lab, "mbx1", "MSExchangeIS", stop=minutes)
         with pytest.raises(CommandFailed, match=r"still stopping or starting: .*MSExchangeIS"):
             services55.stop(session, 600)

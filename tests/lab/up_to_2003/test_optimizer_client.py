@@ -41,7 +41,7 @@ from ansible_collections.mailops.exchange.tests.support.estates.exchange55 impor
     account,
     down,
     end,
-    lab_of,
+    exchange55_lab,
     opened,
 )
 from ansible_collections.mailops.exchange.tests.support.sessions.rpc_lab import Breaks, Cut
@@ -53,7 +53,7 @@ SYSTEM = r"SYSTEM\CurrentControlSet\Services\MSExchangeIS\ParametersSystem"
 
 @pytest.fixture
 def lab(tmp_path: Path) -> Iterator[Lab]:
-    with lab_of(tmp_path, FULL, service_pack=4) as running:
+    with exchange55_lab(tmp_path, FULL, service_pack=4) as running:
         yield running
 
 
@@ -296,7 +296,7 @@ def test_what_an_earlier_release_has_begun_without_answers_is_finished(lab: Lab,
 
 
 def test_a_run_that_is_killed_at_any_moment(tmp_path: Path) -> None:
-    with lab_of(tmp_path, FULL, service_pack=4) as lab:
+    with exchange55_lab(tmp_path, FULL, service_pack=4) as lab:
         with pytest.MonkeyPatch.context() as patch:
             counter = Breaks()
             counter.install(patch)

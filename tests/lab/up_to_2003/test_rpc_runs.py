@@ -24,7 +24,13 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors impo
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.jobs import Job
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.rpc import commands as rpc_commands
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.rpc import services as rpc_services
-from ansible_collections.mailops.exchange.tests.support.sessions.rpc_lab import Breaks, Cut, lab_of, leftovers, opened
+from ansible_collections.mailops.exchange.tests.support.sessions.rpc_lab import (
+    Breaks,
+    Cut,
+    lab_with_one_host,
+    leftovers,
+    opened,
+)
 
 FOLDER = "C:\\mailops\\exchange2003-sp2"
 JOB = [
@@ -38,7 +44,7 @@ JOB = [
 
 @pytest.fixture(scope="module")
 def lab(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Lab]:
-    with lab_of(tmp_path_factory.mktemp("lab")) as running:
+    with lab_with_one_host(tmp_path_factory.mktemp("lab")) as running:
         yield running
 
 
@@ -52,7 +58,7 @@ def runs(lab: Lab, path: str) -> int:
 
 @pytest.mark.parametrize(("kind", "language"), [("nt4", "de"), ("2000", "it"), ("server2003", "en")])
 def test_lines_and_their_results(tmp_path: Path, kind: str, language: str) -> None:
-    with lab_of(tmp_path, kind, language) as lab, opened(lab) as session:
+    with lab_with_one_host(tmp_path, kind, language) as lab, opened(lab) as session:
         output = session.run("echo grün& dir C:\\nope 2>nul& exit 7", changes=False)
         assert output.exit_code == 7
         assert output.stdout.startswith("grün\n")
@@ -100,9 +106,9 @@ def test_a_read_only_session_runs_what_changes_nothing(lab: Lab) -> None:
 
 def test_longer_lines_than_an_old_windows_takes(tmp_path: Path) -> None:
     line = "echo " + "x" * 2100
-    with lab_of(tmp_path, "nt4") as old, opened(old) as session, pytest.raises(Refused, match="2047"):
+    with lab_with_one_host(tmp_path, "nt4") as old, opened(old) as session, pytest.raises(Refused, match="2047"):
         session.run(line, changes=False)
-    with lab_of(tmp_path) as newer, opened(newer) as session:
+    with lab_with_one_host(tmp_path) as newer, opened(newer) as session:
         assert session.run(line, changes=False).exit_code == 0
 
 
@@ -209,7 +215,7 @@ def start(lab: Lab, job: Job, password: str | None = None) -> None:
 
 @pytest.mark.parametrize("kind", ["nt4", "2000", "server2003"])
 def test_a_job_from_start_to_end(tmp_path: Path, kind: str) -> None:
-    with lab_of(tmp_path, kind, speed=0) as lab, opened(lab) as session:
+    with lab_with_one_host(tmp_path, kind, speed=0) as lab, opened(lab) as session:
         job = Job(session, FOLDER, "mailops-exchange2003-sp2")
         assert job.observe().phase == "none"
         session.write_text("C:\\setup.log", ["FileInUse:: of an earlier try", "x"])
@@ -242,7 +248,7 @@ def test_a_wrong_password_of_the_jobs_account(lab: Lab) -> None:
 
 
 def test_a_restart_cuts_a_job_off(tmp_path: Path) -> None:
-    with lab_of(tmp_path) as lab, opened(lab) as session:
+    with lab_with_one_host(tmp_path) as lab, opened(lab) as session:
         job = Job(session, FOLDER, "job")
         start(lab, job)
         before = session.boot_time()
@@ -260,7 +266,7 @@ def test_a_restart_cuts_a_job_off(tmp_path: Path) -> None:
 
 
 def count_job_messages(folder: Path) -> int:
-    with lab_of(folder) as lab, pytest.MonkeyPatch.context() as patch, opened(lab) as session:
+    with lab_with_one_host(folder) as lab, pytest.MonkeyPatch.context() as patch, opened(lab) as session:
         breaks = Breaks()
         breaks.install(patch)
         start(lab, Job(session, FOLDER, "job"))
@@ -270,7 +276,7 @@ def count_job_messages(folder: Path) -> int:
 @pytest.mark.parametrize("lost", ["question", "answer"])
 def test_a_job_runs_once_wherever_its_start_is_cut_off(tmp_path: Path, lost: str) -> None:
     total = count_job_messages(tmp_path)
-    with lab_of(tmp_path) as lab:
+    with lab_with_one_host(tmp_path) as lab:
         # Every third call is enough, because those in between are reads and closes of the same kind.
         for number in range(1 if lost == "question" else 2, total + 1, 3):
             with opened(lab) as session:
@@ -295,7 +301,7 @@ def test_a_job_runs_once_wherever_its_start_is_cut_off(tmp_path: Path, lost: str
 
 def test_a_job_survives_breaks_of_the_connection(tmp_path: Path) -> None:
     total = count_job_messages(tmp_path)
-    with lab_of(tmp_path) as lab:
+    with lab_with_one_host(tmp_path) as lab:
         for number in range(5, total + 1, 7):
             with pytest.MonkeyPatch.context() as patch, opened(lab) as session:
                 session.delete("C:\\runs.txt")

@@ -28,7 +28,7 @@ class Quick(RehearsalClock):
 
 
 @contextmanager
-def lab_of(hosts: dict[str, Any], faults: list[dict[str, Any]] | None = None, **estate: Any) -> Iterator[Lab]:
+def exchange2000_lab(hosts: dict[str, Any], faults: list[dict[str, Any]] | None = None, **estate: Any) -> Iterator[Lab]:
     """Run a lab. Every host has Exchange 2000 with Service Pack 2 unless its settings say otherwise."""
     settings = {"update": SP3, "speed": SPEED, **estate}
     settings["hosts"] = {name: {"os": "2000", "service_pack": 2, **host} for name, host in hosts.items()}
@@ -37,7 +37,7 @@ def lab_of(hosts: dict[str, Any], faults: list[dict[str, Any]] | None = None, **
 
 
 def cluster(**virtual_server: Any) -> dict[str, Any]:
-    """Return settings for ``lab_of``: two nodes, with a virtual server on the first one."""
+    """Return settings for ``exchange2000_lab``: two nodes, with a virtual server on the first one."""
     own = {"owner": "n1", "preferred_owners": ["n1"], **virtual_server}
     return {
         "hosts": {"n1": {"cluster": "mail"}, "n2": {"cluster": "mail"}},

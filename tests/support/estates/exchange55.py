@@ -33,7 +33,7 @@ FULL = """
 
 
 @contextmanager
-def lab_of(
+def exchange55_lab(
     folder: Path,
     more: str = "",
     *,

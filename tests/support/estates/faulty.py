@@ -172,7 +172,7 @@ ESTATES = {
 
 
 @contextmanager
-def lab_of(estate: dict[str, Any], **options: Any) -> Iterator[Bench]:
+def uncached_bench(estate: dict[str, Any], **options: Any) -> Iterator[Bench]:
     """Yield a lab, with a control node that has cached nothing about its servers."""
     completed = complete({**deepcopy(estate), "speed": 0, "weather": "calm"})
     with (
@@ -212,6 +212,6 @@ def run_checks(lab: Bench) -> Results:
 @cache
 def usual_results(name: str) -> Results:
     """Return what the checks say about an estate if every reading works."""
-    with lab_of(ESTATES[name].estate) as lab:
+    with uncached_bench(ESTATES[name].estate) as lab:
         ESTATES[name].arrange(lab)
         return run_checks(lab)

@@ -42,7 +42,7 @@ ROLES: dict[str, tuple[dict[str, Any], str]] = {
 
 
 @contextmanager
-def lab_of(
+def bench_with_short_setups(
     folder: Path, estate: dict[str, Any], *faults: dict[str, Any], side_by_side: bool = False
 ) -> Iterator[Bench]:
     extra = topologies.QUICK | (topologies.BY_TOOL if "clusters" in estate else {})

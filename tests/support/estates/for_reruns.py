@@ -16,7 +16,9 @@ SE, UPDATED = {"product": "se"}, "15.2.2562.56"
 SITES = {name: {**SE, "site": name.title()} for name in ("bergen", "oslo")}
 
 
-def lab_of(folder: Path, faults: list[dict[str, Any]] | None = None, **estate: Any) -> AbstractContextManager[Bench]:
+def security_update_bench(
+    folder: Path, faults: list[dict[str, Any]] | None = None, **estate: Any
+) -> AbstractContextManager[Bench]:
     return calm_bench(folder, {"update": "exchange-2026-10-su", "hosts": {"post": SE}, **estate}, *(faults or ()))
 
 

@@ -20,7 +20,7 @@ from ansible_collections.mailops.exchange.tests.support.sessions.winrm_messages 
 
 
 @contextmanager
-def lab_of(*faults: dict[str, Any], **estate: Any) -> Iterator[Lab]:
+def modern_lab(*faults: dict[str, Any], **estate: Any) -> Iterator[Lab]:
     """Yield a lab, and check at its end that it had no errors of its own."""
     with Lab(complete({"speed": 0, **estate}), [{"times": 99, **each} for each in faults]) as lab, handed_over(lab):
         yield lab

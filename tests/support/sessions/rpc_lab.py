@@ -33,7 +33,7 @@ KINDS = {"nt4": ("5.5", 4), "2000": ("2000", 3), "server2003": ("2003", 1)}
 
 
 @contextmanager
-def lab_of(folder: Path, os: str = "server2003", language: str = "en", speed: int = SPEED) -> Iterator[Lab]:
+def lab_with_one_host(folder: Path, os: str = "server2003", language: str = "en", speed: int = SPEED) -> Iterator[Lab]:
     """Run a lab with one host, and check at its end that it had no errors of its own."""
     product, service_pack = KINDS[os]
     path = folder / "estate.yml"

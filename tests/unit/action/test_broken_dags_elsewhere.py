@@ -12,7 +12,7 @@ import pytest
 
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.action import dag_info, database_info, layout_info, organization_info
-from ansible_collections.mailops.exchange.tests.support.estates.modern import dag, lab_of, perform
+from ansible_collections.mailops.exchange.tests.support.estates.modern import dag, modern_lab, perform
 
 pytestmark = pytest.mark.ci
 
@@ -22,7 +22,7 @@ def lab_with_a_broken_dag() -> Iterator[Lab]:
     estate = dag()
     estate["hosts"] |= {name: {"product": "2016"} for name in ("old1", "old2")}
     estate["dags"]["OLD"] = {"members": ["old1", "old2"], "witness": "files", "databases": {"OLDDB": {}}}
-    with lab_of({"host": "old1", "on": "answer Get-MailboxDatabase", "do": "refused"}, **estate) as lab:
+    with modern_lab({"host": "old1", "on": "answer Get-MailboxDatabase", "do": "refused"}, **estate) as lab:
         yield lab
 
 

@@ -17,7 +17,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installe
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files import lock_file
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Refused
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.jobs import Job
-from ansible_collections.mailops.exchange.tests.support.estates.modern import lab_of, session_to, unchanged
+from ansible_collections.mailops.exchange.tests.support.estates.modern import modern_lab, session_to, unchanged
 
 SECURITY, CUMULATIVE = "exchange2019-cu15-kb5128896", "exchange2019-cu15"
 ACCOUNT = r"CONTOSO\exsetup"
@@ -26,7 +26,7 @@ LINES = [r">>C:\runs.txt echo run", "ping -n 600 127.0.0.1 >nul"]
 
 @pytest.fixture
 def lab() -> Iterator[Lab]:
-    with lab_of(hosts={"ex1": {"product": "2019"}}) as running:
+    with modern_lab(hosts={"ex1": {"product": "2019"}}) as running:
         yield running
 
 

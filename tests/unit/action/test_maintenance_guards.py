@@ -18,7 +18,7 @@ from ansible_collections.mailops.exchange.lab.powershell.organization import Ser
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.action import server_maintenance
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance import dag_member
-from ansible_collections.mailops.exchange.tests.support.estates.modern import dag, lab_of, perform, unchanged
+from ansible_collections.mailops.exchange.tests.support.estates.modern import dag, modern_lab, perform, unchanged
 
 pytestmark = pytest.mark.ci
 
@@ -65,13 +65,13 @@ def after_the_check(monkeypatch: pytest.MonkeyPatch, lab: Lab, event: Callable[[
 
 @pytest.mark.parametrize("state", ["entered", "left"])
 def test_maintenance_mode_of_somebody_else_is_left_alone(state: str) -> None:
-    with lab_of(hosts={"ex1": {"product": "2019", "components": DRAINING}}) as lab:
+    with modern_lab(hosts={"ex1": {"product": "2019", "components": DRAINING}}) as lab:
         refused(lab, "but this collection did not put it", state=state)
 
 
 @pytest.mark.parametrize("state", ["entered", "left"])
 def test_an_edge_server_that_somebody_else_has_paused_is_left_alone(state: str) -> None:
-    with lab_of(hosts={**SINGLE, "edge1": {"product": "2019", "role": "edge"}}) as lab:
+    with modern_lab(hosts={**SINGLE, "edge1": {"product": "2019", "role": "edge"}}) as lab:
         with lab.world.clock.lock:
             lab.world.hosts["edge1"].service_manager.set_at_once("MSExchangeTransport", "paused", "command")
         refused(lab, "is paused, but not by this collection", host="edge1", state=state)
@@ -88,13 +88,13 @@ def test_an_edge_server_that_somebody_else_has_paused_is_left_alone(state: str) 
     ],
 )
 def test_a_server_with_unknown_component_states_stays_in_service(fault: dict[str, Any], message: str) -> None:
-    with lab_of({"host": "ex1", **fault}, hosts=SINGLE) as lab:
+    with modern_lab({"host": "ex1", **fault}, hosts=SINGLE) as lab:
         refused(lab, message, state="entered")
 
 
 @pytest.mark.parametrize("program", ["ExSetup.exe", "ExSetupUI.exe", "wusa.exe"])
 def test_services_that_a_running_installer_has_disabled_stay_disabled(program: str) -> None:
-    with lab_of(hosts=SINGLE) as lab:
+    with modern_lab(hosts=SINGLE) as lab:
         host = lab.world.hosts["ex1"]
         with lab.world.clock.lock:
             host.service_manager.set_at_once("MSExchangeDelivery", "stopped", "installer")
@@ -104,7 +104,7 @@ def test_services_that_a_running_installer_has_disabled_stay_disabled(program: s
 
 
 def test_the_snap_in_is_not_used_beside_another_server() -> None:
-    with lab_of(hosts={name: {"product": "se", "remote_shell": False} for name in ("ex1", "ex2")}) as lab:
+    with modern_lab(hosts={name: {"product": "se", "remote_shell": False} for name in ("ex1", "ex2")}) as lab:
         server(lab).ask("ServerWideOffline", "Functional", "Inactive")
         result = perform(lab, server_maintenance, state="left", snap_in=True)
         assert result["failed"] and "EX1 is not the only server" in result["msg"], result
@@ -115,12 +115,12 @@ def test_the_snap_in_is_not_used_beside_another_server() -> None:
 
 
 def test_a_member_stays_while_another_one_is_in_maintenance_mode() -> None:
-    with lab_of(**dag(3, components=DRAINING)) as lab:
+    with modern_lab(**dag(3, components=DRAINING)) as lab:
         refused(lab, "EX2 in DAG1 cannot enter maintenance mode now", host="ex2", state="entered")
 
 
 def test_a_member_with_the_last_healthy_copy_stays() -> None:
-    with lab_of(**dag()) as lab:
+    with modern_lab(**dag()) as lab:
         database(lab).copy_on("ex2").lasting = "Failed"
         refused(lab, "EX1 in DAG1 cannot enter maintenance mode now", state="entered")
 
@@ -136,12 +136,12 @@ def test_a_member_with_the_last_healthy_copy_stays() -> None:
     ],
 )
 def test_a_member_stays_if_exchange_hides_a_part_of_its_dag(fault: dict[str, Any], message: str) -> None:
-    with lab_of(fault, **dag()) as lab:
+    with modern_lab(fault, **dag()) as lab:
         refused(lab, message, state="entered")
 
 
 def test_the_second_of_two_members_that_leave_at_once_stays(monkeypatch: pytest.MonkeyPatch) -> None:
-    with lab_of(**dag(3)) as lab:
+    with modern_lab(**dag(3)) as lab:
         after_the_check(monkeypatch, lab, lambda: server(lab).ask("HubTransport", "Maintenance", "Draining"))
         result = perform(lab, server_maintenance, host="ex2", state="entered")
         assert result["failed"] and "EX2 stays in service" in result["msg"], result
@@ -159,7 +159,7 @@ def test_a_member_stays_if_another_one_goes_down_after_the_check(monkeypatch: py
         lab.world.clock.sleep(60)
 
     monkeypatch.setattr(dag_member, "RESTART_SECONDS", 1.0)
-    with lab_of(**dag(3)) as lab:
+    with modern_lab(**dag(3)) as lab:
         after_the_check(monkeypatch, lab, crash)
         result = perform(lab, server_maintenance, state="entered")
         assert result["failed"] and "EX3 has gone down since the check" in result["msg"], result
@@ -167,7 +167,7 @@ def test_a_member_stays_if_another_one_goes_down_after_the_check(monkeypatch: py
 
 
 def test_a_member_whose_database_does_not_move_is_not_taken_offline(monkeypatch: pytest.MonkeyPatch) -> None:
-    with lab_of(**dag()) as lab:
+    with modern_lab(**dag()) as lab:
         after_the_check(monkeypatch, lab, lambda: setattr(database(lab).copy_on("ex2"), "lasting", "Failed"))
         result = perform(lab, server_maintenance, state="entered")
         assert result["failed"] and "DB01 did not switch over from EX1" in result["msg"], result
@@ -176,7 +176,7 @@ def test_a_member_whose_database_does_not_move_is_not_taken_offline(monkeypatch:
 
 @pytest.mark.parametrize(("fault", "fails"), [("suppressed", False), ("fail", True)])
 def test_only_a_suppressed_failback_is_a_follow_up_task(fault: str, fails: bool) -> None:
-    with lab_of(**dag()) as lab:
+    with modern_lab(**dag()) as lab:
         assert not perform(lab, server_maintenance, state="entered").get("failed")
         (organization,) = lab.organizations.values()
         organization.dag_of(server(lab)).trouble = lambda name: fault
@@ -189,7 +189,7 @@ def test_only_a_suppressed_failback_is_a_follow_up_task(fault: str, fails: bool)
 def test_a_primary_active_manager_without_a_successor_is_not_taken_offline(monkeypatch: pytest.MonkeyPatch) -> None:
     estate = dag()
     estate["dags"]["DAG1"]["databases"] = {"DB01": {"copies": ["ex2", "ex1"]}}
-    with lab_of(**estate) as lab:
+    with modern_lab(**estate) as lab:
         cluster = lab.world.failover["DAG1"]
         after_the_check(monkeypatch, lab, lambda: cluster.pause(lab.world.hosts["ex2"]))
         result = perform(lab, server_maintenance, state="entered")

@@ -11,7 +11,7 @@ import pytest
 
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.action import server_maintenance
-from ansible_collections.mailops.exchange.tests.support.estates.modern import lab_of, perform, unchanged
+from ansible_collections.mailops.exchange.tests.support.estates.modern import modern_lab, perform, unchanged
 
 pytestmark = pytest.mark.ci
 
@@ -56,7 +56,7 @@ def calls(lab: Lab, cmdlet: str) -> list[str]:
     ],
 )
 def test_a_planned_step_is_refused_like_the_module_alone(given: dict[str, Any], faults: list[Any], rule: str) -> None:
-    with lab_of(*faults, **given) as lab, unchanged(lab.world):
+    with modern_lab(*faults, **given) as lab, unchanged(lab.world):
         alone, planned = enter(lab), enter(lab, step=STEP)
     assert planned["failed"] and planned["rule"] == rule, planned
     assert (planned["msg"], planned["remedy"]) == (alone["msg"], alone["remedy"])
@@ -64,7 +64,7 @@ def test_a_planned_step_is_refused_like_the_module_alone(given: dict[str, Any], 
 
 @pytest.mark.parametrize("other", ["ex1", "ex5"])
 def test_a_member_that_has_only_drained_its_transport_is_found_before_anything_is_restarted(other: str) -> None:
-    with lab_of(**estate(**{other: {"components": {"HubTransport": {"Maintenance": "Draining"}}}})) as lab:
+    with modern_lab(**estate(**{other: {"components": {"HubTransport": {"Maintenance": "Draining"}}}})) as lab:
         result = enter(lab, step=STEP)
         assert result["failed"] and result["rule"] == "one-away" and other.upper() in result["msg"], result
         (organization,) = lab.organizations.values()
@@ -74,7 +74,7 @@ def test_a_member_that_has_only_drained_its_transport_is_found_before_anything_i
 
 
 def test_a_planned_step_reads_no_settings_of_members_in_full_service() -> None:
-    with lab_of(**estate(other={"lag_hours": {"ex5": 24}})) as lab:
+    with modern_lab(**estate(other={"lag_hours": {"ex5": 24}})) as lab:
         assert not enter(lab, step=STEP, hand_to=["ex4.contoso.example"])["failed"]
         assert calls(lab, "Get-MailboxServer") == ["-Identity EX2"]
         assert calls(lab, "Get-ServerComponentState") == [f"-Identity EX{number}" for number in (2, 1, 3, 4, 5)]
@@ -86,6 +86,6 @@ def test_a_planned_step_reads_no_settings_of_members_in_full_service() -> None:
 
 
 def test_mail_goes_to_a_member_of_the_same_site_if_the_plan_names_no_member() -> None:
-    with lab_of(**estate(ex1={"site": "Rome"})) as lab:
+    with modern_lab(**estate(ex1={"site": "Rome"})) as lab:
         assert not enter(lab, step=STEP, hand_to=["elsewhere.contoso.example"])["failed"]
         assert [each.split()[3] for each in calls(lab, "Redirect-Message")] == ["ex3.contoso.example"]

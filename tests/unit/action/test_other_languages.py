@@ -15,14 +15,14 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintena
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers import event_errors
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.setup_log import read_setup_log
 from ansible_collections.mailops.exchange.tests.support.data.serialised_objects import sent
-from ansible_collections.mailops.exchange.tests.support.estates.modern import dag, lab_of, perform, session_to
+from ansible_collections.mailops.exchange.tests.support.estates.modern import dag, modern_lab, perform, session_to
 
 pytestmark = pytest.mark.ci
 
 
 @pytest.mark.parametrize("cmdlets", ["remote", "local"])
 def test_a_german_dag_member_leaves_maintenance_mode(cmdlets: str) -> None:
-    with lab_of(language="de", **dag()) as lab:
+    with modern_lab(language="de", **dag()) as lab:
         assert not perform(lab, server_maintenance, state="entered")["failed"]
         back = perform(lab, server_maintenance, state="left", cmdlets=cmdlets, copies_timeout=60)
         assert not back["failed"], back["msg"]
@@ -58,7 +58,7 @@ def test_whether_a_replication_check_has_passed(result: Any, error: str | None, 
 
 @pytest.mark.parametrize(("language", "name"), [("en", "Frontend Transport"), ("de", "Front-End-Transport")])
 def test_event_7031_is_usual_for_the_frontend_transport_service_alone(language: str, name: str) -> None:
-    with lab_of(language=language, hosts={"ex1": {"product": "2016"}}) as lab:
+    with modern_lab(language=language, hosts={"ex1": {"product": "2016"}}) as lab:
         host = lab.world.hosts["ex1"]
         since = host.now - 1
         assert not perform(lab, server_maintenance, state="entered")["failed"]

@@ -27,7 +27,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock impor
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import HostError
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.cluster.state_reader import read_cluster
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.rpc.session import Endpoint, RpcSession
-from ansible_collections.mailops.exchange.tests.support.sessions.rpc_lab import lab_of, opened
+from ansible_collections.mailops.exchange.tests.support.sessions.rpc_lab import lab_with_one_host, opened
 
 pytestmark = pytest.mark.ci
 
@@ -96,7 +96,7 @@ def replayed(path: Path) -> Iterator[tuple[RpcSession, Replay]]:
 
 @pytest.mark.parametrize("system", ["nt4", "2000", "server2003"])
 def test_a_server_answers_out_of_the_file_as_it_did(tmp_path: Path, notebook: CaptureBuffer, system: str) -> None:
-    with lab_of(tmp_path, system, speed=0) as lab:
+    with lab_with_one_host(tmp_path, system, speed=0) as lab:
         host = lab.world.hosts["n1"]
         host.clock_skew = 90
         host.files.make_dirs(r"C:\Site\roll")
@@ -117,7 +117,7 @@ def test_a_server_answers_out_of_the_file_as_it_did(tmp_path: Path, notebook: Ca
 
 
 def test_what_only_later_releases_ask_for_is_not_there(tmp_path: Path, notebook: CaptureBuffer) -> None:
-    with lab_of(tmp_path, "2000", speed=0) as lab, opened(lab) as session:
+    with lab_with_one_host(tmp_path, "2000", speed=0) as lab, opened(lab) as session:
         session.make_dir(session.run_path("roll"))
         session.write_text(session.run_path(r"roll\services.json"), ["{}"])
         session.read_text(session.run_path(r"roll\services.json"))
@@ -134,7 +134,7 @@ def test_what_only_later_releases_ask_for_is_not_there(tmp_path: Path, notebook:
 
 
 def test_what_the_file_does_not_have_is_told_and_nothing_is_changed(tmp_path: Path, notebook: CaptureBuffer) -> None:
-    with lab_of(tmp_path, "2000", speed=0) as lab, opened(lab) as session:
+    with lab_with_one_host(tmp_path, "2000", speed=0) as lab, opened(lab) as session:
         session.registry_values(WINDOWS)
         session.services(["MSExchangeIS"])
         session.file_version(STORE)

@@ -30,7 +30,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.console.out
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Unreadable
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.models import RegistryReading
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.server_state import server_state
-from ansible_collections.mailops.exchange.tests.support.estates.modern import dag, lab_of, perform
+from ansible_collections.mailops.exchange.tests.support.estates.modern import dag, modern_lab, perform
 
 WIDE = "ServerWideOffline"
 HUB = "HubTransport"
@@ -154,7 +154,7 @@ def test_a_paused_member_outside_the_run_stays_unavailable() -> None:
 def test_the_copies_of_an_offline_spare_do_not_count(members: int, is_refused: bool) -> None:
     written = dag(members)
     written["hosts"]["ex2"]["components"] = {WIDE: {"Sidelined": "Inactive"}}
-    with lab_of(**written) as lab:
+    with modern_lab(**written) as lab:
         result = perform(lab, server_maintenance, state="entered")
     assert result["failed"] == is_refused, result
 
@@ -163,7 +163,7 @@ def test_the_copies_of_an_offline_spare_do_not_count(members: int, is_refused: b
 def test_a_dag_of_2019_is_read_through_a_shell_of_2013() -> None:
     written = dag()
     written["hosts"]["old"] = {"product": "2013"}
-    with lab_of(**written) as lab:
+    with modern_lab(**written) as lab:
         result = perform(lab, dag_info, servers=[lab.world.hosts["old"].address])
     assert result["dags"]["DAG1"]["databases"]["DB01"]["copies"]["EX2"]["index"] == "NotApplicable"
 

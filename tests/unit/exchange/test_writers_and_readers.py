@@ -35,7 +35,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.state_fil
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.stored import field_types
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.boot_times import read_boot_stamp
-from ansible_collections.mailops.exchange.tests.support.estates.modern import lab_of, session_to
+from ansible_collections.mailops.exchange.tests.support.estates.modern import modern_lab, session_to
 from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import CLUSTER, LabSession, world_of
 
 pytestmark = pytest.mark.ci
@@ -78,7 +78,7 @@ def values_of(annotation: Any) -> st.SearchStrategy[Any]:
 
 @pytest.fixture(scope="module")
 def modern() -> Iterator[Any]:
-    with lab_of(update="exchange-2026-10-su", hosts={"ex1": {"product": "se"}}) as lab, session_to(lab) as session:
+    with modern_lab(update="exchange-2026-10-su", hosts={"ex1": {"product": "se"}}) as lab, session_to(lab) as session:
         yield session
 
 

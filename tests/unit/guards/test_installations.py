@@ -24,7 +24,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_fi
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.update import unknown_update
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Refused
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.jobs import Job
-from ansible_collections.mailops.exchange.tests.support.estates.modern import lab_of, session_to
+from ansible_collections.mailops.exchange.tests.support.estates.modern import modern_lab, session_to
 
 pytestmark = pytest.mark.ci
 
@@ -35,7 +35,7 @@ BUILD, LATER_BUILD = "15.2.1748.10", "15.2.1748.26"
 def server_after(*events, role="mailbox"):
     """Yield a session to a server after these events. It only reads, so that no guard waits."""
     hosts = {"ex1": {"product": "2019", "build": BUILD, "role": role}, "ex2": {"product": "2019"}}
-    with lab_of(hosts=hosts) as lab, session_to(lab) as session:
+    with modern_lab(hosts=hosts) as lab, session_to(lab) as session:
         for event in events:
             event(lab.world.hosts["ex1"], session)
         session.read_only = True

@@ -36,9 +36,9 @@ def node() -> LabSession:
 @pytest.fixture
 def lab55(tmp_path: Path) -> Iterator[Lab]:
     """Yield a lab whose server mbx1 has Exchange 5.5, with connectors, add-ons and custom tuning."""
-    from ansible_collections.mailops.exchange.tests.support.estates.exchange55 import FULL, lab_of
+    from ansible_collections.mailops.exchange.tests.support.estates.exchange55 import FULL, exchange55_lab
 
-    with lab_of(tmp_path, FULL) as started:
+    with exchange55_lab(tmp_path, FULL) as started:
         yield started
 
 

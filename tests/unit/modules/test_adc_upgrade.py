@@ -31,7 +31,7 @@ from ansible_collections.mailops.exchange.tests.support.estates.exchange2003 imp
     setup_account,
     site_catalogue,
 )
-from ansible_collections.mailops.exchange.tests.support.estates.modern import lab_of
+from ansible_collections.mailops.exchange.tests.support.estates.modern import modern_lab
 from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import LabSession
 from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     LATE,
@@ -270,7 +270,7 @@ def test_staged_maps_are_cleared(customized: LabSession) -> None:
 def test_a_changed_map_of_the_control_node_replaces_the_staged_one(tmp_path: Path) -> None:
     path = tmp_path / "local.map"
     task = {"state": "staged", "maps": {"local": str(path)}}
-    with lab_of(hosts={"mbx1": {}}) as lab:
+    with modern_lab(hosts={"mbx1": {}}) as lab:
         server = LabSession(lab.world, "mbx1")
         missing = run_task_with_smb(lab, ActionModule, task)
         assert missing["failed"] and str(path) in missing["msg"]

@@ -47,7 +47,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.sessi
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.session import WindowsSession
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.scrub import scrub
 from ansible_collections.mailops.exchange.tests.support.data import update_guide
-from ansible_collections.mailops.exchange.tests.support.estates.modern import lab_of, unchanged
+from ansible_collections.mailops.exchange.tests.support.estates.modern import modern_lab, unchanged
 from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import FakeSession, make
 from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     LATE,
@@ -549,7 +549,7 @@ def examine_with_setup_account(lab: Lab) -> dict[str, dict[str, Any]]:
 
 @pytest.mark.parametrize(("seconds", "verdict"), [(40, "ok"), (LATE, "failed")])
 def test_a_late_logon_of_the_setup_account_is_waited_for(seconds: int, verdict: str) -> None:
-    with lab_of(hosts={"mbx2": {}}) as lab, takes_effect_late(lab.world, tasks, "run", seconds):
+    with modern_lab(hosts={"mbx2": {}}) as lab, takes_effect_late(lab.world, tasks, "run", seconds):
         checks = examine_with_setup_account(lab)
 
         assert checks["setup_account"]["result"] == verdict, checks["setup_account"]
@@ -562,7 +562,7 @@ def test_a_late_logon_of_the_setup_account_is_waited_for(seconds: int, verdict: 
     [("schtasks /create", "setup_account"), ("schtasks /run", "setup_account"), ("reg query exchange", "exchange")],
 )
 def test_a_failed_command_fails_its_check(command: str, check: str) -> None:
-    with lab_of(hosts={"mbx2": {}}) as lab, failing(command):
+    with modern_lab(hosts={"mbx2": {}}) as lab, failing(command):
         checks = examine_with_setup_account(lab)
 
         assert checks[check]["result"] == "failed", checks[check]
@@ -579,7 +579,7 @@ def test_a_failed_command_fails_its_check(command: str, check: str) -> None:
     ],
 )
 def test_a_failed_cmdlet_is_named_by_its_check(cmdlet: str, check: str) -> None:
-    with lab_of(hosts={"mbx2": {"product": "se"}}) as lab, failing_cmdlet(lab.world, cmdlet):
+    with modern_lab(hosts={"mbx2": {"product": "se"}}) as lab, failing_cmdlet(lab.world, cmdlet):
         checks = examine(endpoint(lab), {"shell": cmdlets(lab)["mailops_exchange_shell"]}, kind=WindowsSession)[0]
 
     assert checks[check]["result"] == "failed" and cmdlet in checks[check]["seen"], checks[check]
@@ -596,7 +596,7 @@ def test_the_logon_test_can_be_left_out(lab: Lab, check: bool, trial: bool, reas
 
 @pytest.mark.release
 def test_the_site_sets_the_disk_space_and_the_web_port() -> None:
-    with lab_of(hosts={"mbx2": {"product": "se"}}) as lab:
+    with modern_lab(hosts={"mbx2": {"product": "se"}}) as lab:
         options = {"disk_space": 10**8, "web_port": lab.web_port, "shell": cmdlets(lab)["mailops_exchange_shell"]}
         with mock.patch.object(ActionModule, "_address", lab.world.hosts["mbx2"].address):
             checks, _result = examine(endpoint(lab), options, kind=WindowsSession)
@@ -610,7 +610,7 @@ def test_a_catalogue_from_before_patch_tuesday_gets_a_warning(
 ) -> None:
     update_guide.set_today(monkeypatch)
     monkeypatch.setattr(connection_doctor, "catalogue_date", lambda: date(2027, 6, day))
-    with lab_of(hosts={"mbx2": {"product": "se"}}) as lab:
+    with modern_lab(hosts={"mbx2": {"product": "se"}}) as lab:
         options = {"web_port": lab.web_port, "shell": cmdlets(lab)["mailops_exchange_shell"]}
         with mock.patch.object(ActionModule, "_address", lab.world.hosts["mbx2"].address):
             checks, _result = examine(endpoint(lab), options, kind=WindowsSession)

@@ -13,7 +13,7 @@ from ansible_collections.mailops.exchange.plugins.action import (
     dag_info,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.cmdlets.shell import ExchangeShell
-from ansible_collections.mailops.exchange.tests.support.estates.modern import dag, lab_of, shell_options, unchanged
+from ansible_collections.mailops.exchange.tests.support.estates.modern import dag, modern_lab, shell_options, unchanged
 from ansible_collections.mailops.exchange.tests.support.estates.three_members import estate, group, perform
 from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import make
 from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import LabClock
@@ -85,7 +85,7 @@ def test_a_failed_cmdlet_is_no_empty_dag(cmdlet: str) -> None:
 @pytest.mark.release
 @pytest.mark.parametrize(("seconds", "queue"), [(60, 0), (900, 500)])
 def test_a_copy_is_behind_only_if_it_does_not_catch_up(seconds: int, queue: int) -> None:
-    with lab_of(**dag()) as lab:
+    with modern_lab(**dag()) as lab:
         passing_fault(
             lab.world.hosts["ex2"], "answer Get-MailboxDatabaseCopyStatus CopyQueueLength", "other", seconds, value=500
         )
@@ -124,7 +124,7 @@ def test_an_unreadable_dag_fails_the_task_and_the_other_is_returned(monkeypatch:
         return ask(shell, cmdlet, **parameters)
 
     monkeypatch.setattr(ExchangeShell, "ask", fail_for_dag2)
-    with lab_of(hosts=hosts, dags=dags) as lab:
+    with modern_lab(hosts=hosts, dags=dags) as lab:
         result = perform(lab, dag_info)
 
     assert list(result["dags"]) == ["DAG1"]

@@ -19,7 +19,7 @@ from ansible_collections.mailops.exchange.plugins.action import directory_info
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.directory import DirectoryFacts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.incoming import read_as
 from ansible_collections.mailops.exchange.tests.support.estates.exchange2003 import directory_options
-from ansible_collections.mailops.exchange.tests.support.estates.modern import lab_of, unchanged
+from ansible_collections.mailops.exchange.tests.support.estates.modern import modern_lab, unchanged
 from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import run
 from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import LabClock
 from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import LATE, both_timeouts, take_short_steps
@@ -203,7 +203,7 @@ def test_stores_and_queues_are_read_and_connectors_only_for_a_service_pack(read:
 def test_a_cumulative_update_needs_the_controllers_and_the_groups(
     tmp_path: Path, controllers: list[str], count: int
 ) -> None:
-    with lab_of(hosts=TODAY, controllers={"dc1": {}, "dc2": {}}) as lab:
+    with modern_lab(hosts=TODAY, controllers={"dc1": {}, "dc2": {}}) as lab:
         task = {
             "updates": ["exchange2019-cu15"],
             "controllers": controllers,

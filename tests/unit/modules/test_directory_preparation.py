@@ -21,7 +21,7 @@ from ansible_collections.mailops.exchange.tests.support.estates.exchange2003 imp
     setup_account,
     site_catalogue,
 )
-from ansible_collections.mailops.exchange.tests.support.estates.modern import lab_of, session_to, unchanged
+from ansible_collections.mailops.exchange.tests.support.estates.modern import modern_lab, session_to, unchanged
 from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import on
 from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     both_timeouts,
@@ -41,7 +41,7 @@ AFTER = {**BEFORE, "organization": 16763}
 @pytest.fixture
 def lab() -> Iterator[Lab]:
     """Yield a forest with two domain controllers. It is prepared for CU14, which its server has."""
-    with lab_of(
+    with modern_lab(
         update=UPDATE,
         directory={"prepared_for": "exchange2019-cu14"},
         controllers={"dc1": {}, "dc2": {}},

@@ -25,7 +25,7 @@ from ansible_collections.mailops.exchange.tests.support.estates.exchange2003 imp
     setup_account,
     site_catalogue,
 )
-from ansible_collections.mailops.exchange.tests.support.estates.modern import lab_of, session_to
+from ansible_collections.mailops.exchange.tests.support.estates.modern import modern_lab, session_to
 from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import on
 from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import LabSession
 from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
@@ -190,7 +190,7 @@ def test_every_part_of_small_business_server_is_expected(change: dict[str, Any],
         "suite_service_pack": 1,
     }
     mbx1 = {key: value for key, value in (suite | change).items() if value is not None}
-    with lab_of(update="exchange2000-sp3", hosts={"mbx1": mbx1}) as lab:
+    with modern_lab(update="exchange2000-sp3", hosts={"mbx1": mbx1}) as lab:
         for options in ({"expect": SUITE}, {"step": {"step": "verify_host", "before": SUITE, "after": SUITE}}):
             result = on(opened(lab), ActionModule, options)
 
@@ -268,7 +268,7 @@ def test_a_store_that_upgrades_its_databases_has_a_timeout_of_its_own(
 @pytest.mark.ci
 @both_timeouts
 def test_the_installer_of_an_interrupted_run_is_waited_for(timeout: int, in_time: bool) -> None:
-    with lab_of(hosts={"ex1": {"product": "2019"}}) as lab:
+    with modern_lab(hosts={"ex1": {"product": "2019"}}) as lab:
         with session_to(lab) as session:
             job = job_of(session, load()["exchange2019-cu15-kb5128896"])
             job.start([f"ping -n {LATE} 127.0.0.1 >nul"], *setup_account(lab.world).values())
@@ -289,7 +289,7 @@ def test_a_failed_reading_is_no_server_without_exchange(server: LabSession) -> N
 
 @pytest.mark.release
 def test_the_build_and_the_services_of_exchange_2019_are_expected() -> None:
-    with lab_of(hosts={"ex1": {"product": "2019", "build": "15.2.1544.25"}}) as lab:
+    with modern_lab(hosts={"ex1": {"product": "2019", "build": "15.2.1544.25"}}) as lab:
 
         def fails(build: str, *, check: bool = False) -> bool:
             return on(session_to(lab), ActionModule, {"expect": {"build": build}, "timeout": 10}, check=check)["failed"]

@@ -17,7 +17,7 @@ from ansible_collections.mailops.exchange.plugins.action import (
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.exchange55.server import (
     read_saved_services,
 )
-from ansible_collections.mailops.exchange.tests.support.estates.exchange55 import down, lab_of, opened
+from ansible_collections.mailops.exchange.tests.support.estates.exchange55 import down, exchange55_lab, opened
 from ansible_collections.mailops.exchange.tests.support.estates.exchange2003 import changes, run_task
 from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import run
 from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import LabSession
@@ -142,7 +142,7 @@ def test_a_service_that_does_not_start_fails_the_task(lab55: Lab) -> None:
 
 @pytest.mark.parametrize("disabled_by", ["run", "site"])
 def test_a_disabled_scanner_is_a_warning_only_if_the_run_will_not_restore_it(tmp_path: Path, disabled_by: str) -> None:
-    with lab_of(tmp_path, "    services: {SMSMSE: running}\n") as lab:
+    with exchange55_lab(tmp_path, "    services: {SMSMSE: running}\n") as lab:
         host = lab.world.hosts["mbx1"]
         host.services["SMSMSE"].after = ["MSExchangeIS"]
         if disabled_by == "run":

@@ -10,7 +10,7 @@ import pytest
 from ansible_collections.mailops.exchange.plugins.action import host_info
 from ansible_collections.mailops.exchange.tests.support.estates.exchange55 import opened
 from ansible_collections.mailops.exchange.tests.support.estates.exchange2003 import machine, run_task
-from ansible_collections.mailops.exchange.tests.support.estates.modern import lab_of
+from ansible_collections.mailops.exchange.tests.support.estates.modern import modern_lab
 from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import on
 from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import CLUSTER, LabSession
 from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import both_timeouts, responds_late, store_is_late
@@ -48,7 +48,7 @@ def test_a_store_of_exchange_2000_has_a_timeout_of_its_own(
 ) -> None:
     hosts = {name: {"cluster": "mail", "os": "2000", "product": "2000", "service_pack": 2} for name in ("n1", "n2")}
     options = {"updates": ["exchange2000-sp3"], "settle": 10, "database_timeout": timeout}
-    with lab_of(update="exchange2000-sp3", hosts=hosts, clusters=CLUSTER["clusters"]) as lab:
+    with modern_lab(update="exchange2000-sp3", hosts=hosts, clusters=CLUSTER["clusters"]) as lab:
         LabSession(lab.world, "n1").run('cluster group "EVS1" /off /wait:900', changes=True)
         store_is_late(lab.world, monkeypatch, "online")
         with lab.world.clock.lock:

@@ -17,7 +17,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintena
     IN_PROGRESS_KEY,
 )
 from ansible_collections.mailops.exchange.tests.support.estates.exchange2003 import in_our_role, machine, run_task
-from ansible_collections.mailops.exchange.tests.support.estates.modern import dag, lab_of, session_to, unchanged
+from ansible_collections.mailops.exchange.tests.support.estates.modern import dag, modern_lab, session_to, unchanged
 from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import run
 from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import LabSession
 from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
@@ -147,7 +147,7 @@ def test_the_restart_never_costs_other_members_their_quorum(
 ) -> None:
     hosts = {f"ex{number + 1}": {"product": "2019"} for number in range(members)}
     dag = {"members": list(hosts), "databases": {"DB01": {"copies": list(hosts)}}}
-    with lab_of(hosts=hosts, dags={"DAG1": dag}) as lab:
+    with modern_lab(hosts=hosts, dags={"DAG1": dag}) as lab:
         here, cluster = lab.world.hosts["ex1"], lab.world.failover["DAG1"]
         with lab.world.clock.lock:
             cluster.witness_fails = NO_WITNESS in circumstances
@@ -167,7 +167,7 @@ def test_the_restart_never_costs_other_members_their_quorum(
 
 
 def test_a_host_without_a_cluster_service_has_no_quorum_to_keep() -> None:
-    with lab_of(hosts={"ex1": {"product": "2019"}}) as lab:
+    with modern_lab(hosts={"ex1": {"product": "2019"}}) as lab:
         here = lab.world.hosts["ex1"]
         started = here.boot_time
         session = session_to(lab)
@@ -208,7 +208,7 @@ def test_the_end_of_an_installer_is_waited_for(server: LabSession) -> None:
 
 
 def test_the_end_of_setup_is_waited_for_since_exchange_2013() -> None:
-    with lab_of(hosts={"ex1": {"product": "2019"}}) as lab:
+    with modern_lab(hosts={"ex1": {"product": "2019"}}) as lab:
         installer = ends_late(lab.world.hosts["ex1"], "ExSetup.exe")
 
         assert not run(ActionModule, {"reason": "test", "only_check": True}, session_to(lab))["failed"]
@@ -216,7 +216,7 @@ def test_the_end_of_setup_is_waited_for_since_exchange_2013() -> None:
 
 
 def test_a_vote_that_returns_late_is_waited_for() -> None:
-    with lab_of(**dag(members=3)) as lab:
+    with modern_lab(**dag(members=3)) as lab:
         cluster = lab.world.failover["DAG1"]
         with lab.world.clock.lock:
             cluster.witness_fails = True
@@ -240,7 +240,7 @@ def test_a_failed_shutdown_fails_the_task(server: LabSession) -> None:
     ("step", "is_task"), [({"step": "restart_host"}, True), (None, False)], ids=["for the mark", "own task"]
 )
 def test_a_mark_that_outlasts_its_restart_is_a_follow_up_task(step: Any, is_task: bool) -> None:
-    with lab_of(hosts={"ex1": {"product": "2019", "restart_mark_stays": "servicing"}}) as lab:
+    with modern_lab(hosts={"ex1": {"product": "2019", "restart_mark_stays": "servicing"}}) as lab:
         result = run(ActionModule, {"reason": "test", "web_port": 0, "step": step}, session_to(lab))
 
     assert (result["failed"], "due" in result) == (False, is_task)
@@ -305,6 +305,6 @@ def test_the_next_task_waits_for_a_further_restart_and_its_services(server: LabS
 
 def test_a_run_restarts_no_server_that_has_users() -> None:
     ex1 = {"product": "2019", "components": {"ServerWideOffline": {"Maintenance": "Active"}}}
-    with in_our_role(), lab_of(hosts={"ex1": ex1}) as lab:
+    with in_our_role(), modern_lab(hosts={"ex1": ex1}) as lab:
         result = run(ActionModule, {"reason": "test", "only_check": True}, session_to(lab))
         assert result["failed"] and "ServerWideOffline is Active" in result["msg"]

@@ -11,7 +11,7 @@ import pytest
 
 from ansible_collections.mailops.exchange.plugins.action.interfering_services import ActionModule
 from ansible_collections.mailops.exchange.tests.support.estates.exchange2003 import machine, run_task, server_session
-from ansible_collections.mailops.exchange.tests.support.estates.modern import lab_of, session_to, unchanged
+from ansible_collections.mailops.exchange.tests.support.estates.modern import modern_lab, session_to, unchanged
 from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import on
 from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import LabSession
 from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
@@ -127,7 +127,7 @@ def test_a_service_that_starts_late_is_waited_for(server: LabSession, timeout: i
 
 
 def test_nothing_is_restored_before_the_end_of_setup() -> None:
-    with lab_of(hosts={"ex1": {"product": "2019", "services": {"Faxes": "running"}}}) as lab:
+    with modern_lab(hosts={"ex1": {"product": "2019", "services": {"Faxes": "running"}}}) as lab:
         host = lab.world.hosts["ex1"]
         assert on(session_to(lab), ActionModule, {"state": "stopped", "extra": ["Faxes"]})["changed"]
         installer = ends_late(host, "ExSetup.exe")
@@ -191,7 +191,7 @@ def test_a_scanner_runs_until_setup(server: LabSession) -> None:
 
 
 def test_until_setup_is_refused_since_exchange_2013() -> None:
-    with lab_of(hosts={"ex1": {"product": "2019"}}) as lab:
+    with modern_lab(hosts={"ex1": {"product": "2019"}}) as lab:
         result = on(session_to(lab), ActionModule, {"state": "stopped", "until_setup": ["Faxes"]})
     assert result["failed"] and "only for Exchange 2003" in result["msg"]
 

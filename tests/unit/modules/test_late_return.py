@@ -16,7 +16,7 @@ from ansible_collections.mailops.exchange.lab.powershell.cmdlets import CMDLETS
 from ansible_collections.mailops.exchange.lab.powershell.server import REMOVED
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.action import exchange_services
-from ansible_collections.mailops.exchange.tests.support.estates.exchange55 import lab_of, opened
+from ansible_collections.mailops.exchange.tests.support.estates.exchange55 import exchange55_lab, opened
 from ansible_collections.mailops.exchange.tests.support.estates.single_server import estate, perform, server
 from ansible_collections.mailops.exchange.tests.support.faults import delays
 from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import run
@@ -99,7 +99,7 @@ def test_a_stuck_message_does_not_get_the_timeout_of_services() -> None:
 
 @pytest.mark.ci
 def test_without_a_service_pack_the_store_of_55_is_a_service_like_any_other(tmp_path: Path) -> None:
-    with lab_of(tmp_path, speed=0) as lab:
+    with exchange55_lab(tmp_path, speed=0) as lab:
         run(exchange_services.ActionModule, {"state": "stopped"}, opened(lab))
         delays.slow_service(lab, "mbx1", "MSExchangeIS", start=120)
         result = run(exchange_services.ActionModule, {"state": "restored"}, opened(lab))

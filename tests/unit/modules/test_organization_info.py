@@ -32,7 +32,7 @@ from ansible_collections.mailops.exchange.tests.support.estates.exchange_site im
     contoso,
     served,
 )
-from ansible_collections.mailops.exchange.tests.support.estates.modern import lab_of, shell_options
+from ansible_collections.mailops.exchange.tests.support.estates.modern import modern_lab, shell_options
 from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import make, run
 from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import LabClock
 from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import LATE, failing_cmdlet, later
@@ -269,7 +269,7 @@ def test_warnings_of_exchange_are_passed_on_once(site: Site, monkeypatch: pytest
 
 @pytest.mark.parametrize(("seconds", "in_time"), [(30, True), (LATE, False)])
 def test_a_free_shell_is_waited_for(monkeypatch: pytest.MonkeyPatch, seconds: int, in_time: bool) -> None:
-    with lab_of(hosts={"ex1": {"product": "se"}}) as lab:
+    with modern_lab(hosts={"ex1": {"product": "se"}}) as lab:
         monkeypatch.setattr(shells, "MAX_SHELLS", 0)
         later(lab.world, lambda: monkeypatch.setattr(shells, "MAX_SHELLS", 1), seconds)
         action = make(organization_info.ActionModule, {**shell_options(lab), "aspects": []})
@@ -293,7 +293,7 @@ def test_a_free_shell_is_waited_for(monkeypatch: pytest.MonkeyPatch, seconds: in
     ],
 )
 def test_a_failed_cmdlet_is_a_problem(aspect: str, cmdlet: str) -> None:
-    with lab_of(hosts={"ex1": {"product": "se"}}) as lab, failing_cmdlet(lab.world, cmdlet):
+    with modern_lab(hosts={"ex1": {"product": "se"}}) as lab, failing_cmdlet(lab.world, cmdlet):
         result = run(organization_info.ActionModule, {**shell_options(lab), "aspects": [aspect]})
 
     assert not result["failed"], result["msg"]

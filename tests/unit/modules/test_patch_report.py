@@ -14,7 +14,7 @@ import pytest
 from ansible_collections.mailops.exchange.plugins.action import exchange_info
 from ansible_collections.mailops.exchange.plugins.action.patch_report import ActionModule
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.data_format import no_step
-from ansible_collections.mailops.exchange.tests.support.estates.modern import lab_of, session_to
+from ansible_collections.mailops.exchange.tests.support.estates.modern import modern_lab, session_to
 from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import on, run
 
 pytestmark = pytest.mark.ci
@@ -23,7 +23,7 @@ pytestmark = pytest.mark.ci
 @pytest.fixture(scope="module")
 def hosts() -> dict[str, Any]:
     """Return the facts of a server with Exchange SE, which has no security update, and of one that is down."""
-    with lab_of(hosts={"ex1": {"product": "se"}}) as lab:
+    with modern_lab(hosts={"ex1": {"product": "se"}}) as lab:
         exchange = on(session_to(lab), exchange_info.ActionModule, {})["exchange"]
     return {"ex1": {"exchange": exchange}, "ex2": {"unreachable": "no route to host"}}
 

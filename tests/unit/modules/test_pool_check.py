@@ -13,7 +13,7 @@ from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.action import pool_check
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance import incomplete_recovery
 from ansible_collections.mailops.exchange.tests.support.estates.exchange2003 import machine, pool_session, run_task
-from ansible_collections.mailops.exchange.tests.support.estates.modern import lab_of, session_to
+from ansible_collections.mailops.exchange.tests.support.estates.modern import modern_lab, session_to
 from ansible_collections.mailops.exchange.tests.support.estates.world_builder import install
 from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import make
 from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import LabClock
@@ -50,7 +50,7 @@ def check_pool(lab: Lab, **options: Any) -> dict[str, Any]:
 )
 def test_a_page_that_recovers_late_is_waited_for(case: str, seconds: int, in_time: bool) -> None:
     """A server that joins gets 15 minutes, one that was kept out already 1, and one in service 5."""
-    with lab_of(update="exchange-2026-10-su", hosts={"ex1": {"product": "2019", "protocols": {"owa": 503}}}) as lab:
+    with modern_lab(update="exchange-2026-10-su", hosts={"ex1": {"product": "2019", "protocols": {"owa": 503}}}) as lab:
         with lab.world.clock.lock:
             install(lab.world, "ex1", "exchange2019-cu15-kb5128896")
             lab.world.hosts["ex1"].shutdown(restart=True)
@@ -91,7 +91,7 @@ def test_a_service_of_a_front_end_that_starts_late_is_waited_for(seconds: int, i
 def test_one_failed_page_keeps_a_server_out_unless_an_option_lets_it_in(
     options: dict[str, Any], kept_out: bool, fails: bool
 ) -> None:
-    with lab_of(update="exchange-2026-10-su", hosts={"ex1": {"product": "2019", "protocols": {"owa": 503}}}) as lab:
+    with modern_lab(update="exchange-2026-10-su", hosts={"ex1": {"product": "2019", "protocols": {"owa": 503}}}) as lab:
         with lab.world.clock.lock:
             install(lab.world, "ex1", "exchange2019-cu15-kb5128896")
         with session_to(lab) as session:

@@ -18,7 +18,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.restarts 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance import incomplete_recovery
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers.server_health import FAILED_IN_LOG
 from ansible_collections.mailops.exchange.tests.support.estates.exchange2003 import SP1, SP2, run_task
-from ansible_collections.mailops.exchange.tests.support.estates.modern import dag, lab_of, session_to, unchanged
+from ansible_collections.mailops.exchange.tests.support.estates.modern import dag, modern_lab, session_to, unchanged
 from ansible_collections.mailops.exchange.tests.support.estates.world_builder import install
 from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import make
 from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import CLUSTER, LabSession
@@ -306,7 +306,7 @@ def test_a_partner_that_covers_late_is_waited_for() -> None:
         {"host": host, "name": host.upper(), "dag": "DAG1", "front_end": True, "mailbox": True, "in_run": True}
         for host in ("ex1", "ex2")
     ]
-    with lab_of(**dag()) as own:
+    with modern_lab(**dag()) as own:
         (organization,) = own.organizations.values()
         partner = organization.find("ex1")
         partner.ask("MapiProxy", "HealthAPI", "Inactive")
@@ -346,7 +346,7 @@ def test_another_service_that_stays_stopped_is_a_follow_up_task(tmp_path: Path) 
 @pytest.mark.release
 def test_a_manual_service_is_started_only_after_a_further_restart() -> None:
     services = {"Faxes": {"state": "running", "start_type": "manual"}}
-    with lab_of(hosts={"ex1": {"product": "2019", "services": services}}) as own:
+    with modern_lab(hosts={"ex1": {"product": "2019", "services": services}}) as own:
         host = own.world.hosts["ex1"]
         set_service(host, "Faxes", "stopped")
         on(own, before={}, services=services, web_port=0)
@@ -378,7 +378,7 @@ def test_a_page_that_only_warns_is_waited_for_and_a_reinstallation_has_to_cure_i
     ids=["again", "first failure", "upgraded"],
 )
 def test_a_group_whose_store_fails_again_is_to_move_back(last: str, level: dict[str, Any], moves: Any) -> None:
-    with lab_of(**CLUSTER) as own:
+    with modern_lab(**CLUSTER) as own:
         node = LabSession(own.world, "n2")
         cluster = run_task(node, cluster_info.ActionModule, {})["cluster"]
         store = own.world.clusters["mail"].groups["EVS1"].databases[0]

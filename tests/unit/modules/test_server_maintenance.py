@@ -32,7 +32,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_fi
 )
 from ansible_collections.mailops.exchange.tests.support.estates import modern, three_members
 from ansible_collections.mailops.exchange.tests.support.estates.exchange2003 import changes
-from ansible_collections.mailops.exchange.tests.support.estates.modern import dag, lab_of, unchanged
+from ansible_collections.mailops.exchange.tests.support.estates.modern import dag, modern_lab, unchanged
 from ansible_collections.mailops.exchange.tests.support.estates.single_server import asked, estate, perform, server
 from ansible_collections.mailops.exchange.tests.support.sessions.winrm_messages import handed_over
 from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
@@ -231,7 +231,7 @@ def test_queues_that_drain_late_are_waited_for(timeout: int, in_time: bool) -> N
 
 @both_timeouts
 def test_the_queues_of_an_edge_server_are_waited_for(timeout: int, in_time: bool) -> None:
-    with lab_of(hosts={"ex1": {"product": "se", "role": "edge", "queue_minutes": LATE / 60}}) as lab:
+    with modern_lab(hosts={"ex1": {"product": "se", "role": "edge", "queue_minutes": LATE / 60}}) as lab:
         result = modern.perform(lab, server_maintenance, state="entered", queue_timeout=timeout)
 
     assert (result["failed"], result["messages_left"] == 0) == (False, in_time)
@@ -285,7 +285,7 @@ def test_a_database_has_to_be_mounted_again(mounts: bool) -> None:
 @both_timeouts
 @pytest.mark.release
 def test_copies_that_catch_up_late_are_waited_for(timeout: int, in_time: bool) -> None:
-    with lab_of(**dag()) as lab:
+    with modern_lab(**dag()) as lab:
         assert not modern.perform(lab, server_maintenance, state="entered")["failed"]
         passing_fault(
             lab.world.hosts["ex1"], "answer Get-MailboxDatabaseCopyStatus CopyQueueLength", "other", value=500
@@ -299,7 +299,7 @@ def test_copies_that_catch_up_late_are_waited_for(timeout: int, in_time: bool) -
 
 @pytest.mark.release
 def test_a_member_that_joins_its_cluster_late_is_waited_for() -> None:
-    with lab_of(**dag()) as lab:
+    with modern_lab(**dag()) as lab:
         assert not modern.perform(lab, server_maintenance, state="entered")["failed"]
         member = lab.world.failover["DAG1"].members["ex1"]
         member.joined = False
@@ -312,7 +312,7 @@ def test_a_member_that_joins_its_cluster_late_is_waited_for() -> None:
 
 @pytest.mark.parametrize("cmdlet", ["Set-ServerComponentState", "Set-MailboxServer", "Move-ActiveMailboxDatabase"])
 def test_a_member_does_not_go_offline_after_a_failed_cmdlet(cmdlet: str) -> None:
-    with lab_of(**dag()) as lab, failing_cmdlet(lab.world, cmdlet):
+    with modern_lab(**dag()) as lab, failing_cmdlet(lab.world, cmdlet):
         result = modern.perform(lab, server_maintenance, state="entered")
 
         assert result["failed"] and cmdlet in result["msg"]
@@ -334,7 +334,7 @@ def test_a_transport_service_that_does_not_start_is_told_to_the_record() -> None
 def test_a_core_group_that_moves_late_is_waited_for() -> None:
     pair = dag()
     pair["dags"]["DAG1"]["core_seconds"] = 100
-    with lab_of(**pair) as lab:
+    with modern_lab(**pair) as lab:
         take_short_steps(lab.world)
 
         assert not modern.perform(lab, server_maintenance, state="entered")["failed"]
@@ -343,7 +343,7 @@ def test_a_core_group_that_moves_late_is_waited_for() -> None:
 
 @pytest.mark.release
 def test_a_partner_that_restarts_once_more_is_waited_for() -> None:
-    with lab_of(**dag()) as lab:
+    with modern_lab(**dag()) as lab:
         remember_restart("ex2", "2026-12-01T00:00:00+00:00")
         take_short_steps(lab.world)
         with lab.world.clock.lock:
@@ -358,7 +358,7 @@ def test_a_partner_that_restarts_once_more_is_waited_for() -> None:
 
 @pytest.mark.release
 def test_a_database_on_its_way_to_a_partner_is_waited_for() -> None:
-    with lab_of(**dag()) as lab:
+    with modern_lab(**dag()) as lab:
         fault = passing_fault(
             lab.world.hosts["ex2"], "answer Get-MailboxDatabaseCopyStatus Status", "other", value="Mounting", seconds=90
         )
@@ -371,7 +371,7 @@ def test_a_database_on_its_way_to_a_partner_is_waited_for() -> None:
 @both_timeouts
 @pytest.mark.release
 def test_an_edge_server_that_pauses_late_is_waited_for(timeout: int, in_time: bool) -> None:
-    with lab_of(hosts=EDGE) as lab:
+    with modern_lab(hosts=EDGE) as lab:
         host = lab.world.hosts["ex1"]
 
         with takes_effect_late(lab.world, host.service_manager, "pause"):
@@ -383,7 +383,7 @@ def test_an_edge_server_that_pauses_late_is_waited_for(timeout: int, in_time: bo
 
 @pytest.mark.release
 def test_an_edge_server_that_continues_late_is_waited_for() -> None:
-    with lab_of(hosts=EDGE) as lab:
+    with modern_lab(hosts=EDGE) as lab:
         host = lab.world.hosts["ex1"]
         modern.perform(lab, server_maintenance, state="entered")
 
@@ -396,7 +396,7 @@ def test_an_edge_server_that_continues_late_is_waited_for() -> None:
 @pytest.mark.release
 @pytest.mark.parametrize(("before", "state", "verb"), [("left", "entered", "pause"), ("entered", "left", "continue")])
 def test_a_failed_command_on_an_edge_server_fails_the_task(before: str, state: str, verb: str) -> None:
-    with lab_of(hosts=EDGE) as lab:
+    with modern_lab(hosts=EDGE) as lab:
         modern.perform(lab, server_maintenance, state=before)
 
         with failing(f"sc {verb}"):
@@ -409,7 +409,7 @@ def test_a_failed_command_on_an_edge_server_fails_the_task(before: str, state: s
 @pytest.mark.release
 @pytest.mark.parametrize("role", ["tools", "edge"])
 def test_a_late_service_is_waited_for_on_a_host_without_mailboxes(role: str, timeout: int, in_time: bool) -> None:
-    with lab_of(hosts={"ex1": {"product": "2019", "role": role}}) as lab:
+    with modern_lab(hosts={"ex1": {"product": "2019", "role": role}}) as lab:
         host = lab.world.hosts["ex1"]
         with modern.session_to(lab) as session:
             write_entries(session, {SERVICES: take_snapshot(session)})
@@ -425,7 +425,7 @@ def test_a_late_service_is_waited_for_on_a_host_without_mailboxes(role: str, tim
 @pytest.mark.release
 @pytest.mark.parametrize(("seconds", "in_time"), [(90, True), (900, False)])
 def test_a_database_that_leaves_late_is_waited_for(seconds: int, in_time: bool) -> None:
-    with lab_of(**dag()) as lab:
+    with modern_lab(**dag()) as lab:
         (organization,) = lab.organizations.values()
         group = organization.dags["DAG1"]
         moving = group.moving
@@ -463,7 +463,7 @@ def test_a_local_shell_gets_some_time_to_end_by_itself(seconds: int, in_time: bo
 @pytest.mark.release
 @pytest.mark.parametrize("method", ["pause", "move_core"])
 def test_a_member_does_not_go_offline_if_its_cluster_refuses(method: str) -> None:
-    with lab_of(**dag()) as lab, denied(lab.world.failover["DAG1"], method):
+    with modern_lab(**dag()) as lab, denied(lab.world.failover["DAG1"], method):
         result = modern.perform(lab, server_maintenance, state="entered")
 
         assert result["failed"] and not server(lab).offline, result["msg"]
@@ -471,7 +471,7 @@ def test_a_member_does_not_go_offline_if_its_cluster_refuses(method: str) -> Non
 
 @pytest.mark.release
 def test_a_node_that_stays_paused_fails_the_task_but_transports_mail() -> None:
-    with lab_of(**dag()) as lab:
+    with modern_lab(**dag()) as lab:
         modern.perform(lab, server_maintenance, state="entered")
 
         with denied(lab.world.failover["DAG1"], "resume"):
@@ -514,7 +514,7 @@ def test_of_two_members_that_begin_together_the_first_waits_until_the_other_has_
     host: str, other: str, goes_first: bool
 ) -> None:
     read = Membership.members_in_maintenance
-    with lab_of(**dag()) as lab:
+    with modern_lab(**dag()) as lab:
 
         def collide_once(member: Membership) -> list[str]:
             if readings.call_count == 1:
@@ -531,7 +531,7 @@ def test_of_two_members_that_begin_together_the_first_waits_until_the_other_has_
 @pytest.mark.release
 @pytest.mark.parametrize(("databases", "active"), [(True, "EX1"), (False, "EX2")])
 def test_a_member_hands_over_its_duties_and_gets_them_back(databases: bool, active: str) -> None:
-    with lab_of(**dag()) as lab:
+    with modern_lab(**dag()) as lab:
         maintain(lab, "entered")
         assert not maintain(lab, "entered")["changed"]
         assert asked(lab)["HighAvailability"] == {"Maintenance": "Inactive"}
@@ -544,7 +544,7 @@ def test_a_member_hands_over_its_duties_and_gets_them_back(databases: bool, acti
 
 @pytest.mark.release
 def test_enough_copies_members_and_votes_have_to_stay() -> None:
-    with lab_of(**dag(members=3)) as lab:
+    with modern_lab(**dag(members=3)) as lab:
         with unchanged(lab.world):
             assert maintain(lab, "entered", copies_left=3)["failed"]
         assert not maintain(lab, "entered", copies_left=2)["failed"]
@@ -554,7 +554,7 @@ def test_enough_copies_members_and_votes_have_to_stay() -> None:
 
 @pytest.mark.release
 def test_a_member_that_is_down_has_to_be_declared_dead() -> None:
-    with lab_of(**dag(members=4)) as lab:
+    with modern_lab(**dag(members=4)) as lab:
         with lab.world.clock.lock:
             lab.world.hosts["ex4"].crash(comes_back=False)
             lab.world.clock.sleep(60)
@@ -564,7 +564,7 @@ def test_a_member_that_is_down_has_to_be_declared_dead() -> None:
 
 @pytest.mark.release
 def test_a_standby_copy_is_activated_only_on_request() -> None:
-    with lab_of(**dag()) as lab:
+    with modern_lab(**dag()) as lab:
         add_fault(
             lab.world.hosts["ex2"], "answer Get-MailboxDatabaseCopyStatus ActivationSuspended", "other", value=True
         )
@@ -576,7 +576,7 @@ def test_a_standby_copy_is_activated_only_on_request() -> None:
 @pytest.mark.release
 @pytest.mark.parametrize("options", [{"wait": False}, {"tell_only": ["copies"]}], ids=str)
 def test_copies_that_stay_behind_need_not_fail_the_task(options: dict[str, Any]) -> None:
-    with lab_of(**dag()) as lab:
+    with modern_lab(**dag()) as lab:
         maintain(lab, "entered")
         add_fault(lab.world.hosts["ex1"], "answer Get-MailboxDatabaseCopyStatus CopyQueueLength", "other", value=500)
         result = maintain(lab, "left", copies_timeout=30, **options)
@@ -586,7 +586,7 @@ def test_copies_that_stay_behind_need_not_fail_the_task(options: dict[str, Any])
 
 @pytest.mark.release
 def test_a_replication_check_that_passes_late_is_waited_for() -> None:
-    with lab_of(**dag()) as lab:
+    with modern_lab(**dag()) as lab:
         maintain(lab, "entered")
         fault = passing_fault(
             lab.world.hosts["ex1"], "answer Test-ReplicationHealth Result", "other", 600, value="Failed"
@@ -606,7 +606,7 @@ def test_a_replication_check_that_passes_late_is_waited_for() -> None:
 def test_a_service_that_stays_stopped_fails_the_task_and_is_retried_on_request(
     role: str, service: str, message: str
 ) -> None:
-    with lab_of(hosts=EDGE) if role == "edge" else estate() as lab:
+    with modern_lab(hosts=EDGE) if role == "edge" else estate() as lab:
         host = lab.world.hosts["ex1"]
         maintain(lab, "entered", timeout=120)
         set_service(host, service, "stopped")
@@ -640,7 +640,7 @@ def test_transport_that_was_stopped_is_not_restarted() -> None:
 
 @pytest.mark.release
 def test_an_edge_server_changes_once_and_the_pause_of_an_administrator_stays() -> None:
-    with lab_of(hosts=EDGE) as lab:
+    with modern_lab(hosts=EDGE) as lab:
         results = [maintain(lab, state) for state in ("entered", "entered", "left", "left")]
         assert [result["changed"] for result in results] == [True, False, True, False]
         assert [result["before"]["serving"] for result in results] == [True, False, False, True]
@@ -651,21 +651,23 @@ def test_an_edge_server_changes_once_and_the_pause_of_an_administrator_stays() -
 
 @pytest.mark.release
 def test_an_edge_server_that_setup_has_left_offline_fails_the_task() -> None:
-    with lab_of(hosts={"ex1": {**EDGE["ex1"], "components": {"ServerWideOffline": {"Functional": "Inactive"}}}}) as lab:
+    with modern_lab(
+        hosts={"ex1": {**EDGE["ex1"], "components": {"ServerWideOffline": {"Functional": "Inactive"}}}}
+    ) as lab:
         result = maintain(lab, "left")
     assert (result["failed"], result["after"]) == (True, {"serving": False})
 
 
 @pytest.mark.release
 def test_the_cmdlets_get_the_name_of_the_task() -> None:
-    with lab_of(**dag()) as lab, unchanged(lab.world):
+    with modern_lab(**dag()) as lab, unchanged(lab.world):
         result = maintain(lab, "entered", name="EX9")
     assert result["failed"] and "EX9" in result["msg"]
 
 
 @pytest.mark.release
 def test_a_member_in_quarantine_fails_the_task() -> None:
-    with lab_of({"host": "ex1", "on": "restart", "do": "quarantine", "minutes": 600}, **dag()) as lab:
+    with modern_lab({"host": "ex1", "on": "restart", "do": "quarantine", "minutes": 600}, **dag()) as lab:
         maintain(lab, "entered")
         take_short_steps(lab.world)
         with lab.world.clock.lock:
@@ -679,7 +681,7 @@ def test_a_member_in_quarantine_fails_the_task() -> None:
 @pytest.mark.release
 @pytest.mark.parametrize(("seconds", "recovers"), [(700, True), (1800, False)])
 def test_a_failed_index_gets_a_quarter_of_an_hour(seconds: int, recovers: bool) -> None:
-    with lab_of(**dag(product="2016")) as lab:
+    with modern_lab(**dag(product="2016")) as lab:
         maintain(lab, "entered")
         fault = passing_fault(
             lab.world.hosts["ex1"],
@@ -696,7 +698,7 @@ def test_a_failed_index_gets_a_quarter_of_an_hour(seconds: int, recovers: bool) 
 @pytest.mark.parametrize("wait", [True, False])
 @pytest.mark.parametrize("is_refused", [True, False])
 def test_the_database_of_a_partner_that_went_down_meanwhile_is_activated(wait: bool, is_refused: bool) -> None:
-    with lab_of(**dag()) as lab:
+    with modern_lab(**dag()) as lab:
         maintain(lab, "entered")
         with lab.world.clock.lock:
             lab.world.hosts["ex2"].crash(comes_back=False)

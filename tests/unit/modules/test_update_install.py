@@ -39,7 +39,7 @@ from ansible_collections.mailops.exchange.tests.support.estates.exchange2003 imp
     setup_account,
     site_catalogue,
 )
-from ansible_collections.mailops.exchange.tests.support.estates.modern import lab_of, session_to
+from ansible_collections.mailops.exchange.tests.support.estates.modern import modern_lab, session_to
 from ansible_collections.mailops.exchange.tests.support.estates.topologies import NT4
 from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import make, on
 from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import LabSession
@@ -133,7 +133,7 @@ def test_an_ad_hoc_command_leaves_a_backup_due_too() -> None:
 @pytest.mark.ci
 @pytest.mark.parametrize("is_ad_hoc", [True, False])
 def test_an_ad_hoc_command_leaves_the_optimizer_to_an_operator(is_ad_hoc: bool) -> None:
-    with lab_of(update="exchange55-sp4", hosts={"mbx1": {**NT4, "setup": {"minutes": 1}}}) as lab:
+    with modern_lab(update="exchange55-sp4", hosts={"mbx1": {**NT4, "setup": {"minutes": 1}}}) as lab:
         action = make(ActionModule, {"update": "exchange55-sp4"}, opened(lab))
         if is_ad_hoc:
             action._task.get_path = lambda: ""
@@ -231,7 +231,7 @@ def test_check_mode_knows_a_restart_only_from_the_catalogue(
 @pytest.mark.ci
 def test_the_level_of_small_business_server_includes_windows_and_the_suite() -> None:
     mbx1 = {"os": "2000", "edition": "small_business", "service_pack": 1, "os_service_pack": 2, "suite_service_pack": 0}
-    with lab_of(update="sbs2000-sp1", hosts={"mbx1": mbx1}) as lab:
+    with modern_lab(update="sbs2000-sp1", hosts={"mbx1": mbx1}) as lab:
         result = on(opened(lab), ActionModule, {"update": "sbs2000-sp1"}, check=True)
 
     assert (result["before"]["windows_service_pack"], result["before"]["suite_service_pack"]) == (2, 0)
@@ -340,7 +340,7 @@ def test_a_failed_task_scheduler_fails_the_task(server: LabSession, command: str
 @pytest.mark.ci
 @both_timeouts
 def test_windows_is_waited_for_after_an_interrupted_run(timeout: int, in_time: bool) -> None:
-    with lab_of(hosts={"ex1": {"product": "2019"}}) as lab:
+    with modern_lab(hosts={"ex1": {"product": "2019"}}) as lab:
         registry = lab.world.hosts["ex1"].registry
         with session_to(lab) as session:
             write_entries(session, {"tasks": {"windows-updates": {"state": "begun", "at": session.host_time()}}})
@@ -356,7 +356,9 @@ def test_windows_is_waited_for_after_an_interrupted_run(timeout: int, in_time: b
 @pytest.mark.release
 def test_a_restart_by_the_installer_is_waited_for() -> None:
     update = "exchange2019-cu15-kb5128896"
-    with lab_of(update=update, hosts={"ex1": {"product": "2019", "setup": {"minutes": 1, "exit_code": 1641}}}) as lab:
+    with modern_lab(
+        update=update, hosts={"ex1": {"product": "2019", "setup": {"minutes": 1, "exit_code": 1641}}}
+    ) as lab:
         host = lab.world.hosts["ex1"]
         boot_time = host.boot_time
         lab.world.packages.place(host.files.volumes["C:"])
@@ -373,7 +375,7 @@ def test_a_restart_by_the_installer_is_waited_for() -> None:
 
 @pytest.mark.release
 def test_a_cluster_with_exchange_55_is_waited_for_before_and_after_setup() -> None:
-    with lab_of(**CLUSTER_55) as lab:
+    with modern_lab(**CLUSTER_55) as lab:
         peer = on(opened(lab, "n2"), ActionModule, {"update": "exchange55-sp4", "state": "observed"})["node"]
         starts_late(lab.world.hosts["n1"], "MSExchangeIS")
 
@@ -445,7 +447,7 @@ def test_a_host_that_restarts_before_the_verdict_is_waited_for(server: LabSessio
 def in_maintenance() -> Iterator[tuple[Lab, dict[str, Any]]]:
     """Yield a lab whose server ex1 is ready for a security update, and the options that install it."""
     update = "exchange2019-cu15-kb5128896"
-    with lab_of(update=update, hosts={"ex1": {"product": "2019", "setup": {"minutes": 10}}}) as lab:
+    with modern_lab(update=update, hosts={"ex1": {"product": "2019", "setup": {"minutes": 10}}}) as lab:
         lab.world.packages.place(lab.world.hosts["ex1"].files.volumes["C:"])
         source = "C:\\" + lab.world.packages.package(update)["file"]
         modern.perform(lab, server_maintenance, state="entered")
@@ -480,7 +482,7 @@ def test_an_installer_that_another_one_has_blocked_is_started_again() -> None:
 
 @pytest.mark.release
 def test_a_group_of_exchange_55_that_is_online_late_after_setup_is_waited_for() -> None:
-    with lab_of(**CLUSTER_55) as lab:
+    with modern_lab(**CLUSTER_55) as lab:
         peer = on(opened(lab, "n2"), ActionModule, {"update": "exchange55-sp4", "state": "observed"})["node"]
         group = lab.world.clusters["mail"].groups["Exchange"]
         resource = group.resources[-1]
@@ -500,7 +502,7 @@ def test_a_group_of_exchange_55_that_is_online_late_after_setup_is_waited_for() 
 @pytest.mark.release
 def test_a_cumulative_update_does_not_begin_without_a_copy_of_the_configuration(tmp_path: Path) -> None:
     update = "exchange2019-cu15"
-    with lab_of(update=update, hosts={"ex1": {"product": "2019", "build": "15.2.1544.25"}}) as lab:
+    with modern_lab(update=update, hosts={"ex1": {"product": "2019", "build": "15.2.1544.25"}}) as lab:
         modern.perform(lab, server_maintenance, state="entered")
         catalogue = site_catalogue(tmp_path, update, **inventory.catalogue(lab)[update])
 
@@ -613,7 +615,7 @@ def test_an_operator_is_paged_on_request_if_the_server_is_lost(server: LabSessio
 @pytest.mark.release
 def test_a_cumulative_update_is_installed_by_its_setup(tmp_path: Path) -> None:
     update = "exchange2019-cu15"
-    with lab_of(update=update, hosts={"ex1": {"product": "2019", "build": "15.2.1544.25"}}) as lab:
+    with modern_lab(update=update, hosts={"ex1": {"product": "2019", "build": "15.2.1544.25"}}) as lab:
         modern.perform(lab, server_maintenance, state="entered")
         catalogue = site_catalogue(tmp_path, update, **inventory.catalogue(lab)[update])
         share = {"share_user": r"CONTOSO\updshare", "share_password": lab.password("updshare")}
@@ -652,7 +654,7 @@ def test_a_half_installed_security_update_fails_every_run_and_keeps_its_job() ->
 def test_a_windows_update_that_is_superseded_is_a_follow_up_task(tmp_path: Path, is_superseded: bool) -> None:
     update = "windows2019-kb5066586"
     newer = {"hotfixes": ["KB5131085"], "superseded": ["KB5066586"]} if is_superseded else {}
-    with lab_of(update=update, hosts={"ex1": {"product": "2019", "os": "server2019", **newer}}) as lab:
+    with modern_lab(update=update, hosts={"ex1": {"product": "2019", "os": "server2019", **newer}}) as lab:
         lab.world.packages.place(lab.world.hosts["ex1"].files.volumes["C:"])
         modern.perform(lab, server_maintenance, state="entered")
         task = {
@@ -671,7 +673,7 @@ def test_a_windows_update_that_is_superseded_is_a_follow_up_task(tmp_path: Path,
 @pytest.mark.release
 @pytest.mark.parametrize("is_current", [True, False])
 def test_only_a_current_proof_saves_the_second_hash(tmp_path: Path, is_current: bool) -> None:
-    with lab_of(update=HOTFIX, hosts={"mbx1": {"service_pack": 2, "setup": {"minutes": 1}}}) as lab:
+    with modern_lab(update=HOTFIX, hosts={"mbx1": {"service_pack": 2, "setup": {"minutes": 1}}}) as lab:
         lab.world.packages.place(lab.world.hosts["mbx1"].files.volumes["C:"])
         catalogue = site_catalogue(tmp_path, HOTFIX, package={"sha256": lab.world.packages.package(HOTFIX)["sha256"]})
         task = {"update": HOTFIX, "source": PACKAGE, "catalogue": catalogue, **setup_account(lab.world)}

@@ -23,7 +23,7 @@ from ansible_collections.mailops.exchange.tests.support.estates.exchange2003 imp
     run_task_with_smb,
     site_catalogue,
 )
-from ansible_collections.mailops.exchange.tests.support.estates.modern import lab_of, session_to, unchanged
+from ansible_collections.mailops.exchange.tests.support.estates.modern import modern_lab, session_to, unchanged
 from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import on
 from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import LabSession
 from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import both_timeouts, failing, slow
@@ -94,7 +94,7 @@ def test_a_package_of_the_control_node_goes_over_smb(tmp_path: Path) -> None:
     catalogue = site_catalogue(
         tmp_path, UPDATE, package={"path": str(path), "sha256": hashlib.sha256(content).hexdigest()}
     )
-    with lab_of(hosts={"mbx1": {}}) as lab:
+    with modern_lab(hosts={"mbx1": {}}) as lab:
         host = lab.world.hosts["mbx1"]
 
         result = run_task_with_smb(lab, ActionModule, {"update": UPDATE, "catalogue": catalogue})
@@ -131,7 +131,7 @@ def test_a_failed_command_leaves_no_package(server: LabSession, task: dict[str, 
 @both_timeouts
 def test_a_slow_copy_is_waited_for(monkeypatch: pytest.MonkeyPatch, timeout: int, in_time: bool) -> None:
     monkeypatch.setattr(winrm, "_REAL_GRACE_SECONDS", 0.0)
-    with lab_of(update=UPDATE, hosts={"mbx1": {}}) as lab, slow("copy E3SP2ENG"):
+    with modern_lab(update=UPDATE, hosts={"mbx1": {}}) as lab, slow("copy E3SP2ENG"):
         share = {"source": ON_SHARE, "share_user": r"CONTOSO\updshare", "share_password": lab.password("updshare")}
 
         result = on(
@@ -207,7 +207,7 @@ def test_an_incomplete_copy_is_not_kept(
 @pytest.mark.parametrize("copy_medium", [True, False])
 def test_the_medium_of_a_cumulative_update_is_copied_on_request(tmp_path: Path, copy_medium: bool) -> None:
     update = "exchange2019-cu15"
-    with lab_of(update=update, hosts={"ex1": {"product": "2019", "build": "15.2.1544.25"}}) as lab:
+    with modern_lab(update=update, hosts={"ex1": {"product": "2019", "build": "15.2.1544.25"}}) as lab:
         task = {
             "update": update,
             "catalogue": site_catalogue(tmp_path, update, **inventory.catalogue(lab)[update]),
@@ -243,7 +243,7 @@ def test_an_answer_file_is_supplied_once_if_setup_has_yet_to_run(
     tmp_path: Path, service_pack: int, is_needed: bool
 ) -> None:
     (tmp_path / "sp2.ini").write_text("[Version]\r\n[Global Properties]\r\n", encoding="ascii")
-    with lab_of(update=UPDATE, hosts={"mbx1": {"service_pack": service_pack}}) as lab:
+    with modern_lab(update=UPDATE, hosts={"mbx1": {"service_pack": service_pack}}) as lab:
         task: dict[str, Any] = {
             "update": UPDATE,
             "source": ON_SHARE,

@@ -24,7 +24,7 @@ from ansible_collections.mailops.exchange.tests.support.estates.exchange2003 imp
     run_task,
     setup_account,
 )
-from ansible_collections.mailops.exchange.tests.support.estates.modern import lab_of, unchanged
+from ansible_collections.mailops.exchange.tests.support.estates.modern import modern_lab, unchanged
 from ansible_collections.mailops.exchange.tests.support.estates.upgradable_cluster import WorldDirectory
 from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import on, run
 from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import CLUSTER, LabSession
@@ -52,7 +52,7 @@ def lab(request: pytest.FixtureRequest) -> Iterator[Lab]:
     estate = copy.deepcopy(CLUSTER)
     estate["hosts"]["n1"]["service_pack"] = 2
     estate["clusters"]["mail"]["virtual_servers"]["EVS1"]["service_pack"] = 1
-    with lab_of(**estate, operator=getattr(request, "param", {"reacts_after": 120})) as running:
+    with modern_lab(**estate, operator=getattr(request, "param", {"reacts_after": 120})) as running:
         yield running
 
 

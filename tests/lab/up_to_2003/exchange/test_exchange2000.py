@@ -26,7 +26,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers.
     starting_services,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import CommandFailed, Refused, WaitTimeout
-from ansible_collections.mailops.exchange.tests.support.estates.exchange2000 import SP3, Setup, lab_of, opened
+from ansible_collections.mailops.exchange.tests.support.estates.exchange2000 import SP3, Setup, exchange2000_lab, opened
 
 pytestmark = pytest.mark.ci
 
@@ -74,7 +74,7 @@ def test_the_suites_pack_is_judged_by_exchange_and_asks_for_its_restart() -> Non
 
 def test_the_suite_before_and_after_its_pack() -> None:
     hosts = {"sbs1": {"os_service_pack": 2, "service_pack": 1, "edition": "small_business"}}
-    with lab_of(hosts, update=SUITE, controllers={"sbs1": {}}) as lab, opened(lab, "sbs1") as session:
+    with exchange2000_lab(hosts, update=SUITE, controllers={"sbs1": {}}) as lab, opened(lab, "sbs1") as session:
         found = read_exchange(session)
         assert (found["edition"], found["suite_service_pack"], found["os"]["service_pack"]) == ("small_business", 0, 2)
         hand = Setup(lab)
@@ -90,7 +90,7 @@ def test_the_suite_before_and_after_its_pack() -> None:
 def test_a_service_pack_by_hand_on_windows_2000(terminal_services: bool) -> None:
     """B1: no remote check shows whether the setup ran by Remote Desktop. That is possible if its service is running."""
     said: list[str] = []
-    with lab_of({"mbx1": {"setup": {"minutes": 5}}}) as lab, opened(lab, "mbx1", said) as session:
+    with exchange2000_lab({"mbx1": {"setup": {"minutes": 5}}}) as lab, opened(lab, "mbx1", said) as session:
         if not terminal_services:
             session.set_start_type("TermService", "disabled")
             session.stop_service("TermService", timeout=600)
@@ -109,7 +109,7 @@ def test_a_package_that_was_proved_is_read_again_only_where_it_was_written_since
     """A verified package is not read again, because that would take minutes while mail is offline."""
     path, folder = "C:\\mailops\\fix\\fix.exe", "C:\\mailops\\fix"
     read: list[str] = []
-    with lab_of({"mbx1": {}}) as lab, opened(lab, "mbx1") as session:
+    with exchange2000_lab({"mbx1": {}}) as lab, opened(lab, "mbx1") as session:
         known = session.file_hash
         monkeypatch.setattr(session, "file_hash", lambda *given: read.append(given[0]) or known(*given))
         session.make_dir(folder)
@@ -129,7 +129,7 @@ def test_a_package_that_was_proved_is_read_again_only_where_it_was_written_since
 
 
 def test_a_conferencing_server_by_its_services() -> None:
-    with lab_of({"conf1": {"edition": "conferencing"}, "mbx1": {}}) as lab:
+    with exchange2000_lab({"conf1": {"edition": "conferencing"}, "mbx1": {}}) as lab:
         with opened(lab, "conf1") as session:
             found = read_exchange(session)
         assert (found["edition"], found["suite_service_pack"]) == ("conferencing", None)
@@ -140,7 +140,7 @@ def test_a_conferencing_server_by_its_services() -> None:
 
 def test_a_store_that_upgrades_its_databases_is_waited_for() -> None:
     said: list[str] = []
-    with lab_of({"mbx1": {"database_minutes": 150}}) as lab, opened(lab, "mbx1", said) as session:
+    with exchange2000_lab({"mbx1": {"database_minutes": 150}}) as lab, opened(lab, "mbx1", said) as session:
         assert Setup(lab).install("mbx1", SP3) == 0
         found = read_exchange(session)
         # Setup has succeeded, but the store is still starting.
@@ -154,7 +154,7 @@ def test_a_store_that_upgrades_its_databases_is_waited_for() -> None:
 
 
 def test_its_time_is_not_endless() -> None:
-    with lab_of({"mbx1": {"database_minutes": 600}}) as lab, opened(lab, "mbx1") as session:
+    with exchange2000_lab({"mbx1": {"database_minutes": 600}}) as lab, opened(lab, "mbx1") as session:
         assert Setup(lab).install("mbx1", SP3) == 0
         with pytest.raises(WaitTimeout) as raised:
             read_after_startup(session, 600)
@@ -164,14 +164,14 @@ def test_its_time_is_not_endless() -> None:
 
 def test_there_is_no_wait_if_no_service_is_starting() -> None:
     said: list[str] = []
-    with lab_of({"mbx1": {}}) as lab, opened(lab, "mbx1", said) as session:
+    with exchange2000_lab({"mbx1": {}}) as lab, opened(lab, "mbx1", said) as session:
         assert read_after_startup(session, 600)["services"]["MSExchangeIS"]["state"] == "running"
     assert said == []
 
 
 def test_a_front_end_leaves_its_set_and_joins_again_without_reg_exe() -> None:
     hosts: dict[str, Any] = {name: {"role": "front_end", "load_balanced": "web"} for name in ("fe1", "fe2")}
-    with lab_of({**hosts, "mbx1": {}}) as lab, opened(lab, "fe1") as session:
+    with exchange2000_lab({**hosts, "mbx1": {}}) as lab, opened(lab, "fe1") as session:
         left = nlb.leave(session, 600)
         assert (left["changed"], left["after"]) == (True, {"rotation": "out"})
         found = nlb.read(session)
@@ -185,5 +185,9 @@ def test_a_front_end_leaves_its_set_and_joins_again_without_reg_exe() -> None:
 def test_no_edition_but_the_suites_gets_its_pack() -> None:
     from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.install import install
 
-    with lab_of({"mbx1": {}}) as lab, opened(lab, "mbx1") as session, pytest.raises(Refused, match="is not for mbx1"):
+    with (
+        exchange2000_lab({"mbx1": {}}) as lab,
+        opened(lab, "mbx1") as session,
+        pytest.raises(Refused, match="is not for mbx1"),
+    ):
         install(session, load()[SUITE], method="operator")

@@ -39,7 +39,7 @@ from ansible_collections.mailops.exchange.tests.support.estates.exchange55 impor
     CORE,
     FULL,
     down,
-    lab_of,
+    exchange55_lab,
     opened,
     update_of,
 )
@@ -50,7 +50,7 @@ pytestmark = pytest.mark.ci
 
 @pytest.fixture
 def lab(tmp_path: Path) -> Iterator[Lab]:
-    with lab_of(tmp_path, FULL) as running:
+    with exchange55_lab(tmp_path, FULL) as running:
         yield running
 
 
@@ -66,7 +66,7 @@ def observed(lab: Lab, updates: list[dict[str, Any]] | None = None) -> dict[str,
 
 @pytest.mark.parametrize("language", ["en", "it", "de"])
 def test_a_server_with_everything(tmp_path: Path, language: str) -> None:
-    with lab_of(tmp_path, FULL, language=language) as lab:
+    with exchange55_lab(tmp_path, FULL, language=language) as lab:
         found = observed(lab)
     assert list(found["running"]) == [*CORE, "MSExchangeIMC", "MSExchangeMCA", "MSExchangeKMS"]
     assert found["running"]["MSExchangeSA"] == {
@@ -80,7 +80,7 @@ def test_a_server_with_everything(tmp_path: Path, language: str) -> None:
 
 def test_a_bare_server_with_the_service_pack_and_a_monitor(tmp_path: Path) -> None:
     more = "    processes: [perfmon.exe]\n  mbx2: {os: nt4, monitors: [mbx1]}\n"
-    with lab_of(tmp_path, more, service_pack=4) as lab:
+    with exchange55_lab(tmp_path, more, service_pack=4) as lab:
         found = observed(lab, [])
         assert (found["addons"], found["monitors"]) == ({}, ["perfmon.exe"])
         with opened(lab, "mbx2") as session:
@@ -89,12 +89,12 @@ def test_a_bare_server_with_the_service_pack_and_a_monitor(tmp_path: Path) -> No
 
 
 def test_add_ons_of_the_installed_level_are_not_due(tmp_path: Path) -> None:
-    with lab_of(tmp_path, "    addons: [mailbox_manager]\n", service_pack=4) as lab:
+    with exchange55_lab(tmp_path, "    addons: [mailbox_manager]\n", service_pack=4) as lab:
         assert observed(lab)["addons"] == {"mailbox_manager": {"version": "5.5.2653.23", "due": False}}
 
 
 def test_an_optimizer_is_due_once_the_service_pack_is_there(tmp_path: Path) -> None:
-    with lab_of(tmp_path, "    custom_tuning: true\n", service_pack=3) as lab:
+    with exchange55_lab(tmp_path, "    custom_tuning: true\n", service_pack=3) as lab:
         with opened(lab) as session:
             assert optimizer.mark_due(session, "exchange55-sp4") is True
             note = read_optimizer_state(session) or {}
@@ -164,7 +164,7 @@ def test_the_newest_service_pack_is_that_of_the_host_or_of_the_run() -> None:
 @pytest.mark.parametrize("language", ["en", "it", "de"])
 def test_a_directory_that_takes_its_time(tmp_path: Path, language: str) -> None:
     said: list[str] = []
-    with lab_of(tmp_path, f"{FULL}    directory_stop_minutes: 12\n", language=language, speed=600) as lab:
+    with exchange55_lab(tmp_path, f"{FULL}    directory_stop_minutes: 12\n", language=language, speed=600) as lab:
         with opened(lab, progress=said.append) as session:
             result = services55.stop(session, 600)
             assert result["changed"] and set(result["after"].values()) == {"stopped"}
@@ -183,7 +183,7 @@ def test_a_directory_that_takes_its_time(tmp_path: Path, language: str) -> None:
 
 
 def test_third_party_services_that_depend_on_exchange_are_restarted(tmp_path: Path) -> None:
-    with lab_of(tmp_path, "    services: {FaxGate: running}\n") as lab:
+    with exchange55_lab(tmp_path, "    services: {FaxGate: running}\n") as lab:
         with lab.world.clock.lock:
             lab.world.hosts["mbx1"].services["FaxGate"].after = ["MSExchangeIS"]
         with opened(lab) as session:
@@ -236,12 +236,16 @@ def test_a_node_of_a_cluster_is_left_to_its_cluster_service(tmp_path: Path) -> N
         "    cluster: mail\n  n2: {os: nt4, service_pack: 3, cluster: mail}\nclusters:\n  mail:\n"
         "    quorum: {owner: n2}\n    virtual_servers: {Exchange: {owner: mbx1}}\n"
     )
-    with lab_of(tmp_path, more) as lab, opened(lab) as session, pytest.raises(Refused, match="is a cluster node"):
+    with (
+        exchange55_lab(tmp_path, more) as lab,
+        opened(lab) as session,
+        pytest.raises(Refused, match="is a cluster node"),
+    ):
         services55.stop(session, 600)
 
 
 def test_a_run_that_is_killed_at_any_moment_leaves_nothing_stopped(tmp_path: Path) -> None:
-    with lab_of(tmp_path, FULL) as lab:
+    with exchange55_lab(tmp_path, FULL) as lab:
         with pytest.MonkeyPatch.context() as patch:
             counter = Breaks()
             counter.install(patch)

@@ -35,7 +35,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.
     RpcSession,
     open_files,
 )
-from ansible_collections.mailops.exchange.tests.support.sessions.rpc_lab import Breaks, lab_of, opened
+from ansible_collections.mailops.exchange.tests.support.sessions.rpc_lab import Breaks, lab_with_one_host, opened
 
 pytestmark = pytest.mark.ci
 
@@ -50,7 +50,7 @@ def kind(request: pytest.FixtureRequest) -> str:
 
 @pytest.fixture(scope="module")
 def lab(kind: str, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Lab]:
-    with lab_of(tmp_path_factory.mktemp("lab"), kind, LANGUAGES[kind]) as running:
+    with lab_with_one_host(tmp_path_factory.mktemp("lab"), kind, LANGUAGES[kind]) as running:
         yield running
 
 
@@ -185,7 +185,7 @@ def test_clock_events_and_restart(lab: Lab, session: RpcSession) -> None:
 @pytest.mark.parametrize("wraps", [1, 3])
 def test_an_uptime_counter_that_wraps_is_no_restart(tmp_path: Path, wraps: int) -> None:
     """It counts milliseconds in 32 bits, which last 49.7 days."""
-    with lab_of(tmp_path, "2000", "en") as lab, opened(lab) as session:
+    with lab_with_one_host(tmp_path, "2000", "en") as lab, opened(lab) as session:
         clock = lab.world.clock
         for host in lab.world.hosts.values():
             host.set_boot_time(clock.time - wraps * 2**32 / 1000 + 600)
@@ -198,7 +198,7 @@ def test_an_uptime_counter_that_wraps_is_no_restart(tmp_path: Path, wraps: int) 
 @pytest.mark.parametrize("days_up", [10, 60])
 @pytest.mark.parametrize("seconds", [360, 12 * 3600, -3600])
 def test_a_corrected_clock_is_no_restart(tmp_path: Path, days_up: int, seconds: int) -> None:
-    with lab_of(tmp_path, "2000", "en") as lab, opened(lab) as session:
+    with lab_with_one_host(tmp_path, "2000", "en") as lab, opened(lab) as session:
         (host,) = lab.world.hosts.values()
         host.set_boot_time(lab.world.clock.time - days_up * 86400)
         stamp = read_boot_stamp(session)
@@ -209,7 +209,7 @@ def test_a_corrected_clock_is_no_restart(tmp_path: Path, days_up: int, seconds: 
 
 
 def test_a_restart_is_seen_although_the_clock_was_corrected_after_it(tmp_path: Path) -> None:
-    with lab_of(tmp_path, "2000", "en") as lab, opened(lab) as session:
+    with lab_with_one_host(tmp_path, "2000", "en") as lab, opened(lab) as session:
         (host,) = lab.world.hosts.values()
         host.set_boot_time(lab.world.clock.time - 40 * 86400)
         stamp = read_boot_stamp(session)
@@ -296,7 +296,7 @@ def test_a_lost_answer_to_a_restart_is_not_known(lab: Lab) -> None:
 def test_an_estate_that_never_waits_and_its_client_agree_on_the_time(kind: str, tmp_path: Path) -> None:
     """At speed 0, neither the work of the control node nor its reports about waits take time in the estate."""
     said: list[str] = []
-    with lab_of(tmp_path, kind, speed=0) as lab, opened(lab, progress=said.append) as session:
+    with lab_with_one_host(tmp_path, kind, speed=0) as lab, opened(lab, progress=said.append) as session:
         session.stop_service("TrendServer", timeout=300)
         restart.restart_and_wait(session, "a test", 3600)
         time.sleep(0.05)

@@ -20,7 +20,7 @@ from ansible.playbook.play_context import PlayContext
 from ansible.plugins.loader import connection_loader
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import CommandFailed, Unreachable
-from ansible_collections.mailops.exchange.tests.support.sessions.rpc_lab import SPEED, lab_of
+from ansible_collections.mailops.exchange.tests.support.sessions.rpc_lab import SPEED, lab_with_one_host
 
 pytestmark = pytest.mark.ci
 
@@ -29,7 +29,7 @@ PLUGIN = "mailops.exchange.rpc"
 
 @pytest.fixture(scope="module")
 def lab(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Lab]:
-    with lab_of(tmp_path_factory.mktemp("lab"), "2000", "de") as running:
+    with lab_with_one_host(tmp_path_factory.mktemp("lab"), "2000", "de") as running:
         yield running
 
 

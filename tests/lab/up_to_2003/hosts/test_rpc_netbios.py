@@ -16,7 +16,7 @@ from ansible_collections.mailops.exchange.lab.protocols.smb_server import SmbSer
 from ansible_collections.mailops.exchange.lab.rehearsal.inventory import inventory
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Unreachable
-from ansible_collections.mailops.exchange.tests.support.sessions.rpc_lab import lab_of, opened
+from ansible_collections.mailops.exchange.tests.support.sessions.rpc_lab import lab_with_one_host, opened
 from ansible_collections.mailops.exchange.tests.support.sessions.smb_clients import run, samba
 
 pytestmark = pytest.mark.ci
@@ -27,7 +27,7 @@ NAME = "HKLM\\SOFTWARE\\Microsoft\\Windows NT\\CurrentVersion"
 
 @pytest.fixture(scope="module")
 def lab(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Lab]:
-    with lab_of(tmp_path_factory.mktemp("lab"), "nt4", "de") as running:
+    with lab_with_one_host(tmp_path_factory.mktemp("lab"), "nt4", "de") as running:
         yield running
 
 

@@ -33,7 +33,7 @@ PLACE = f"{FOLDER}\\E3SP2ENG.EXE"
 
 @pytest.fixture(scope="module")
 def lab(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Lab]:
-    with rpc_lab.lab_of(tmp_path_factory.mktemp("lab")) as running:
+    with rpc_lab.lab_with_one_host(tmp_path_factory.mktemp("lab")) as running:
         yield running
 
 

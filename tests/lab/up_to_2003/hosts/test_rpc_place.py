@@ -31,7 +31,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.run_folder 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.state_files import owners
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.rpc.files import Files as SmbFiles
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.rpc.smb_errors import SmbFailed
-from ansible_collections.mailops.exchange.tests.support.sessions.rpc_lab import Cut, lab_of, opened
+from ansible_collections.mailops.exchange.tests.support.sessions.rpc_lab import Cut, lab_with_one_host, opened
 
 pytestmark = pytest.mark.ci
 
@@ -41,7 +41,7 @@ SCANNER = r"CONTOSO\scanner"
 
 @pytest.fixture(scope="module", params=list(PLACES))
 def lab(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Lab]:
-    with lab_of(tmp_path_factory.mktemp("lab"), str(request.param), speed=0) as running:
+    with lab_with_one_host(tmp_path_factory.mktemp("lab"), str(request.param), speed=0) as running:
         running.world.accounts[SCANNER.lower()] = Account(SCANNER, "secret")
         yield running
 

@@ -12,7 +12,7 @@ import pytest
 
 from ansible_collections.mailops.exchange.lab.protocols import weather
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
-from ansible_collections.mailops.exchange.tests.support.sessions.rpc_lab import lab_of, leftovers, opened
+from ansible_collections.mailops.exchange.tests.support.sessions.rpc_lab import lab_with_one_host, leftovers, opened
 
 pytestmark = pytest.mark.ci
 
@@ -33,7 +33,7 @@ WINDOWS = r"HKLM\SOFTWARE\Microsoft\Windows NT\CurrentVersion"
 @pytest.fixture(scope="module", params=["nt4", "server2003"])
 def lab(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Lab]:
     """Yield a lab whose host signs its answers (Server 2003) or does not (NT 4.0)."""
-    with lab_of(tmp_path_factory.mktemp("lab"), request.param, speed=0) as running:
+    with lab_with_one_host(tmp_path_factory.mktemp("lab"), request.param, speed=0) as running:
         yield running
 
 

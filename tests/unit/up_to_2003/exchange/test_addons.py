@@ -23,7 +23,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchan
 )
 from ansible_collections.mailops.exchange.tests.support.sessions.rpc_lab import Breaks, Cut
 
-from ....support.estates.exchange55 import SP4, account, down, lab_of, on_host, opened, staged, update_of
+from ....support.estates.exchange55 import SP4, account, down, exchange55_lab, on_host, opened, staged, update_of
 
 pytestmark = pytest.mark.ci
 
@@ -34,7 +34,7 @@ NAMES = ["mailbox_manager", "interorg_replication"]
 
 @pytest.fixture
 def lab(tmp_path: Path) -> Iterator[Lab]:
-    with lab_of(tmp_path, MORE) as running:
+    with exchange55_lab(tmp_path, MORE) as running:
         yield running
 
 
@@ -70,7 +70,7 @@ def test_from_the_staged_package(lab: Lab, name: str, options: dict[str, Any]) -
 
 @pytest.mark.parametrize("name", NAMES)
 def test_an_add_on_that_is_not_installed_is_skipped(tmp_path: Path, name: str) -> None:
-    with lab_of(tmp_path) as lab:
+    with exchange55_lab(tmp_path) as lab:
         assert upgrade(lab, name)["changed"] is False
 
 
@@ -115,7 +115,7 @@ def test_a_failed_setup_is_reported_and_rerun(lab: Lab) -> None:
 
 
 def test_a_manual_setup_times_out_without_an_operator(tmp_path: Path) -> None:
-    with lab_of(tmp_path, f"{MORE}operator: null\n") as lab:
+    with exchange55_lab(tmp_path, f"{MORE}operator: null\n") as lab:
         package = staged(lab)
         with pytest.raises(WaitTimeout) as caught:
             upgrade(lab, "mailbox_manager", package=package, timeout=60.0)
@@ -164,7 +164,7 @@ def test_a_run_that_is_killed_at_any_moment(tmp_path: Path, name: str) -> None:
     for part in (0.4, 0.8):
         folder = tmp_path / str(part)
         folder.mkdir()
-        with lab_of(folder, MORE) as lab:
+        with exchange55_lab(folder, MORE) as lab:
             package = staged(lab)
             with pytest.MonkeyPatch.context() as patch:
                 Breaks(int(150 * part), kill=True).install(patch)

@@ -22,7 +22,7 @@ from ansible_collections.mailops.exchange.tests.support.estates.connector import
 from ansible_collections.mailops.exchange.tests.support.estates.exchange55_cluster import cluster55
 from ansible_collections.mailops.exchange.tests.support.estates.modern import unchanged
 
-from ....support.estates.exchange55 import SP4, account, down, lab_of, opened, staged, update_of
+from ....support.estates.exchange55 import SP4, account, down, exchange55_lab, opened, staged, update_of
 
 ADDONS = "    addons: [mailbox_manager, interorg_replication]\n"
 
@@ -30,7 +30,7 @@ ADDONS = "    addons: [mailbox_manager, interorg_replication]\n"
 @pytest.fixture
 def updated(tmp_path: Path) -> Iterator[Lab]:
     """Yield a lab whose server is due for the Performance Optimizer."""
-    with lab_of(tmp_path, service_pack=4) as lab:
+    with exchange55_lab(tmp_path, service_pack=4) as lab:
         with opened(lab) as session:
             optimizer.mark_due(session, SP4)
         yield lab
@@ -87,7 +87,7 @@ def test_no_installer_starts_on_a_node_in_doubt(tmp_path: Path, state: str, mess
 
 
 def test_an_addon_is_not_installed_beside_a_running_setup(tmp_path: Path) -> None:
-    with lab_of(tmp_path, ADDONS) as lab, opened(lab) as session:
+    with exchange55_lab(tmp_path, ADDONS) as lab, opened(lab) as session:
         package = staged(lab)
         with lab.world.clock.lock:
             lab.world.hosts["mbx1"].spawn("setup.exe", "SYSTEM")
@@ -99,7 +99,7 @@ def test_an_addon_is_not_installed_beside_a_running_setup(tmp_path: Path) -> Non
 
 def test_an_addon_is_not_stopped_if_its_folder_is_unknown(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(addons, "addon_programs", lambda session, names: dict.fromkeys(names))
-    with lab_of(tmp_path, ADDONS) as lab, opened(lab) as session:
+    with exchange55_lab(tmp_path, ADDONS) as lab, opened(lab) as session:
         package = staged(lab)
         with pytest.raises(Refused, match="cannot be read from the service EXSSRV"):
             addons.upgrade(session, "interorg_replication", [update_of()], package=package, **account(lab))

@@ -26,7 +26,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.rpc.registry import (
     QueryLargeValueResponse,
 )
-from ansible_collections.mailops.exchange.tests.support.sessions.rpc_lab import lab_of, opened
+from ansible_collections.mailops.exchange.tests.support.sessions.rpc_lab import lab_with_one_host, opened
 
 
 @contextmanager
@@ -67,7 +67,7 @@ def test_a_large_value_is_decoded_as_impacket_encodes_it(data: bytes | None, has
 def test_an_event_is_not_decoded_byte_by_byte(tmp_path: Path) -> None:
     count = 1000
     texts = ["<20040101.0123456789ABCDEF@mail.contoso.example>", "someone@contoso.example", "Scanned and delivered"]
-    with lab_of(tmp_path, "2000", speed=0) as lab, closing(opened(lab)) as session:
+    with lab_with_one_host(tmp_path, "2000", speed=0) as lab, closing(opened(lab)) as session:
         host = lab.world.hosts["n1"]
         host.events[:] = [
             Event(host.now, "Application", "Scanner", 3008, "information", "", texts, record=number + 1)

@@ -16,7 +16,7 @@ from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.lab.windows.eventlog import Event
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.run_folder import RunFacts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.rpc import event_cache
-from ansible_collections.mailops.exchange.tests.support.sessions.rpc_lab import lab_of, opened
+from ansible_collections.mailops.exchange.tests.support.sessions.rpc_lab import lab_with_one_host, opened
 
 HOUR = 3600
 BLOCK = 32
@@ -57,7 +57,7 @@ class Log:
 @pytest.fixture
 def log(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Log]:
     pack = rpc_eventlog.pack
-    with lab_of(tmp_path, "2000", speed=0) as lab:
+    with lab_with_one_host(tmp_path, "2000", speed=0) as lab:
         log = Log(lab, tmp_path)
 
         def count(event: Event, number: int, computer: str) -> bytes:

@@ -35,7 +35,7 @@ HOTFIX = "exchange2003-sp2-kb912442"
 
 @pytest.fixture(scope="module")
 def lab(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Lab]:
-    with rpc_lab.lab_of(tmp_path_factory.mktemp("lab"), speed=0) as running:
+    with rpc_lab.lab_with_one_host(tmp_path_factory.mktemp("lab"), speed=0) as running:
         yield running
 
 
