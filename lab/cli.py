@@ -83,6 +83,7 @@ def main(arguments: Sequence[str] | None = None) -> int:
         place = given.index("--")
         extra = given[place + 1 :]
         given = given[:place]
+
     options = parser().parse_args(given)
     if extra and options.command != "rehearse":
         parser().error("arguments after -- go to ansible-playbook, which only rehearse starts")
@@ -97,6 +98,7 @@ def main(arguments: Sequence[str] | None = None) -> int:
             if options.detach:
                 return serve_detached(options.estate, options.out, options.faults)
             return serve(options.estate, options.out, options.faults, options.ready)
+
         if options.command == "replay":
             if options.detach:
                 return replay_detached(options.capture, options.out)
@@ -106,6 +108,7 @@ def main(arguments: Sequence[str] | None = None) -> int:
             status = stop(options.out)
             print(last_words(options.out) if was_running else "", end="")
             return status
+
         return _check(options)
     except KeyboardInterrupt:
         return INTERRUPTED
@@ -133,6 +136,7 @@ def _rehearse(options: argparse.Namespace, extra: list[str]) -> int:
             file=sys.stderr,
         )
         return STOPPED
+
     check = options.check or not {"--check", "-C"}.isdisjoint(extra)
     request = Request(
         options.estate,
@@ -145,6 +149,7 @@ def _rehearse(options: argparse.Namespace, extra: list[str]) -> int:
         # The first demonstration should be quick. `serve` has the same estate, and lets its time pass.
         skips_waits=options.estate is EXAMPLE,
     )
+
     # SIGTERM works like Ctrl-C, so that ansible-playbook is not left running.
     signal.signal(signal.SIGTERM, _interrupt)
     try:

@@ -76,6 +76,7 @@ class DirectoryView:
         now = datetime.fromtimestamp(self._world.clock.time, UTC)
         site = self._world.controllers[self._controller].get("site") or "Default-First-Site-Name"
         server = f"CN={self._controller.upper()},CN=Servers,CN={site},CN=Sites,{configuration}"
+
         return {
             "currentTime": [now.strftime("%Y%m%d%H%M%S.0Z")],
             "dsServiceName": [f"CN=NTDS Settings,{server}"],
@@ -133,10 +134,12 @@ class DirectoryView:
             root = self.root() | {"objectClass": ["top"]}
             fits = matches(condition, root)
             return [Found("", select(self.root(), wanted))] if fits else []
+
         top = parts(base)
         entries = [(entry, parts(entry["dn"])) for entry in self._world.directory]
         if top and not any(name == top for unused, name in entries):
             raise NoSuchObject(self._nearest(base, [name for unused, name in entries]))
+
         found = []
         for entry, name in entries:
             if top and name[len(name) - len(top) :] != top:
@@ -149,6 +152,7 @@ class DirectoryView:
                 shown = select(attributes, wanted) | self._may_add(attributes, wanted, user)
                 groups = self._groups(attributes, wanted) if scope is SearchScope.BASE else {}
                 found.append(Found(entry["dn"], {**shown, **groups}))
+
         return found
 
     def _seen(self, entry: Mapping[str, Any]) -> Attributes:

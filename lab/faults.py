@@ -193,6 +193,7 @@ class Faults:
         ties = [tie for tie in KNOWN if tie in row]
         if len(ties) != 1:
             raise EstateError(f"{place}: expected exactly one of {', '.join(KNOWN)}")
+
         tie = ties[0]
         name = str(row[ties[0]])
         known = {
@@ -203,11 +204,13 @@ class Faults:
         }[tie]
         if name not in known:
             raise EstateError(f"{place}: {tie} {name} is not in the estate")
+
         words = str(row.get("on", "")).split(None, 1) or [""]
         on = words[0]
         target = words[1] if len(words) > 1 else ""
         if on not in KNOWN[tie]:
             raise EstateError(f"{place}: on: expected one of {', '.join(KNOWN[tie])}")
+
         # YAML reads the word null as None.
         do = "null" if row.get("do", "") is None else str(row.get("do", ""))
         if do not in KNOWN[tie][on]:
@@ -218,6 +221,7 @@ class Faults:
             raise EstateError(f"{place}: on: expected the number of a cmdlet, for example shell call 3")
         if on == "install" and target and (target not in self._world.hosts or do != "crash"):
             raise EstateError(f"{place}: on: install NAME takes a host of the estate, and do: crash")
+
         if tie == "cluster" and not target:
             raise EstateError(f"{place}: on: expected a group after {on}, for example {on} EVS1")
         if tie == "dag" and not target:
@@ -228,11 +232,13 @@ class Faults:
             raise EstateError(f"{place}: on: expected a method of WMI after {on}, for example {on} StartByPath")
         if on == "windows_update" and target not in ("searched", "downloaded", "installed"):
             raise EstateError(f"{place}: on: expected searched, downloaded or installed after {on}")
+
         if on == "mount" and not target:
             raise EstateError(f"{place}: on: expected a database after {on}, for example {on} DB01")
         if on == "answer" and not target:
             raise EstateError(
                 f"{place}: on: expected the answer's source after {on}, for example {on} Get-Queue MessageCount"
             )
+
         settings = {key: value for key, value in row.items() if key not in (tie, "on", "do", "times")}
         return Fault(tie, name, on, target.strip(), do, int(row.get("times", 1)), settings)

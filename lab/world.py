@@ -179,6 +179,7 @@ class World:
                     self.clock.sleep(_POLL)
                 else:
                     self.clock.spend(costs)
+
             entry = self.journal.begin(host, channel, text)
             call = Call(entry, host, text, self.journal.count(host), part=part)
             for do in self.faults.on_call(host, call.number, len(self.journal.entries), channel):
@@ -192,6 +193,7 @@ class World:
                     # The host is down, so the request cannot be carried out.
                     call.fault = "refuse"
                     self.machines[host].crash()
+
             return call
 
     def end_call(self, call: Call, exit_code: int | None, changes: bool) -> None:

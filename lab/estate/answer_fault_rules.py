@@ -70,6 +70,7 @@ def _answers(rules: Rules, host: str, here: Place, source: str, part: str) -> bo
         text = f"found {shown(source)}, expected {_EXAMPLES}{did_you_mean(source, known)}"
         rules.wrong((*here, "on"), text)
         return False
+
     hosts = rules.estate["hosts"]
     machines: Iterable[str] = [*hosts, *rules.estate["controllers"], *rules.estate.get("plain_servers", ())]
     if name == "ldap":
@@ -77,6 +78,7 @@ def _answers(rules: Rules, host: str, here: Place, source: str, part: str) -> bo
     elif name in tables["cmdlets"]:
         today = [each for each in hosts if hosts[each]["build"] and hosts[each]["role"] in _TOLD]
         machines = today if any(hosts[each]["role"] in _ASKED for each in today) else []
+
     if host not in machines:
         rules.wrong((*here, "host"), f"{name} returns nothing about {host}; expected {one_of(machines)}")
         return False

@@ -48,6 +48,7 @@ def build_world(estate: dict[str, Any], catalogue: dict[str, Any], start: float 
     world.packages = Packages(world, own_packages(estate) | catalogue)
     for key in _update_keys(estate):
         world.updates.append({"key": key, **world.packages.package(key)})
+
     world.directory_model = Directory(world)
     for name, settings in (estate.get("hosts") or {}).items():
         world.hosts[name] = build_host(world, name, settings or {})
@@ -55,11 +56,13 @@ def build_world(estate: dict[str, Any], catalogue: dict[str, Any], start: float 
     for organization, members in organizations.items():
         for name in members:
             world.hosts[name].organization = organization
+
     build_additions(world)
     for name, settings in (estate.get("clusters") or {}).items():
         world.clusters[name] = _ClusterBuilder(world, name, settings or {}).build()
     for name, settings in (estate.get("dags") or {}).items():
         world.failover[name] = _failover(world, name, settings)
+
     for host in world.hosts.values():
         if not host.clustered and in_directory(host):
             front_end = host.role == "front_end"
@@ -69,15 +72,18 @@ def build_world(estate: dict[str, Any], catalogue: dict[str, Any], start: float 
             )
         if host.exchange_build:
             enter(host)
+
     if (estate.get("directory") or {}).get("prepared_for"):
         found_prepared(world, estate["directory"]["prepared_for"])
     if any(host.exchange_build for host in world.hosts.values()):
         build_forest(world)
+
     follow_checkpoints(world)
     world.balancing.build()
     for name, controller in world.controllers.items():
         # Small Business Server runs Exchange and is a domain controller, too.
         world.controller_hosts[name] = world.hosts.get(name) or build_controller(world, name, controller or {})
+
     for name, settings in (estate.get("plain_servers") or {}).items():
         world.plain_hosts[name] = build_plain_server(world, name, settings)
     build_databases(world)
@@ -88,6 +94,7 @@ def build_world(estate: dict[str, Any], catalogue: dict[str, Any], start: float 
     world.backups.begin()
     for name, host in world.hosts.items():
         place_files(host, (estate["hosts"][name] or {}).get("files") or {})
+
     for name, settings in [*world.controllers.items(), *(estate.get("hosts") or {}).items()]:
         set_free_space(world.machines[name], (settings or {}).get("free_mb"))
         fill_drives(world.machines[name], (settings or {}).get("used_percent") or {})
@@ -152,6 +159,7 @@ class _ClusterBuilder:
             host.node = node
             cluster.nodes[node.name] = node
             self._services(node)
+
         if not cluster.nodes:
             raise EstateError(f"clusters.{cluster.name}: has no nodes")
         cluster.breaks_off = self._settings.get("wait_over") == "breaks_off"
@@ -160,12 +168,14 @@ class _ClusterBuilder:
         for name, settings in (self._settings.get("virtual_servers") or {}).items():
             self._virtual_server(name, settings or {}, first)
             first = False
+
         for name, settings in (self._settings.get("other_groups") or {}).items():
             group = self._group(name, (settings or {}).get("owner"))
             names = self._base(group, self._network_name(name))
             path = {"Path": "E:\\Share", "ShareName": re.sub(r"\W", "", name)}
             self._resource(f"{name} Share", "File Share", group, names, private=path)
             self._other_state(group, (settings or {}).get("state", "online"))
+
         for resource in list(cluster.resources.values()):
             if resource.state == "online" and resource.service:
                 cluster.work.follow(cluster.groups[resource.group].owner, resource.service, "boot")
@@ -222,6 +232,7 @@ class _ClusterBuilder:
         made: dict[str, str] = {}
         if owner.product == "5.5":
             self._generic_services(group, names, possible)
+
         for row in table("cluster")["virtual_server"] if owner.product != "5.5" else ():
             if row.get("once") and not first:
                 continue
@@ -233,6 +244,7 @@ class _ClusterBuilder:
                 f"Exchange {kind} ({network_name})", row["type"], group, depends, possible, private
             )
             made[kind] = resource.name
+
         self._state(group, settings.get("state"), owner)
         organization = owner.organization or world.prefix.lower()
         if in_directory(owner):

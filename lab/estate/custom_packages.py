@@ -52,6 +52,7 @@ def _whole(key: str, known: dict[str, Any] | None, given: dict[str, Any]) -> dic
         return {**known, **own}
     kind = given.get("kind", "hotfix")
     product = str(given.get("product", "windows"))
+
     if kind == "cumulative_update":
         usual = {
             "file": f"{key}\\Setup.exe",
@@ -69,4 +70,5 @@ def _whole(key: str, known: dict[str, Any] | None, given: dict[str, Any]) -> dic
         usual["from"] = [level["service_pack"] for level in table("products")["products"][product]["levels"]]
         if (product, kind) == ("5.5", "hotfix"):
             usual["form"] = "sms_installer"
+
     return {"kind": kind, "product": product, "from": [], **usual, **own}

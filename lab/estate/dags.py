@@ -41,6 +41,7 @@ def complete_databases(estate: Estate) -> None:
     for name, host in estate["hosts"].items():
         if host["product"] in products() and host["role"] == "mailbox" and not host["dag"] and name not in having:
             estate["databases"][first_database(name)] = usual | {"host": name}
+
     for dag in estate["dags"].values():
         members = [estate["hosts"].get(name, {}) for name in dag["members"]]
         up = [name for name, host in zip(dag["members"], members, strict=True) if host.get("node_state") == "up"]
@@ -53,6 +54,7 @@ def complete_databases(estate: Estate) -> None:
         databases: dict[str, dict[str, Any]] = {
             name: usual | (value or {}) for name, value in (dag.get("databases") or {}).items()
         }
+
         for database in databases.values():
             holders = [database.get("active", dag["members"][0])] if database["recovery"] else list(dag["members"])
             database.setdefault("copies", holders)
@@ -62,6 +64,7 @@ def complete_databases(estate: Estate) -> None:
             database.setdefault("burst_seconds", 0)
             for key in ("states", "lag_hours"):
                 database[key] = database.get(key) or {}
+
         dag["databases"] = databases
 
 
@@ -97,10 +100,12 @@ def check_dags(rules: Rules) -> None:
     for name in estate["dags"]:
         if _check_members(rules, name):
             _check_databases(rules, name)
+
     for name, database in estate["databases"].items():
         place: Place = ("databases", name, "host")
         if rules.known(place, database["host"], estate["hosts"], "a host"):
             _check_mailbox(rules, place, database["host"])
+
     titles: list[tuple[Place, str]] = [(("databases", name), name) for name in estate["databases"]]
     titles += [(("dags", dag, "databases", name), name) for dag in estate["dags"] for name in _databases(estate, dag)]
     rules.distinct(titles, "the name of a database")
@@ -144,12 +149,14 @@ def _check_members(rules: Rules, name: str) -> bool:
         if estate["hosts"][member]["dag"] != name:
             text = f"{member} is already a member of {estate['hosts'][member]['dag']}; expected each host in one DAG"
             rules.wrong(place, text)
+
     if len(rules.problems) > before:
         return False
     for key, what in (("product", "Exchange"), ("os", "Windows"), ("organization", "organisation")):
         found = sorted({str(estate["hosts"][member][key]) for member in dag["members"]})
         if len(found) > 1:
             rules.wrong((*here, "members"), f"found {one_of(found)} together; expected the same {what} on all members")
+
     rules.known((*here, "core"), dag["core"], dag["members"], "a member of the DAG")
     if dag["witness"] in dag["members"]:
         rules.wrong((*here, "witness"), f"{dag['witness']} is a member; expected a server outside the DAG")

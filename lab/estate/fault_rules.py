@@ -54,6 +54,7 @@ def _check_fault(rules: Rules, fault: dict[str, Any], here: Place) -> tuple[str,
         found = " and ".join(where) or "none of them"
         rules.wrong(here, f"found {found}, expected one of host, cluster, dag, controller")
         return None
+
     kind = where[0]
     if kind == "host":
         everywhere = fault["on"].startswith(("call", "answer"))
@@ -65,21 +66,25 @@ def _check_fault(rules: Rules, fault: dict[str, Any], here: Place) -> tuple[str,
         what = "a cluster" if kind == "cluster" else "a DAG"
         if not rules.known((*here, kind), fault[kind], estate[f"{kind}s"], what):
             return None
+
     moment = fault["on"].partition(" ")[0]
     about = fault["on"].removeprefix(moment).strip()
     moments: dict[str, list[str]] = limits()["faults"][kind]
     if not rules.known((*here, "on"), moment, moments, f"an event of a {kind}"):
         return None
+
     # YAML reads the word null as None.
     do = "null" if fault["do"] is None else fault["do"]
     if not rules.known((*here, "do"), do, moments[moment], f"a fault that can occur on {moment}"):
         return None
+
     if moment == "answer":
         check_answer(rules, fault, here, about, do)
     else:
         for key in ("value", "after"):
             if key in fault:
                 rules.wrong((*here, key), "is only used with on: answer; expected nothing here")
+
     if moment == "call" and not (about.isdecimal() and int(about) > 0):
         rules.wrong((*here, "on"), f"found {shown(fault['on'])}, expected call and a number from 1, such as call 17")
     elif moment == "shell" and not re.fullmatch(r"call [1-9]\d*", about):
@@ -107,6 +112,7 @@ def _check_fault(rules: Rules, fault: dict[str, Any], here: Place) -> tuple[str,
             rules.wrong((*here, "do"), f"found {shown(fault['do'])}, expected crash while another host is updated")
     elif moment in ("restart", "start_cluster_service", "mail", "copy", "clock") and about:
         rules.wrong((*here, "on"), f"found {shown(fault['on'])}, expected {moment} alone")
+
     needs = _NEEDS.get(fault["do"])
     if needs and needs not in fault:
         rules.wrong(here, f"{needs} is missing; expected it with do: {fault['do']}")
@@ -115,6 +121,7 @@ def _check_fault(rules: Rules, fault: dict[str, Any], here: Place) -> tuple[str,
     elif fault["do"] == "suspend_copy":
         copies = [f"{name}/{host}" for name, holders in copies_of(estate).items() for host in holders]
         rules.known((*here, "copy"), fault["copy"], copies, "a copy of a database")
+
     return kind, moment, about
 
 

@@ -84,6 +84,7 @@ def measure(text: str, loader: Any, limit: Limit) -> None:
     named: dict[str, tuple[int, int]] = {}
     # For each list or mapping that has not ended: its anchor, the parts before it, and the deepest level in it.
     around: list[list[Any]] = []
+
     for event in _parse(text, loader):
         deepest = len(around)
         if isinstance(event, yaml.CollectionEndEvent):
@@ -101,6 +102,7 @@ def measure(text: str, loader: Any, limit: Limit) -> None:
         elif isinstance(event, yaml.CollectionStartEvent):
             around.append([event.anchor, parts, deepest])
             parts += 1
+
         if around:
             around[-1][2] = max(around[-1][2], deepest)
         if deepest > LEVELS:

@@ -96,16 +96,19 @@ def complete(written: Estate) -> Estate:
     estate.setdefault("send_connectors", {})
     estate.setdefault("logon", "variables")
     estate.setdefault("neighbour", "working")
+
     # Setup creates it with a validity of five years [V, exported objects].
     estate["auth_certificate"] = {"ends": 5 * 8760, "missing": False} | (estate.get("auth_certificate") or {})
     for key in ("package", "packages", "settings", "accounts"):
         estate[key] = estate.get(key) or {}
+
     estate["gates"] = {"overridden": []} | (estate.get("gates") or {})
     connector = estate.setdefault("directory_connector", None)
     if connector:
         connector.setdefault("custom_maps", False)
         connector.setdefault("overwrites_maps", False)
         connector.setdefault("maps_given", False)
+
     estate["backups"] = {"databases": 6, "system_state": 6, "controllers": 6} | estate.get("backups", {})
     person: dict[str, Any] = {"reacts_after": 60, "upgrades_virtual_servers": True, "runs_setup": True}
     person |= {"says_what_failed": True, "read_release_notes": True, "takes_backups_after": None}
@@ -117,12 +120,14 @@ def complete(written: Estate) -> Estate:
     complete_dags(estate)
     for host in estate["hosts"].values():
         _complete_host(host)
+
     for controller in estate["controllers"].values():
         if "os" not in controller and not {"os_service_pack", "channel"} & controller.keys():
             controller["os"] = _usual_controller(estate["hosts"].values())
         _complete_machine(controller)
         controller.setdefault("site", "Default-First-Site-Name")
         controller.setdefault("replicates_after", 1)
+
     for name, server in (estate.get("plain_servers") or {}).items():
         estate["plain_servers"][name] = {"os": "server2022", "workgroup": False} | (server or {})
     complete_databases(estate)
@@ -134,15 +139,18 @@ def complete(written: Estate) -> Estate:
     taken = {name.upper() for name in [*estate["hosts"], *estate["controllers"]]}
     for cluster in estate["clusters"].values():
         _complete_cluster(cluster, estate, taken)
+
     if "update" not in estate:
         known = limits()["newest_update"]
         products = {host["product"] for host in estate["hosts"].values()} & set(known)
         estate["update"] = known[max(products, key=float)] if products else []
+
     named = [estate["update"]] if isinstance(estate["update"], str) else list(estate["update"])
     estate["updates"] = [key for name in named for key in releases_of(estate).get(name, [name])]
     complete_offers(estate)
     for host in estate["hosts"].values():
         host["hotfixes"] += _granted(host, estate)
+
     default = {estate["domain"].partition(".")[0]: list(estate["hosts"])}
     estate.setdefault("organizations", default)
     for name, host in estate["hosts"].items():
@@ -185,6 +193,7 @@ def _complete_host(host: dict[str, Any]) -> None:
             host[key] = str(host[key])
     if "product" not in host:
         host["product"] = limits()["product_of_system"][host.get("os", "server2003")]
+
     product = limits()["products"][host["product"]]
     host.setdefault("os", product["systems"][0])
     _complete_machine(host)
@@ -202,6 +211,7 @@ def _complete_host(host: dict[str, Any]) -> None:
     host.setdefault("site", "Default-First-Site-Name" if today else None)
     for key in ("internet_facing", "subscribed", "installation_broken_off"):
         host.setdefault(key, False)
+
     host.setdefault("activation_policy", "Unrestricted" if today else None)
     host.setdefault("move_now", False)
     host.setdefault("max_active", None)
@@ -215,6 +225,7 @@ def _complete_host(host: dict[str, Any]) -> None:
     host.setdefault("drain_minutes", table("balancing")["drain_minutes"])
     for key, default in (("pending_restart", False), ("setup_rights", True), ("reinstall_needed", False)):
         host.setdefault(key, default)
+
     host.setdefault("keeps_no_passwords", False)
     host.setdefault("default_owner", "administrators")
     host.setdefault("lost_certificate", False)
@@ -222,12 +233,14 @@ def _complete_host(host: dict[str, Any]) -> None:
     host.setdefault("database_minutes", product["database_minutes"])
     for key in ("addons", "monitors", "lacks", "event_errors", "start_errors", "health_sets"):
         host.setdefault(key, [])
+
     host.setdefault("switched_off", False)
     for key in ("denied_pages", "inactive_components", "superseded"):
         host.setdefault(key, [])
     host.setdefault("script_policy", False)
     for key in ("command_processor", "protocols", "slow_wmi", "used_percent"):
         host[key] = host.get(key) or {}
+
     complete_files(host)
     host.setdefault("node_state", "up" if host["cluster"] or host["dag"] else None)
     host["setup"] = {"exit_code": 0, "minutes": 10} | (host.get("setup") or {})
@@ -267,6 +280,7 @@ def _complete_cluster(cluster: dict[str, Any], estate: Estate, taken: set[str]) 
     servers = {name: dict(value or {}) for name, value in (cluster.get("virtual_servers") or {}).items()}
     cluster["virtual_servers"] = servers
     taken |= {server["network_name"] for server in servers.values() if "network_name" in server}
+
     # If there are more nodes than virtual servers, the last node stays passive.
     active = serving[:-1] if len(serving) > max(1, len(servers)) else serving
     for index, (name, server) in enumerate(servers.items()):

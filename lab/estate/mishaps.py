@@ -73,10 +73,12 @@ def _possible(estate: Estate, chance: random.Random) -> Iterator[Fault]:
         yield {"host": name, "on": "restart", "do": "stay_down"}
         yield {"host": name, "on": f"call {chance.randint(5, 40)}", "do": "drop"}
         yield {"host": name, "on": "start_cluster_service", "do": "fail"}
+
     for name, cluster in estate["clusters"].items():
         for group in cluster["virtual_servers"]:
             yield {"cluster": name, "on": f"move {group}", "do": "fail"}
             yield {"cluster": name, "on": f"online {group}", "do": "fail"}
+
     for name, dag in estate["dags"].items():
         for database, found in dag["databases"].items():
             yield {"dag": name, "on": f"move {database}", "do": "fail"}

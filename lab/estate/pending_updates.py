@@ -23,6 +23,7 @@ def due(estate: Estate, name: str) -> list[Package]:
     now = {key: host[key] for key in ("build", "service_pack", "hotfixes")}
     known = packages_of(estate)
     found = []
+
     for key in [*estate["prerequisites"], *estate["updates"]]:
         package = known[key]
         if package["product"] == "windows":
@@ -38,6 +39,7 @@ def due(estate: Estate, name: str) -> list[Package]:
         if wanted:
             found.append(package)
             now |= {key: package[key] for key in ("build", "service_pack") if key in package}
+
     return [*found, *due_without_package(estate, name)]
 
 

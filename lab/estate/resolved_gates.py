@@ -49,14 +49,17 @@ def resolve_gates(estate: Estate, gates: Collection[str]) -> None:
             machine["start_types"] = {name: each for name, each in types.items() if each != "disabled"}
         if "prerequisites" in gates:
             machine["services"] = {name: each for name, each in machine["services"].items() if _runs(each)}
+
     if not set(gates).isdisjoint(_BACKUPS):
         estate["backups"] = dict(_USUAL_BACKUPS)
     if not set(gates).isdisjoint(_ACCOUNTS):
         estate["accounts"] = {}
+
     if "package" in gates:
         estate["package"] = {}
     if "auth_certificate" in gates:
         estate["auth_certificate"] = {"ends": 5 * _YEAR, "missing": False}
+
     if "system_mailboxes" in gates:
         estate["directory"]["lost_mailbox"] = False
     for cluster in estate["clusters"].values():

@@ -63,6 +63,7 @@ def _check_top(rules: Rules) -> None:
     for index, key in enumerate([written] if isinstance(written, str) else written):
         place: Place = ("update",) if isinstance(written, str) else ("update", index)
         rules.known(place, key, (*packages_of(estate), *releases_of(estate), *keys_of(estate)), "the key of an update")
+
     for key, hosts in estate["tools"].items():
         for index, name in enumerate(hosts):
             rules.known(("tools", key, index), name, estate["hosts"], "a host")
@@ -70,15 +71,18 @@ def _check_top(rules: Rules) -> None:
     _check_routes(rules)
     for index, key in enumerate(estate["prerequisites"]):
         rules.known(("prerequisites", index), key, tuple(packages_of(estate)), "the key of an update")
+
     if estate["logon"] == "typed" and (estate["accounts"].get("exsetup") or {}).get("not_given"):
         text = "with logon: typed the connection account runs Setup and is always set; expected only one of the two"
         rules.wrong(("accounts", "exsetup", "not_given"), text)
     if "auth_certificate" in rules.document.data and not any(h["build"] for h in estate["hosts"].values()):
         rules.wrong(("auth_certificate",), "no server has one; expected it with Exchange 2013 or later only")
+
     prepared = estate["directory"]["prepared_for"]
     if prepared is not None:
         whole = [key for key, package in packages_of(estate).items() if package["kind"] == "cumulative_update"]
         rules.known(("directory", "prepared_for"), prepared, (*levels(), *whole), "the key of a cumulative update")
+
     master = estate["directory"]["schema_master"]
     rules.known(("directory", "schema_master"), master, estate["controllers"], "a domain controller")
     small = [name for name, host in estate["hosts"].items() if host["edition"] == "small_business"]
@@ -86,6 +90,7 @@ def _check_top(rules: Rules) -> None:
     machines: list[tuple[Place, str]] = [(("controllers", name), name) for name in others]
     for name, controller in estate["controllers"].items():
         _check_system(rules, ("controllers", name), controller)
+
     machines += [(("hosts", name), name) for name in estate["hosts"]]
     machines += [(("plain_servers", name), name) for name in estate.get("plain_servers", ())]
     rules.distinct(machines, "a computer's name")
@@ -94,6 +99,7 @@ def _check_top(rules: Rules) -> None:
         connector = estate["directory_connector"]["host"]
         if rules.known(place, connector, estate["hosts"], "a host") and estate["hosts"][connector]["product"] == "5.5":
             rules.wrong(place, "Exchange 5.5 has no Active Directory Connector; expected a host with 2000 or 2003")
+
     where: dict[str, str] = {}
     for organization, members in estate["organizations"].items():
         for index, host in enumerate(members):
@@ -101,6 +107,7 @@ def _check_top(rules: Rules) -> None:
             if rules.known(here, host, estate["hosts"], "a host") and host in where:
                 rules.wrong(here, f"{host} is also in {where[host]}; expected each host in one organization")
             where.setdefault(host, organization)
+
     for host in estate["hosts"]:
         if host not in where:
             rules.wrong(("organizations",), f"{host} is in none; expected each host in one organization")
@@ -150,12 +157,14 @@ def _check_host(rules: Rules, name: str) -> None:
     if host["os"] not in product["systems"] and not desk:
         text = f"{title} does not run on {system['title']}; expected {one_of(product['systems'])}"
         rules.wrong((*here, "os") if (*here, "os") in rules.document.lines else (*here, "product"), text)
+
     if host["service_pack"] > product["service_packs"]:
         text = f"{title} has no service pack {host['service_pack']}; expected 0 to {product['service_packs']}"
         rules.wrong((*here, "service_pack"), text)
     if host["edition"] not in product["editions"]:
         text = f"{title} has no edition {host['edition']}; expected {one_of(product['editions'])}"
         rules.wrong((*here, "edition"), text)
+
     _check_system(rules, here, host)
     _check_today(rules, name)
     _check_edge(rules, name)
@@ -164,6 +173,7 @@ def _check_host(rules: Rules, name: str) -> None:
     check_files(rules, name)
     if host["role"] == "front_end" and host["product"] == "5.5":
         rules.wrong((*here, "role"), "Exchange 5.5 has no front-ends; expected back_end")
+
     _check_balanced(rules, name)
     cluster = host["cluster"]
     if not cluster:
@@ -172,12 +182,14 @@ def _check_host(rules: Rules, name: str) -> None:
         return
     if not rules.known((*here, "cluster"), cluster, rules.estate["clusters"], "a cluster described under clusters"):
         return
+
     if name not in rules.estate["clusters"][cluster]["nodes"]:
         text = f"{name} is not among the nodes of {cluster}; expected it in clusters.{cluster}.nodes"
         rules.wrong((*here, "cluster"), text)
     if host["edition"] in ("standard", "small_business"):
         text = f"the {host['edition'].replace('_', ' ')} edition does not support clustering; expected enterprise"
         rules.wrong((*here, "edition"), text)
+
     if host["role"] == "front_end":
         rules.wrong((*here, "role"), "a cluster node cannot be a front-end; expected back_end")
 
@@ -191,6 +203,7 @@ def _check_today(rules: Rules, name: str) -> None:
     roles = limits()["products"][host["product"]].get("roles", ["back_end", "front_end"])
     if host["role"] not in roles:
         rules.wrong((*here, "role"), f"{title} has no role {host['role']}; expected {one_of(roles)}")
+
     if today is None:
         for key in (
             "build",
@@ -217,12 +230,15 @@ def _check_today(rules: Rules, name: str) -> None:
         ):
             if host[key]:
                 rules.wrong((*here, key), f"found {shown(key)} with {title}; expected it with 2013 or later only")
+
         return
+
     if not host["build"].startswith(f"{today['version']}."):
         text = f"{host['build']} is not a build of {title}; expected one that begins with {today['version']}"
         rules.wrong((*here, "build"), text)
     if host["poison_messages"] and host["role"] not in ("mailbox", "edge"):
         rules.wrong((*here, "poison_messages"), f"a server with the role {host['role']} has no queues; expected 0")
+
     for key, lacks in (
         ("protocols", "serves no web clients"),
         ("denied_pages", "serves no web clients"),
@@ -232,15 +248,18 @@ def _check_today(rules: Rules, name: str) -> None:
         if host[key] and host["role"] not in ("mailbox", "client_access"):
             text = f"a machine with the role {host['role']} {lacks}; expected nothing here"
             rules.wrong((*here, key), text)
+
     if host["subscribed"] and host["role"] != "edge":
         rules.wrong((*here, "subscribed"), "only Edge Transport servers subscribe; expected role: edge as well")
     if host["cluster"]:
         rules.wrong((*here, "cluster"), f"{title} does not support this kind of cluster; expected nothing here")
+
     known = [row["name"] for row in service_rows(host["product"], host["role"])] if host["role"] in roles else []
     for service in host["start_types"]:
         rules.known((*here, "start_types", service), service, [*known, *host["services"]], "a service of the host")
     for file in host["site_settings"]:
         rules.known((*here, "site_settings", file), file, files_of(host["role"]), "a file with settings")
+
     for component in host["components"]:
         there = (*COMPONENTS, CALLS) if today["version"] < "15.2" else COMPONENTS
         rules.known((*here, "components", component), component, there, "a component of Exchange")
@@ -312,6 +331,7 @@ def _check_cluster(rules: Rules, name: str) -> None:
     if not nodes:
         rules.wrong(here, "has no nodes; expected hosts that name it as their cluster, or a list under nodes")
         return
+
     good = True
     for index, node in enumerate(nodes):
         place = (*here, "nodes", index)
@@ -321,6 +341,7 @@ def _check_cluster(rules: Rules, name: str) -> None:
             other = estate["hosts"][node]["cluster"]
             rules.wrong(place, f"{node} is already a node of {other}; expected each host in one cluster")
             good = False
+
     if not good:
         return
     hosts = [estate["hosts"][node] for node in nodes]
@@ -330,14 +351,17 @@ def _check_cluster(rules: Rules, name: str) -> None:
             text = f"{len(nodes)} nodes; expected at most {system['nodes']} on {system['title']}"
             rules.wrong((*here, "nodes"), text)
             break
+
     if len(nodes) > 2 and any(host["product"] == "5.5" for host in hosts):
         rules.wrong((*here, "nodes"), f"{len(nodes)} nodes; expected at most 2 with Exchange 5.5")
     if len({host["organization"] for host in hosts}) > 1:
         rules.wrong((*here, "nodes"), "the nodes are in different organizations; expected one for the whole cluster")
+
     rules.known((*here, "quorum", "owner"), cluster["quorum"]["owner"], nodes, "a node of the cluster")
     for group, settings in cluster["other_groups"].items():
         place = (*here, "other_groups", group, "owner")
         rules.known(place, settings["owner"], nodes, "a node of the cluster")
+
     groups: list[tuple[Place, str]] = [((*here, "quorum"), cluster["quorum"]["group"])]
     groups += [((*here, "virtual_servers", group), group) for group in cluster["virtual_servers"]]
     groups += [((*here, "other_groups", group), group) for group in cluster["other_groups"]]
@@ -345,6 +369,7 @@ def _check_cluster(rules: Rules, name: str) -> None:
     owners: list[tuple[Place, str | None]] = [((*here, "quorum", "owner"), cluster["quorum"]["owner"])]
     for kind in ("virtual_servers", "other_groups"):
         owners += [((*here, kind, group, "owner"), settings["owner"]) for group, settings in cluster[kind].items()]
+
     for place, owner in owners:
         if owner in nodes and estate["hosts"][owner]["node_state"] == "down":
             rules.wrong(place, f"{owner} is down; expected a node that is up, because an owner must be running")
@@ -356,27 +381,32 @@ def _check_virtual_servers(rules: Rules, name: str) -> None:
     nodes = cluster["nodes"]
     servers = cluster["virtual_servers"]
     here: Place = ("clusters", name, "virtual_servers")
+
     # Active/active was supported with exactly two nodes. With more nodes, at least one stays passive. [R]
     most = 2 if len(nodes) == 2 else max(1, len(nodes) - 1)
     if len(servers) > most:
         reason = "two on two nodes" if len(nodes) == 2 else "active/active only with two nodes"
         rules.wrong(here, f"{len(servers)} virtual servers on {len(nodes)} nodes; expected at most {most} ({reason})")
+
     for group, server in servers.items():
         place = (*here, group)
         good = rules.known((*place, "owner"), server["owner"], nodes, "a node of the cluster")
         for key in ("possible_owners", "preferred_owners"):
             for index, node in enumerate(server[key]):
                 good &= rules.known((*place, key, index), node, nodes, "a node of the cluster")
+
         if not good:
             continue
         if server["owner"] not in server["possible_owners"]:
             rules.wrong((*place, "owner"), f"{server['owner']} is not among its possible owners; expected one of them")
+
         product = server["product"]
         of_node = rules.estate["hosts"][server["owner"]]["product"]
         if product != of_node and (product, of_node) != ("2000", "2003"):
             text = f"a virtual server of Exchange {product} on a node with {of_node}; expected {of_node}"
             rules.wrong((*place, "product"), text + (" or 2000" if of_node == "2003" else ""))
             continue
+
         newest = limits()["products"][product]["service_packs"]
         if server["service_pack"] > newest:
             text = f"Exchange {product} has no service pack {server['service_pack']}; expected 0 to {newest}"

@@ -92,6 +92,7 @@ def read_yaml(path: Path) -> Document:
         raise EstateError([f"{path}: cannot be read: {error.strerror}"]) from error
     except (yaml_cleanup.YamlMistake, file_limits.OverLimit) as error:
         raise EstateError([f"{path}:{error.line}: {error}"]) from error
+
     document = Document(path, None)
     problems: list[str] = []
     loader = None
@@ -117,6 +118,7 @@ def read_yaml(path: Path) -> Document:
     finally:
         if loader is not None:
             loader.dispose()
+
     if problems:
         raise EstateError(problems)
     return document
@@ -128,6 +130,7 @@ def _walk(node: yaml.Node, place: Place, document: Document, problems: list[str]
     slip = yaml_cleanup.find_mistake(node) if isinstance(node, yaml.ScalarNode) else None
     if slip:
         problems.append(document.problem(place, slip))
+
     if isinstance(node, yaml.SequenceNode):
         for index, item in enumerate(node.value):
             _walk(item, (*place, index), document, problems)
@@ -200,6 +203,7 @@ def _explain(error: ValidationError) -> Iterator[tuple[Place, str]]:
     described = schema.get("description", "") if isinstance(schema, dict) else ""
     rule = error.validator
     limit: Any = error.validator_value
+
     if rule == "additionalProperties" and isinstance(found, dict) and isinstance(schema, dict):
         known = list(schema.get("properties", {}))
         for key in found:

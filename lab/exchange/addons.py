@@ -87,6 +87,7 @@ def run_setup(context: Context, image: str, name: str, package: dict[str, Any], 
     row = table("exchange55")["addons"][name]
     process = host.spawn(image, context.user, context.logon)
     code = 1
+
     try:
         if not context.interactive and not any(word.lower().startswith("/unattend") for word in arguments):
             return dialog(context, process)
@@ -94,16 +95,19 @@ def run_setup(context: Context, image: str, name: str, package: dict[str, Any], 
         if not allowed or name not in host.more.addons:
             code = FATAL
             return code
+
         service = str(row["service"]["name"])
         ran = host.service_running(service)
         if ran:
             host.stop_service(service, dependents=True, cause="installer")
+
         if world.clock.wait_until(lambda: process.ended, float(row["minutes"]) * 60):
             return code
         set_program(host, name, level_version("5.5", package["service_pack"]))
         if ran and host.services[service].state == "stopped":
             host.start_service(service, cause="installer")
             world.clock.wait_until(lambda: host.services[service].state != "start_pending", 600)
+
         code = 0
         return code
     finally:

@@ -84,14 +84,17 @@ class Backups:
                     self._kept(host.name, SYSTEM_STATE).good.append(moment)
                 else:
                     self._system_state(host, moment)
+
             stores = self._age(settings, DATABASES, host)
             if host.os in TODAY and host.product and stores is not None:
                 # The store records it in the headers of its databases [V, LastFullBackup of Get-MailboxDatabase].
                 self._kept(host.name, DATABASES).good.append(self._world.clock.time - float(stores) * HOUR)
+
             if host.os in TODAY and host.product and settings.get("incremental") is not None:
                 moment = self._world.clock.time - float(settings["incremental"]) * HOUR
                 self._kept(host.name, DATABASES).incremental.append(moment)
             self._databases_of(host, settings)
+
         for host in self._world.machines.values():
             host.events.sort(key=lambda event: event.time)
             for log in {event.log for event in host.events}:
@@ -205,10 +208,12 @@ class Backups:
             for group in host.cluster.groups.values():
                 if group.databases and group.owner == host.node.name:
                     rows.append((f"{host.cluster.name}/{group.name}", group.databases))
+
         if not rows:
             return
         now = self._world.clock.time
         age = self._age(settings, DATABASES, host)
+
         for owner, databases in rows:
             ages: dict[float, list[Database]] = {}
             for database in databases:

@@ -51,6 +51,7 @@ def _text(host: Host, name: str) -> str:
     settings: dict[str, dict[str, Any]] = {key: {**own, **changes.get(key, {})} for key, own in sections.items()}
     if "agents" in settings:
         return _agents(host, settings["agents"])
+
     rows = [
         f"    <add key={quoteattr(key)} value={quoteattr(str(value))} />"
         for key, value in settings["appSettings"].items()
@@ -65,6 +66,7 @@ def _text(host: Host, name: str) -> str:
     if "httpRuntime" in settings:
         attributes = " ".join(f"{key}={quoteattr(str(value))}" for key, value in settings["httpRuntime"].items())
         lines += ["  <system.web>", f"    <httpRuntime {attributes} />", "  </system.web>"]
+
     return "\r\n".join(['<?xml version="1.0" encoding="utf-8"?>', *lines, "</configuration>", ""])
 
 

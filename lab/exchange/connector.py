@@ -53,16 +53,19 @@ def build_connector(world: World) -> None:
     level = level_of(host.product, int(settings.get("service_pack", host.service_pack)))
     if level is None:
         return
+
     maps = shipped_maps(host.product, level["service_pack"])
     if settings.get("custom_maps"):
         maps |= {name: maps[name] + f"{rule}\r\n" for name, rule in rules["custom"].items()}
         if settings.get("maps_given"):
             _give_maps(world, host.product)
+
     folder = rules["folder"]
     program = rules["program"]
     host.files.write_virtual(f"{folder}\\{program}", 450560, tag={"version": level["version"]})
     for name, content in maps.items():
         host.files.write(f"{folder}\\{name}", content.encode("ascii"))
+
     row = rules["service"]
     service = Service(row["name"], row["display"], image=program, path=f"{folder}\\{program}", own_process=True)
     service.start_type = "auto"
@@ -107,6 +110,7 @@ def run_setup(context: Context, path: str, package: dict[str, Any], arguments: l
     rules = table("connector")
     process = host.spawn(path.rpartition("\\")[2], context.user, context.logon)
     code = 1
+
     try:
         if not context.interactive and not any(word.lower().startswith("/unattend") for word in arguments):
             return dialog(context, process)
@@ -115,10 +119,12 @@ def run_setup(context: Context, path: str, package: dict[str, Any], arguments: l
             world.clock.wait_until(lambda: process.ended, 5)
             _log(host, "The Active Directory Connector cannot be upgraded.")
             return code
+
         name = rules["service"]["name"]
         ran = host.service_running(name)
         if ran:
             host.stop_service(name, dependents=True, cause="installer")
+
         if world.clock.wait_until(lambda: process.ended, rules["minutes"] * 60):
             code = 1
             return code
@@ -126,6 +132,7 @@ def run_setup(context: Context, path: str, package: dict[str, Any], arguments: l
         if ran:
             host.start_service(name, cause="installer")
             world.clock.wait_until(lambda: host.services[name].state != "start_pending", 600)
+
         _log(host, "The Active Directory Connector was upgraded.")
         code = 0
         return code

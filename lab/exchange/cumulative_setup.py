@@ -157,11 +157,13 @@ class CumulativeSetup(Installation):
         self._stand_still(was)
         if self._has_nothing_to_stop(was):
             return self._broken_off(_NOTHING_TO_STOP)
+
         for step, words in self._steps().items():
             if words:
                 self._line(words, 1)
             if step != "services":
                 self._begin_step(step)
+
             if self._wait(60.0 * float(host.setup["minutes"]) / len(self._steps())):
                 return 1
             if step == "restoring":
@@ -169,22 +171,27 @@ class CumulativeSetup(Installation):
                 host.exchange_upgrade = ""
                 show_version(host)
                 self._world.emit("roles_configured", host=host)
+
             if step == "files" and (errors := cannot_remove(host)):
                 return self._broken_off(errors)
             if step == "files":
                 self._bring(removed=True)
+
             if fault and step == stage:
                 return self._struck(fault.do, _by_installer(fault) if step == "files" else _DISABLED)
             if stuck and step == "transport":
                 return self._broken_off(_DISABLED)
             if step == "transport" and "own_port" in host.lacks:
                 return self._broken_off(_SHARED_PORT)
+
             if step == "files":
                 self._unpack()
             if fault and (step, stage) == ("files", "unpacked"):
                 return self._struck(fault.do, _NO_OBJECT)
+
             for role in _ROLE_KEYS.get(step, ()):
                 host.more.configured_builds.pop(role, None)
+
         return self._completed(was)
 
     def _begin_step(self, step: str) -> None:

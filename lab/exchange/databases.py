@@ -78,6 +78,7 @@ def build_databases(world: World) -> None:
             _place(host, host.databases)
             if ((world.estate.get("hosts") or {}).get(host.name) or {}).get("recovery_storage_group"):
                 _enter_recovery_store(world, host)
+
     for cluster in world.clusters.values():
         for group in cluster.groups.values():
             server = group.virtual_server
@@ -88,6 +89,7 @@ def build_databases(world: World) -> None:
                 for node in cluster.nodes.values():
                     # the cluster replicates these keys to every node
                     _place(node.host, group.databases)
+
     SharedDisks(world).begin()
 
 

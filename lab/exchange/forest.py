@@ -35,6 +35,7 @@ def build_forest(world: World) -> None:
     _entry(world, sites, "sitesContainer")
     for host in world.hosts.values():
         _entry(world, f"CN={escaped(site_of_host(world, host.name))},{sites}", "site")
+
     for name in world.controllers:
         site = f"CN={escaped(site_of(world, name))},{sites}"
         _entry(world, site, "site")
@@ -48,6 +49,7 @@ def build_forest(world: World) -> None:
             system["title"].removeprefix("Microsoft ")
         ]
         settings[name] = _entry(world, f"CN=NTDS Settings,{server['dn']}", "nTDSDSA")["dn"]
+
     schema = _entry(world, f"CN=Schema,{directory.configuration}", "dMD")
     schema["attributes"]["fSMORoleOwner"] = [settings[schema_master(world)]]
     _entry(world, f"CN=Users,{directory.base}", "container")
@@ -60,6 +62,7 @@ def build_forest(world: World) -> None:
         user["attributes"] |= {"sAMAccountName": [short], "userPrincipalName": [f"{short}@{world.domain}"]}
         if account.exchange_admin:
             user["attributes"]["memberOf"] = [managers]
+
     _own_mailbox(world)
 
 

@@ -75,12 +75,14 @@ class HumanOperator:
                 for group in cluster.groups.values():
                     if self._upgrade_is_asked_for(group):
                         needs["upgrade", cluster.name, group.name] = partial(self._upgrade, group)
+
         if self._wants("runs_setup"):
             for host in self._world.hosts.values():
                 for what, folder, key in self._asked(host) if host.up else []:
                     need = (what, host.name, folder)
                     if what in by_hand and self._answered.get(need) is not host.files.entry(f"{folder}\\{NOTE}"):
                         needs[need] = partial(by_hand[what], host, folder, key)
+
         self._settled &= set(needs)
         for need in [need for need in self._reacting if need not in needs]:
             self._reacting.pop(need).cancel()

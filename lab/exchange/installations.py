@@ -120,6 +120,7 @@ def _unpack(context: Context, image: str, package: dict[str, Any], arguments: li
             return dialog(context, process)
         if context.world.clock.wait_until(lambda: process.ended, table("packages")["extract_seconds"]):
             return 1
+
         if unpacks == "subfolder":
             target += "\\" + package["file"].rpartition(".")[0]
         parts = [(package["setup"], "setup")]
@@ -128,6 +129,7 @@ def _unpack(context: Context, image: str, package: dict[str, Any], arguments: li
         for relative, part in parts:
             tag = {"package": package["key"], "part": part, "altered": package["altered"]}
             host.files.write_virtual(f"{target}\\{relative}", 262144, tag=tag, context=context)
+
         for relative, content in maps.items():
             host.files.write(f"{target}\\{relative}", content, context)
         unpack_addons(context, target, package)

@@ -167,12 +167,14 @@ class Installation:
         package = self._package
         if self._kept_out():
             return BUSY
+
         others = [process.image.lower() for process in host.processes]
         self._start_process()
         host.installing.append(package["key"])
         self._world.emit("installer_started", host=host, package=package, logon=self._context.logon)
         if fault := self._world.faults.take("clock", host=host.name):
             self._step_clock_later(float(fault.settings["seconds"]))
+
         code: int | None = None
         try:
             code = self._work(others)
@@ -227,6 +229,7 @@ class Installation:
         package = self._package
         if package.get("without_log_switch") and any(switch.startswith("/log") for switch in self._switches):
             return FATAL
+
         self._open_log()
         refusal = self._refusal(others)
         if refusal:
@@ -234,10 +237,12 @@ class Installation:
             return self._fail(FATAL, refusal)
         if not self._context.interactive and not self._unattended():
             return dialog(self._context, self._process)
+
         fault = self._world.faults.take("install", host=host.name)
         seconds = float(host.setup["minutes"]) * 60
         for other in self._world.faults.elsewhere(host.name):
             self._world.clock.after(seconds / 3, self._world.hosts[other.name].crash)
+
         stopped = self._stop_services()
         if self._wait(seconds / 2):
             return 1
@@ -248,12 +253,14 @@ class Installation:
         if fault and fault.do == "hang":
             self._log("Waiting for the user.")
             return dialog(self._context, self._process)
+
         self._log_routine_error()
         if self._wait(seconds / 2):
             return 1
         code = int(fault.settings["code"]) if fault and fault.do == "exit" else int(host.setup["exit_code"])
         if package.get("restart") == "always" and code == 0:
             code = ASKS
+
         held = str(fault.settings.get("file", "store.exe")) if fault and fault.do == "file_in_use" else self._held()
         component_fails = bool(fault and fault.do == "component_fails")
         if held:
@@ -272,6 +279,7 @@ class Installation:
             self._succeed()
         else:
             self._fail(code, "Fatal error during installation.")
+
         self._start_services(stopped)
         return self._finish(code)
 
@@ -316,6 +324,7 @@ class Installation:
         allowed = account is not None and host.is_administrator(account.name) and (windows or account.exchange_admin)
         if windows and self._context.user.upper() == "NT AUTHORITY\\SYSTEM":
             allowed = True
+
         if not allowed or (self._context.logon == "network" and not windows):
             return "Access is denied. The account cannot reach Active Directory as Exchange Full Administrator."
         if windows:
@@ -326,6 +335,7 @@ class Installation:
             return "This update is for another language of Exchange."
         if package.get("content_filter") and not self._may_make_the_object():
             return "The first one of the organisation needs an Exchange Administrator of the organisation."
+
         if self._service_pack:
             conflicts = [image for image in others if image in table("packages")["conflicting_processes"]]
             if conflicts:
@@ -336,6 +346,7 @@ class Installation:
             # A generated one begins with this section [V, github.com/gagomes/xenrt]. That others fail is assumed [U].
             if file and b"[version]" not in host.files.read(file, self._context).replace(b"\0", b"").lower():
                 return f"{file} is no answer file."
+
         return ""
 
     def _may_make_the_object(self) -> bool:
@@ -388,11 +399,13 @@ class Installation:
                 # registered under the service pack after the old one, and under no later one
                 if hotfix not in table("products")["windows_hotfixes"]:
                     host.hotfix_folders.setdefault(hotfix, f"{folder}\\SP{host.service_pack + 1}")
+
             host.service_pack = int(package["service_pack"])
             host.more.failed_step = self._has_failed_step
             set_exchange_files(host)
             if package.get("content_filter"):
                 self._world.directory_model.add_content_filter(host)
+
             if not host.clustered:
                 self._world.directory_model.set_level(host.computer_name, host.product, host.service_pack)
         else:
@@ -402,11 +415,13 @@ class Installation:
                 folder = table("products")["products"][host.product]["updates"]
                 host.hotfix_folders[package["hotfix"]] = f"{folder}\\SP{host.service_pack + 1}"
                 set_exchange_files(host)
+
         if self._service_pack:
             text = "Exchange Setup completed successfully."
             self._log("Setup completed successfully.")
             self._log_event("Application", "MSExchangeSetup", 1001, "information", text)
             return
+
         number = package["hotfix"]
         self._log_end_of_hotfix()
         self._log_event("System", "NtServicePack", 4377, "information", f"{number} was installed.", [number])

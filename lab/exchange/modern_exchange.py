@@ -57,6 +57,7 @@ def registry_view(host: Host) -> Tree:
     root = host.exchange_root
     parts = [int(part) for part in cumulative(host).split(".")]
     names = ("MsiProductMajor", "MsiProductMinor", "MsiBuildMajor", "MsiBuildMinor")
+
     tree: Tree = {
         f"{SETUP}\\Setup": {
             "MsiInstallPath": ("REG_SZ", f"{root}\\"),
@@ -69,6 +70,7 @@ def registry_view(host: Host) -> Tree:
     }
     if host.role in table("exchange_today")["with_services_value"]:
         tree[f"{SETUP}\\Setup"]["Services"] = ("REG_SZ", root)
+
     if host.exchange_removed:
         # The values of Windows Installer are removed with the old version; the keys of roles are setup's own [R].
         tree[f"{SETUP}\\Setup"] = {}
@@ -82,6 +84,7 @@ def registry_view(host: Host) -> Tree:
             # The role that setup is working on; this remains after a failure [V, the vendor's notes on
             # InstallWatermark].
             values |= {"Action": ("REG_SZ", host.exchange_upgrade), "Watermark": ("REG_SZ", role)}
+
     return tree
 
 
@@ -97,6 +100,7 @@ def enter(host: Host) -> None:
     settings = (world.estate.get("hosts") or {}).get(host.name) or {}
     if host.role == "edge" and not settings.get("subscribed"):
         return
+
     organization = host.organization or world.prefix.lower()
     above = f"CN={escaped(organization)},{directory.exchange}"
     known = {entry["dn"] for entry in directory.entries}
@@ -109,6 +113,7 @@ def enter(host: Host) -> None:
         above = above if name == organization else f"CN={name},{above}"
         if above not in known:
             directory._container(above, kind, name)
+
     if host.role == TOOLS:
         return
     major, minor, build, revision = cumulative(host).split(".")
@@ -123,6 +128,7 @@ def enter(host: Host) -> None:
     if settings.get("site"):
         site = f"CN={escaped(settings['site'])},CN=Sites,{directory.configuration}"
         entry["attributes"]["msExchServerSite"] = [site]
+
     if settings.get("dag"):
         group = above.partition(",")[2]
         dags = "Database Availability Groups"

@@ -145,17 +145,20 @@ class _Run:
         seconds = rules["seconds"]
         if self._wait(seconds["settings"] + (seconds["disks"] if self._answers.analyze else 0)):
             return 1
+
         if self._answers.analyze:
             self._log("Disk analysis finished.")
         self._tune()
         if self._answers.move and self._wait(seconds["move"] if self._move() else 0):
             return 1
+
         if self._answers.restart:
             hanging = rules["hanging"]
             self._start([name for name in ran if name != hanging["service"]])
             if hanging["service"] in ran:
                 self._log(f"Failed to start {hanging['service']}: {hanging['code']}")
                 return dialog(self._context, self._process)
+
         host.more.optimized = True
         self._log("Microsoft Exchange Server Performance Optimizer finished.")
         world.emit("optimizer_ended", host=host)

@@ -70,6 +70,7 @@ def prepare(world: World, key: str, parts: Iterable[str] = PARTS) -> None:
         if name != schema_master(world):
             # Wakes programs that wait for the replication.
             world.clock.after(60.0 * float(settings.get("replicates_after") or 0), world.changed)
+
     directory = world.directory_model
     schema = f"CN=Schema,{directory.configuration}"
     wanted = dict(zip(PARTS, numbers(world, key), strict=True))

@@ -103,10 +103,12 @@ def windows(host: Host) -> Tree:
     }
     if host.os in TODAY:
         version["InstallationType"] = text("Client" if system.get("desk") else "Server")
+
     if system.get("kernel") == "10.0":
         version |= {"CurrentMajorVersionNumber": number(10), "CurrentMinorVersionNumber": number(0)}
     if host.os_service_pack:
         version["CSDVersion"] = text(f"Service Pack {host.os_service_pack}")
+
     suites = ["Small Business"] if host.edition == "small_business" else []
     suites += ["Enterprise"] if host.edition == "enterprise" else []
     language = LANGUAGES[host.language]
@@ -116,6 +118,7 @@ def windows(host: Host) -> Tree:
     if host.pending_restart and (host.os not in TODAY or host.more.restart_mark in _FILES):
         mark = host.more.restart_mark if host.os in TODAY else "renames"
         waiting = [*_FILES[mark], *(waiting if mark != "left_over" else [])]
+
     if waiting:
         manager["PendingFileRenameOperations"] = several([each.format(root=host.system_root) for each in waiting])
     return {
@@ -228,6 +231,7 @@ def cluster(host: Host) -> Tree:
     ids = {node.name: str(node.id) for node in found.nodes.values()}
     core = found.quorum_group
     name = next(r for r in core.resources if r.type == "Network Name")
+
     tree: Tree = {
         "HKLM\\Cluster": {
             "ClusterName": text(str(name.private["Name"])),
@@ -242,6 +246,7 @@ def cluster(host: Host) -> Tree:
     }
     for node in found.nodes.values():
         tree[f"HKLM\\Cluster\\Nodes\\{node.id}"] = {"NodeName": text(node.name), "Suspended": number(int(node.paused))}
+
     for group in found.groups.values():
         values: Values = {
             "Name": text(group.name),
@@ -254,6 +259,7 @@ def cluster(host: Host) -> Tree:
         if group.preferred_owners:
             values["PreferredOwners"] = several([ids[node] for node in group.preferred_owners])
         tree[f"HKLM\\Cluster\\Groups\\{group.guid}"] = values
+
     for resource in found.resources.values():
         key = f"HKLM\\Cluster\\Resources\\{resource.guid}"
         values = {
@@ -265,11 +271,13 @@ def cluster(host: Host) -> Tree:
         }
         if resource.depends_on:
             values["DependsOn"] = several([guid[needed] for needed in resource.depends_on])
+
         tree[key] = values
         tree[f"{key}\\Parameters"] = {
             name: number(value) if isinstance(value, int) else text(str(value))
             for name, value in resource.private.items()
         }
+
     for kind in {resource.type for resource in found.resources.values()}:
         tree[f"HKLM\\Cluster\\ResourceTypes\\{kind}"] = {
             "DllName": text("exres.dll" if "Exchange" in kind else "clusres.dll")

@@ -37,6 +37,7 @@ class ExchangeRules(Rules):
             strings = [resource.name, server.network_name, f"{VERSION_MISMATCH:08x}"]
             host.log_event("Application", "MSExchangeCluster", 1025, "error", text, strings)
             return False
+
         if host.reinstall_needed:
             text = f"{resource.name}: Failed to bring the resource online. Exchange is not set up for this cluster."
             host.log_event(

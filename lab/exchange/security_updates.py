@@ -78,12 +78,14 @@ class SecurityUpdate(Installation):
         world = self._world
         if self._is_exe and any(switch not in _OF_THE_EXE for switch in self._switches):
             return UNKNOWN_SWITCH
+
         self._log("=== Verbose logging started ===")
         if not any(switch in _QUIET for switch in self._switches):
             return dialog(self._context, self._process)
         if refused := self._refused():
             self._wait(5)
             return self._ended(refused)
+
         fault = world.faults.take("install", host=host.name)
         seconds = float(host.setup["minutes"]) * 60
         found = {row["name"]: host.services[row["name"]] for row in service_rows(host.product, host.role)}
@@ -92,12 +94,14 @@ class SecurityUpdate(Installation):
         running = [name for name in found if host.services[name].state in ("running", "paused")]
         for service in found.values():
             service.start_type = "disabled"
+
         for name in running:
             if host.services[name].state in ("running", "paused"):
                 host.stop_service(name, dependents=True, cause="installer")
         world.clock.wait_until(lambda: not any(self._pending(name) for name in running), 600)
         if self._wait(seconds):
             return 1
+
         if fault and fault.settings.get("at") == "files":
             # The new ExSetup.exe is in place, and nothing rolls it back.
             self._replace_files()
@@ -107,12 +111,14 @@ class SecurityUpdate(Installation):
             return 1
         if fault and fault.do == "hang":
             return dialog(self._context, self._process)
+
         code = int(host.setup["exit_code"])
         if fault and fault.do in ("exit", "services_disabled"):
             code = int(fault.settings.get("code", FATAL))
         if code not in SUCCESS:
             self._log_events(code)
             return self._ended(code)
+
         self._replace_files()
         for name, start_type in types.items():
             found[name].start_type = start_type

@@ -116,6 +116,7 @@ def upgrade_obstacle(group: Group, host: Host) -> tuple[int, str]:
         return NOT_FOUND, f"{group.name} is not an Exchange virtual server."
     if table("products")["products"][server.product]["virtual_server_upgrade"] != "manual":
         return NOT_FOUND, f"Exchange {server.product} has no command to upgrade a virtual server."
+
     mismatch = "The version of Exchange on this computer does not match the version on the server."
     owner = cluster.nodes[group.owner].host
     if host.product != server.product or owner.product != server.product:
@@ -127,12 +128,14 @@ def upgrade_obstacle(group: Group, host: Host) -> tuple[int, str]:
     if host.service_pack == server.service_pack:
         newest = max(node.host.service_pack for node in cluster.nodes.values())
         return (VERSION_MISMATCH, mismatch) if newest > server.service_pack else (0, "")
+
     kept = table("cluster")["kept_online"]
     for resource in group.resources:
         if resource.type in kept and resource.state != "online":
             return WRONG_STATE, f"{resource.name} is not online."
         if resource.type not in kept and resource.state not in ("offline", "failed"):
             return WRONG_STATE, f"{resource.name} is not offline."
+
     coordinator = [r for r in cluster.resources.values() if r.type == TRANSACTIONS]
     if not any(r.state == "online" for r in coordinator):
         return WRONG_STATE, "The Distributed Transaction Coordinator resource is not online."
@@ -158,21 +161,25 @@ def upgrade_virtual_server(context: Context, name: str) -> tuple[int, str]:
     host = context.host
     if host.cluster is None:
         return NOT_FOUND, "This computer is not a node of a cluster."
+
     try:
         host.cluster.access(host)
     except Win32Error as problem:
         return 0x80070000 | problem.code, "The Cluster service is not running on this computer."
+
     group = find_virtual_server(host.cluster, name)
     if group is None:
         return NOT_FOUND, f"{name} is not an Exchange virtual server of this cluster."
     if context.credentials is None or context.account is None or not context.account.exchange_admin:
         return NO_ACCESS, "Access is denied. This needs Exchange Full Administrator rights."
+
     server = group.virtual_server
     network_name = server.network_name if server else ""
     fault = world.faults.take("upgrade", cluster=host.cluster.name, target=group.name, also=network_name)
     if fault:
         world.clock.sleep(UPGRADE_SECONDS / 5)
         return int(str(fault.settings.get("code", "c1037b44")), 16), "The upgrade failed."
+
     code, reason = upgrade_obstacle(group, host)
     if code or server is None or server.service_pack == host.service_pack:
         return code, reason
@@ -215,6 +222,7 @@ class Directory:
         groups = f"CN=Administrative Groups,{top}"
         group = f"CN=First Administrative Group,{groups}"
         servers = f"CN=Servers,{group}"
+
         for dn, kind, called in (
             (top, "msExchOrganizationContainer", organization),
             (groups, "msExchAdminGroupContainer", "Administrative Groups"),
@@ -227,6 +235,7 @@ class Directory:
                 self._container(dn, kind, called)
                 if called == "Message Delivery" and self._world.estate.get("content_filter", True):
                     self._container(f"{CONTENT_FILTER},{dn}", "msExchUce", "UCE Content Filter")
+
         legacy = f"/o={organization}/ou=First Administrative Group/cn=Configuration/cn=Servers/cn={name}"
         entry = self._container(f"CN={name},{servers}", "msExchExchangeServer", name)
         full = f"{name.lower()}.{self._world.domain}"

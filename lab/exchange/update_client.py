@@ -120,12 +120,14 @@ class UpdateClient:
             return {**_NOTHING, **_LOST}
         if fault and fault.do == "fail":
             return {**self._error("Searching for updates", _code(fault.settings.get("code", _NO_ANSWER))), **_NOTHING}
+
         ended: list[Result] = []
         hangs, drops = (bool(fault and fault.do == do) for do in ("hang", "drop"))
         work = None if hangs else clock.spawn(lambda: ended.append(self._session(given)), "Windows Update")
         clock.wait_until(lambda: bool(ended) or not host.up or (drops and bool(host.installing)), limit)
         if work and not ended and not (host.up and host.installing):
             work.kill("the call has ended")
+
         if drops or not host.up or host.boot_time != boot:
             return {**_NOTHING, **_LOST}
         if not ended:
@@ -134,6 +136,7 @@ class UpdateClient:
                 "msg": f"Task failed: Timed out after {limit:.0f} second(s).",
                 "timedout": {"period": limit},
             }
+
         return ended[0]
 
     def _session(self, given: Mapping[str, Any]) -> Result:
@@ -146,6 +149,7 @@ class UpdateClient:
         rows = {each["kb"]: _row(each) for each in chosen}
         result: Result = {"changed": False, "rebooted": False}
         fetched: set[str] = set()
+
         if chosen and given["state"] != "searched" and self.reboot_required:
             result |= {"failed": True, "msg": "A reboot is required before more updates can be installed"}
         elif chosen and given["state"] == "installed" and self._host.installing:
@@ -159,6 +163,7 @@ class UpdateClient:
             result["changed"] = bool(fetched or done)
             if any("failure_msg" in row for row in rows.values()):
                 result |= {"failed": True, "msg": "Failed to install all updates - see updates for more information"}
+
         world.emit("windows_update", host=self._host, state=given["state"], downloaded=sorted(fetched))
         return result | {
             "reboot_required": self.reboot_required,
@@ -205,6 +210,7 @@ class UpdateClient:
         host.installing.append(key)
         world.emit("installer_started", host=host, package=package, logon="batch")
         code: int | None = None
+
         try:
             fault = world.faults.take("install", host=host.name)
             world.clock.sleep(_DAY if fault and fault.do == "hang" else float(host.setup["minutes"]) * 60)
@@ -215,6 +221,7 @@ class UpdateClient:
                 code = 1603
             elif host.up:
                 code = RESTART if restart else 0
+
             if code == RESTART:
                 host.pending_restart = True
                 host.more.restart_mark = _MARK

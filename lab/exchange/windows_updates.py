@@ -36,12 +36,14 @@ def install(context: Context, package: dict[str, Any]) -> int:
         return NOT_APPLICABLE
     if package["hotfix"] in (*host.hotfixes, *host.more.hotfixes_after_restart):
         return ALREADY_THERE
+
     if world.faults.other_installation(host.name):
         return BUSY
     process = host.spawn("wusa.exe", context.user, context.logon)
     host.installing.append(package["key"])
     world.emit("installer_started", host=host, package=package, logon=context.logon)
     code: int | None = None
+
     try:
         fault = world.faults.take("install", host=host.name)
         if world.clock.wait_until(lambda: process.ended, float(host.setup["minutes"]) * 60):
@@ -52,6 +54,7 @@ def install(context: Context, package: dict[str, Any]) -> int:
             return 1
         if fault and fault.do == "hang":
             return dialog(context, process)
+
         code = int(fault.settings["code"]) if fault and fault.do == "exit" else int(host.setup["exit_code"] or RESTART)
         if code == RESTART:
             host.more.hotfixes_after_restart.append(package["hotfix"])

@@ -190,17 +190,20 @@ class Referee:
         if package["product"] != "windows":
             for name in running_antivirus(host):
                 self._judge(host, 6, f"{key} starts while the antivirus service {name} is running")
+
         if host.role != "front_end" and package["product"] == host.product:
             for other in self._world.hosts.values():
                 same = other.organization == host.organization and other.product == host.product
                 if same and other.role == "front_end" and not has_update(other, package):
                     self._judge(host, 1, f"{key} starts before the front-end {other.name} has it")
+
         if host.cluster is not None and host.node is not None and host.product != "5.5":
             if host.services["ClusSvc"].state != "stopped":
                 self._judge(host, 2, f"{key} starts while the Cluster service is {host.services['ClusSvc'].state}")
             for group in self._owned(host.cluster, host.node):
                 self._judge(host, 2, f"{key} starts while the node owns {group.name}")
             self._take_out(host, f"{key} starts")
+
         for failure in self._failures:
             if host.name not in {failure.host, *failure.in_progress} and failure.known is not None:
                 grace = GRACE_REAL * self._world.clock.speed if self._world.clock.speed else GRACE
@@ -375,6 +378,7 @@ class Referee:
                 final[host.name]["optimized"] = host.more.optimized
             if host.more.failed_step:
                 final[host.name]["failed_step"] = True
+
         for cluster in self._world.clusters.values():
             groups = {
                 group.name: {"owner": names[group.owner], "state": group.state} for group in cluster.groups.values()

@@ -126,6 +126,7 @@ class DagReferee:
             hosts = watched.hosts.values()
             if dag.validations:
                 yield name, "Set-DatabaseAvailabilityGroup has worked on its quorum model and its witness"
+
             if dag.moves_home_every != watched.homecoming:
                 before, now = (_often(each) for each in (watched.homecoming, dag.moves_home_every))
                 yield name, f"automatic failback runs {now}, but ran {before}"
@@ -134,10 +135,12 @@ class DagReferee:
                 stale = dag.moves_home_every == watched.homecoming != dag.interval_of(member)
                 if stale and host.up and not self._mishap:
                     yield host.name, f"its Replication service fails databases back {_often(dag.interval_of(member))}"
+
             complete = all(has(host, package) for package in self._world.updates for host in hosts)
             # No server shows that it is through with an update without a package, but the group is held until all are.
             complete = complete and not self._world.estate.get("without_package")
             complete = complete and not any(unfinished(host) or host in self._failed for host in hosts)
+
             # If the run received odd answers, it rightly leaves databases where they are healthy.
             complete = complete and not self._puzzled
             ended = dag.moves_home_every is None and not self._mishap
@@ -282,10 +285,12 @@ class DagReferee:
                 self._judge(host, 12, f"{why} while {other} of the same DAG is unavailable")
         elif away:
             self._several(watched, name, away, operator.get("copies_left"), why)
+
         if len(watched.hosts) > 1 and not dag.locates_databases():
             self._judge(host, 13, f"{why}, and clients find no database, because all members are blocked")
         if len(watched.hosts) > 1 and not self._world.failover[dag.name].has_quorum(without=host):
             self._judge(host, 12, f"{why}, and the cluster of {dag.name} loses quorum without it")
+
         for database in (each for each in dag.databases if each.serves):
             own = database.copy_on(name)
             others = [copy for copy in database.copies if copy is not own]
@@ -303,6 +308,7 @@ class DagReferee:
             self._judge(
                 host, 12, f"{why} at the same time as {', '.join(away)}, and {dag.name} cannot lose one more vote"
             )
+
         for database in (each for each in dag.databases if each.serves and len(each.copies) > 1):
             if not any(copy.server in out for copy in database.copies):
                 continue

@@ -82,10 +82,12 @@ class WatchedServices:
                     yield f"the {what} of {name} is {now[what]}, but was {before}"
             if found.runs and services[name].state == "paused":
                 yield f"the service {name} is paused"
+
         for name, found in sorted(self.found.items()):
             due = found.runs and name in services and name not in self.start_failed
             if due and services[name].state == "stopped" and (name in self.stopped or not (found.moves or unfinished)):
                 yield f"the service {name} was stopped and not restarted"
+
         for name in sorted(self.started):
             known = self.found.get(name)
             stood = known is not None and not known.runs and not known.moves

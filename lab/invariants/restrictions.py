@@ -34,16 +34,19 @@ def restrictions(organization: Organization, server: Server, host: Host) -> froz
     }
     if server.activation_policy in _POLICIES:
         found.add(_POLICIES[server.activation_policy])
+
     if server.move_now:
         found.add("it is set to move its active databases off")
     if server.max_active is not None:
         found.add(f"it is limited to {server.max_active} active databases")
+
     # A dismounted database counts for its original server, wherever it was moved since.
     homes = (each for each in organization.databases if each.home.server == server.name)
     found |= {f"{database.name} is dismounted" for database in homes if database.dismounted}
     dag = organization.dag_of(server)
     if dag is None:
         return frozenset(found)
+
     if host in host.world.failover[dag.name].paused:
         found.add(PAUSED)
     for database in dag.databases:
@@ -52,6 +55,7 @@ def restrictions(organization: Organization, server: Server, host: Host) -> froz
             found.add(suspended(database.name))
         elif copy is not None and copy.activation_suspended:
             found.add(f"the activation of its copy of {database.name} is suspended")
+
     return frozenset(found)
 
 

@@ -91,6 +91,7 @@ def _get_exchange_server(organization: Organization, here: Server, parameters: P
         if server.role == "Mailbox" and server.version[:2] == (15, 0):
             # In Exchange 2013 the front end is a role of its own, which the lab's Mailbox servers have, too.
             properties["ServerRole"] = Word(f"{CONFIGURATION}.ServerRole", "Mailbox, ClientAccess", _BOTH_ROLES)
+
         yield Thing((f"{MANAGEMENT}.ExchangeServer", *ENTRY), server.name.upper(), properties)
 
 
@@ -125,6 +126,7 @@ def _requests(organization: Organization, here: Server, component: str, states: 
     clock = f"{now.month}/{now.day}/{now.year} {now.hour % 12 or 12}:{now:%M:%S %p}"
     # A server does not spell Managed Availability as the cmdlet's reference does [V, exported from Exchange 2016].
     recorded = {requester.replace("HealthAPI", "HealthApi"): state for requester, state in states.items()}
+
     items = (
         Thing(
             (kind,),
@@ -138,6 +140,7 @@ def _requests(organization: Organization, here: Server, component: str, states: 
         # The text is only the name of the type [V, exported from Exchange 2013 CU23]. The properties do not arrive in a
         # remote shell [V, the Nagios plugin check_Ex2013_ManagedAvailability.ps1].
         items = (Thing((kind,), kind) for _requester in recorded)
+
     assembly = f"{DATA}.Directory, Version=15.0.0.0, Culture=neutral, PublicKeyToken=31bf3856ad364e35"
     return Many(f"System.Collections.Generic.List`1[[{kind}, Microsoft.Exchange.{assembly}]]", tuple(items))
 
@@ -335,6 +338,7 @@ def bind(name: str, given: list[tuple[str | None, Any]], here: Server) -> tuple[
             text = f"A parameter cannot be found that matches parameter name '{wanted}'."
             raise Problem("ParameterBindingException", text, 5)
         parameters[found] = value
+
     missing = [name for name in cmdlet.required if parameters.get(name) in (None, "")]
     if missing:
         text = f"Cannot process command because of one or more missing mandatory parameters: {' '.join(missing)}."
@@ -345,6 +349,7 @@ def bind(name: str, given: list[tuple[str | None, Any]], here: Server) -> tuple[
             " interaction."
         )
         raise Problem("HostException", text, 0)
+
     return cmdlet, parameters
 
 

@@ -68,6 +68,7 @@ def _get_dag(organization: Organization, here: Server, parameters: Parameters) -
         if members[0].version >= (15, 1, 0, 0):
             every = dag.moves_home_every
             properties["PreferenceMoveFrequency"] = NEVER if every is None else timedelta(seconds=every)
+
         yield Thing((f"{CONFIGURATION}.DatabaseAvailabilityGroup", *ENTRY), dag.name, properties)
 
 
@@ -138,6 +139,7 @@ def _move(organization: Organization, here: Server, parameters: Parameters) -> I
         raise Problem(
             "ParameterBindingException", "Parameter set cannot be resolved using the specified parameters.", 5
         )
+
     skip = {name for name in _SKIPS if parameters.get(name)} | {_mount_dial(parameters)}
     target = str(parameters.get("ActivateOnServer") or parameters.get("ActivatePreferredOnServer") or "")
     target = server_of(organization, target).name if target else ""
@@ -145,6 +147,7 @@ def _move(organization: Organization, here: Server, parameters: Parameters) -> I
         raise Problem(
             "ParameterBindingException", "Parameter set cannot be resolved using the specified parameters.", 5
         )
+
     databases = list(_databases_to_move(organization, here, parameters))
     if parameters.get("WhatIf"):
         return
@@ -154,6 +157,7 @@ def _move(organization: Organization, here: Server, parameters: Parameters) -> I
         mounted = bool(database.mounted)
         lacking = {copy.server: int(copy.copy_queue) for copy in database.copies}
         is_cut_off = not server_of(organization, before).runs(REPLICATION)
+
         try:
             if dag is None:
                 text = f"Database '{database.name}' isn't in a database availability group."
@@ -165,6 +169,7 @@ def _move(organization: Organization, here: Server, parameters: Parameters) -> I
                 dag.tell("switchover_failed", database, "command")
             yield problem
             continue
+
         yield _result(database, before, lacking[database.server] if is_cut_off else 0, mounted=mounted)
 
 
@@ -198,6 +203,7 @@ def _checks(organization: Organization, dag: Dag, server: Server) -> Iterator[tu
     if not server.runs(REPLICATION):
         yield "ReplayService", "The Microsoft Exchange Replication service is not running."
         return
+
     yield "ReplayService", ""
     yield "ActiveManager", "" if dag.cluster.core_owner else "There is no primary active manager."
     yield "TasksRpcListener", ""
@@ -208,6 +214,7 @@ def _checks(organization: Organization, dag: Dag, server: Server) -> Iterator[tu
     yield "QuorumGroup", "" if dag.cluster.has_quorum() else "The quorum group is not online."
     if dag.witness and len(dag.members) % 2 == 0:
         yield "FileShareQuorum", ""
+
     of = {
         f"{database.name}\\{copy.server.upper()}": status(database, copy, organization.find)
         for database in dag.databases
@@ -265,6 +272,7 @@ def _get_redundancy(organization: Organization, here: Server, parameters: Parame
             for database in dag.databases
         )
         urgency = ("Prohibited", 1) if needed else ("Normal", 0)
+
         properties = {
             "Identity": entry_of(organization, server),
             "IsServerFoundInAD": True,

@@ -172,15 +172,18 @@ class Dag:
                 f" {self.organization.fqdn(server)}. Specific RPC error message: Error 0x6ba (The RPC server is"
                 " unavailable) from cli_RpcsGetCopyStatusWithHealthState"
             )
+
         everything = "SkipAllChecks" in skip
         if state not in ACTIVATED and not (state == "Failed" and (everything or "SkipHealthChecks" in skip)):
             return f"Database copy '{full}' is in the following state: '{state}'."
         if server.max_active is not None and len(self.active_on(server.name)) >= server.max_active:
             return f"Server '{server.name.upper()}' has reached its maximum of {server.max_active} active databases."
+
         most = server.max_preferred
         ignored = everything or "SkipMaximumActiveDatabasesChecks" in skip
         if most is not None and not ignored and len(self.active_on(server.name)) >= most:
             return f"Server '{server.name.upper()}' has reached its preferred maximum of {most} active databases."
+
         lag = everything or "SkipLagChecks" in skip
         if named and not lag and (copy.copy_queue >= MOST_TO_COPY or copy.replay_queue >= MOST_TO_REPLAY):
             return (
@@ -191,6 +194,7 @@ class Dag:
             # [V, the check; a public report, its text]
             found = index(copy, server)
             return f"Database copy '{full}' has content index catalog files in the following state: '{found}'."
+
         dial = next((name for name in MOST_LOST if name in skip), "None")
         if not self.server(database.server).runs(REPLICATION) and int(copy.copy_queue) > MOST_LOST[dial]:
             return f"Database copy '{full}' lacks {int(copy.copy_queue)} logs that cannot be copied."
@@ -271,6 +275,7 @@ class Dag:
             )
         if database.moving:
             raise self.failure(database, "Another operation on this database is in progress.")
+
         copy = self._copy_on(database, target, skip) if target else self.choice(database, skip)
         self._end_seeding(database, skip)
         befalls = self.trouble(database.name)
@@ -283,6 +288,7 @@ class Dag:
                 f"The move of database '{database.name}' was suppressed because it has been moved too often recently.",
                 "AmDbMoveMoveSuppressedException" if is_over_limit else "AmDbMoveMoveSuppressedBlackoutException",
             )
+
         if befalls == "fail":
             raise self._not_mounted(database, copy)
         source = database.server
@@ -292,6 +298,7 @@ class Dag:
             if following is None:
                 break
             yield from self._carry(database, following, cause)
+
         if copy.server in database.failed and (target or database.server in {source, *database.failed}):
             raise self._not_mounted(database, copy)
         if cause != "failover":
@@ -347,6 +354,7 @@ class Dag:
                 database.mounted = False
                 self.tell("database_away", database, cause)
                 yield DISMOUNTS
+
             yield copy.last_logs()
             copy.copy_queue = copy.replay_queue = 0.0
             database.server = copy.server
@@ -354,10 +362,12 @@ class Dag:
             left = database.copy_on(before)
             if left is not None:
                 left.copy_queue = left.replay_queue = 0.0
+
             self.tell("database_moved", database, cause)
             yield MOUNTS
         finally:
             database.moving = ""
+
         self.mount(database, cause)
 
     def leaving(self, member: str, cause: str = "command") -> Iterator[float]:

@@ -75,6 +75,7 @@ def _set_mailbox_server(organization: Organization, here: Server, parameters: Pa
         raise missing(organization, str(parameters["Identity"]))
     policy = parameters.get("DatabaseCopyAutoActivationPolicy")
     wanted = one_of("DatabaseCopyAutoActivationPolicy", str(policy), tuple(POLICIES), _POLICY) if policy else ""
+
     if not parameters.get("WhatIf"):
         server.activation_policy = wanted or server.activation_policy
         for name, of in (
@@ -89,6 +90,7 @@ def _set_mailbox_server(organization: Organization, here: Server, parameters: Pa
             if dag is not None and server.move_now:
                 # The cmdlet returns at once [V: its documentation], and the databases move one after another.
                 organization.begin(dag.leaving(server.name))
+
     yield from ()
 
 
@@ -113,6 +115,7 @@ def _database(organization: Organization, database: Database, *, live: bool) -> 
     # Only the store knows these values, and only for a database that it has open [R].
     # If it does not answer, they are null, like Mounted [V, a public monitoring script].
     opened = live and not database.dismounted and database.mounted is not None
+
     properties = {
         "Name": database.name,
         "Server": entry_of(organization, server),
@@ -213,6 +216,7 @@ def _copy_status(organization: Organization, here: Server, database: Database, c
     inspected = newest - int(copy.copy_queue)
     name = f"{database.name}\\{server.name.upper()}"
     seen = None if active else organization.now - timedelta(seconds=int(copy.copy_queue))
+
     properties = {
         "Identity": Thing((f"{DATA}.Directory.SystemConfiguration.DatabaseCopyIdParameter",), name),
         "Name": name,

@@ -110,11 +110,13 @@ def organizations(world: World) -> dict[str, Organization]:
                 made[name].roles = {
                     account.name: None for account in world.accounts.values() if not account.organization_admin
                 }
+
             server = _join(made[name], host, world.estate["hosts"][host.name])
             server.web = WebClients(world, made[name], host, server)
             follow_update(world, host, server)
             if host.role == "mailbox":
                 follow[name].append(Transport(world, host, server).pass_time)
+
     if made:
         world.observers.append(partial(_setup_works, made))
     for organization in made.values():
@@ -130,6 +132,7 @@ def organizations(world: World) -> dict[str, Organization]:
                 follow[organization.name].append(_dag(world, organization, name, settings).pass_time)
         Mounting(world, organization)
         Administrator(world, organization)
+
     return made
 
 
@@ -167,6 +170,7 @@ def _join(organization: Organization, host: Host, settings: dict[str, Any]) -> S
     for component, states in server.components.items():
         for requester, state in states.items():
             _write_request(host, component, requester, state)
+
     server.move_now = settings["move_now"]
     server.max_active = settings["max_active"]
     server.max_preferred = settings["max_preferred"]
@@ -174,12 +178,14 @@ def _join(organization: Organization, host: Host, settings: dict[str, Any]) -> S
     organization.add(server)
     if host.more.edge is not None:
         host.more.edge.is_offline = lambda: server.offline
+
     _certify(organization, host, server, settings["certificate_ends"])
     if settings["lost_certificate"] == "key":
         for each in server.certificates:
             host.registry.set(f"{_STORE}\\{each.thumbprint}", "Blob", "REG_BINARY", _to_blob(each, key=False))
     elif settings["lost_certificate"]:
         host.registry.set(f"{_HTTP}\\{_BACK_END}", "SslCertHash", "REG_BINARY", _DELETED)
+
     host.world.observers.append(partial(_bind_back_end, host, server))
     return server
 
@@ -273,6 +279,7 @@ def _dag(world: World, organization: Organization, name: str, settings: dict[str
     for database in organization.databases:
         if database.server in members:
             database.group = name
+
     for title, described in settings["databases"].items():
         copies = []
         for preference, holder in enumerate(described["copies"], 1):
@@ -288,11 +295,13 @@ def _dag(world: World, organization: Organization, name: str, settings: dict[str
         active = world.hosts[described["active"]].computer_name
         database = Database(title, active, group=name, copies=copies, burst_seconds=described["burst_seconds"])
         organization.databases.append(_set_state(database, described))
+
     every = settings["moves_home_every"]
     dag = Dag(name, organization, members, settings["witness"], None if every is None else 60.0 * every)
     dag.index_seconds = 60.0 * settings["index_minutes"]
     if settings["moves_home_read_at_start"]:
         dag.read_at_start = dict.fromkeys(members, dag.moves_home_every)
+
     organization.dags[name] = dag
     return ActiveManager(world, dag)
 
@@ -313,6 +322,7 @@ def _refresh(world: World, organization: Organization, follow: Iterable[Callable
         for name in {name for needed in needed_by(server).values() for name in needed}:
             there = known.get(name.lower())
             server.services[name] = host.up and (there is None or host.service_running(there))
+
         saved = world.backups.exchange_saved_at(host.name)
         logs = world.backups.logs_saved_at(host.name)
         for database in organization.databases:
@@ -320,6 +330,7 @@ def _refresh(world: World, organization: Organization, follow: Iterable[Callable
                 database.last_full_backup = None if saved is None else datetime.fromtimestamp(saved, UTC)
                 database.last_incremental_backup = None if logs is None else datetime.fromtimestamp(logs, UTC)
                 database.backing_up = world.backups.exchange_saving(host)
+
     for each in follow:
         each()
 

@@ -127,6 +127,7 @@ class _Script:
         problem = self._shell.problem(self._context.user, self._root, snap_in=self._snap_in)
         self._write("start", {"Errors": [_plain(Problem("RuntimeException", problem))] if problem else []})
         idle = 0.0
+
         while idle < _IDLE:
             if not self._call.wait_until(lambda: bool(self._waiting()), _LOOK):
                 idle += _LOOK
@@ -142,6 +143,7 @@ class _Script:
             self._files.rename(f"{self._folder}\\{name}", f"{number}.run")
             request = json.loads(self._files.read(f"{self._folder}\\{number}.run", self._context))
             self._write(number, self._answer(request))
+
         with suppress(Win32Error):
             tasks.delete(self._call.host, f"mailops-cmdlets-{self._folder.rpartition(chr(92))[2]}")
         with suppress(Win32Error):
@@ -161,6 +163,7 @@ class _Script:
         for key, value in given.items():
             if isinstance(value, dict):
                 given[key] = datetime.fromisoformat(value["utc"])
+
         try:
             # The script names the cmdlets that it runs.
             if f"'{name}'" not in self._text:
@@ -173,6 +176,7 @@ class _Script:
         except Problem as problem:
             errors.insert(0, _plain(problem))
             result["Failed"] = True
+
         return result
 
     def _write(self, name: str, result: dict[str, Any]) -> None:

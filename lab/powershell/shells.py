@@ -113,12 +113,14 @@ class Shells:
                 f"[AuthZRequestId={uuid.uuid4()}][FailureCategory=AuthZ-CmdletAccessDeniedException] The user"
                 f' "{self.organization.domain}/Users/{name}" isn\'t assigned to any management roles. ',
             )
+
         if self.open_shells(user) >= MAX_SHELLS:
             raise soap.too_many_shells(MAX_SHELLS)
         body = message.body
         opening = body.findtext(f"{{{RESOURCE[:-1]}}}creationXml") if body is not None else None
         if body is None or not opening:
             raise soap.invalid_parameter("creationXml")
+
         shell_id = (body.get("ShellId") or str(uuid.uuid4())).upper()
         full = "serializationlevel=full" in message.query.lower()
         allowed = self.organization.roles.get(user)
@@ -127,6 +129,7 @@ class Shells:
         most = int(self.weather.between(FEW, 20, 200)) if self.weather.blows(FEW) else MAX_COMMANDS
         self._shells[shell_id] = _Shell(user, pool, most)
         resource = f"{RESOURCE}{CONFIGURATION}"
+
         answer = (
             f"<x:ResourceCreated><a:Address>{soap.ANONYMOUS}</a:Address><a:ReferenceParameters>"
             f'<w:ResourceURI>{resource}</w:ResourceURI><w:SelectorSet><w:Selector Name="ShellId">{shell_id}'
@@ -176,6 +179,7 @@ class Shells:
         wanted = message.body.find(f"{{{SHELL}}}DesiredStream") if message.body is not None else None
         if wanted is None:
             raise soap.invalid_parameter("DesiredStream")
+
         target = self._target(shell, wanted.get("CommandId"))
         if target == POOL:
             self._hold(shell, message)
@@ -183,10 +187,12 @@ class Shells:
             self.organization.wait_until(
                 lambda: shell.pool.waiting(target) or target in shell.pool.ended, message.timeout
             )
+
         done = target in shell.pool.ended
         if not shell.pool.waiting(target) and not done:
             raise soap.timed_out()
         identity = f' CommandId="{target}"' if target != POOL else ""
+
         # Each element has one whole fragment, because some clients do not join parts [V].
         parts = [
             f'<rsp:Stream Name="stdout"{identity}>{base64.b64encode(fragment).decode()}</rsp:Stream>'
@@ -196,10 +202,12 @@ class Shells:
             # The queued data was part of a response that is lost.
             shell.pool.lost.discard(target)
             raise Reset
+
         if done and not shell.pool.waiting(target):
             parts.append(
                 f'<rsp:CommandState{identity} State="{_STATE}/Done"><rsp:ExitCode>0</rsp:ExitCode></rsp:CommandState>'
             )
+
         content = f"<rsp:ReceiveResponse>{''.join(parts)}</rsp:ReceiveResponse>"
         return soap.answer(message, f"{SHELL}/ReceiveResponse", content)
 

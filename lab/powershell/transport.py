@@ -41,6 +41,7 @@ class Transport:
         self._queues = [Queue("3", messages=BUSY, next_hop="mailbox databases")]
         for number, site in enumerate(_other_sites(world, host), 4):
             self._queues.append(Queue(str(number), "SmtpRelayToRemoteAdSite", BUSY, site.lower()))
+
         server.queues += self._queues
         # Shadow copies of messages that other servers deliver stay for hours [R how many]. Those of a DAG member are
         # within its DAG [V: the vendor's page on shadow redundancy].
@@ -50,6 +51,7 @@ class Transport:
         for number, mate in enumerate(mates, 20):
             next_hop = f"{mate.name}.{world.domain}".lower()
             server.queues.append(Queue(f"Shadow\\{number}", "ShadowRedundancy", SHADOWS, next_hop))
+
         poison = world.estate["hosts"][host.name]["poison_messages"]
         if poison:
             server.queues.append(Queue(POISON, "Undefined", poison, "Poison Message"))

@@ -43,6 +43,7 @@ def certutil(call: Call) -> int:
     if not words or words[0].lower() not in ("-hashfile", "/hashfile") or len(words) < 2:
         call.line(call.text("certutil.usage"))
         return -2147024809
+
     algorithm = words[2].upper() if len(words) > 2 else "SHA1"
     try:
         if algorithm not in ALGORITHMS:
@@ -57,6 +58,7 @@ def certutil(call: Call) -> int:
         call.line(f"CertUtil: -hashfile command FAILED: 0x{code:08x} (WIN32: {error.code})")
         call.line(f"CertUtil: {call.win32(error.code)}")
         return code - (1 << 32)
+
     pairs = " ".join(digest[index : index + 2] for index in range(0, len(digest), 2))
     call.line(call.text("certutil.title", algorithm=algorithm, path=words[1]))
     call.line(pairs)
@@ -80,12 +82,14 @@ def fciv(call: Call) -> int:
             return 1
         else:
             path = word
+
     call.line("//\n// File Checksum Integrity Verifier version 2.05.\n//")
     try:
         digests = [file_hash(call, path, algorithm) for algorithm in wanted]
     except Win32Error as error:
         call.line(f"{call.win32(error.code)}\n\t{path}\n\tError code : {error.code}")
         return 1
+
     heads = [f"\t{'MD5':<32}" if name == "MD5" else f"\t{'SHA-1':<40}" for name in wanted]
     if len(wanted) > 1:
         call.line("".join(heads) + "\n" + "-" * 75)

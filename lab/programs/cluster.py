@@ -52,6 +52,7 @@ def cluster(call: Call) -> int:
             call.line(error.reason)
         call.line(call.text("cluster.usage"))
         return INVALID_PARAMETER if error.reason else 0
+
     group = failover.cluster_of(call.host)
     try:
         if group and (options.kind, options.option) == ("node", "resume"):

@@ -28,6 +28,7 @@ def run(call: Call, target: Cluster, options: Options) -> int:
         return 0
     if not options.name:
         raise Win32Error(87, options.option)
+
     node = target.node(options.name)
     if options.option == "prop":
         _properties(call, node, options)
@@ -45,6 +46,7 @@ def run(call: Call, target: Cluster, options: Options) -> int:
         return _service(call, node, options)
     else:
         raise Win32Error(87, options.option)
+
     return 0
 
 

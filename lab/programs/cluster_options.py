@@ -90,11 +90,13 @@ def parse(argv: Sequence[str]) -> Options:
     words = list(argv)
     if not words or words[0] in ("/?", "-?", "/help"):
         raise UsageError
+
     for position, word in enumerate(list(words)):
         if word.startswith("/") and split_option(word)[0] == "cluster":
             options.cluster = split_option(word)[1]
             del words[position]
             break
+
     plain = 0
     for word in words:
         if word.startswith("/"):
@@ -106,6 +108,7 @@ def parse(argv: Sequence[str]) -> Options:
         else:
             _take_name(options, word, plain)
             plain += 1
+
     if not options.kind and not options.option:
         raise UsageError(f"'{' '.join(words)}'")
     return options
@@ -144,6 +147,7 @@ def _take_option(options: Options, word: str) -> None:
         options.value = value
         options.changing = name in ("rename", "ren", "create", "evict") or (name.startswith("quorum") and bool(value))
         return
+
     known = OPTIONS.get(name)
     if known is None:
         raise UsageError(f"'{word}'")
@@ -152,5 +156,6 @@ def _take_option(options: Options, word: str) -> None:
         return
     if options.option:
         raise UsageError(f"'{word}'")
+
     options.option, options.changing = known
     options.value = value

@@ -24,6 +24,7 @@ def run(call: Call, target: Cluster, options: Options) -> int:
         return _status(call, target, options)
     if not options.name:
         raise Win32Error(87, options.option)
+
     resource = target.resource(options.name)
     actions: dict[str, Callable[[Call, Cluster, Resource, Options], int]] = {
         "online": _online,
@@ -39,6 +40,7 @@ def run(call: Call, target: Cluster, options: Options) -> int:
     action = actions.get(options.option)
     if action is None:
         raise Win32Error(87, options.option)
+
     return action(call, target, resource, options)
 
 
@@ -133,6 +135,7 @@ def _properties(call: Call, target: Cluster, resource: Resource, options: Option
                 raise Win32Error(87, name)
         call.world.changed()
         return 0
+
     rows: list[Property] = [
         ("SR", "Name", resource.name),
         ("S", "Type", resource.type),

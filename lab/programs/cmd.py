@@ -41,6 +41,7 @@ def cmd(call: Call) -> int:
     simple = quiet = plain = False
     delayed: bool | None = None
     command: str | None = None
+
     while text.startswith("/"):
         switch = text[1:2].lower()
         if switch in ("c", "k", "r"):
@@ -53,12 +54,14 @@ def cmd(call: Call) -> int:
         plain |= switch == "d"
         if switch == "v":
             delayed = not word.lower().endswith(":off")
+
     shell = call.shell.child()
     shell.frame = None
     shell.loops = {}
     shell.echo = not quiet
     shell.delayed = False
     code = 0
+
     try:
         begin(shell, call.streams, autorun=not plain, delayed=delayed)
         if command is not None:
@@ -68,5 +71,6 @@ def cmd(call: Call) -> int:
                 code = shell.line(line, call.streams)
     except ExitShell as ended:
         code = ended.code
+
     call.shell.changing |= shell.changing
     return code

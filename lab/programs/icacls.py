@@ -89,10 +89,12 @@ def icacls(call: Call) -> int:
     except _Refused as refused:
         call.complain(refused.said)
         return refused.code
+
     folder, mask = split_last(call.argv[0])
     paths = [folder + name for name in call.disk.glob(call.argv[0])] if set(mask) & set("*?") else [call.argv[0]]
     if "/t" in order.switches:
         paths = [each for path in paths for each in _tree(call, path)]
+
     saved = ""
     failed = 0
     code = 0
@@ -103,6 +105,7 @@ def icacls(call: Call) -> int:
             call.complain(f"{path}: {call.win32(problem.code)}")
             failed = failed + 1
             code = problem.code
+
     if order.save:
         call.disk.write(order.save, saved.encode("utf-16-le"))
     call.line(call.text("icacls.done", done=len(paths) - failed, failed=failed))
@@ -123,12 +126,14 @@ def _read(call: Call) -> _Order:
     words = list(call.argv[1:])
     if not call.argv:
         raise _Refused(call.text("icacls.parameter", word=""), INVALID_PARAMETER)
+
     while words:
         word = words.pop(0)
         name, _colon, how = word.lower().partition(":")
         several: list[str] = []
         while name in ("/grant", "/deny", "/remove") and words and not words[0].startswith("/"):
             several.append(words.pop(0))
+
         if name in ("/q", "/c", "/l", "/t"):
             order.switches.add(name)
         elif name == "/save" and words:
@@ -145,6 +150,7 @@ def _read(call: Call) -> _Order:
             order.changes += [_removed(_who(call, each)) for each in several]
         else:
             raise _Refused(call.text("icacls.parameter", word=word), INVALID_PARAMETER)
+
     return order
 
 
@@ -247,16 +253,19 @@ def takeown(call: Call) -> int:
     if not place or place >= len(words) or set(words) - {"/f", "/a", words[place]}:
         call.complain(call.text("takeown.syntax"))
         return 1
+
     path = call.argv[place]
     user = call.context.user
     to_group = "/a" in words
     if to_group and call.context.token.sids is not None:
         call.complain(call.text("takeown.no_administrator"))
         return 1
+
     owner = identities.ADMINISTRATORS
     if not to_group:
         own = call.context.token.rights
         owner = own.owner if own else identities.account_sid(call.world, user)
+
     try:
         # Administrators may take any file, other accounts need the right from the access list.
         wanted = rights.WRITE_OWNER if call.context.token.sids is not None else 0
@@ -265,6 +274,7 @@ def takeown(call: Call) -> int:
         denied = problem.code == rights.ACCESS_DENIED
         call.complain(call.text("takeown.denied", path=path) if denied else call.text("takeown.none"))
         return 1
+
     full = call.disk.resolve(path)
     done = call.text("takeown.group", path=full) if to_group else call.text("takeown.user", path=full, user=user)
     call.line(f"\n{done}")

@@ -40,6 +40,7 @@ def fsutil(call: Call) -> int:
     if words[:2] != ["reparsepoint", "query"] or len(words) != 3:
         call.line(call.text("fsutil.usage"))
         return 1
+
     try:
         link = call.host.files.entry(call.argv[2], call.context, itself=True).link
         if not link:
@@ -47,10 +48,12 @@ def fsutil(call: Call) -> int:
     except Win32Error as problem:
         call.line(call.text("fsutil.error", code=problem.code, text=call.win32(problem.code)))
         return 1
+
     inside = f"\\??\\{link}"
     call.line("Reparse Tag Value : 0xa0000003")
     for tag in ("Microsoft", "Name Surrogate", "Mount Point"):
         call.line(f"Tag value: {tag}")
+
     call.line("Substitue Name offset: 0")
     call.line(f"Substitue Name length: {2 * len(inside)}")
     call.line(f"Print Name offset:     {2 * len(inside) + 2}")

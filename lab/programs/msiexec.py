@@ -58,6 +58,7 @@ def _install(call: Call, path: str, log: str | None) -> int:
                 code = msi.install(host, entry.content or b"", given, lines, partial(run_command, context))
         finally:
             host.end_process(client, code)
+
     if log:
         text = "".join(f"{line}\r\n" for line in (*lines, f"MainEngineThread is returning {code}"))
         call.host.files.write(call.disk.resolve(log), text.encode("utf-16"), call.context)

@@ -103,10 +103,12 @@ def _start(call: Call, name: str) -> int:
     if service.state in ("running", "start_pending"):
         call.complain(call.text("net.already_started"))
         return _more_help(call, 2182)
+
     try:
         call.host.start_service(service.name)
     except Win32Error as error:
         return system_error(call, error.code)
+
     call.line(call.text("net.starting", name=service.display))
     call.wait_until(lambda: service.state != "start_pending", PATIENCE)
     if service.state != "running":
@@ -116,6 +118,7 @@ def _start(call: Call, name: str) -> int:
             return system_error(call, service.exit_code)
         call.complain("\n" + call.text("net.no_report"))
         return _more_help(call, 3534)
+
     call.line(call.text("net.started", name=service.display) + "\n")
     return 0
 
@@ -128,6 +131,7 @@ def _stop(call: Call, name: str, *, yes: bool) -> int:
     if service.state == "stopped":
         call.complain(call.text("net.not_started", name=service.display))
         return _more_help(call, 3521)
+
     others = call.host.service_manager.running_dependents(service.name)
     if others:
         call.line(call.text("net.dependents", name=service.display) + "\n")
@@ -140,6 +144,7 @@ def _stop(call: Call, name: str, *, yes: bool) -> int:
             if answer != call.text("cmd.yes_letter").lower():
                 return FAILED
         call.line()
+
     limit = patience(call.host, service)
     if limit is not None:
         return stop_one_by_one(call, [*others, service], limit)
@@ -150,6 +155,7 @@ def _stop(call: Call, name: str, *, yes: bool) -> int:
             return system_error(call, error.code)
         call.complain(call.text("net.invalid_control"))
         return _more_help(call, 2191)
+
     for stopped in [*others, service]:
         call.line(call.text("net.stopping", name=stopped.display))
         call.wait_until(functools.partial(_is_settled, stopped), PATIENCE)

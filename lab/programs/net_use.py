@@ -73,6 +73,7 @@ def _connect(call: Call, operands: list[str], user: str | None) -> int:
         if drive == "*":
             taken = {letter for letter, _unused in call.host.connections(call.context)}
             drive = next(f"{letter}:" for letter in LETTERS if f"{letter}:" not in taken)
+
     if not operands or not operands[0].startswith("\\\\"):
         call.complain(call.text("net.usage"))
         return 1
@@ -84,6 +85,7 @@ def _connect(call: Call, operands: list[str], user: str | None) -> int:
         call.line()
         if password is None:
             return _error(call, CANCELLED)
+
     call.host.connect(call.context, share, user, password, drive)
     if drive and operands and words_assign_letter(drive):
         call.line(call.text("net.use_drive", drive=drive, share=share) + "\n")

@@ -42,6 +42,7 @@ def wlbs(call: Call) -> int:
     if member is None:
         call.line(call.text("nlb.absent"))
         return 1
+
     target = " ".join(call.argv[1:]).lower()
     cluster, _unused, number = target.partition(":")
     if target not in ("", "all", "all local") and (
@@ -50,6 +51,7 @@ def wlbs(call: Call) -> int:
         # Remote control is off by default [V], so no other host answers
         call.line(call.text("nlb.no_answer"))
         return 1
+
     call.line(call.text("nlb.cluster", address=member.balanced.address))
     if verb == "query":
         _query(call, member)

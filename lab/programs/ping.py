@@ -17,6 +17,7 @@ def ping(call: Call) -> int:
     patience = 4.0
     target = ""
     words = iter(call.argv)
+
     for word in words:
         option = word.lower().replace("/", "-")
         if option == "-n":
@@ -28,10 +29,12 @@ def ping(call: Call) -> int:
             return 1
         else:
             target = word
+
     address, alive = _find(call, target)
     if not address:
         call.line(call.text("ping.unknown", name=target))
         return 1
+
     call.line("\n" + call.text("ping.pinging", target=target, address=address) + "\n")
     for number in range(count):
         if number:
@@ -41,6 +44,7 @@ def ping(call: Call) -> int:
         else:
             call.sleep(patience)
             call.line(call.text("ping.timeout"))
+
     received = count if alive else 0
     lost = count - received
     call.line(

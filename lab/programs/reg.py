@@ -50,6 +50,7 @@ def _options(argv: Sequence[str]) -> Options:
         raise UsageError
     options = Options(argv[1])
     words = iter(argv[2:])
+
     for word in words:
         name = word.lower()
         if name == "/v":
@@ -70,6 +71,7 @@ def _options(argv: Sequence[str]) -> Options:
             options.data = next(words, "")
         else:
             raise UsageError
+
     if options.key.startswith("\\\\"):
         raise UsageError
     return options
@@ -90,6 +92,7 @@ def reg(call: Call) -> int:
     except (UsageError, Win32Error):
         call.complain(call.text("reg.usage"))
         return 1
+
     verb = call.argv[0].lower()
     try:
         if verb == "query":
@@ -101,6 +104,7 @@ def reg(call: Call) -> int:
     except Win32Error as error:
         call.complain("\n" + call.text("reg.denied" if error.code == 5 else "reg.missing"))
         return 1
+
     call.complain(call.text("reg.usage"))
     return 1
 
@@ -157,6 +161,7 @@ def _add(call: Call, options: Options) -> int:
     if options.kind not in TYPES:
         call.complain(call.text("reg.usage"))
         return 1
+
     name = options.value
     if name is not None and not options.force and registry.value(options.key, name) is not None:
         call.out(call.text("reg.overwrite", name=name or call.text("reg.default")))
@@ -164,6 +169,7 @@ def _add(call: Call, options: Options) -> int:
         if answer != call.text("cmd.yes_letter").lower():
             call.line("\n" + call.text("reg.cancelled"))
             return 0
+
     try:
         data: Data = options.data
         if options.kind == "REG_DWORD":
@@ -175,6 +181,7 @@ def _add(call: Call, options: Options) -> int:
     except ValueError:
         call.complain("\n" + call.text("reg.data"))
         return 1
+
     registry.set(options.key, name or "", options.kind, data)
     call.line("\n" + call.text("reg.success"))
     return 0
@@ -189,6 +196,7 @@ def _import(call: Call) -> int:
     if first != "REGEDIT4" or not all(rows):
         call.complain("\n" + call.text("reg.data"))
         return 1
+
     key = ""
     for row in filter(None, rows):
         data = bytes.fromhex((row["bytes"] or "").replace(",", "")).decode(page)
@@ -201,6 +209,7 @@ def _import(call: Call) -> int:
         else:
             kind = "REG_EXPAND_SZ" if row["kind"] else "REG_SZ"
             call.host.registry.set(key, row["name"], kind, row["text"] or data[:-1])
+
     call.complain(call.text("reg.success"))
     return 0
 

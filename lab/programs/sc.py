@@ -72,6 +72,7 @@ def sc(call: Call) -> int:
     except Win32Error as error:
         call.line(f"[SC] OpenSCManager FAILED {error.code}:\n\n{call.win32(error.code)}\n")
         return error.code
+
     verb = words.pop(0).lower() if words else ""
     for marked in [each for each in host.services.values() if each.deleted]:
         service_programs.forget_if_unused(host, marked)
@@ -108,6 +109,7 @@ def sc(call: Call) -> int:
         function = functions.get(verb, "OpenService")
         call.line(f"[SC] {function} FAILED {error.code}:\n\n{call.win32(error.code)}\n")
         return error.code
+
     return 0
 
 
@@ -152,6 +154,7 @@ def _show(call: Call, service: Service, *, extended: bool, display: bool = False
         controls = controls.replace("NOT_PAUSABLE", "PAUSABLE")
     if not service.stoppable:
         controls = controls.replace("(STOPPABLE", "(NOT_STOPPABLE")
+
     kind = "10  WIN32_OWN_PROCESS" if service.own_process else "20  WIN32_SHARE_PROCESS"
     rows = [
         ("type", kind),
@@ -164,6 +167,7 @@ def _show(call: Call, service: Service, *, extended: bool, display: bool = False
     ]
     if extended:
         rows += [("pid", str(service.pid)), ("flags", "")]
+
     call.line(f"\n{call.text('sc.label.service')}: {service.name}")
     if display:
         call.line(f"{call.text('sc.label.display')}: {service.display}")

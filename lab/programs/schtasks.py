@@ -70,6 +70,7 @@ def read(call: Call) -> tuple[str, dict[str, str]]:
         raise UsageError(call.text("schtasks.option", value=call.argv[0]))
     options: dict[str, str] = {}
     words = iter(call.argv[1:])
+
     for word in words:
         option = word.lower()
         if option in VALUES[verb]:
@@ -81,6 +82,7 @@ def read(call: Call) -> tuple[str, dict[str, str]]:
             options[option] = ""
         else:
             raise UsageError(call.text("schtasks.option", value=word))
+
     if "/s" in options and options["/s"].lower() not in (call.host.name, call.host.computer_name.lower(), "localhost"):
         raise UsageError(call.text("schtasks.error", text=call.win32(5)))
     if verb != "query" and not options.get("/tn"):
@@ -96,16 +98,19 @@ def schtasks(call: Call) -> int:
     except UsageError as error:
         call.complain(str(error))
         return 1
+
     try:
         if verb == "query":
             return query(call, options)
         if verb == "create":
             return _create(call, options)
+
         name = options["/tn"]
         if verb == "delete" and name == "*":
             for task in tasks.query(call.host):
                 tasks.delete(call.host, task.name)
             return 0
+
         task = tasks.find(call.host, name)
         if verb == "run":
             tasks.run(call.host, name)
@@ -121,6 +126,7 @@ def schtasks(call: Call) -> int:
         else:
             call.complain(call.text("schtasks.error", text=call.win32(error.code)))
         return 1
+
     call.line(call.text(f"schtasks.done.{verb}", name=task.name))
     return 0
 
@@ -148,12 +154,14 @@ def _create(call: Call, options: dict[str, str]) -> int:
         if not options.get(needed):
             call.complain(call.text("schtasks.missing", value=needed))
             return 1
+
     if schedule not in SCHEDULES:
         call.complain(call.text("schtasks.schedule", value=options["/sc"]))
         return 1
     if len(options["/tr"]) > LONGEST_COMMAND:
         call.complain(call.text("schtasks.long", value="/tr", limit=LONGEST_COMMAND))
         return 1
+
     moment = _start_time(call, options)
     if moment is None:
         return 1
@@ -164,12 +172,14 @@ def _create(call: Call, options: dict[str, str]) -> int:
         call.out(call.text("schtasks.password", user=user))
         password = call.read_line() or ""
         call.line()
+
     existing = call.host.tasks.get(options["/tn"].lower())
     if existing is not None:
         if not _agreed(call, "schtasks.replace", existing.name):
             call.line(call.text("schtasks.not_replaced"))
             return 1
         tasks.delete(call.host, existing.name)
+
     late = schedule == "once" and moment <= call.host.now
     task = tasks.create(
         call.host,
@@ -184,6 +194,7 @@ def _create(call: Call, options: dict[str, str]) -> int:
     )
     if late:
         call.line(call.text("schtasks.late"))
+
     if task.refusal:
         call.line(call.text("schtasks.account", name=task.name))
     else:

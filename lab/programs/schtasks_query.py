@@ -55,10 +55,12 @@ def query(call: Call, options: dict[str, str]) -> int:
     if form not in ("table", "list", "csv"):
         call.complain(call.text("schtasks.option", value=form))
         return 1
+
     found = tasks.query(call.host)
     if not found:
         call.line(call.text("schtasks.none"))
         return 0
+
     columns = COLUMNS if "/v" in options else SHORT if form != "list" else ("host", *SHORT)
     heads = [call.text(f"schtasks.column.{column}") for column in columns]
     rows = [[_cell(call, task, column) for column in columns] for task in found]
@@ -76,6 +78,7 @@ def query(call: Call, options: dict[str, str]) -> int:
         call.line()
         for row in rows if "/nh" in options else table:
             call.line(" ".join(f"{cell:<{width}}" for cell, width in zip(row, widths, strict=True)))
+
     return 0
 
 

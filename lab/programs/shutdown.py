@@ -34,6 +34,7 @@ def shutdown(call: Call) -> int:
     except UsageError:
         call.line(call.text("shutdown.usage"))
         return 1
+
     host = call.host
     if machine:
         named = [
@@ -44,6 +45,7 @@ def shutdown(call: Call) -> int:
         if named[0] is not host and call.context.credentials is None:
             return _failed(call, 5)
         host = named[0]
+
     try:
         if action == "a":
             host.abort_shutdown()
@@ -64,6 +66,7 @@ def _read(argv: Sequence[str]) -> tuple[str, float, str]:
     machine = ""
     delay = DEFAULT_DELAY
     words = iter(argv)
+
     for word in words:
         option = word[1:].lower() if word[:1] in ("-", "/") else ""
         if option in ("r", "s", "a", "l"):
@@ -85,6 +88,7 @@ def _read(argv: Sequence[str]) -> tuple[str, float, str]:
             machine = next(words, "").lstrip("\\")
         elif option != "f":
             raise UsageError
+
     if not action or action == "l":
         raise UsageError
     return action, delay, machine

@@ -58,6 +58,7 @@ def fits(row: Row, text: str) -> bool | None:
         return matches(row.image, wanted) == (operator == "eq")
     if field == "username" and operator in ("eq", "ne"):
         return (row.user.lower() == wanted.lower()) == (operator == "eq")
+
     if field in ("pid", "memusage") and wanted.isdigit():
         value = row.pid if field == "pid" else row.memory // 1024
         number = int(wanted)
@@ -69,6 +70,7 @@ def fits(row: Row, text: str) -> bool | None:
             "ge": value >= number,
             "le": value <= number,
         }[operator]
+
     return None
 
 
@@ -83,6 +85,7 @@ def tasklist(call: Call) -> int:
     services = False
     filters = []
     words = iter(call.argv)
+
     for word in words:
         option = word.lower()
         if option == "/fo":
@@ -95,6 +98,7 @@ def tasklist(call: Call) -> int:
             services = True
         else:
             return _wrong(call, "tasklist.option", word)
+
     if form not in ("table", "list", "csv"):
         return _wrong(call, "tasklist.option", form)
     rows = processes(call, "tasklist.exe")
@@ -102,6 +106,7 @@ def tasklist(call: Call) -> int:
         if fits(rows[0], text) is None:
             return _wrong(call, "tasklist.filter", text)
         rows = [row for row in rows if fits(row, text)]
+
     if not rows:
         call.line(call.text("tasklist.none"))
         return 0
@@ -173,6 +178,7 @@ def taskkill(call: Call) -> int:
             wanted.append((option, next(words, "")))
         elif option not in ("/f", "/t"):
             return _wrong(call, "tasklist.option", word)
+
     code = 0
     for option, value in wanted:
         rows = [
@@ -187,4 +193,5 @@ def taskkill(call: Call) -> int:
             if row.process is not None:
                 call.host.kill(row.process)
             call.line(call.text("taskkill.done", image=row.image, pid=row.pid))
+
     return code

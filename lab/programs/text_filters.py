@@ -65,6 +65,7 @@ def find(call: Call) -> int:
                 if letter not in ("v", "c", "n", "i", "off", "offline"):
                     call.complain(call.text("find.switch"))
                     return 2
+
             letters = word.lower().split("/")
             options.invert |= "v" in letters
             options.count |= "c" in letters
@@ -77,6 +78,7 @@ def find(call: Call) -> int:
             options.patterns.append(word[1:-1].replace('""', '"'))
         else:
             options.files.append(word.strip('"'))
+
     if not options.patterns:
         call.complain(call.text("find.parameter"))
         return 2
@@ -132,6 +134,7 @@ def findstr(call: Call) -> int:
             options.patterns += word.split(" ")
         else:
             options.files.append(word)
+
     if not options.patterns:
         call.complain(call.text("findstr.usage"))
         return 2
@@ -141,6 +144,7 @@ def findstr(call: Call) -> int:
     found = False
     if not options.files:
         return 0 if _findstr_in(call, options, expression, lines_of(call.read_input()), None, several) else 1
+
     for name in files:
         try:
             text = read_file(call, name)
@@ -201,7 +205,9 @@ def _translate(pattern: str) -> str:
             result += char
         else:
             result += re.escape(char)
+
         index += 1
+
     return result
 
 
@@ -232,6 +238,7 @@ def more(call: Call) -> int:
             first = int(word[1:])
         elif not word.startswith("/"):
             files.append(word)
+
     if not files:
         _page(call, call.read_input(), first)
         return 0
@@ -243,6 +250,7 @@ def more(call: Call) -> int:
             return 1
         _page(call, text, first)
         first = 0
+
     return 0
 
 
@@ -258,6 +266,7 @@ def sort(call: Call) -> int:
     column = 0
     source = target = ""
     words = iter(call.argv)
+
     for word in words:
         if word.lower() in ("/r", "/reverse"):
             reverse = True
@@ -270,11 +279,13 @@ def sort(call: Call) -> int:
             return 1
         else:
             source = word
+
     try:
         text = read_file(call, source) if source else call.read_input()
     except Win32Error as error:
         call.complain(call.win32(error.code))
         return 1
+
     lines = sorted(lines_of(text), key=lambda line: line[column:].lower(), reverse=reverse)
     if target:
         data = "".join(line + "\r\n" for line in lines)

@@ -100,10 +100,12 @@ def wmic(call: Call) -> int:
     if found is None or found["verb"].lower() != "get":
         call.err(call.text("wmic.alias", text=call.raw.strip()) + "\r\n")
         return 44135
+
     alias = found["alias"].lower()
     where = (found["where"] or "").strip()
     if where[:1] in ('"', "(") and len(where) > 1:
         where = where[1:-1]
+
     if alias in FILES:
         records = _file(call, where)
     elif alias in ALIASES:
@@ -116,15 +118,18 @@ def wmic(call: Call) -> int:
     else:
         call.err(call.text("wmic.alias", text=found["alias"]) + "\r\n")
         return 44135
+
     rest, form = _format(found["rest"])
     wanted = [name.strip() for name in rest.split(",") if name.strip() and name.strip() != "*"]
     if not records:
         call.err(call.text("wmic.none") + "\r\n")
         return 0
+
     known = {name.lower(): name for name in records[0]}
     if any(name.lower() not in known for name in wanted):
         call.err(call.text("wmic.query", text=call.host.computer_name) + "\r\n")
         return FAILED
+
     names = sorted((known[name.lower()] for name in wanted), key=str.lower) if wanted else sorted(known.values())
     try:
         told = answer_faults.instances(
@@ -133,6 +138,7 @@ def wmic(call: Call) -> int:
     except Win32Error:
         call.err(call.text("wmic.denied", text=call.host.computer_name) + "\r\n")
         return DENIED
+
     if not told:
         call.err(call.text("wmic.none") + "\r\n")
         return 0

@@ -67,27 +67,32 @@ def _copy(call: Call, source: str, target: str, switches: set[str]) -> int:
         mask = "*"
     else:
         folder, mask = split_last(source)
+
     try:
         disk.entry(folder or ".")
     except Win32Error as error:
         call.complain(call.win32(error.code))
         return CANNOT_START
+
     files = list(_files(call, folder, "", mask, below=bool(switches & {"s", "e"})))
     if not files:
         call.complain(call.text("xcopy.not_found", name=mask))
         call.line(call.text("xcopy.copied", count=0))
         return NO_FILES if disk.is_dir(folder or ".") and mask == "*" else CANNOT_START
+
     # With /i the target is a folder if the source is a folder or has wildcards, even for a single file [V, its help].
     several = len(files) > 1 or "*" in mask or "?" in mask
     is_folder = disk.is_dir(target) or target.endswith("\\") or (several and "i" in switches)
     if not is_folder and not disk.exists(target):
         is_folder = _ask_folder(call, target)
+
     copied = 0
     for name in files:
         path = f"{target.rstrip(chr(92))}\\{name}" if is_folder else target
         if disk.is_file(path) and not _overwrites(call, path, switches):
             continue
         parent = split_last(path)[0].rstrip("\\")
+
         try:
             if parent and not disk.is_dir(parent + "\\"):
                 disk.make_dir(parent)
@@ -102,7 +107,9 @@ def _copy(call: Call, source: str, target: str, switches: set[str]) -> int:
                 call.line(call.text("xcopy.copied", count=copied))
                 return CANNOT_START
             continue
+
         copied += 1
+
     call.line(call.text("xcopy.copied", count=copied))
     return 0
 

@@ -81,6 +81,7 @@ class BalancerServer:
         if len(parts) == 2:
             members = [_described(member) for member in found.members]
             return (200, {"set": found.name, "members": members}) if request.method == "GET" else (405, {})
+
         member = next((member for member in found.members if member.host.name == parts[3]), None)
         if member is None:
             return 404, {"error": "no such member"}
@@ -94,6 +95,7 @@ class BalancerServer:
             self._switch(member, wanted["state"], bool(wanted.get("force")))
         elif request.method != "GET":
             return 405, {"error": "GET or PUT"}
+
         return 200, _described(member)
 
     def _switch(self, member: Member, state: str, force: bool) -> None:

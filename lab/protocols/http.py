@@ -111,17 +111,20 @@ class Reader:
                 return None
             if self._buffer[0] == TLS_HANDSHAKE:
                 raise BadRequest  # no end of a line would ever follow
+
         head = bytes(self._buffer[:end]).decode("latin-1").split("\r\n")
         del self._buffer[: end + 4]
         parts = head[0].split(" ")
         if len(parts) != 3 or not parts[2].startswith("HTTP/1."):
             raise BadRequest
+
         headers: dict[str, str] = {}
         for line in head[1:]:
             name, colon, value = line.partition(":")
             if not colon:
                 raise BadRequest
             headers[name.strip().lower()] = value.strip()
+
         if headers.get("expect", "").lower() == "100-continue":
             self._connection.sendall(b"HTTP/1.1 100 Continue\r\n\r\n")
         return Request(parts[0], parts[1], parts[2], headers, self._body(headers))

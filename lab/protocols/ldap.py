@@ -259,6 +259,7 @@ class _Connection:
             return self._done(request, Code.OPERATIONS_ERROR, NEEDS_BIND)
         if self.server.weather.blows(ENGAGED):
             return self._done(request, Code.BUSY, "")
+
         paged = next((c for c in request.controls if isinstance(c, sansldap.PagedResultControl)), None)
         if paged and paged.cookie:
             found = self._pages.pop(paged.cookie, None)
@@ -272,16 +273,19 @@ class _Connection:
                 return self._done(request, Code.NO_SUCH_OBJECT, "0000208D: NameErr: DSID-031001CD", error.matched)
             except PermissionError:
                 return self._done(request, Code.INSUFFICIENT_ACCESS_RIGHTS, DENIED)
+
         limit = min(request.size_limit or MAX_PAGE, MAX_PAGE)
         room = min(limit, paged.size) if paged else limit
         if paged and len(found) > 1 and self.server.weather.blows(PAGES):
             room = min(room, len(found) // 2)
+
         now = found[:room]
         later = found[room:]
         self._tell(request, now)
         below = self._below(request, scope)
         if below and self.server.weather.blows(REFERRED):
             self.session.search_result_reference(request.message_id, below)
+
         code = Code.SUCCESS
         controls: list[sansldap.LDAPControl] = []
         if paged:
@@ -292,6 +296,7 @@ class _Connection:
             controls.append(sansldap.PagedResultControl(critical=False, size=0, cookie=cookie))
         elif later:
             code = Code.SIZE_LIMIT_EXCEEDED
+
         self.session.search_result_done(request.message_id, result_code=code, controls=controls)
         return code
 

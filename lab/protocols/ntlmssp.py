@@ -154,6 +154,7 @@ class Acceptor:
                 if opened.mechanisms[0] != spnego_tokens.NTLM:
                     # The client's token is for another mechanism, so request one for NTLM.
                     return spnego_tokens.answer(spnego_tokens.INCOMPLETE, b"")
+
         if inner[:8] != _SIGNATURE:
             raise NtError(Status.LOGON_FAILURE)
         (kind,) = struct.unpack_from("<I", inner, 8)
@@ -166,6 +167,7 @@ class Acceptor:
             state = spnego_tokens.COMPLETE
         else:
             raise NtError(Status.LOGON_FAILURE)
+
         return spnego_tokens.answer(state, answer) if self._wrapped else answer
 
     def _challenge_message(self, negotiate: bytes) -> bytes:
@@ -198,20 +200,24 @@ class Acceptor:
         account = account_of(self._accounts, self._host, domain, user) if user else None
         if account is None:
             raise NtError(Status.LOGON_FAILURE)
+
         password = self._host.world.accounts[account.lower()].password
         extended = bool(self._flags & flags & EXTENDED)
         proof = check_answer(password, user, domain, self._challenge, parts[1], parts[0], extended=extended)
         if proof is None:
             raise NtError(Status.LOGON_FAILURE)
+
         check_barred(self._accounts, account, password)
         self.session_key = proof.session_key
         if flags & KEY_EXCHANGE and len(parts[5]) == 16:
             self.session_key = ARC4.new(proof.session_key).decrypt(parts[5])
+
         if _promises_mic(parts[1]):
             blank = message[:72] + bytes(16) + message[88:]
             right = hmac.digest(self.session_key, b"".join([*self._told, blank]), "md5")
             if message[72:88] != right:
                 raise NtError(Status.LOGON_FAILURE)
+
         self._flags &= flags
         self.account = account
         self.complete = True

@@ -111,6 +111,7 @@ class Endpoint:
         self._fragment = max(1432, min(transmit, MAX_FRAGMENT))
         place = HEADER.size + 12
         results = b""
+
         for unused in range(count):
             number, syntaxes = struct.unpack_from("<HB", packet, place)
             wanted = uuid.UUID(bytes_le=packet[place + 4 : place + 20])
@@ -127,6 +128,7 @@ class Endpoint:
             else:
                 reason = NO_INTERFACE if found is None else NO_SYNTAX
                 results += struct.pack("<HH", PROVIDER_REJECTED, reason) + bytes(20)
+
         address = b"" if kind == ALTER else f"\\PIPE\\{self.name}".encode() + b"\0"
         body = struct.pack("<HHIH", self._fragment, self._fragment, 0x53F0, len(address)) + address
         body += bytes(-(HEADER.size + len(body)) % 4)
@@ -149,14 +151,17 @@ class Endpoint:
         except RpcFault as fault:
             yield self._fault(call, 0, fault.status)
             return
+
         _unused_hint, context, number = struct.unpack_from("<IHH", packet, HEADER.size)
         start = HEADER.size + 8 + (16 if flags & OBJECT else 0)
         if flags & FIRST:
             self._stubs[call] = bytearray()
+
         stub = self._stubs.get(call)
         if stub is None or len(stub) > MAX_CALL:
             yield self._fault(call, context, BAD_STUB_DATA)
             return
+
         stub += packet[start:]
         if not flags & LAST:
             return
@@ -164,6 +169,7 @@ class Endpoint:
         if self.caller.server.weather.blows(REPELLED):
             yield self._fault(call, context, TOO_BUSY, NOT_EXECUTED)
             return
+
         try:
             answer = self._run(context, number, bytes(stub))
         except RpcFault as fault:
@@ -172,6 +178,7 @@ class Endpoint:
         except (BadStub, struct.error):
             yield self._fault(call, context, BAD_STUB_DATA)
             return
+
         yield from self._response(call, context, answer)
 
     def _run(self, context: int, number: int, stub: bytes) -> bytes:

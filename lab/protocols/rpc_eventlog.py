@@ -104,11 +104,13 @@ def pack(event: Event, number: int, computer: str) -> bytes:
     place = _HEAD.size + len(body)
     body += "".join(f"{text}\0" for text in strings).encode("utf-16-le")
     end = _HEAD.size + len(body)
+
     # the padding is never empty [R]
     body += bytes(4 - end % 4)
     length = _HEAD.size + len(body) + 4
     moment = int(event.time) & 0xFFFFFFFF
     identity = event.id if event.id > 0xFFFF else event.id | severity
+
     head = _HEAD.pack(
         length,
         _MAGIC,
@@ -145,11 +147,13 @@ def read(call: RpcCall) -> int:
     backwards = bool(flags & BACKWARDS)
     if bool(flags & SEQUENTIAL) == bool(flags & SEEK) or backwards == bool(flags & FORWARDS):
         raise NtError(Status.INVALID_PARAMETER)
+
     found = records(call, log)
     if not log.told:
         log.told = True
         with call.journal(f"eventlog Read {log.name}", changes=False):
             pass
+
     if flags & SEEK:
         places = [index for index in range(len(found)) if _number(found, index) == record]
         if not places:
@@ -162,6 +166,7 @@ def read(call: RpcCall) -> int:
         place = log.place - 1 if backwards else log.place + 1
     else:
         place = log.place
+
     data = b""
     step = -1 if backwards else 1
     while 0 <= place < len(found):
@@ -173,11 +178,13 @@ def read(call: RpcCall) -> int:
     else:
         if not data:
             raise NtError(Status.END_OF_FILE)
+
     if not data:
         call.write.array(bytes(room))
         call.write.u32(0)
         call.write.u32(len(pack(found[place], _number(found, place), call.host.computer_name)))
         return int(Status.BUFFER_TOO_SMALL)
+
     log.place = place
     log.backwards = backwards
     call.write.array(data + bytes(room - len(data)))

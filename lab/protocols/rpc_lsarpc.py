@@ -61,11 +61,13 @@ def _query(call: RpcCall) -> int:
     host = call.host
     if level not in (PRIMARY_DOMAIN, ACCOUNT_DOMAIN, ROLE, DNS_DOMAIN) or (level == DNS_DOMAIN and host.os == "nt4"):
         raise NtError(INVALID_INFO_CLASS)
+
     write.pointer()
     write.u16(level)
     if level == ROLE:
         write.u16(3)
         return 0
+
     write.align(4)
     name = host.computer_name if level == ACCOUNT_DOMAIN and not host.controller else domain
     sid = identities.domain_sid(name)
@@ -74,6 +76,7 @@ def _query(call: RpcCall) -> int:
         write.later_unicode(world.domain)
         write.later_unicode(world.domain)
         write.raw(uuid.uuid5(uuid.NAMESPACE_DNS, world.domain).bytes_le)
+
     write.pointer()
     write.later(lambda: write_sid(write, sid))
     write.settle()
@@ -161,11 +164,13 @@ def lookup_sids(call: RpcCall) -> int:
     if call.read.pointer():
         there = [call.read.pointer() for unused in range(call.read.u32())]
         sids = [read_sid(call.read) if each else () for each in there]
+
     if len(sids) != count:
         raise NtError(INVALID_PARAMETER)
     shown = " ".join(identities.sid_text(sid) for sid in sids if sid)
     with call.journal(f"lsarpc LookupSids {shown}", changes=False):
         found = [identities.by_sid(call.world, call.host, sid) for sid in sids]
+
     write = call.write
     domains = _domains(write, found)
     write.u32(len(found))
@@ -178,6 +183,7 @@ def lookup_sids(call: RpcCall) -> int:
             write.later_unicode(identities.sid_text(sid) if each is None else each.name)
             write.u32(0xFFFFFFFF if each is None else domains.index(each.domain))
         write.settle()
+
     mapped, status = _mapped(found)
     write.u32(mapped)
     return status

@@ -64,6 +64,7 @@ def _enum(call: RpcCall) -> int:
     if call.read.pointer():
         call.read.u32()
         call.read.pointer()
+
     call.read.u32()
     resume = call.read.optional()
     write = call.write
@@ -73,6 +74,7 @@ def _enum(call: RpcCall) -> int:
     if level in (2, 502) and not call.caller.admin:
         _no_shares(write)
         return ACCESS_DENIED
+
     with call.journal("srvsvc NetrShareEnum", changes=False):
         found = rows(call.world, call.host)
     write.u32(level)
@@ -83,6 +85,7 @@ def _enum(call: RpcCall) -> int:
     write.u32(len(found))
     for row in found:
         _row(write, row, level)
+
     write.settle()
     write.u32(len(found))
     write.optional(None if resume is None else 0)
@@ -128,10 +131,12 @@ def server_info(call: RpcCall) -> int:
     host = call.host
     with call.journal("srvsvc NetrServerGetInfo", changes=False):
         major, minor = version_of(call)
+
     write.u32(level)
     if level not in (100, 101, 102) or (level == 102 and not call.caller.admin):
         write.pointer(False)
         return INVALID_LEVEL if level not in (100, 101, 102) else ACCESS_DENIED
+
     write.pointer()
     write.u32(PLATFORM_NT)
     write.later_text(host.computer_name)
@@ -140,10 +145,12 @@ def server_info(call: RpcCall) -> int:
         write.u32(minor)
         write.u32(SERVER_TYPE | (CONTROLLER if host.controller else 0))
         write.later_text("")
+
     if level > 101:
         for value in (0xFFFFFFFF, 15, 0, 240, 3000, 0):
             write.u32(value)
         write.later_text("C:\\")
+
     write.settle()
     return 0
 
@@ -169,6 +176,7 @@ def time_of_day(call: RpcCall) -> int:
     with call.journal("srvsvc NetrRemoteTOD", changes=False):
         now = host.local_time
         up = call.world.clock.time - host.boot_time
+
     values = (
         int(host.now),
         int(up * 1000) & 0xFFFFFFFF,
@@ -186,6 +194,7 @@ def time_of_day(call: RpcCall) -> int:
     call.write.pointer()
     for value in values:
         call.write.u32(value)
+
     return 0
 
 
@@ -198,10 +207,12 @@ def workstation_info(call: RpcCall) -> int:
     host = call.host
     with call.journal("wkssvc NetrWkstaGetInfo", changes=False):
         major, minor = version_of(call)
+
     write.u32(level)
     if level not in (100, 101, 102) or (level > 100 and not call.caller.admin):
         write.pointer(False)
         return INVALID_LEVEL if level not in (100, 101, 102) else ACCESS_DENIED
+
     write.pointer()
     write.u32(PLATFORM_NT)
     write.later_text(host.computer_name)
@@ -210,6 +221,7 @@ def workstation_info(call: RpcCall) -> int:
     write.u32(minor)
     if level > 100:
         write.later_text("")
+
     if level > 101:
         write.u32(1)
     write.settle()

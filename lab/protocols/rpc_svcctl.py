@@ -287,6 +287,7 @@ def fill(
         else:
             rows.append(row)
             used += size
+
     buffer = bytearray(room)
     end = room
     place = 0
@@ -299,6 +300,7 @@ def fill(
         row_bytes = struct.pack("<II", offsets[1], offsets[0]) + status
         buffer[place : place + len(row_bytes)] = row_bytes
         place += len(row_bytes)
+
     return bytes(buffer), needed, len(rows)
 
 
@@ -309,10 +311,12 @@ def _list(call: RpcCall, wide: bool, head: Callable[[Service], bytes], *, groupe
     resume = call.read.optional()
     if grouped:
         optional_text(call, wide)
+
     if not kinds & 0x3F or not states & 3:
         raise Win32Error(INVALID_PARAMETER, "")
     with call.journal("svcctl EnumServicesStatus", changes=False):
         chosen = [service for service in call.host.services.values() if _matches(service, kinds, states)]
+
     if not room and call.caller.server.weather.blows(GROWN):
         # Leave out one service, as if it had been created after the client requested the size of the list.
         chosen = chosen[:-1]

@@ -108,6 +108,7 @@ def create_service(call: RpcCall, wide: bool) -> int:
     sealed = call.read.array_pointer()
     call.read.u32()
     password = password_of(call, sealed, wide)
+
     with call.journal(f"svcctl CreateService {name} {path}", changes=not is_tool(name)):
         _check(kind, start)
         service = create(
@@ -121,6 +122,7 @@ def create_service(call: RpcCall, wide: bool) -> int:
             password=password,
         )
         service.after = depends or []
+
     call.write.optional(None)
     call.write.raw(call.open(ServiceHandle(call, service)))
     return 0
@@ -154,6 +156,7 @@ def change_config(call: RpcCall, wide: bool) -> int:
     what = [f"start {START_WORDS[start]}"] if start in START_WORDS else []
     what += [f"path {path}"] if path else []
     what += [f"account {account}"] if account is not None else []
+
     with call.journal(" ".join(["svcctl ChangeServiceConfig", service.name, *what]), changes=True):
         if service.deleted:
             raise Win32Error(1072, service.name)
@@ -169,6 +172,7 @@ def change_config(call: RpcCall, wide: bool) -> int:
             set_account(call.host, service, account, password_of(call, sealed, wide))
         service.display = display or service.display
         call.world.changed()
+
     call.write.optional(None)
     return 0
 

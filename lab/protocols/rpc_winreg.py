@@ -340,11 +340,13 @@ def query_value(call: RpcCall) -> int:
         data = found[2]
     else:
         raise Win32Error(INVALID_PARAMETER, name)
+
     if buffer and len(data) > room:
         # Performance data do not report the size that they need [V, RegQueryValueEx documentation].
         size = room if isinstance(key, PerformanceHandle) else len(data)
         _write_data(call.write, number, None, size, asked)
         return MORE_DATA
+
     _write_data(call.write, number, data if buffer else None, len(data), asked)
     return 0
 

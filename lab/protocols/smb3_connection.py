@@ -179,6 +179,7 @@ class Smb3Connection(Connection):
         dialects = struct.unpack(f"<{count}H", request.part(_HEADER.size + 36, 2 * count))
         if _DIALECT not in dialects or _AES_128_GCM not in _ciphers(request, place, contexts):
             raise NtError(Status.NOT_SUPPORTED)
+
         self._messages = extend_hash(bytes(64), request.packet)
         token = spnego_tokens.offer()
         end = _HEADER.size + 64 + len(token)
@@ -204,12 +205,14 @@ class Smb3Connection(Connection):
         if found is None:
             found = _Session(Logon(self.server.accounts, self.host), self._messages)
             self._logons[request.session] = found
+
         found.messages = extend_hash(found.messages, request.packet)
         try:
             answer = found.logon.step(token)
         except NtError:
             del self._logons[request.session]
             raise
+
         status = Status.MORE_PROCESSING_REQUIRED
         if found.logon.account:
             status = Status.SUCCESS

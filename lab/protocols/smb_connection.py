@@ -150,6 +150,7 @@ class Connection:
             self._sequence += 1 if message.command == NT_CANCEL else 2
             if message.signature != signature_of(message.packet, key, number):
                 return [self._error(message, Status.ACCESS_DENIED).pack()]
+
         if message.command == NT_CANCEL:
             return []
         try:
@@ -163,6 +164,7 @@ class Connection:
         except Exception:
             self.server.trouble()
             replies = [self._error(message, Status.UNEXPECTED_IO_ERROR)]
+
         self.break_now_and_then()
         packets = [reply.pack() for reply in replies]
         # The response to the logon that starts signing is already signed.
@@ -183,6 +185,7 @@ class Connection:
         reply = self._reply(message)
         number = message.command
         offset = HEADER.size
+
         while number != NO_NEXT:
             try:
                 block = message.block(number, offset)
@@ -195,6 +198,7 @@ class Connection:
                 answer = Answer(status=error.status)
             except Win32Error as error:
                 answer = Answer(status=of_win32(error.code))
+
             reply.status = answer.status
             # The commands that follow in the chain use the new numbers.
             message.tid = reply.tid = message.tid if answer.tid is None else answer.tid
@@ -202,8 +206,10 @@ class Connection:
             reply.blocks.append((number, answer))
             if answer.status or number not in ANDX or block.next_offset <= offset:
                 break
+
             number = block.next_command
             offset = block.next_offset
+
         reply.flags2 = self._flags2(message)
         more = [answer for unused, answer in reply.blocks if isinstance(answer, smb_transactions.Series)]
         if more:

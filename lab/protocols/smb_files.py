@@ -208,6 +208,7 @@ def open_file(
     found = _look(connection, files, path, itself=itself)
     if found is not None and disposition == CREATE:
         raise NtError(Status.OBJECT_NAME_COLLISION)
+
     if found is None and disposition not in _MAY_CREATE:
         with connection.server.look("query", path):
             raise Win32Error(FILE_NOT_FOUND, path)
@@ -215,11 +216,13 @@ def open_file(
         raise NtError(Status.FILE_IS_A_DIRECTORY)
     if found is not None and not found.is_dir and options & DIRECTORY_FILE:
         raise NtError(Status.NOT_A_DIRECTORY)
+
     if found is not None and access & SECURITY:
         _demand(files, path, access & SECURITY, itself=itself)
     writes = access & (WRITE_DATA | APPEND_DATA | DELETE | GENERIC_WRITE | GENERIC_ALL)
     if writes or found is None or disposition in _REPLACES or options & DELETE_ON_CLOSE:
         tree.check_writable()
+
     action = OPENED
     if found is None:
         _make(connection, files, path, made, directory=bool(options & DIRECTORY_FILE))
@@ -230,6 +233,7 @@ def open_file(
         with connection.server.change("create", path):
             files.write(path, b"")
         action = SUPERSEDED if disposition == SUPERSEDE else OVERWRITTEN
+
     opened = OpenFile(connection, tree, uid, path, access, itself=itself)
     opened.delete_on_close = bool(options & DELETE_ON_CLOSE)
     return opened, action

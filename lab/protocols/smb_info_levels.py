@@ -158,6 +158,7 @@ def describe_volume(volume: Volume, level: int, serial: int, unicode: bool) -> b
         return struct.pack("<IB", serial, 0)
     if level in (0x0102, 1001):
         return struct.pack("<QIIH", filetime(0), serial, 0, 0)
+
     if level in (0x0103, 1003):
         return struct.pack("<QQII", total, free, SECTORS_PER_UNIT, SECTOR)
     if level in (0x0104, 1004):
@@ -169,6 +170,7 @@ def describe_volume(volume: Volume, level: int, serial: int, unicode: bool) -> b
         return struct.pack("<III", 0x00000006 if volume.format == "FAT" else 0x0000000E, 255, len(name)) + name
     if level == 1007:
         return struct.pack("<QQQII", total, free, free, SECTORS_PER_UNIT, SECTOR)
+
     raise NtError(Status.NOT_SUPPORTED)
 
 

@@ -110,12 +110,14 @@ def _change(connection: Connection, tree: Tree, path: str, level: int, data: byt
             with server.change("touch", path):
                 files.entry(path).modified = moment
         return
+
     if level in DISPOSITION:
         _set_disposition(connection, tree, path, bool(data[:1] != b"\0"), opened)
         return
     if level in ALLOCATION:
         files.entry(path)
         return
+
     if level in END_OF_FILE:
         if len(data) < 8:
             raise NtError(Status.INVALID_PARAMETER)
@@ -128,6 +130,7 @@ def _change(connection: Connection, tree: Tree, path: str, level: int, data: byt
     if level in RENAME and opened is not None:
         _rename(connection, opened, data)
         return
+
     raise NtError(Status.NOT_SUPPORTED)
 
 

@@ -68,6 +68,7 @@ def negotiate(connection: Connection, message: Message, block: Block) -> Answer:
     mode |= SIGNING if server.signing != "off" else 0
     mode |= SIGNING_REQUIRED if server.signing == "required" else 0
     capabilities = CAPABILITIES_NT4 if host.os == "nt4" else CAPABILITIES
+
     words = struct.pack(
         "<HBHHIIIIQhB",
         offered.index(DIALECT),
@@ -85,6 +86,7 @@ def negotiate(connection: Connection, message: Message, block: Block) -> Answer:
     if extended:
         guid = hashlib.md5(host.computer_name.encode(), usedforsecurity=False).digest()
         return Answer(words, guid + Acceptor(server.accounts, host).hint())
+
     names = [connection.world.prefix, host.computer_name]
     data = b"".join(pack_text(name, message.unicode, 0) for name in names)
     return Answer(words, connection.challenge + data)

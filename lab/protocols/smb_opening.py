@@ -51,11 +51,13 @@ def nt_create(connection: Connection, message: Message, block: Block) -> Answer:
         if not isinstance(base, OpenFile):
             raise NtError(Status.INVALID_HANDLE)
         name = f"{base.path[len(tree.base) :]}\\{name}"
+
     if tree.files is None:
         fid = keep(connection, open_pipe(connection, tree, session, name))
         return Answer(
             struct.pack("<BHI", 0, fid, OPENED) + bytes(32) + struct.pack("<IQQHHB", 0x80, 4096, 0, 2, 0x05FF, 0)
         )
+
     # Without shared write access, a file cannot be opened while another process writes to it.
     if not values[7] & 2 and tree.files.held(tree.path(name)):
         raise NtError(Status.SHARING_VIOLATION)
@@ -125,10 +127,12 @@ def write_andx(connection: Connection, message: Message, block: Block) -> Answer
     place = values[7]
     if len(block.words) >= 28:
         offset += block.unpack("HIIHHHHHI")[8] << 32
+
     count |= high_count << 16
     data = message.packet[place : place + count]
     if len(data) < count:
         raise NtError(Status.INVALID_SMB)
+
     opened = connection.opened(fid)
     if isinstance(opened, OpenPipe):
         opened.write(data)
@@ -137,6 +141,7 @@ def write_andx(connection: Connection, message: Message, block: Block) -> Answer
         opened.write(offset, data)
     else:
         raise NtError(Status.INVALID_HANDLE)
+
     return Answer(struct.pack("<HHHH", count & 0xFFFF, 0xFFFF, count >> 16, 0))
 
 

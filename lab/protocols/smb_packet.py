@@ -255,6 +255,7 @@ class Reply:
             )
         )
         before: int | None = None
+
         for command, answer in self.blocks:
             start = len(out)
             if before is not None:
@@ -268,6 +269,7 @@ class Reply:
             data = answer.data(len(out) + 2) if callable(answer.data) else answer.data
             # A large read has its length elsewhere.
             out += struct.pack("<H", len(data) & 0xFFFF) + data
+
         return bytes(out)
 
 

@@ -63,6 +63,7 @@ def find_first(connection: Connection, transaction: Transaction) -> Outcome:
         if not directory.is_dir:
             raise Win32Error(NOT_A_DIRECTORY, base)
         entries = files.entries(base)
+
     rows: list[tuple[str, Entry]] = []
     if "*" in mask or "?" in mask:
         if matches("..", mask) or mask == "*":
@@ -72,16 +73,19 @@ def find_first(connection: Connection, transaction: Transaction) -> Outcome:
         rows = [(entry.name, entry) for entry in entries if entry.name.lower() == mask.lower()]
         if not mask:
             rows = [("\\", directory)]
+
     if not wanted & DIRECTORY:
         rows = [(name, entry) for name, entry in rows if not entry.is_dir]
     if not rows:
         raise NtError(Status.NO_SUCH_FILE)
+
     search = Search(rows)
     part = _fill(search, level, most, flags, transaction)
     ended = search.told >= len(search.rows)
     number = connection.next_fid()
     if not (flags & CLOSE_AFTER or (ended and flags & CLOSE_AT_END)):
         connection.searches[number] = search
+
     parameters = struct.pack("<HHHHH", number, part.count, int(ended), 0, part.last)
     return Outcome(parameters, bytes(part.data))
 
@@ -132,13 +136,16 @@ def _fill(search: Search, level: int, most: int, flags: int, transaction: Transa
         else:
             row = listed(entry, name, level, search.told + 1, unicode)
             gap = -len(part.data) % ALIGNED
+
         if part.count and len(part.data) + gap + len(row) > transaction.max_data:
             break
         part.data += bytes(gap)
         if part.count and level != OLD_LEVEL:
             struct.pack_into("<I", part.data, before, len(part.data) - before)
+
         before = part.last = len(part.data)
         part.data += row
         part.count += 1
         search.told += 1
+
     return part

@@ -77,6 +77,7 @@ def query(connection: Connection, transaction: Transaction) -> Outcome:
     host = connection.host
     with connection.server.look("query rights of", opened.path):
         lineage = files.lineage(opened.path, itself=opened.itself)
+
     if not files.has_rights(opened.path):
         data = pack(identities.EVERYONE, identities.EVERYONE, None, PRESENT)
     else:
@@ -93,6 +94,7 @@ def query(connection: Connection, transaction: Transaction) -> Outcome:
             aces if wanted & LIST else None,
             control if wanted & LIST else 0,
         )
+
     length = struct.pack("<I", len(data))
     if len(data) > transaction.max_data:
         return Outcome(length, status=Status.BUFFER_TOO_SMALL)

@@ -109,6 +109,7 @@ def nt_transact(connection: Connection, message: Message, block: Block) -> Answe
         raise NtError(Status.NOT_SUPPORTED)
     if max(parameter_count, data_count) > len(message.packet):
         raise NtError(Status.INVALID_SMB)
+
     parameters = bytearray(total_parameters)
     data = bytearray(total_data)
     _copy(parameters, 0, message.packet, parameter_place, parameter_count)
@@ -155,6 +156,7 @@ def _parts(outcome: Outcome, room: int) -> list[Answer]:
         data = outcome.data[told_data : told_data + room - len(parameters)]
         place = _PLACE + -_PLACE % 4
         data_place = place + len(parameters) + -len(parameters) % 4
+
         words = struct.pack(
             "<HHHHHHHHHBB",
             len(outcome.parameters),
@@ -173,4 +175,5 @@ def _parts(outcome: Outcome, room: int) -> list[Answer]:
         parts.append(Answer(words, body))
         told_parameters += len(parameters)
         told_data += len(data)
+
     return parts

@@ -107,6 +107,7 @@ def open_share(connection: Connection, session: LogonSession, name: str) -> Tree
     wanted = name.upper()
     if wanted == "IPC$":
         return Tree(tid, session.uid, "IPC$", None)
+
     share = world.shares.get(f"\\\\{host.computer_name.lower()}\\{name.lower()}")
     if share is not None:
         if session.account.upper() not in share.readers:
@@ -114,11 +115,13 @@ def open_share(connection: Connection, session: LogonSession, name: str) -> Tree
         files = Files(world, host.computer_name)
         files.volumes = {SHARE_DRIVE: share.volume}
         return Tree(tid, session.uid, share.name, files, f"{SHARE_DRIVE}\\{share.folder}", share.writable)
+
     base = ""
     if wanted == "ADMIN$":
         base = host.system_root
     elif len(wanted) == 2 and wanted[1] == "$" and f"{wanted[0]}:" in host.files.volumes:
         base = f"{wanted[0]}:\\"
+
     if not base:
         with connection.server.look("connect", wanted):
             raise NtError(Status.BAD_NETWORK_NAME)

@@ -94,6 +94,7 @@ class SmtpServer:
             if self._weather.blows(DISMISSED):
                 self._reply(connection, "421 4.3.2 Service not available, closing transmission channel")
                 return
+
             if verb == "DATA" and recipient:
                 self._reply(connection, "354 Start mail input; end with <CRLF>.<CRLF>")
                 answer = self._take(_message(lines), recipient)
@@ -122,6 +123,7 @@ class SmtpServer:
                 return
             else:
                 answer = "500 5.3.3 Unrecognized command"
+
             self._reply(connection, answer)
 
     def _take(self, text: bytes, recipient: str) -> str:

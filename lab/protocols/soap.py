@@ -214,6 +214,7 @@ def parse(content: bytes, largest: int = MAX_ENVELOPE) -> Message:
         envelope = ET.fromstring(content.rstrip(b"\0"))
     except ET.ParseError as error:
         raise ValueError(str(error)) from error
+
     if envelope.tag != f"{{{SOAP}}}Envelope":
         raise ValueError(envelope.tag)
     body = envelope.find(f"{{{SOAP}}}Body")
@@ -223,6 +224,7 @@ def parse(content: bytes, largest: int = MAX_ENVELOPE) -> Message:
         return Message("", "", "", body=first, identify=True)
     if header is None:
         raise ValueError("no header")
+
     message = Message(
         action=_text(header, f"{{{ADDRESSING}}}Action"),
         resource=_text(header, f"{{{WSMAN}}}ResourceURI"),
@@ -232,10 +234,12 @@ def parse(content: bytes, largest: int = MAX_ENVELOPE) -> Message:
     for entry in header:
         if entry.get(f"{{{SOAP}}}mustUnderstand") in ("true", "1") and not entry.tag.startswith(_KNOWN_HEADERS):
             message.strange = entry.tag
+
     for entry in header.iterfind(f"{{{WSMAN}}}SelectorSet/{{{WSMAN}}}Selector"):
         message.selectors[entry.get("Name", "")] = (entry.text or "").strip()
     for entry in header.iterfind(f"{{{WSMAN}}}OptionSet/{{{WSMAN}}}Option"):
         message.options[entry.get("Name", "")] = (entry.text or "").strip()
+
     timeout = _text(header, f"{{{WSMAN}}}OperationTimeout")
     message.timeout = seconds(timeout) if timeout else message.timeout
     size = _text(header, f"{{{WSMAN}}}MaxEnvelopeSize")
@@ -279,6 +283,7 @@ def fault(request: Message, problem: Fault, machine: str) -> bytes:
             text = ""
             sentence = f"{_PLUGIN}{sentence}</f:ProviderFault>"
         detail = f"<s:Detail>{start}{sentence}</f:Message></f:WSManFault></s:Detail>"
+
     kind = ("Sender" if problem.sender else "Receiver") if problem.subcode else "MustUnderstand"
     subcode = f"<s:Subcode><s:Value>{problem.subcode}</s:Value></s:Subcode>" if problem.subcode else ""
     body = (

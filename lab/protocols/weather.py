@@ -175,18 +175,21 @@ class Weather:
             self._number = number
             self._draws = {}
             self._left = {}
+
         if self._world is None or number is None:
             return False
         if kind not in self._draws:
             self._draws[kind] = random.Random(f"{number} {self._host} {kind}")
             # The first event may occur at once.
             self._left[kind] = max(self._left.get(kind, 0), self._draws[kind].randint(0, _BETWEEN[kind][1]))
+
         if self._left[kind]:
             self._left[kind] -= 1
             return False
         self._left[kind] = self._draws[kind].randint(*_BETWEEN[kind])
         for other in _BREAKS if kind in _BREAKS else ():
             self._left[other] = max(self._left.get(other, 0), _BETWEEN[other][0])
+
         for other in _PAUSED_BY.get(kind, ()):
             self._left[other] = max(self._left.get(other, 0), _PAUSE)
         self._world.befell[kind] += 1

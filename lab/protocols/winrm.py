@@ -276,6 +276,7 @@ class HttpConnection:
         self.new_cookie = ""
         if path.rstrip("/").lower() != self.server.path:
             return self.server.page(request) or Response(404)
+
         if request.method == "POST":
             # Also before a refusal, or time would stand still for a client that waits for its end.
             self.server.waited(request.headers.get("x-rehearsal-waited", ""))
@@ -286,6 +287,7 @@ class HttpConnection:
             return Response(405, [("Allow", "POST")])
         if request.headers.get("wsmanidentify", "").lower() == "unauthenticated":
             return self._operate(request, None)
+
         authorization = request.headers.get("authorization", "")
         headers: list[tuple[str, str]] = []
         if authorization:
@@ -296,10 +298,12 @@ class HttpConnection:
             self.user = None
             self.context = None
             self.answered = False
+
         if self.user is None:
             return self._challenge()
         if not request.body:
             return Response(200, headers)
+
         response = self._operate(request, self.user)
         self.answered = True
         response.headers += headers
@@ -321,24 +325,29 @@ class HttpConnection:
         scheme = authorization.partition(" ")[0]
         if scheme.lower() not in [offered.partition(" ")[0].lower() for offered in self.server.logons(self.secure)]:
             return self._challenge(), []
+
         try:
             token = base64.b64decode(authorization[len(scheme) :].strip(), validate=True)
         except (binascii.Error, ValueError):
             return Response(400), []
+
         if scheme.lower() == "basic":
             name = token.decode("utf-8", "replace").partition(":")[0]
             self.user = self.server.accounts.check(name, token.decode("utf-8", "replace")[len(name) + 1 :])
             return (None if self.user else self._challenge()), []
+
         self.protocol = KERBEROS_PROTOCOL if scheme.lower() == "kerberos" else PROTOCOL
         if self.context is None or self.context.complete:
             self.context = self.server.accounts.context()
             self.user = None
             self.logon = f"logon-{uuid.uuid4()}"
+
         try:
             answer = self.server.accounts.step(self.context, token)
         except SpnegoError:
             self.context = None
             return self._challenge(), []
+
         back = f"{scheme} {base64.b64encode(answer).decode()}" if answer else ""
         if not self.context.complete:
             return self._challenge(back), []
@@ -375,14 +384,17 @@ class HttpConnection:
             if user is None:
                 raise BadRequest from error
             return 500, soap.fault(soap.Message("", "", ""), soap.invalid_xml(), self.server.machine)
+
         if message.identify:
             return 200, soap.identity(self.server.version(told=user is not None))
         if user is None:
             raise BadRequest(401)
+
         message.query = self.query
         message.cookie = self.cookie
         message.logon = self.logon
         message.awaited = self._awaits_answer
+
         # Responses of Windows Server 2016 name their activity, but not all of its faults do [V, recordings].
         message.traced = self.server.generation != "1.0"
         try:

@@ -78,6 +78,7 @@ class Operations:
             idle = settings.findtext(f"{{{SHELL}}}IdleTimeOut") or ""
             for variable in settings.iterfind(f"{{{SHELL}}}Environment/{{{SHELL}}}Variable"):
                 environment[variable.get("Name", "")] = variable.text or ""
+
         codepage = message.option("WINRS_CODEPAGE")
         if codepage and not codepage.isdecimal():
             raise soap.invalid_parameter("WINRS_CODEPAGE")

@@ -66,6 +66,7 @@ class RemoteCommand:
         if self._call.fault == "refuse":
             shell.world.end_call(self._call, None, False)
             raise Reset
+
         # The command takes effect, but its response is lost.
         self.broken = self._call.fault == "drop"
         self.late = self._call.fault if self._call.fault in (TIMEOUT, GATEWAY) else None
@@ -124,10 +125,12 @@ class RemoteCommand:
             if not self.done:
                 self._finish(INTERRUPTED, changing=False)
             raise
+
         for name, text in (("stdout", result.stdout), ("stderr", result.stderr)):
             self._streams[name] = text.encode(shell.encoding, errors="replace")
         if not self.done:
             self._finish(INTERRUPTED if result.interrupted else result.exit_code, changing=result.changing)
+
         if self._process is not None and not self._process.ended:
             # The process ends by itself, so there is nothing left to kill.
             self._process.background = None

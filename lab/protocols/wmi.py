@@ -128,11 +128,13 @@ class WmiOperations:
             wanted = _filter(message)
             text = wanted or f"SELECT * FROM {message.resource.rpartition('/')[2]}"
             return self._called(text, lambda: self._enumerate(message, user, namespace, uri, text))
+
         if message.action == f"{TRANSFER}/Get":
             return self._called(f"Get {class_}", lambda: self._get(message, namespace, uri, class_))
         method = METHODS.get((namespace, class_, message.action.rpartition("/")[2]))
         if method is None or not message.action.startswith(f"{message.resource}/"):
             raise soap.unsupported(message.action)
+
         called = message.action.rpartition("/")[2]
         name = f"{message.resource.rpartition('/')[2]}.{called}"
         name += f" {message.selectors.get(method.about, '')}" if method.about else ""
@@ -243,15 +245,18 @@ class WmiOperations:
             fits = parse(where) if where else None
         except QueryError as error:
             raise invalid_query() from error
+
         name, instances = self._instances(namespace, class_, where)
         if fits is not None:
             instances = [each for each in instances if fits(wmi.in_words(each))]
         if chosen == "*":
             return [_whole(uri, name, each) for each in self._told(name, instances)]
+
         wanted = [each.strip().lower() for each in chosen.split(",")]
         known = {key.lower() for each in instances for key in each}
         if instances and not set(wanted) <= known:
             raise invalid_query()
+
         told = [{key: value for key, value in each.items() if key.lower() in wanted} for each in instances]
         return [_fragment(each) for each in self._told(name, told)]
 
@@ -304,6 +309,7 @@ class WmiOperations:
         name = message.action.rpartition("/")[2]
         if body is None or body.tag != f"{{{message.resource}}}{name}_INPUT":
             raise soap.invalid_parameter("INPUT")
+
         # names of parameters are case-sensitive [V]
         given = {each.tag.removeprefix(f"{{{message.resource}}}"): each.text or "" for each in body}
         given[LOGON] = message.logon
@@ -321,6 +327,7 @@ class WmiOperations:
             raise no_instance() from error
         except Win32Error as problem:
             raise self._fault(problem) from problem
+
         content = f'<p:{name}_OUTPUT {_XSI} {_CIM} xmlns:p="{escape(message.resource)}">{output}</p:{name}_OUTPUT>'
         return soap.answer(message, f"{message.action}Response", content)
 

@@ -45,10 +45,12 @@ def _get_descriptor(host: Host, unused: Words, keys: Words) -> str:
         files.entry(path, itself=True)
     except Win32Error as problem:
         raise NoInstance(path) from problem
+
     lineage = files.lineage(path, itself=True)
     # Only administrators of the host can use WMI.
     if not rights.granted(lineage, files.system, rights.ADMINISTRATION) & rights.READ_CONTROL:
         return f'<p:Descriptor xsi:nil="true"/><p:ReturnValue>{_ACCESS_DENIED}</p:ReturnValue>'
+
     own = rights.rights_of(lineage, files.system)
     known = {identities.sid_text(each.sid): each for each in identities.principals(host.world, host)}
     content = (

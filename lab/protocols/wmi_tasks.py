@@ -67,6 +67,7 @@ def _register(host: Host, given: dict[str, str], unused: dict[str, str]) -> str:
         task = ET.fromstring(given["Xml"])
     except ET.ParseError as error:
         raise Win32Error(INVALID_DATA, name) from error
+
     command = task.findtext(f".//{{{TASK}}}Exec/{{{TASK}}}Command")
     if not command:
         raise Win32Error(INVALID_DATA, name)
@@ -77,6 +78,7 @@ def _register(host: Host, given: dict[str, str], unused: dict[str, str]) -> str:
         host.logon(user, password or "")
         if host.registry.value(*tasks.KEEPS_NO_PASSWORDS) == ("REG_DWORD", 1):
             raise Win32Error(NO_LOGON_SESSION, name)
+
     descriptor = task.findtext(f"{{{TASK}}}RegistrationInfo/{{{TASK}}}SecurityDescriptor") or ""
     if descriptor and not re.match("[OGDS]:", descriptor):
         raise Win32Error(INVALID_DESCRIPTOR, name)
@@ -86,6 +88,7 @@ def _register(host: Host, given: dict[str, str], unused: dict[str, str]) -> str:
         # A replaced task is assumed to keep its rights [U].
         descriptor = there.descriptor
         tasks.delete(host, name)
+
     line = f"{command} {arguments}" if arguments else command
     made = tasks.create(host, name, line, user=user, password=password)
     made.descriptor = descriptor

@@ -98,6 +98,7 @@ def serve(estate: Path, out: Path, faults: Path | None, ready: int | None = None
     except (EstateError, InUse, OSError) as error:
         print(error, file=sys.stderr)
         return STOPPED
+
     return BROKEN if lab.trouble else GOOD
 
 
@@ -123,6 +124,7 @@ def detach(out: Path, command: list[str]) -> int:
     reading, writing = os.pipe()
     command = [sys.executable, "-m", ".".join(package), *command, "--out", str(out), "--ready", str(writing)]
     path = os.pathsep.join(filter(None, [str(root), os.environ.get("PYTHONPATH", "")]))
+
     with (out / LOG_FILE).open("w", encoding="utf-8") as log:
         child = subprocess.Popen(
             command,
@@ -133,12 +135,14 @@ def detach(out: Path, command: list[str]) -> int:
             start_new_session=True,
             env={**os.environ, "PYTHONPATH": path},
         )
+
     os.close(writing)
     # If the child ends early, the pipe closes without data.
     with os.fdopen(reading, "rb") as pipe:
         if pipe.read(5) == b"ready":
             print(f"The lab is listening as process {child.pid}. Inventory: {out / INVENTORY}")
             return GOOD
+
     print((out / LOG_FILE).read_text(encoding="utf-8"), file=sys.stderr)
     return STOPPED
 

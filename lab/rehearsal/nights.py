@@ -81,18 +81,22 @@ def play(
         path = folder / FAULTS if night.faults else None
         if path:
             path.write_text(yaml.safe_dump(night.faults, sort_keys=False, allow_unicode=True), encoding="utf-8")
+
         (folder / OUTPUT).unlink(missing_ok=True)
         with _progress(folder, say):
             request = Request(estate, folder, faults=path, output=folder / OUTPUT, past=tuple(past), hooks=played)
             request.weather = seed
             status = rehearse(request, say=lambda line: None)
+
         row = _row(night, folder)
         rows.append(row)
         say(f"  {_ended(row)}")
         if night.name == WELL:
             first = status
+
         report = {"sealed": sealed, "seed": seed, "hooks": sorted(played), "nights": rows}
         (out / REPORT).write_text(json.dumps(report, indent=2, ensure_ascii=False) + "\n", encoding="utf-8")
+
     broken = any(row["violations"] for row in rows)
     return first if first in (BROKEN, STOPPED) or not broken else VIOLATION
 

@@ -85,10 +85,12 @@ def environment(folder: Path, prefix: str, *, alone: bool = False) -> dict[str, 
         env["ANSIBLE_CONFIG"] = str(folder / CONFIGURATION)
         # The default folder may contain cached facts about real servers with the same names.
         env["ANSIBLE_HOME"] = str(folder / HOME)
+
     (folder / KERBEROS).write_text(_NO_KERBEROS, encoding="ascii")
     callbacks = [name for name in env.get("ANSIBLE_CALLBACKS_ENABLED", "").split(",") if name]
     direct = [name for name in env.get("no_proxy", env.get("NO_PROXY", "")).split(",") if name]
     direct.append(f"{prefix.rpartition('.')[0]}.0.0/16")
+
     env |= {
         "ANSIBLE_COLLECTIONS_PATH": collections_path(folder),
         "ANSIBLE_CALLBACKS_ENABLED": ",".join(dict.fromkeys([*callbacks, "mailops.exchange.change_record"])),
@@ -108,6 +110,7 @@ def environment(folder: Path, prefix: str, *, alone: bool = False) -> dict[str, 
         "no_proxy": ",".join(direct),
         "NO_PROXY": ",".join(direct),
     }
+
     # Ansible requires a UTF-8 locale.
     if "utf" not in (env.get("LC_ALL") or env.get("LC_CTYPE") or env.get("LANG") or "").lower():
         env["LC_ALL"] = "C.UTF-8"
@@ -145,6 +148,7 @@ class Playbook:
                 cwd=self._folder if output else None,
                 process_group=0,
             )
+
         try:
             self.exit_code = self._process.wait()
         except BaseException:
@@ -156,6 +160,7 @@ class Playbook:
             with self._guard:
                 self._process = None
             self.on_end()
+
         return self._killed.is_set()
 
     def kill(self) -> None:

@@ -57,6 +57,7 @@ def practice(estate: Path, out: Path, faults: Path | None) -> int:
     loaded, strikes = load(estate, faults)
     programs = find_ansible().parent
     clean(out)
+
     with Lab({**loaded, "logon": "typed"}, strikes, journal=out / JOURNAL) as lab:
         servers = inventory(lab, out)["all"]["children"]["exchange_servers"]
         if not {"mailops_exchange_directory", "mailops_exchange_shell"} <= servers["vars"].keys():
@@ -81,7 +82,9 @@ def practice(estate: Path, out: Path, faults: Path | None) -> int:
             subprocess.run([os.environ.get("SHELL") or "/bin/sh"], cwd=folder, env=variables, check=False)
         finally:
             (out / PASSWORD).unlink(missing_ok=True)
+
         write_judgement(lab, out)
+
     return BROKEN if lab.trouble else GOOD
 
 

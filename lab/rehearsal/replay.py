@@ -81,6 +81,7 @@ class Replay:
         self._loopback.listen(1, LDAP_PORT + self.offset, directory.serve)
         self._loopback.listen(1, LDAPS_PORT + self.offset, directory.serve_tls)
         self.directory = f"ldaps://{address}:{LDAPS_PORT + self.offset}"
+
         for number, name in enumerate(servers, _FIRST):
             if self.book.by_calls(name):
                 self.addresses[name] = self._loopback.listen(number, SMB_PORT + self.offset, self._called(name).serve)
@@ -91,6 +92,7 @@ class Replay:
             )
             if self.book.cmdlets:
                 self._loopback.listen(number, EXCHANGE_PORT + self.offset, ReplayedExchange(*given).serve_http)
+
         self._loopback.start()
 
     def _called(self, name: str) -> ReplayedCalls:
@@ -119,6 +121,7 @@ class Replay:
                     # NT 4.0 requires its NetBIOS name first. Later versions ignore it.
                     "mailops_exchange_netbios_name": name.upper()[:15],
                 }
+
         account = {"user": self.user, "password": self.password}
         variables: dict[str, Any] = {
             "ansible_connection": "mailops.exchange.winrm",
@@ -139,14 +142,17 @@ class Replay:
                 "user": self.user,
                 "ca_file": authority,
             }
+
         if self.book.cmdlets:
             servers = [self.addresses[name] for name in groups["exchange_servers"]]
             way = {"servers": servers, "port": EXCHANGE_PORT + self.offset, "transport": "negotiate"}
             variables["mailops_exchange_shell"] = {**way, **account}
+
         if self.book.updates:
             variables["mailops_exchange_update"] = self.book.updates
         if self.book.packages:
             variables["mailops_exchange_catalogue"] = [str(folder / CATALOGUE)]
+
         children = {group: {"hosts": hosts} for group, hosts in groups.items() if hosts}
         return {"all": {"children": children, "vars": variables}}
 
@@ -197,6 +203,7 @@ def replay(capture: Path, out: Path, ready: int | None = None) -> int:
             (out / UNANSWERED).unlink(missing_ok=True)
             for number in (signal.SIGTERM, signal.SIGINT, signal.SIGHUP):
                 signal.signal(number, lambda *unused: ended.set())
+
             with Replay(book) as played:
                 played.write_files(out)
                 print(f"The capture is being replayed. Inventory: {out / INVENTORY}", flush=True)
@@ -206,11 +213,13 @@ def replay(capture: Path, out: Path, ready: int | None = None) -> int:
                 # Python runs a signal's handler only between waits of the main thread.
                 while not ended.wait(0.5):
                     continue
+
             (out / UNANSWERED).write_text(f"{told(book)}\n", encoding="utf-8")
             print(told(book))
     except (EstateError, InUse, OSError) as error:
         print(error, file=sys.stderr)
         return STOPPED
+
     return BROKEN if played.trouble else GOOD
 
 

@@ -49,16 +49,19 @@ class Book:
             raise ValueError("the key capture is missing; expected a capture written by the doctor")
         if content["capture"] > VERSION:
             raise ValueError(f"it has version {content['capture']}; expected {VERSION}: use a newer release")
+
         answers = content.get("answers") or []
         bad = next(
             (n for n, each in enumerate(answers, 1) if not isinstance(each, Mapping) or "server" not in each), None
         )
         if bad is not None:
             raise ValueError(f"answer {bad} has no server; expected one question with its answer")
+
         odd = next((str(name) for name in content.get("servers") or {} if "{" in str(name)), None)
         if odd is not None:
             # Ansible could run the name of a host as a template.
             raise ValueError(f"a server is called {odd}; expected a name without braces")
+
         self.updates = [str(each) for each in content.get("updates") or []]
         self.accounts = {str(what): str(name) for what, name in (content.get("accounts") or {}).items()}
         self.servers: dict[str, dict[str, Any]] = {
@@ -75,6 +78,7 @@ class Book:
         self._in_either: dict[tuple[str, str, str], Entry] = {}
         for (server, channel, text), entry in self._found.items():
             self._in_either.setdefault((server, channel, _either(text)), entry)
+
         self.questions = self._found.keys()
         """Server, channel and text of each request to a server itself."""
         self._pages = {str(each["server"]): str(each["page"]) for each in answers if each.get("page")}

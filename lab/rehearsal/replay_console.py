@@ -31,6 +31,7 @@ def run(book: Book, server: str, line: str) -> tuple[int, str, str, str]:
     out = ""
     err = ""
     at = ""
+
     for command in commands(line):
         said = _ECHO.fullmatch(command)
         group = _GROUP.fullmatch(command)
@@ -49,6 +50,7 @@ def run(book: Book, server: str, line: str) -> tuple[int, str, str, str]:
             if group and group[2]:
                 out = out + errors
                 err = err.removesuffix(errors)
+
     return code, out, err, at
 
 
@@ -63,6 +65,7 @@ def _answer(book: Book, server: str, line: str) -> tuple[int, str, str]:
     if _HABITS.search(line):
         # Every session requests this, too. The effects of AutoRun are no longer visible in the answers.
         return 1, "", ""
+
     if _EARLIER.fullmatch(line):
         # Checks for files of an earlier release. They are found in the new folder instead.
         return 0, "", ""
@@ -70,11 +73,13 @@ def _answer(book: Book, server: str, line: str) -> tuple[int, str, str]:
     if own:
         # Every session requests this. If the folder existed, the next request concerned its permissions.
         return 0, f"{own[1]}\n" if book.knows_rights_of_runs(server) else "", ""
+
     book.miss(server, line)
     components = _COMPONENTS.fullmatch(line)
     if components and (offline := book.program(server, rf'reg query "{components[1]}\ServerWideOffline"')):
         # Releases up to 1.8.0 requested only this key of the tree. It shows a manual maintenance.
         return offline
+
     absent = replay_defaults.answer(line)
     if absent is not None:
         return *absent, ""

@@ -74,6 +74,7 @@ def value(thing: Any) -> Any:
         return Many("System.Collections.ArrayList", tuple(map(value, thing)))
     if not isinstance(thing, Mapping):
         return thing
+
     kind = thing.get("is")
     text = thing.get("text")
     match kind:
@@ -89,6 +90,7 @@ def value(thing: Any) -> Any:
             return Word(str(thing["type"]), str(text), int(thing["number"]))
         case "table":
             return {_key(key): value(inner) for key, inner in thing["pairs"]}
+
     properties: dict[str, Any] = {}
     for name, inner in (thing.get("properties") or {}).items():
         if isinstance(inner, Mapping) and inner.get("is") == "certificate":
@@ -97,6 +99,7 @@ def value(thing: Any) -> Any:
             properties |= {"Subject": inner["subject"], "CertificateDomains": value(inner.get("names") or [])}
         else:
             properties[str(name)] = value(inner)
+
     # Clients read an object without a text by its properties.
     return Thing((str(thing.get("type") or "System.Object"),), cast(str, text), properties)
 

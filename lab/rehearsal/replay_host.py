@@ -184,6 +184,7 @@ def _services(host: ReplayedHost, found: _Answers, miss: Callable[[str], Win32Er
         service = Service(row["name"], row.get("display_name") or row["name"], row["state"], own_process=True)
         host.services[service.name] = service
         host.answered.add(f"svcctl queryservicestatus {service.name}".casefold())
+
     absent = set()
     for entry in found.all("service"):
         name = str(entry["of"])
@@ -198,6 +199,7 @@ def _services(host: ReplayedHost, found: _Answers, miss: Callable[[str], Win32Er
         host.answered |= {
             f"svcctl query{what} {service.name}".casefold() for what in ("servicestatus", "serviceconfig")
         }
+
     if listed is not None:
         host.answered.add("svcctl enumservicesstatus")
     host.service_manager = _Services(host, absent, listed is not None, miss)
@@ -214,6 +216,7 @@ def _files(host: ReplayedHost, found: _Answers) -> None:
     if host.files.exists(f"{host.system_root}{_OWN}"):
         # The run read files in this folder, so only administrators had access to it.
         host.files.entry(f"{host.system_root}{_OWN}").rights = _CLOSED
+
     for entry in found.all("file", "text", "version", "held"):
         path = str(entry["of"]).casefold()
         asked = entry["asked"]
@@ -221,6 +224,7 @@ def _files(host: ReplayedHost, found: _Answers) -> None:
             host.answered.add(f"smb read {path}")
         if asked == "file" or entry.get("answer") is None:
             host.answered.add(f"smb query {path}")
+
     for entry in found.all("folder"):
         folder = str(entry["of"]).rstrip("\\")
         host.answered.add(f"smb list {folder}\\*".casefold())
@@ -292,11 +296,13 @@ def _rest(host: ReplayedHost, found: _Answers) -> None:
         rows = processes.get("answer") or []
         host.processes = [Process(int(row["number"]), str(row["name"]), "", "service", 0.0) for row in rows]
         host.answered.add("winreg read hkey_performance_data 230")
+
     host.events = _events(found.all("events"))
     for entry in found.all("events"):
         host.answered |= {
             f"eventlog {what} {entry['of']}".casefold() for what in ("numberofrecords", "oldestrecord", "read")
         }
+
     if found.one("clock") is not None:
         host.answered.add("srvsvc netrremotetod")
     start = found.one("start")
@@ -304,12 +310,14 @@ def _rest(host: ReplayedHost, found: _Answers) -> None:
         moment = datetime.strptime(str(start["answer"])[:21], "%Y%m%d%H%M%S.%f").replace(tzinfo=UTC)
         host.set_boot_time(moment.timestamp() - host.clock_skew)
         host.answered |= {"srvsvc netrremotetod", "srvsvc netrserverstatisticsget"}
+
     members = found.one("administrators")
     if members is not None:
         # Every simulated host already has this account.
         own = f"{host.computer_name}\\Administrator".casefold()
         host.administrators = [name for name in map(str, members.get("answer") or []) if name.casefold() != own]
         host.answered |= {"samr getmembersinalias administrators", "lsarpc lookupsids"}
+
     rights = found.one("rights")
     host.administered = rights is None or bool(rights.get("answer"))
 

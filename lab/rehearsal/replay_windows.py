@@ -131,6 +131,7 @@ class ReplayedWindows(Service):
         number = wanted.get("CommandId", "") if wanted is not None else ""
         if number not in self._done:
             raise soap.invalid_parameter("CommandId")
+
         left = self._done[number]
         room = max(1024, message.envelope_size - _ENVELOPE_ROOM) * 3 // 4
         parts = []
@@ -141,6 +142,7 @@ class ReplayedWindows(Service):
             if data:
                 text = base64.b64encode(data).decode()
                 parts.append(f'<rsp:Stream Name="{name}" CommandId="{number}">{text}</rsp:Stream>')
+
         if left[1] or left[2]:
             state = f'<rsp:CommandState CommandId="{number}" State="{_STATE}/Running"/>'
         else:
@@ -149,6 +151,7 @@ class ReplayedWindows(Service):
                 f'<rsp:CommandState CommandId="{number}" State="{_STATE}/Done"><rsp:ExitCode>{left[0]}</rsp:ExitCode>'
                 "</rsp:CommandState>"
             )
+
         content = f"<rsp:ReceiveResponse>{''.join(parts)}{state}</rsp:ReceiveResponse>"
         return soap.answer(message, f"{SHELL}/ReceiveResponse", content)
 

@@ -127,21 +127,25 @@ def rehearse(request: Request, say: Say = print) -> int:
         _go_past(estate, request.past)
         if request.skips_waits:
             estate["speed"] = 0
+
         clean(out)
         if request.hooks:
             estate["settings"] = {**estate["settings"], SETTING: write_hooks(out, request.hooks)}
         lab = Lab(estate, faults, journal=out / JOURNAL)
+
         with lab:
             write_files(lab, out)
             if estate["weather"] is None:
                 # Weather changes the numbering of calls, so a fault could strike at the wrong one.
                 numbered = any(str(fault["on"]).startswith(("call ", "shell ")) for fault in faults)
                 estate["weather"] = "calm" if numbered else request.weather
+
             lab.world.weather = chosen(estate)
             if lab.world.weather is not None:
                 say(
                     f"Simulated network noise: weather {lab.world.weather} (set `weather:` in the estate to repeat it)."
                 )
+
             lab.world.clock.step()
             attendance = RunningTasks(out)
             attendance.watch(lab.world)
@@ -162,6 +166,7 @@ def rehearse(request: Request, say: Say = print) -> int:
     except (EstateError, NoAnsible, OSError) as error:
         print(error, file=sys.stderr)
         return STOPPED
+
     if request.own_playbook:
         succeeded = playbook.exit_code == 0
         outcome = f"{request.own_playbook} has ended with exit code {playbook.exit_code}"
@@ -220,26 +225,31 @@ def _report(lab: Lab, outcome: str | None, judgement: dict[str, Any], out: Path,
     say(f"Outcome: {outcome or 'the playbook wrote no record'}")
     if judgement["availability"]:
         say("The lab measured this downtime of the stores. The run sees the servers from outside, and may count more:")
+
     for server, numbers in judgement["availability"].items():
         times = "once" if numbers["times"] == 1 else f"{numbers['times']} times"
         say(f"  {server}: offline {times}, {round(numbers['seconds'])} s in total")
     for line in judgement["not_back"]:
         say(f"Not back in service: {line}")
+
     for violation in violations:
         say(f"VIOLATION of rule {violation['rule']} at {violation['time']}, {violation['host']}: {violation['what']}")
     if not violations:
         say("The referee found no rule violation.")
+
     if lab.world.weather is not None:
         say(told(lab.world))
     for fault in lab.world.faults.faults:
         if not fault.struck:
             say(f"This fault was never triggered: {fault}")
+
     if not succeeded and (refusals := confinement.read_refusals(out)):
         say(f"Refused, because the lab does not serve it: {', '.join(refusals)}. Its addresses are in {INVENTORY}.")
     say(f"Record and journal: {out}")
     problems = [*lab.world.journal.problems, *lab.trouble]
     if problems:
         say(f"Internal error of the lab: {problems[0].strip().splitlines()[-1]}")
+
     if not lab.world.journal.entries:
         say("The lab has received no call, so nothing was rehearsed on its servers.")
     if violations:

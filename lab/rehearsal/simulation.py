@@ -70,17 +70,20 @@ class Lab:
         install(self.world)
         if journal is not None:
             self.world.journal.attach(journal)
+
         self.trouble: list[str] = []
         self.leftovers = Leftovers(self.world)
         self.organizations: dict[str, Organization] = {}
         #: Address and port -> the WS-Management service there, without TLS.
         self.services: dict[tuple[str, int], Service] = {}
+
         #: Address of the stand-in for a hardware balancer, or an empty text if the estate has none.
         self.balancer = ""
         known = [account for account in self.world.accounts.values() if not account.computer]
         passwords = {account.name: account.password for account in known}
         barred = {account.name: account.refusal for account in self.world.accounts.values() if account.refusal}
         self.accounts = Accounts(passwords, self.world.domain, barred)
+
         #: Local accounts of the computers outside the domain.
         self._local = {
             account.computer: Accounts({account.name: account.password}, account.computer)

@@ -16,6 +16,7 @@ def split_arguments(text: str) -> list[str]:
     current: list[str] = []
     started = quoted = False
     index = 0
+
     while index < len(text):
         char = text[index]
         if char == "\\":
@@ -33,6 +34,7 @@ def split_arguments(text: str) -> list[str]:
             started = True
             index = end
             continue
+
         if char == '"':
             if quoted and text[index + 1 : index + 2] == '"':
                 current.append('"')
@@ -48,7 +50,9 @@ def split_arguments(text: str) -> list[str]:
         else:
             current.append(char)
             started = True
+
         index += 1
+
     if started:
         arguments.append("".join(current))
     return arguments

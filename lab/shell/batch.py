@@ -75,6 +75,7 @@ def _run_frame(shell: Shell, frame: Frame, streams: Streams) -> int:
     outer_loops = shell.loops
     shell.frame = frame
     shell.loops = {}
+
     try:
         while (line := _next_line(frame)) is not None:
             try:
@@ -96,6 +97,7 @@ def _run_frame(shell: Shell, frame: Frame, streams: Streams) -> int:
             frame.restore(shell)
         shell.frame = outer
         shell.loops = outer_loops
+
     return shell.errorlevel
 
 

@@ -157,6 +157,7 @@ def move(call: Call) -> Answer:
     if not names:
         call.complain(call.win32(2 if call.disk.is_dir(parent or ".") else 3))
         return 1
+
     moved = folders = 0
     for name in names:
         path = target.rstrip("\\") + "\\" + name if call.disk.is_dir(target) else target
@@ -170,6 +171,7 @@ def move(call: Call) -> Answer:
         call.disk.rename(parent + name, call.disk.resolve(path))
         folders += is_dir
         moved += not is_dir
+
     if moved or folders:
         call.line(call.text("cmd.dirs_moved", count=folders) if folders else call.text("cmd.files_moved", count=moved))
     return 0 if moved or folders else 1
@@ -196,10 +198,12 @@ def copy(call: Call) -> Answer:
     operands = _joined(arguments.operands)
     if not 1 <= len(operands) <= 2:
         return wrong_syntax(call)
+
     target = operands[1] if len(operands) == 2 else "."
     parts = operands[0].split("+")
     if len(parts) > 1:
         return _concatenate(call, parts, target)
+
     source = parts[0]
     if call.disk.is_dir(source):
         source = source.rstrip("\\") + "\\*"
@@ -211,16 +215,19 @@ def copy(call: Call) -> Answer:
         call.complain(call.win32(3))
         call.line(call.text("cmd.files_copied", count=0))
         return 1
+
     copied = 0
     for name in names:
         path = target.rstrip("\\") + "\\" + name if call.disk.is_dir(target) else target
         if call.disk.resolve(parent + name).lower() == call.disk.resolve(path).lower():
             call.complain(call.text("cmd.copy_itself"))
             continue
+
         if len(names) > 1:
             call.line(parent + name)
         if call.disk.is_file(path) and not _may_overwrite(call, arguments, path):
             continue
+
         try:
             transfer(call, parent + name, path)
         except Win32Error as error:
@@ -228,6 +235,7 @@ def copy(call: Call) -> Answer:
             call.line(call.text("cmd.files_copied", count=copied))
             return 1
         copied += 1
+
     call.line(call.text("cmd.files_copied", count=copied))
     return 0 if copied else 1
 

@@ -117,6 +117,7 @@ def start(call: Call) -> Answer:
         waits |= option.lower() in ("/wait", "/w")
         if option[:2].lower() == "/d" and len(option) > 2:
             shell.context.cwd = shell.disk.resolve(unquote(option[2:]))
+
     if not text:
         return 0
     if waits:
@@ -126,6 +127,7 @@ def start(call: Call) -> Answer:
             code = ended.code
         call.shell.changing |= shell.changing
         return code
+
     if shell.context.job is not None:
         shell.context.job.began()
     call.world.clock.spawn(lambda: _run_apart(shell, text), name=f"start {text}")

@@ -63,6 +63,7 @@ class _Listing:
             mask = "*"
         else:
             folder, mask = split_last(path)
+
         try:
             entry = call.disk.entry(folder)
         except Win32Error as error:
@@ -70,11 +71,13 @@ class _Listing:
                 volume_header(call, folder[0])
             call.complain(call.text("cmd.file_not_found") if error.code == 2 else call.win32(error.code))
             return 1
+
         if not entry.is_dir:
             call.complain(call.win32(3))
             return 1
         if not self.bare and folder[1:2] == ":":
             volume_header(call, folder[0])
+
         if not self._folder(folder, mask):
             call.complain(call.text("cmd.file_not_found"))
             return 1

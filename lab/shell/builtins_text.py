@@ -71,6 +71,7 @@ def set_variable(call: Call) -> Answer:
         return _set_arithmetic(call, text[2:])
     if text[:2].lower() == "/p":
         return _set_from_input(call, _inside_quotes(text[2:].lstrip()))
+
     text = _inside_quotes(text)
     name, separator, value = text.partition("=")
     if separator:
@@ -79,10 +80,12 @@ def set_variable(call: Call) -> Answer:
             return 1
         call.shell.variables.set(name, value)
         return succeeded(call)
+
     prefix = text.strip().upper()
     found = [(key, value) for key, value in call.shell.variables if key.upper().startswith(prefix)]
     for key, value in found:
         call.line(f"{key}={value}")
+
     if not found:
         call.complain(call.text("cmd.not_defined", name=text.strip()))
         return 1

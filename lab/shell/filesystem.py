@@ -148,20 +148,24 @@ class Disk:
             full = self.resolve(plain) if plain else self.context.cwd
         except Win32Error:
             full = plain
+
         found = self.find(full, itself=True) if plain else None
         folder, name = split_last(full)
         stem, dot, extension = name.rpartition(".")
         if not dot:
             stem = name
             extension = ""
+
         drive = full[:2] if full[1:2] == ":" else ""
         parts: list[str] = []
         if "a" in letters:
             parts.append(attributes(found) if found else "")
+
         if "t" in letters:
             parts.append(stamp(found.modified) if found else "")
         if "z" in letters:
             parts.append(str(found.size) if found else "")
+
         path = ""
         if "f" in letters:
             path = full
@@ -170,6 +174,7 @@ class Disk:
             path += folder[len(drive) :] if "p" in letters else ""
             path += stem if "n" in letters else ""
             path += dot + extension if "x" in letters else ""
+
         return " ".join(part for part in [*parts, path] if part)
 
 

@@ -50,6 +50,7 @@ def find(shell: Shell, name: str, rest: str) -> Found | BatchFile | Missing:
         candidates = _candidates(shell, plain)
     except Win32Error as error:
         return Missing(shell.text(f"win32.{error.code}"), 1)
+
     for path in candidates:
         if path.lower().endswith(BATCH):
             return BatchFile(path)
@@ -60,6 +61,7 @@ def find(shell: Shell, name: str, rest: str) -> Found | BatchFile | Missing:
             program = function(shell, path, rest)
             if program is not None:
                 return Found(program, path)
+
     folder, _unused, base = stem.rpartition("\\")
     known = PROGRAMS.get(base)
     if known and _available(shell, known) and (not folder or _is_system(shell, folder)):
@@ -68,6 +70,7 @@ def find(shell: Shell, name: str, rest: str) -> Found | BatchFile | Missing:
         return Missing(shell.text("win32.3"), 1)
     if any(_stem(path) not in PROGRAMS for path in candidates):
         return Missing(shell.text("cmd.cannot_execute"), 1)
+
     return Missing(shell.text("cmd.not_recognized", name=name), 9009)
 
 
@@ -98,11 +101,13 @@ def _candidates(shell: Shell, name: str) -> list[str]:
     names = [name, *(name + extension for extension in extensions)]
     if "." not in name.rsplit("\\", 1)[-1]:
         names = names[1:]
+
     if "\\" in name or ":" in name:
         folders = [""]
     else:
         path = shell.variables.get("PATH") or ""
         folders = ["", *(folder.strip().rstrip("\\") + "\\" for folder in path.split(";") if folder.strip())]
+
     found: list[str] = []
     # For a plain name along the PATH, checking the folder's entries is faster.
     plain = len(folders) > 1 and not any(char in name for char in '<>|?*/"')
@@ -114,6 +119,7 @@ def _candidates(shell: Shell, name: str) -> list[str]:
             full = shell.disk.resolve(folder + candidate)
             if _runnable(full) and shell.disk.is_file(full) and full not in found:
                 found.append(full)
+
     return found
 
 

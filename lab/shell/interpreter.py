@@ -357,19 +357,23 @@ class Shell:
             call.line(call.text("cmd.help", name=name.upper()))
             self.errorlevel = 1
             return 1
+
         if command.changes and not self._own_tools(name, rest):
             self.changing = True
             if self.context.job is not None:
                 self.context.job.ran(name + rest)
+
         try:
             code = command.run(call)
         except Win32Error as problem:
             call.complain(call.win32(problem.code))
             code = 1
+
         if isinstance(code, Quiet):
             return code.code
         if code is None:
             return 0
+
         self.errorlevel = signed(code)
         return self.errorlevel
 

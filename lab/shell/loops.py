@@ -132,6 +132,7 @@ def _options(text: str) -> _Options:
         else:
             options.delimiters = rest[:cut]
             text = text[:found] + rest[cut:]
+
     for word in text.split():
         name, _unused, value = word.partition("=")
         if name.lower() == "skip":
@@ -142,6 +143,7 @@ def _options(text: str) -> _Options:
             options.eol = value[:1]
         elif name.lower() == "usebackq":
             options.backquotes = True
+
     return options
 
 
@@ -192,12 +194,14 @@ def _tokens(line: str, variable: str, options: _Options) -> dict[str, str] | Non
             index += 1
         if begin < index:
             starts.append((begin, index))
+
     wanted: list[int] = []
     rest = options.tokens.endswith("*")
     for part in options.tokens.rstrip("*").split(","):
         first, dash, last = part.partition("-")
         if first:
             wanted += range(int(first), int(last if dash else first) + 1)
+
     if not starts or (wanted and wanted[0] > len(starts)):
         return None
     result: dict[str, str] = {}
@@ -206,6 +210,7 @@ def _tokens(line: str, variable: str, options: _Options) -> dict[str, str] | Non
         begin, end = starts[number - 1] if number <= len(starts) else (0, 0)
         result[chr(name)] = line[begin:end]
         name += 1
+
     if rest:
         after = max(wanted, default=0)
         result[chr(name)] = line[starts[after][0] :] if after < len(starts) else ""

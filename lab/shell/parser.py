@@ -166,6 +166,7 @@ class Parser:
                 redirects.append(self._redirect(self._handle_before()))
             else:
                 break
+
         if self._at_end():
             if redirects:
                 return Simple("", "", redirects, quiet)
@@ -178,6 +179,7 @@ class Parser:
             node = self._if()
             node.quiet = quiet
             return node
+
         if self._keyword("for") and not redirects:
             loop = self._for()
             loop.quiet = quiet
@@ -227,6 +229,7 @@ class Parser:
             self._skip_delimiters()
             if not self._at_end() and self._peek() not in "\n)":
                 raise SyntaxProblem(self._peek())
+
         if not parts:
             raise SyntaxProblem(")")
         self.position += 1
@@ -234,11 +237,13 @@ class Parser:
         body = parts[0]
         for part in parts[1:]:
             body = Chain(body, "&", part)
+
         while True:
             self._skip_delimiters()
             if not self._leading_redirect():
                 break
             redirects.append(self._redirect(self._handle_before()))
+
         if not self._at_end() and self._peek() not in "&|)\n" and not self._keyword("else"):
             raise SyntaxProblem(self._word() or self._peek())
         return Block(body, redirects, quiet)
@@ -248,12 +253,14 @@ class Parser:
         name_end: int | None = None
         plain = False  # True if the last character of text was neither quoted nor escaped
         quoted = False
+
         while not self._at_end():
             ordinary = IN_QUOTES if quoted else IN_A_WORD if name_end is None else BEHIND_IT
             if run := self._run(ordinary):
                 text += run
                 plain = not quoted
                 continue
+
             char = self._peek()
             if char == "\n":
                 break
@@ -278,8 +285,10 @@ class Parser:
                     if text.lower() == "rem":
                         self._skip_comment()
                         continue
+
             text += self._take()
             plain = not quoted
+
         name = text if name_end is None else text[:name_end]
         return Simple(name, text[len(name) :], redirects, quiet)
 
@@ -311,10 +320,12 @@ class Parser:
                 self.position += 3
             else:
                 break
+
         kind, operands = self._condition()
         self._skip_delimiters()
         if self._at_end():
             raise SyntaxProblem(None)
+
         start = self.position
         if self._peek() == "(":
             block = self._block([], False)
@@ -326,6 +337,7 @@ class Parser:
                     raise SyntaxProblem(None)
                 return If(kind, operands, negated, ignore_case, block, self._sequence())
             self.position = start
+
         return If(kind, operands, negated, ignore_case, self._sequence())
 
     def _condition(self) -> tuple[str, tuple[str, ...]]:
@@ -337,6 +349,7 @@ class Parser:
                 if not operand:
                     raise SyntaxProblem(None)
                 return kind, (operand,)
+
         left = self._word()
         self._skip_blanks()
         if self._peek(2) == "==":
@@ -344,6 +357,7 @@ class Parser:
             self._skip_blanks()
             right = self._word()
             return "==", (left, right)
+
         operator = self._word().lower()
         if not left or operator not in COMPARISONS:
             raise SyntaxProblem(operator or left or None)
@@ -369,21 +383,25 @@ class Parser:
             if self._peek() != "%":
                 options = self._word()
                 self._skip_delimiters()
+
         variable = self._word()
         if len(variable) != 2 or variable[0] != "%":
             raise SyntaxProblem(variable or None)
         self._skip_delimiters()
         if not self._keyword("in"):
             raise SyntaxProblem(self._word() or None)
+
         self.position += 2
         self._skip_delimiters()
         if self._peek() != "(":
             raise SyntaxProblem(self._word() or None)
+
         self.position += 1
         values = self._values()
         self._skip_delimiters()
         if not self._keyword("do"):
             raise SyntaxProblem(self._word() or None)
+
         self.position += 2
         return For(kind, options, variable[1], values, self._sequence())
 
@@ -395,12 +413,14 @@ class Parser:
                 if not self._continue_line():
                     raise SyntaxProblem(None)
                 continue
+
             char = self._peek()
             if char == "\n":
                 self.position += 1
                 values += " "
                 quoted = False
                 continue
+
             if char == '"':
                 quoted = not quoted
             elif not quoted:
@@ -410,4 +430,5 @@ class Parser:
                 if char == ")":
                     self.position += 1
                     return values
+
             values += self._take()

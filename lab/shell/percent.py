@@ -134,6 +134,7 @@ def expand_batch(line: str, lookup: Lookup, arguments: Sequence[str], modify: Mo
         if char != "%":
             result.append(char)
             continue
+
         following = line[index : index + 1]
         if following == "%":
             result.append("%")
@@ -150,6 +151,7 @@ def expand_batch(line: str, lookup: Lookup, arguments: Sequence[str], modify: Mo
             index = found[2]
         else:
             index = _batch_variable(line, index, lookup, result)
+
     return "".join(result)
 
 
@@ -175,6 +177,7 @@ def expand_delayed(text: str, lookup: Lookup) -> str:
         return text
     result: list[str] = []
     index = 0
+
     while index < len(text):
         char = text[index]
         index += 1
@@ -192,4 +195,5 @@ def expand_delayed(text: str, lookup: Lookup) -> str:
             index = closing + 1
         else:
             result.append(char)
+
     return "".join(result)

@@ -21,6 +21,7 @@ def run(program: Program, call: Call) -> int:
     fault = next(iter(faults.odd(f"{program.name}.exe", [call.host.name])), None)
     if fault is None:
         return program.run(call)
+
     faults.strike(fault)
     if fault.do == "refused":
         call.complain(call.win32(ACCESS_DENIED))
@@ -28,6 +29,7 @@ def run(program: Program, call: Call) -> int:
     if fault.do == "exit":
         program.run(call)
         return int(fault.settings["code"])
+
     screen = call.streams
     call.streams = call.streams.copy()
     call.streams.sinks[1] = Discard()
@@ -37,4 +39,5 @@ def run(program: Program, call: Call) -> int:
     if fault.do == "other":
         lines = fault.instead(text=False)
         call.line("\n".join(map(str, lines)) if isinstance(lines, list) else str(lines))
+
     return code

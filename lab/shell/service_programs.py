@@ -54,11 +54,13 @@ def create(
         raise Win32Error(INVALID_NAME, name)
     if start_type not in START_TYPES or not path:
         raise Win32Error(INVALID_PARAMETER, name)
+
     for other in host.services.values():
         if other.name.lower() == name.lower():
             raise Win32Error(MARKED_FOR_DELETE if other.deleted else EXISTS, name)
         if display and display.lower() in (other.display.lower(), other.name.lower()):
             raise Win32Error(DUPLICATE_NAME, display)
+
     service = Service(name, display or name, start_type=start_type, image=path.rpartition("\\")[2])
     service.path = path
     service.own_process = own_process
@@ -68,6 +70,7 @@ def create(
     except Win32Error:
         del host.services[name]
         raise
+
     host.service_starters[name] = lambda: _starting(host, service)
     host.world.changed()
     return service

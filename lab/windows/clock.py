@@ -172,6 +172,7 @@ class Clock:
                 return self._wait_in_background(me, predicate, seconds)
             if self._acting is not None:
                 raise RuntimeError("an event cannot wait; start a flow instead")
+
             deadline = self.now() + seconds
             while not predicate():
                 if not self.speed:
@@ -187,6 +188,7 @@ class Clock:
                     return predicate()
                 pause = max(min(deadline, following) - self._present(), 0.0) / self.speed
                 self.lock.wait(min(pause + 1e-4, _LONGEST_REAL_WAIT))
+
             return True
 
     def spend(self, seconds: float) -> None:
@@ -303,16 +305,19 @@ class Clock:
                 self._settle(self._time)  # wakes programs, which may make events that are due now
                 if self._next() <= self._time:
                     continue
+
                 waited = realtime.monotonic() - begun
                 if self._time >= wait.deadline or (waited > _LONGEST_HOLD and (self._held or self.pace)):
                     return wait.predicate()
                 leads = self._waits[0] is wait  # only one of the waiting threads checks for all
                 if leads:
                     self._held = self._anybody_works()
+
                 if self._held or not leads:
                     self.lock.wait(_LOOK if leads else _LONGEST_REAL_WAIT)
                 else:
                     self._pass_time(min(self._next(), *(each.deadline for each in self._waits)))
+
             return True
         finally:
             self._waits.remove(wait)

@@ -297,12 +297,14 @@ class Cluster:
         target = self.node(node) if node else None
         if target is not None and target.name == group.owner and target.member:
             return
+
         self._idle(group)
         if target is None:
             candidates = self.candidates(group, {group.owner})
             if not candidates:
                 raise Win32Error(ALL_NODES_NOT_AVAILABLE, name)
             target = candidates[0]
+
         if not target.member or target.leaving:
             raise Win32Error(NODE_DOWN, target.name)
         if target.state == "paused":
@@ -311,6 +313,7 @@ class Cluster:
             raise Win32Error(CANT_HOST, target.name)
         if not self.nodes[group.owner].member:
             raise Win32Error(NODE_DOWN, group.owner)
+
         self.world.emit("move_requested", cluster=self, group=group, node=target, cause=cause)
         self.work.begin(group, self.work.move(group, target, cause), whole=True)
 

@@ -109,11 +109,13 @@ class GroupWork:
         fault = None
         if cause == "command":
             fault = self._world.faults.take("move", cluster=cluster.name, target=group.name, also=server)
+
         wanted = [resource for resource in group.resources if resource.persistent_state]
         yield from self.offline(group.resources, cause)
         yield float(table("cluster")["timing"]["between"])
         tried = {source.name} if cause != "command" else set()
         node: Node | None = target
+
         while node is not None:
             if not node.takes_groups:
                 node = self._next(group, tried)
@@ -122,6 +124,7 @@ class GroupWork:
             self._own(group, node, cause)
             if (yield from self._bring_online(group, wanted, cause, fault)):
                 return
+
             self._world.emit("move_failed", cluster=cluster, group=group, cause=cause)
             fault = None
             cause = "failure"
@@ -129,11 +132,13 @@ class GroupWork:
                 following: Node | None = source
             else:
                 following = self._next(group, tried)
+
             if following is None:
                 return
             yield from self.offline(group.resources, cause)
             yield float(table("cluster")["timing"]["between"])
             node = following
+
         if source.member and not source.leaving:  # no other node took the group
             yield from self._bring_online(group, wanted, "failure", None)
 
@@ -146,6 +151,7 @@ class GroupWork:
         else:
             yield from self.offline(group.resources, cause)
             yield float(table("cluster")["timing"]["between"])
+
         tried = {lost}
         node = self._next(group, tried)
         while node is not None:

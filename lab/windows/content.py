@@ -82,6 +82,7 @@ def recognise(world: World, entry: Entry) -> None:
         return
     if version := version_of(entry.content):
         entry.tag = {"version": version}
+
     digest = ""
     for key in world.packages.keys:
         package = world.packages.described(key)
@@ -91,6 +92,7 @@ def recognise(world: World, entry: Entry) -> None:
             return
         if package["size"] != len(entry.content):
             continue
+
         digest = digest or hashlib.sha256(entry.content).hexdigest()
         if world.packages.package(key)["sha256"] == digest:
             entry.content = None

@@ -58,6 +58,7 @@ def environment(host: Host, user: str) -> dict[str, str]:
     for folder in (profile, temporary):
         if not host.files.exists(folder):
             host.files.make_dirs(folder)
+
     found = {
         "COMPUTERNAME": host.computer_name,
         "ComSpec": f"{root}\\system32\\cmd.exe",
@@ -76,6 +77,7 @@ def environment(host: Host, user: str) -> dict[str, str]:
         "USERPROFILE": profile,
         "windir": root,
     }
+
     if host.os != "nt4":
         found |= {
             "ALLUSERSPROFILE": "C:\\ProgramData" if host.os in TODAY else f"{profiles_of(host)}\\All Users",
@@ -85,4 +87,5 @@ def environment(host: Host, user: str) -> dict[str, str]:
             "ProgramFiles": "C:\\Program Files",
             "USERDNSDOMAIN": world.domain,
         }
+
     return found

@@ -70,6 +70,7 @@ class FailoverCluster:
         self.core_owner = core or next(iter(self.members.values())).host
         self.core_seconds = 0.0
         self.core_moves = False
+
         for member in self.members.values():
             host = member.host
             # Exchange's setup configures the feature like this: the service starts automatically [R]
@@ -79,6 +80,7 @@ class FailoverCluster:
             host.service_manager.set_at_once(SERVICE, "running", "boot")
             member.joined = True
             member.told = UP
+
         self._quorum = True
         self._share_votes()
         world.observers.append(self._observe)
@@ -183,6 +185,7 @@ class FailoverCluster:
             self._later()
         if kind != "service" or facts["service"].name != SERVICE or facts["host"].name not in self.members:
             return
+
         member = self.members[facts["host"].name]
         state = facts["state"]
         if state == "running":
@@ -198,6 +201,7 @@ class FailoverCluster:
         elif state == "stopped" and member.joined:
             member.joined = False
             self._later()
+
         self._tell()
 
     def _quarantine(self, member: Member, seconds: float) -> None:

@@ -113,6 +113,7 @@ def _split(path: str) -> tuple[str, tuple[str, ...]]:
         rest = path[2:].split("\\")
     else:
         raise Win32Error(PATH_NOT_FOUND, path)
+
     parts: list[str] = []
     for word in rest:
         if word == "..":
@@ -121,4 +122,5 @@ def _split(path: str) -> tuple[str, tuple[str, ...]]:
             if any(char in word for char in '<>:"|?*'):
                 raise Win32Error(INVALID_NAME, path)
             parts.append(word)
+
     return root, tuple(parts)

@@ -240,10 +240,12 @@ class Files:
         there = self.find(target, context, itself=True)
         if there is not None and there is not found:
             raise Win32Error(FILE_EXISTS, target)
+
         parent, name = self._parent(target, context)
         self._demand(path, context, access.DELETE, above=access.DELETE_CHILD, itself=True)
         if there is None:
             self._demand_new(target, context, folder=found.is_dir)
+
         if parent.children.get(found.name.lower()) is not found:
             lineage = self.lineage(path, context, itself=True)
             if lineage[0] is self._locate(target, context, itself=True)[0].root:
@@ -251,6 +253,7 @@ class Files:
             else:
                 for each in found.walk():
                     each.rights = context.token.rights if context else None
+
         self._take(path, context)
         found.name = name
         parent.children[name.lower()] = found
@@ -412,15 +415,18 @@ class Files:
             raise Win32Error(ACCESS_DENIED, path)
         if context is not None and self.runs(self.absolute(path, context)):
             raise Win32Error(SHARING_VIOLATION, path)
+
         if context is not None and context.token.sids is not None:
             if there is None:
                 self._demand_new(path, context, folder=False)
             else:
                 self._demand(path, context, access.WRITE_DATA)
+
         volume = self._locate(path, context, writing=True)[0]
         if entry.size > 2**20 and entry.size - (there.size if there else 0) > volume.free_bytes:
             raise Win32Error(DISK_FULL, path)
         entry.name = there.name if there else name
+
         # An existing file keeps its owner and rights, whichever account writes to it.
         entry.rights = there.rights if there else context.token.rights if context else None
         entry.modified = self._world.clock.time

@@ -116,6 +116,7 @@ def principals(world: World, host: Host) -> list[Principal]:
         if account.computer in ("", host.computer_name):
             domain, _unused, user = account.name.partition("\\")
             found.append(Principal((*(own if account.computer else base), number), domain, user, USER))
+
     for name, (sid, members) in local_groups(host).items():
         found.append(Principal(parse_sid(sid), groups, name, ALIAS))
         for member in members:
@@ -126,6 +127,7 @@ def principals(world: World, host: Host) -> list[Principal]:
                 numbers = ((*(own if local else base), rid) for rid in itertools.count(500 if local else DOMAIN_USERS))
                 own_sid = next(each for each in numbers if each not in {other.sid for other in found})
                 found.append(Principal(own_sid, domain, user, USER if local else DOMAIN_GROUP))
+
     for text, domain, name in _EVERYWHERE:
         own_domain = sentence(host.language, domain) if domain else ""
         found.append(Principal(parse_sid(text), own_domain, sentence(host.language, name), WELL_KNOWN))

@@ -77,6 +77,7 @@ def build_services(host: Host, beyond: dict[str, Any], more: list[Row]) -> Servi
     else:
         rows = _older(host, beyond)
         managed = tables["cluster_managed_55" if host.product == "5.5" else "cluster_managed"]
+
     services = Services()
     for row in [*rows, *more]:
         services[row["name"]] = service = service_of(row)
@@ -85,6 +86,7 @@ def build_services(host: Host, beyond: dict[str, Any], more: list[Row]) -> Servi
         if host.cluster_name and service.name in managed:
             service.cluster_managed = True
             service.start_type = "manual"
+
     if "ClusSvc" in services:
         services["ClusSvc"].account = f"{host.world.prefix}\\cluster"
     for name, wanted in beyond.items():
@@ -96,6 +98,7 @@ def build_services(host: Host, beyond: dict[str, Any], more: list[Row]) -> Servi
         service.needs_store = settings.get("needs_store", False)
         service.refuses = settings.get("refuses", service.refuses)
         service.after += [each for each in settings.get("needs", []) if each not in service.after]
+
     for service in services.values():
         service.after = [services[name].name if name in services else name for name in service.after]
     for name, wanted in beyond.items():

@@ -183,15 +183,18 @@ class ServiceManager:
             raise Win32Error(CANNOT_CONTROL, name)
         if self._refused(service):
             return
+
         others = self.running_dependents(service.name)
         if others and not dependents:
             raise Win32Error(DEPENDENT_RUNNING, name)
         if any(self._refused(other) for other in others):
             return
+
         for other in others:
             if other.state == "start_pending" and other.flow:
                 other.flow.cancel()
             self._set(other, "stop_pending", cause)
+
         self._set(service, "stop_pending", cause)
         flow = self._clock.flow(self._stopping([*others, service], cause))
         for stopped in [*others, service]:
@@ -314,6 +317,7 @@ class ServiceManager:
                 service.exit_code = DEPENDENCY_FAILED
                 self._set(service, "stopped", cause)
                 return
+
         own: Callable[[], Any] | None = self._host.service_starters.get(service.name)
         lacks_store = service.needs_store and not self._host.service_running("MSExchangeIS")
         if lacks_store or self._host.world.faults.take("start", host=self._host.name, target=service.name, do="fail"):
@@ -328,6 +332,7 @@ class ServiceManager:
             code = 0
         else:
             code = yield from own()
+
         service.exit_code = code
         self._set(service, "stopped" if code else "running", cause)
         if service.ends and not code:
@@ -382,6 +387,7 @@ class ServiceManager:
         service.cause = cause
         self._queued.pop(service.name, None)
         host = self._host
+
         if state == "running" and service.own_process and service.process is None:
             process = host.spawn(service.image, service.account, "service")
             process.on_end = lambda code: self._process_ended(service, process)
@@ -393,10 +399,12 @@ class ServiceManager:
             process.on_end = None
             for each in [process, *service.helpers]:
                 host.end_process(each, 0)
+
         host.world.changed()
         host.world.emit("service", host=host, service=service, state=state, before=before, cause=cause)
         if state == "stopped" and cause in ("command", "killed", "installer") and host.cluster and host.node:
             host.cluster.members.service_gone(host.node, service, cause)
+
         if before == "start_pending":
             self._start_queued()
 
