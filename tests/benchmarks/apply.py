@@ -177,12 +177,14 @@ def measure(estate: dict[str, Any], folder: Path, extra: Sequence[str]) -> tuple
         processor = run([playbook.PLAYBOOK, *arguments, *extra], folder, environment)
         with lab.world.clock.lock:
             broken = [*lab.world.referee.report()["violations"], *lab.trouble]
+
     record = json.loads((folder / RECORD).read_text(encoding="utf-8"))
     steps = record["steps"]
     hosts = [step["host"] for step in steps if step["step"] == "end_maintenance"]
     if broken or record["outcome"] != "done" or set(hosts) != set(estate["hosts"]):
         problem = broken or f"the outcome is {record['outcome']}, and maintenance mode has ended on {hosts}"
         raise SystemExit(f"FAILED: expected an update of all servers, with Exchange 2013 or later; {problem}.")
+
     tasks = (folder / ATTENDANCE).read_text(encoding="utf-8").count(" begin ")
     floor = run([write_nothing(folder, round(tasks / len(hosts))), *arguments], folder, environment)
     around = seconds_of_work(steps) - own.seconds
@@ -222,20 +224,24 @@ def main(arguments: Sequence[str]) -> int:
     another = options.estate or options.servers is not None
     if options.e and not another:
         parser.error("-e needs another estate: ESTATE=file")
+
     if options.check and options.write:
         parser.error("--check has no counts to save")
     if options.servers is not None and options.servers < 1:
         parser.error("--servers needs a number above 0")
+
     try:
         estate = complete(large_dags(options.servers)) if options.servers else load_estate(options.estate or ESTATE)
     except EstateError as error:
         raise SystemExit(str(error)) from None
+
     settings = [f"-e{setting}" for setting in options.e]
     with tempfile.TemporaryDirectory() as folder:
         if options.check:
             print(*compare_check_mode(estate, Path(folder), settings), sep="\n")
             return 0
         found, lines = measure(estate, Path(folder), settings)
+
     print(*lines, "For a server:", sep="\n")
     if options.write:
         COUNTS.write_text(json.dumps(found, indent=2) + "\n", encoding="utf-8")
@@ -243,6 +249,7 @@ def main(arguments: Sequence[str]) -> int:
         lines, code = [f"{found[name]:8g} {label}" for name, label in LABELS.items()], 0
     else:
         lines, code = judge(found, json.loads(COUNTS.read_text(encoding="utf-8")))
+
     print(*lines, sep="\n")
     return code
 

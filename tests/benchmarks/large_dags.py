@@ -9,7 +9,8 @@ from typing import Any
 
 MOST_MEMBERS = 16
 """Exchange's limit for a DAG."""
-_DATABASES, _COPIES = 10, 4
+_DATABASES = 10
+_COPIES = 4
 
 
 def large_dags(servers: int) -> dict[str, Any]:

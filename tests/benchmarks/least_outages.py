@@ -21,7 +21,8 @@ from ansible_collections.mailops.exchange.tests.support.data.least_outages impor
 from ansible_collections.mailops.exchange.tests.support.data.planned_outages import planned
 from ansible_collections.mailops.exchange.tests.support.data.planner_world import FOR_SP2, SP2
 
-NODES, SERVERS = 4, 4
+NODES = 4
+SERVERS = 4
 
 
 def main() -> int:

@@ -85,7 +85,8 @@ def test_a_virtual_server_is_offline_briefly(
         work = ClusterWork(lab.world)
         outcome = lab.run("apply").outcome
         report = lab.world.referee.report()
-    assert (outcome, report["violations"]) == ("done", [])
+    assert outcome == "done"
+    assert report["violations"] == []
     steps = work.seconds + estate["operator"]["reacts_after"] + UPGRADE_SECONDS
     seconds = report["availability"]["mail/EVS1"]["before_failover_test"]["seconds"]
     judge(f"without mailboxes on a virtual server, over {channel}", seconds, steps, most)

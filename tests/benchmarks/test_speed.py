@@ -49,7 +49,8 @@ def test_a_long_run_of_one_character_takes_no_time(long: str) -> None:
     with within(10):
         assert console.registry_sections(text) == {"HKEY_X": {}}
         assert console.services_pending(text) == parse_dependents(text) == []
-        assert (console.wmic_values(text), console.count(text)) == ({}, None)
+        assert console.wmic_values(text) == {}
+        assert console.count(text) is None
         assert (values.size(f"(1{run}b"), values.version(run), values.pairs([f"[a,{run}b"])) == (None, None, {})
 
 

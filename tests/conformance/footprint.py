@@ -35,7 +35,8 @@ _TASKS = re.compile(rf'"\\?({NAME}|mailops-cmdlets-[0-9a-f]{{8}})"')
 _WINDOWS = r"HKLM\SOFTWARE\Microsoft\Windows NT\CurrentVersion"
 _OPTIONS = r"HKLM\SYSTEM\CurrentControlSet\Control\ProductOptions"
 _SERVER_2016 = 14393
-_ATTEMPTS, _PAUSE = 12, 5.0
+_ATTEMPTS = 12
+_PAUSE = 5.0
 
 Things = dict[str, list[str]]
 """Each thing -> the command lines that remove it."""
@@ -56,6 +57,7 @@ def refuse_unfit(session: Session) -> str:
         each.lower().startswith("msexchange") for each in services or ()
     ):
         raise Refused(f"{session.host} has Exchange", remedy=remedy)
+
     if kind != "ServerNT" or not services or windows["CurrentBuildNumber"] < _SERVER_2016:
         raise Refused(
             f"{session.host} has the product type {kind} and build {windows['CurrentBuildNumber']}", remedy=remedy

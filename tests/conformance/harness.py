@@ -36,7 +36,9 @@ from .footprint import ANNOUNCEMENT, NAME, Footprint, refuse_unfit
 from .machine import Machine, is_simulated, read_inventory
 from .page import AGREES, DIFFERS, NOT_TRIED, ROOT, Page, Row
 
-PAGE, CAPTURE, JOURNAL = "conformance.md", "conformance.capture", "journal.jsonl"
+PAGE = "conformance.md"
+CAPTURE = "conformance.capture"
+JOURNAL = "journal.jsonl"
 REFUSED = 2
 HERE = Path(__file__).resolve().parent
 
@@ -182,11 +184,13 @@ def prepared(
         patch.setattr(recording, "recorder", run.answers)
         for number in (signal.SIGTERM, signal.SIGHUP):
             stack.callback(signal.signal, number, signal.signal(number, signal.default_int_handler))
+
         try:
             out = config.getoption("--out")
             out.mkdir(parents=True, exist_ok=True)
             for name in (PAGE, CAPTURE):
                 (out / name).unlink(missing_ok=True)
+
             with _terminal(config):
                 found = _choose(config, config.getoption("--windows") or stack.enter_context(_lab(own, out)))
                 session = stack.enter_context(found.session())
@@ -208,9 +212,11 @@ def prepared(
             with _terminal(config):
                 print(f"\nRefused: {printable.line(why)}")
             pytest.exit("no test has run", REFUSED)
+
         run.machine = found
         yield found, footprint
         run.page.left = footprint.remove()
+
     if not config.getoption("--windows"):
         run.page.left |= {thing: [] for thing in _left_in_the_lab(out)}
 
@@ -300,6 +306,7 @@ def pytest_terminal_summary(terminalreporter: Any, config: pytest.Config) -> Non
     for row in run.page.rows.values():
         if row.result != AGREES:
             terminalreporter.line(f"{row.result}: {row.assumption}\n    {hide(printable.line(row.seen), secrets)}")
+
     for line in (*run.page.removal, f"The page: {out / PAGE}", f"The capture: {out / CAPTURE}"):
         terminalreporter.line(line)
     terminalreporter.line(

@@ -56,6 +56,7 @@ def read_inventory(path: Path, name: str | None, *, ask_vault: bool = False) -> 
                 f"exactly one host is expected{f', named {name}' if name else ''}; {path} has: {hosts}",
                 remedy='choose one with ARGS="--machine NAME"' if inventory.hosts else "",
             )
+
         manager = VariableManager(loader, inventory)
         magic = {*manager.get_vars(), "ansible_facts"}
         variables = HostVars(inventory, manager, loader)[found[0]]
@@ -125,6 +126,7 @@ class Machine:
         name = variables.get("ansible_connection", "ssh")
         if name != own_connection.WINRM and not own_connection.can_go_beside(name):
             raise Refused(f"ansible_connection is {name}, and psrp, winrm, ssh or {own_connection.WINRM} is expected")
+
         try:
             connection = connection_loader.get(name, PlayContext())
             # Ansible's executor passes the variables of winrm that are no options of it in the same way.
@@ -137,6 +139,7 @@ class Machine:
                 connection = own_connection.open_beside(connection, PlayContext(), variables, Templar(DataLoader()))
         except AnsibleError as error:
             raise Refused(f"the variables of {self.name} are wrong: {error.message}") from None
+
         session = connection.open_session(read_only=False)
         # Each session is a run of its own, and has proved nothing yet. Only refused passwords stay known.
         session.run_facts = RunFacts()

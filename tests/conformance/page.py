@@ -18,7 +18,9 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.capture.pseudonym
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts import redaction
 
 ROOT = Path(__file__).resolve().parents[2]
-AGREES, DIFFERS, NOT_TRIED = "Agreed", "Differed", "Not tried"
+AGREES = "Agreed"
+DIFFERS = "Differed"
+NOT_TRIED = "Not tried"
 _LONGEST = 400
 T = TypeVar("T")
 

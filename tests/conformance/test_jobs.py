@@ -56,7 +56,9 @@ def test_a_job_from_start_to_end(session: Session, folder: str, account: Account
     session.write_text(log, ["FileInUse:: of an earlier try", "x"])
     job.start(lines(folder), *account, log)
     state = job.wait(LIMIT, "the job")
-    assert (state.phase, state.exit_code, state.restart_since) == ("finished", 3010, False)
+    assert state.phase == "finished"
+    assert state.exit_code == 3010
+    assert state.restart_since is False
     assert session.starter(folder, NAME).is_gone()
     assert job.log_lines(["fileinuse::", "nothing"]) == ["[10:00:00] FileInUse:: Added to FileList: store.exe"]
     with pytest.raises(Refused, match="was already started"):
@@ -122,7 +124,8 @@ def test_a_killed_job_is_an_interruption(session: Session, folder: str, account:
     job.start([waiting(session, folder)], *account)
     session.change(f"schtasks /end /tn {NAME}", "ending the task")
     state = job.wait(LIMIT, "the job")
-    assert (state.phase, state.restart_since) == ("interrupted", False)
+    assert state.phase == "interrupted"
+    assert state.restart_since is False
 
 
 @relied_on_by(ScheduledTask.log_on, refuses_password)

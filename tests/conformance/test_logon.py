@@ -65,9 +65,12 @@ def test_many_commands_in_one_shell(session: Session) -> None:
 def test_exit_codes_and_streams(session: Session) -> None:
     """Exit codes, output and errors arrive apart, also those of several commands in one line."""
     output = session.run("echo out& echo err>&2& exit 3", changes=False)
-    assert (output.exit_code, output.stdout, output.stderr) == (3, "out\n", "err\n")
+    assert output.exit_code == 3
+    assert output.stdout == "out\n"
+    assert output.stderr == "err\n"
     assert session.run("cmd /c exit -1056736444", changes=False).exit_code == -1056736444
     first, second, third = session.run_all(["cmd /c exit 5", "if exist C:\\nix echo x", "type C:\\nix"])
-    assert (first.exit_code, second.exit_code) == (5, 0)
+    assert first.exit_code == 5
+    assert second.exit_code == 0
     assert third.exit_code != 0
     assert third.stdout

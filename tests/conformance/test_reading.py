@@ -138,7 +138,8 @@ def test_processes(session: WindowsSession) -> None:
     """WMI lists the processes with their numbers, and tells whose a process is."""
     found = dict(session.processes())
     system, logon = found.get("System"), found.get("winlogon.exe")
-    assert (system, logon is not None) == (4, True)
+    assert system == 4
+    assert (logon is not None) is True
     assert wmi.process_owner(session.wmi, logon) == "S-1-5-18"
 
 
@@ -166,7 +167,8 @@ def test_the_version_of_a_program(session: Session) -> None:
 def test_the_administrators(session: Session) -> None:
     """The group Administrators is found in every language, and its members are read without the lines around them."""
     are_names = [not member.endswith((".", "-", "。")) for member in session.administrators() or ()]
-    assert are_names and all(are_names)
+    assert are_names
+    assert all(are_names)
 
 
 @relied_on_by(wmi.events)

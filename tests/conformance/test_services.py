@@ -54,7 +54,8 @@ def test_services_are_stopped_and_restored(session: Session) -> None:
         lambda name: name not in (NAME, DEPENDENT),
         LIMIT,
     )
-    assert (list(result["running"]), result["left"]) == ([DEPENDENT, NAME], {})
+    assert list(result["running"]) == [DEPENDENT, NAME]
+    assert result["left"] == {}
     assert states(session) == [("stopped", "disabled")] * 2
     interfering_services.restore(session, LIMIT)
     assert states(session) == [("running", "auto"), ("running", "manual")]

@@ -19,7 +19,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.session imp
 
 from .page import relied_on_by
 
-DAY, DOWNLOAD = 86400, 1800
+DAY = 86400
+DOWNLOAD = 1800
 
 
 @pytest.fixture

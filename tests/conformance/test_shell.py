@@ -59,7 +59,8 @@ def shell(
 def test_objects_come_back(shell: ExchangeShell, session: Session) -> None:
     """A task runs the script in Windows PowerShell, objects come back, and the script removes task and folder."""
     server = shell.one("Get-ExchangeServer", Identity="EX1")
-    assert (server["Name"], server["AdminDisplayVersion"]) == ("EX1", "Version 15.2 (Build 2562.17)")
+    assert server["Name"] == "EX1"
+    assert server["AdminDisplayVersion"] == "Version 15.2 (Build 2562.17)"
     assert any(map(local_shell.is_command_line, session.command_lines(local_shell.PROGRAM).values()))
     task = shell._runner._task
     session.write_text(task.path("end.txt"), ["end"])

@@ -17,7 +17,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.windows_o
 from .machine import Machine, is_simulated
 from .page import ROOT, relied_on_by
 
-CLIENT, OF_THE_LAB = ROOT / "roles/update_tasks/tasks/win_updates.yml", ROOT / "lab/hooks/win_updates.yml"
+CLIENT = ROOT / "roles/update_tasks/tasks/win_updates.yml"
+OF_THE_LAB = ROOT / "lab/hooks/win_updates.yml"
 LIMIT = 1200
 
 
@@ -51,7 +52,8 @@ def test_a_search(machine: Machine, session: WindowsSession) -> None:
     result = search(machine, session)
     failed, why = bool(result.get("failed") or result.get("unreachable")), result.get("msg")
     assert not failed, why
-    assert (result["changed"], result["installed_update_count"]) == (False, 0)
+    assert result["changed"] is False
+    assert result["installed_update_count"] == 0
     offers = Selection(["*"]).offers(result)
     assert len(offers) == len(result["updates"]) + len(result["filtered_updates"])
     unknown = [

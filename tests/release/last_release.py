@@ -56,7 +56,8 @@ class LastRelease:
     def ask(self, name: str, folder: Path) -> Answers:
         """Return its answers for a row, and keep them."""
         process = self._process = self._process or self._start()
-        assert process.stdin and process.stdout
+        assert process.stdin
+        assert process.stdout
         print(json.dumps([name, str(folder)]), file=process.stdin, flush=True)
         line = process.stdout.readline() if select.select([process.stdout], [], [], LIMIT)[0] else ""
         if not line:

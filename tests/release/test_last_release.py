@@ -123,7 +123,8 @@ def test_the_update_is_finished_under_its_old_approval(tmp_path: Path, released_
                 dag.validations = 0
         assert not node.apply(THIS_TREE, *settings)
         record = node.read("record.json")
-        assert (record["outcome"], record["out_of_service"]) == ("done", {}), record["problems"]
+        assert record["outcome"] == "done", record["problems"]
+        assert record["out_of_service"] == {}, record["problems"]
         settle(lab.world)
         judgement = write_judgement(lab, tmp_path, found)
         assert judgement["violations"] == judgement["not_back"] == lab.trouble == []
@@ -146,7 +147,8 @@ def test_a_repeated_service_pack_on_a_cluster_is_finished(tmp_path: Path, releas
         assert node.apply(released_tree, *settings), node.output[-4000:]
         assert not node.apply(THIS_TREE, *settings)
         record = node.read("record.json")
-        assert (record["outcome"], record["out_of_service"]) == ("done", {}), record["problems"]
+        assert record["outcome"] == "done", record["problems"]
+        assert record["out_of_service"] == {}, record["problems"]
         assert lab.world.referee.report()["installations"] == {"n1": 1, "n2": 2}
         assert lab.trouble == []
 
@@ -174,8 +176,10 @@ def test_exchange_55_is_finished_after_a_kill_while_its_operator_is_awaited(
         assert node.apply(released_tree), node.output[-4000:]
         assert not node.apply(THIS_TREE, "-e", json.dumps({"approved_plan": node.read("plan.json")["digest"]}))
         record = node.read("record.json")
-        assert (record["outcome"], record["out_of_service"]) == ("done", {}), record["problems"]
-        assert "perfwiz.exe" in str(record["due"]) and "Mailbox Manager" in str(record["due"])
+        assert record["outcome"] == "done", record["problems"]
+        assert record["out_of_service"] == {}, record["problems"]
+        assert "perfwiz.exe" in str(record["due"])
+        assert "Mailbox Manager" in str(record["due"])
         settle(lab.world)
         judgement = write_judgement(lab, tmp_path, found)
         assert judgement["violations"] == judgement["not_back"] == lab.trouble == []

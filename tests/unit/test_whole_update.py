@@ -16,8 +16,10 @@ from ansible_collections.mailops.exchange.tests.support.playbooks.predictions im
 def test_the_cluster_of_the_article_is_updated_as_planned(tmp_path: Path) -> None:
     with bench(complete({"speed": 0, **ESTATES["2003 cluster"]}), tmp_path, extra=extra("2003 cluster")) as lab:
         run = lab.run()
-        assert (run.status, run.outcome) == (0, "done"), run.record["problems"]
+        assert run.status == 0, run.record["problems"]
+        assert run.outcome == "done", run.record["problems"]
         lab.settle()
         final_as_planned(lab, run)
         report = lab.world.referee.report()
-    assert (report["violations"], report["installations"]) == ([], {"n1": 1, "n2": 1})
+    assert report["violations"] == []
+    assert report["installations"] == {"n1": 1, "n2": 1}

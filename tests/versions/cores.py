@@ -16,9 +16,11 @@ ENVIRONMENTS = ROOT / ".cache" / "ansible"
 _RANGE = r'"ansible-core>=2\.(\d+)\.(\d+),<2\.(\d+)"'
 ((_FIRST, _PATCH, _BEYOND),) = re.findall(_RANGE, (ROOT / "pyproject.toml").read_text("utf-8"))
 CORES = [f"2.{minor}" for minor in range(int(_FIRST), int(_BEYOND))]
-OLDEST, NEWEST = CORES[0], CORES[-1]
+OLDEST = CORES[0]
+NEWEST = CORES[-1]
 #: The first release that is supported, and the one before it.
-LEAST, REFUSED = f"{OLDEST}.{_PATCH}", f"{OLDEST}.{int(_PATCH) - 1}"
+LEAST = f"{OLDEST}.{_PATCH}"
+REFUSED = f"{OLDEST}.{int(_PATCH) - 1}"
 
 if __name__ == "__main__":
     cores = [OLDEST] if sys.argv[1:] == ["oldest"] else CORES

@@ -27,6 +27,7 @@ def as_the_docs_say(folder: Path, lab: dict[str, Any]) -> None:
     account = given["lab_exchange_shell"]
     inventory["vars"] |= {name: given[name] for name in ("mailops_exchange_statements", *PLUMBING)}
     inventory["vars"]["mailops_exchange_shell"] = {name: account[name] for name in SHELL}
+
     # The docs ask for the newest update, and the lab has the package of this one.
     inventory["vars"]["mailops_exchange_update"] = given["mailops_exchange_update"]
     inventory["vars"]["ansible_psrp_auth"] = "ntlm"

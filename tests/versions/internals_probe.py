@@ -31,6 +31,7 @@ class ActionModule(ActionBase):
         delegated = delegation.with_server_settings(of_play, "n2", self._loader, print).variables
         source = self._task.get_ds()
         internals.forget_source(self._task)
+
         found = {
             "block": [internals.task_id(block) for block in self._task.get_play().tasks].index(
                 internals.task_id(outermost)

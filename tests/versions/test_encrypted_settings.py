@@ -36,6 +36,7 @@ def started(folder: Path, core: str, *command: str, record: str = "encrypted") -
         "ANSIBLE_VAULT_PASSWORD_FILE": "vault-password",
         "MAILOPS_EXCHANGE_RECORD_DIR": record,
     }
+
     done = subprocess.run(
         [str(tools / command[0]), *command[1:]],
         cwd=folder,
@@ -47,6 +48,7 @@ def started(folder: Path, core: str, *command: str, record: str = "encrypted") -
     )
     assert done.returncode == 0, f"{command}: {done.stdout[-6000:]}{done.stderr[-3000:]}"
     assert "TypeError" not in done.stdout + done.stderr
+
     return done.stdout + done.stderr
 
 

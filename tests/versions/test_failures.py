@@ -60,6 +60,7 @@ def test_the_next_run_completes_it(tmp_path: Path, core: str, row: str) -> None:
         ENVIRONMENTS / core / "bin",
         ["-e", json.dumps(extra(name))],
     )
+
     if do == "kill":
         # A rehearsal reruns a playbook that was killed.
         run = rehearse(tmp_path, estate, faults=[fault], arguments=arguments, tools=tools)
@@ -71,6 +72,7 @@ def test_the_next_run_completes_it(tmp_path: Path, core: str, row: str) -> None:
                 wait_for_boot(lab, fault["host"])
             run = lab.play("apply", *arguments, tools=tools) if run.status else run
         referee = referee_of(lab)
+
     assert referee["violations"] == []
     assert (run.status, run.record["outcome"]) == (0, "done") or (do == "crash" and for_a_person(run)), run.output[
         -4000:
@@ -88,7 +90,8 @@ def test_a_hook_cannot_skip_the_end(tmp_path: Path, core: str, task: dict[str, A
     hooks["mailops_exchange_hooks"]["after_installation"] = hidden(tmp_path, task)
     with serving(tmp_path, {"speed": 0, **ALONE}) as lab:
         run = lab.play("apply", "-e", json.dumps(hooks), tools=ENVIRONMENTS / core / "bin")
-    assert (run.status, run.record["out_of_service"]) == (FAILED, {}), run.output[-4000:]
+    assert run.status == FAILED, run.output[-4000:]
+    assert run.record["out_of_service"] == {}, run.output[-4000:]
     assert run.output.count('"outcome stopped') == 1
     assert cause in run.record["problems"][0]["what"]
     assert (referee_of(lab)["final"]["post"]["components"], referee_of(lab)["violations"]) == ({}, [])
@@ -110,7 +113,8 @@ def test_after_the_rescue_of_the_manual_no_further_batch_begins(tmp_path: Path, 
     with serving(tmp_path, {"speed": 0, **DAG}, [FAILS]) as lab:
         run = lab.play(str(playbook), tools=ENVIRONMENTS / core / "bin")
     assert (run.status, run.record["out_of_service"], referee_of(lab)["violations"]) == (FAILED, {}, [])
-    assert (run.output.count(" is muted."), run.output.count(" is unmuted.")) == (1, 1), run.output[-4000:]
+    assert run.output.count(" is muted.") == 1, run.output[-4000:]
+    assert run.output.count(" is unmuted.") == 1, run.output[-4000:]
     # The failed server has read the other one.
     assert "lost contact" not in json.dumps(run.record)
 

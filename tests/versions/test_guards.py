@@ -24,7 +24,8 @@ def test_a_failed_failover_test_is_the_last_move(tmp_path: Path, core: str) -> N
     hosts["n4"] = {**node, "reinstall_needed": True}
     estate = two_nodes(hosts=hosts, clusters={"mail": {"virtual_servers": servers}})
     run = rehearse(tmp_path, estate, tools=ENVIRONMENTS / core / "bin")
-    assert (run.status, run.referee["violations"]) == (2, []), run.output[-4000:]
+    assert run.status == 2, run.output[-4000:]
+    assert run.referee["violations"] == [], run.output[-4000:]
     assert [step["status"] for step in run.record["steps"] if step["step"] == "failover_test"] == ["failed"]
 
 
@@ -33,4 +34,5 @@ def test_forced_check_mode_changes_nothing(tmp_path: Path, core: str) -> None:
     estate = {"speed": 0, **ESTATES["today's server"]}
     forced = ["-e", "mailops_exchange_rehearsal=true"]
     run = rehearse(tmp_path, estate, arguments=forced, tools=ENVIRONMENTS / core / "bin")
-    assert (run.record["outcome"], run.changing) == ("planned", []), run.output[-4000:]
+    assert run.record["outcome"] == "planned", run.output[-4000:]
+    assert run.changing == [], run.output[-4000:]

@@ -53,10 +53,12 @@ def test_the_private_names_keep_their_meaning(core, tmp_path):
     for name, text in {**FILES, "host_vars/n1.yml": f"secret: !vault |\n{indent(encrypted, '  ')}"}.items():
         (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
         (tmp_path / name).write_text(text, encoding="utf-8")
+
     options = ["--limit", "@limit", "--vault-id", "site@password", "-e", "typed=two words"]
     command = [ENVIRONMENTS / core / "bin/ansible-playbook", "site.yml", *options]
     done = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, timeout=LIMIT, check=False)
     assert done.returncode == 0, done.stdout + done.stderr
+
     include, task = map(json.loads, done.stdout.splitlines())
     assert include == {"included role": "probing"}
     assert task == {

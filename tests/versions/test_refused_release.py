@@ -21,5 +21,6 @@ def test_it_is_refused_before_the_first_task(tmp_path: Path, playbook: str) -> N
     (tmp_path / "own.yml").write_text(OWN, encoding="utf-8")
     command = [str(ENVIRONMENTS / REFUSED / "bin" / "ansible-playbook"), "-i", "localhost,", playbook]
     done = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, timeout=LIMIT, check=False)
-    assert (done.returncode, done.stdout) == (1, "")
+    assert done.returncode == 1
+    assert done.stdout == ""
     assert f"ansible-core {REFUSED} is too old: this collection needs {LEAST} or newer." in done.stderr

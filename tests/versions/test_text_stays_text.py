@@ -23,7 +23,8 @@ from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import LIMIT
 from ansible_collections.mailops.exchange.tests.versions.cores import ENVIRONMENTS, NEWEST, OLDEST
 
-TEMPLATE, RESULT = "{{ 6 * 7000 }}", "42000"
+TEMPLATE = "{{ 6 * 7000 }}"
+RESULT = "42000"
 SERVERS = ("ex1", "ex2", "ex3")
 ESTATE: dict[str, Any] = {
     "speed": 0,
@@ -97,11 +98,13 @@ def directory(lab: Lab) -> str:
 def test_the_first_inventory(lab: Lab, tools: Tools) -> None:
     account = "-u", "exadmin@contoso.example", "--connection-password-file", "typed"
     said = tools.run("ansible-playbook", "mailops.exchange.begin", "-e", f"controller={directory(lab)}", *account)
-    assert f"site Site {TEMPLATE}".translate(str.maketrans("{}", "()")) in said and TEMPLATE not in said
+    assert f"site Site {TEMPLATE}".translate(str.maketrans("{}", "()")) in said
+    assert TEMPLATE not in said
     assert "Left out: a server is called" in said
     assert TEMPLATE not in (tools.folder / "inventory.yml").read_text(encoding="utf-8")
     said = tools.run("ansible-playbook", "-i", "inventory.yml", "say.yml")
-    assert "inventory_hostname=ex1;" in said and "inventory_hostname=ex2.contoso.example;" in said
+    assert "inventory_hostname=ex1;" in said
+    assert "inventory_hostname=ex2.contoso.example;" in said
     assert RESULT not in said
 
 
@@ -119,7 +122,8 @@ def test_the_inventory_plugin(lab: Lab, tools: Tools) -> None:
     }
     (tools.folder / "exchange_directory.yml").write_text(yaml.safe_dump(settings), encoding="utf-8")
     said = tools.run("ansible-playbook", "-i", "exchange_directory.yml", "say.yml")
-    assert f"exchange_site=Site {TEMPLATE}" in said and f"composed=site {TEMPLATE}" in said
+    assert f"exchange_site=Site {TEMPLATE}" in said
+    assert f"composed=site {TEMPLATE}" in said
     assert "Left out: a server is called" in said
     assert RESULT not in said
 
@@ -128,5 +132,6 @@ def test_the_inventory_of_an_estate(lab: Lab, tools: Tools) -> None:
     """It may be the model of real servers, or somebody else's."""
     write_files(lab, tools.folder)
     said = tools.run("ansible-playbook", "-i", "inventory.yml", "say.yml")
-    assert f"mailops_exchange_load_balanced=Set {TEMPLATE}" in said and said.count(TEMPLATE) > 3 * len(SERVERS)
+    assert f"mailops_exchange_load_balanced=Set {TEMPLATE}" in said
+    assert said.count(TEMPLATE) > 3 * len(SERVERS)
     assert RESULT not in said

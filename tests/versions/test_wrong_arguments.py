@@ -62,7 +62,8 @@ def test_a_playbook_with_slips(core: str, tmp_path: Path) -> None:
     for options in ([], ["-vvv"]):
         told = shown(core, tmp_path, "ansible-playbook", "night.yml", *options)
         assert [words for words in TASKS if words not in told] == []
-        assert told.count("night.yml:") >= len(TASKS) and SECRET not in told
+        assert told.count("night.yml:") >= len(TASKS)
+        assert SECRET not in told
 
 
 @pytest.mark.parametrize("core", [OLDEST, NEWEST])
@@ -76,5 +77,6 @@ def test_one_command_with_a_slip(core: str, tmp_path: Path) -> None:
         ("transport=basic", [], "needs user and password"),
     ):
         told = shown(core, tmp_path, *module, "-a", f"password={SECRET} servers=ex1 {slip}", *options)
-        assert words in told and SECRET not in told
+        assert words in told
+        assert SECRET not in told
     assert SECRET not in (tmp_path / "results" / "localhost").read_text(encoding="utf-8")

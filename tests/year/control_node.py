@@ -106,6 +106,7 @@ class ControlNode:
         self._signer = Authority(home)
         self._install()
         release = runpy.run_path(str(_QUICK / "last_release.py"))
+
         self._environment = {
             **{"PATH": PATH, "HOME": str(home), "USER": getpass.getuser(), "no_proxy": "*", "MAILOPS_YEAR": str(home)},
             "PYTHONPATH": f"{Path(__file__).resolve().parent / 'site'}:{_QUICK}",

@@ -9,7 +9,8 @@ import random
 from collections.abc import Iterator
 from dataclasses import dataclass
 
-MEMBERS, SINGLE = ("ex1", "ex2"), "post"
+MEMBERS = ("ex1", "ex2")
+SINGLE = "post"
 SERVERS = (*MEMBERS, SINGLE)
 MONTHS = 12
 

@@ -42,7 +42,8 @@ from ansible_collections.mailops.exchange.tests.year.servers import (
 )
 
 HOUR = 3600.0
-TUESDAY, WEDNESDAY = 1, 2
+TUESDAY = 1
+WEDNESDAY = 2
 WINDOW = 6 * HOUR
 ROUNDS = 4
 """So many mails in a row the operator follows. If the last one still fails, the remedies do not help."""
@@ -95,6 +96,7 @@ class Year:
         for at, name in timers:
             at = start if name == "apply" else at
             yield at, partial(self._elapse, name, at)
+
         yield times["verify"] + HOUR, self._sunday
         if month.security:
             yield from self._package(SecurityUpdate(number), wednesday + 2 * HOUR, window)
@@ -158,6 +160,7 @@ class Year:
         began, self._playbook, self._killed = servers.today, playbook, False
         with servers.world.clock.lock:
             servers.world.referee.run_started()
+
         # What a mishap does to the other servers depends on where they are at that moment.
         mail = node.run(playbook, overlap=playbook == "apply" and not self._month.calm)
         self._playbook = ""
@@ -168,6 +171,7 @@ class Year:
             warns = result == "success" and playbook == "verify" and "WARNING" in mail.text
             ended = {"success": "ok", "exit-code": "fails", "signal": "stopped"}.get(result, result)
             self.story.append(f"{who or f'{began:%a}'} {playbook} {'warns' if warns else ended}")
+
         self._check(servers.violations())
         self._check(["the mail has the password"] * (servers.lab.password("exsetup") in mail.text))
         self._check(rules.broken_by(mail, node.metrics(), servers.truth()))
@@ -177,6 +181,7 @@ class Year:
         if playbook == "ready" and self._month.security:
             update = SecurityUpdate(self._number)
             self._check(rules.broken_by_ready(mail, update.kb, downloaded=(node.packages / update.file).exists()))
+
         if mail.failed and not self._killed:
             self._unread.append(mail)
 

@@ -27,10 +27,12 @@ def broken_by(mail: Mail, metrics: str, truth: Truth) -> Iterator[str]:
         yield from _success_means_patched(mail, metrics, truth)
     if mail.failed and not re.search(rf"Action needed|{_ALARM}", mail.subject):
         yield "the run has failed, and the subject does not say so"
+
     if not mail.failed and "action needed" in mail.subject.lower():
         yield "the run has succeeded, and the subject asks for action"
     top = " ".join(" ".join(mail.body.splitlines()[:TOP]).split())
     unread = mail.result == "signal" and "The preflight checks" not in mail.text
+
     for name, why in truth.out_of_service.items():
         if unread and name in truth.by_others:
             continue
@@ -40,6 +42,7 @@ def broken_by(mail: Mail, metrics: str, truth: Truth) -> Iterator[str]:
             yield f"{name} is out of service ({why[0]}), and the subject does not say so"
         if mail.playbook == "apply" and mail.result != "signal" and name not in truth.by_others:
             yield f"apply has ended by itself, and has not returned {name} to service ({why[0]})"
+
     for name in truth.restart_pending:
         paragraphs = re.split(r"\n(?! {4})", mail.text)
         named = any(name in each and re.search(_RESTART, " ".join(each.split())) for each in paragraphs)

@@ -30,11 +30,14 @@ def test_a_member_leaves_and_comes_back_as_it_was() -> None:
     with estate(activation_policy="IntrasiteOnly") as lab:
         before = group(lab)
         gone = perform(lab, server_maintenance, state="entered")
-        assert (gone["failed"], gone["changed"]) == (False, True), gone
+        assert gone["failed"] is False, gone
+        assert gone["changed"] is True, gone
         meanwhile = group(lab)
-        assert "EX1" not in active(lab).values() and meanwhile["manager"] != "EX1"
+        assert "EX1" not in active(lab).values()
+        assert meanwhile["manager"] != "EX1"
         here = meanwhile["members"]["EX1"]
-        assert here["policy"] == "Blocked" and set(here["held"]) == {
+        assert here["policy"] == "Blocked"
+        assert set(here["held"]) == {
             "HubTransport",
             "HighAvailability",
             "ServerWideOffline",
@@ -42,11 +45,13 @@ def test_a_member_leaves_and_comes_back_as_it_was() -> None:
         assert not perform(lab, server_maintenance, state="entered")["changed"]
 
         other = perform(lab, server_maintenance, host="ex2", state="entered")
-        assert other["failed"] and "EX1 is out of service" in other["msg"], other
+        assert other["failed"], other
+        assert "EX1 is out of service" in other["msg"], other
         assert other["rule"] == "one-away"
 
         back = perform(lab, server_maintenance, state="left")
-        assert (back["failed"], back["changed"]) == (False, True), back
+        assert back["failed"] is False, back
+        assert back["changed"] is True, back
         after = group(lab)
         assert after["members"] == before["members"]
         assert {name: each["active"] for name, each in after["databases"].items()} == {
@@ -62,7 +67,8 @@ def test_its_messages_go_to_a_member_of_its_site() -> None:
         organization.servers["ex1"].queues.append(Queue("Submission", "Undefined", 3))
         assert not perform(lab, server_maintenance, state="entered")["failed"]
         (call,) = (entry["call"] for entry in lab.world.journal.entries if "Redirect-Message" in entry["call"])
-    assert "ex3.contoso.example" in call and "ex2.contoso.example" not in call
+    assert "ex3.contoso.example" in call
+    assert "ex2.contoso.example" not in call
 
 
 @pytest.mark.release(ci=["refuse-21", "refuse-27"])
@@ -74,7 +80,9 @@ def test_maintenance_mode_survives_the_loss_of_any_cmdlet_response(do: str, numb
             done = perform(lab, server_maintenance, state=state)
             assert not done["failed"], done
         here = group(lab)["members"]["EX1"]
-        assert (here["policy"], here["node"], here["held"]) == ("Unrestricted", "up", {})
+        assert here["policy"] == "Unrestricted"
+        assert here["node"] == "up"
+        assert here["held"] == {}
 
 
 def test_the_cluster_says_itself_whether_it_can_do_without_a_member() -> None:
@@ -83,7 +91,8 @@ def test_the_cluster_says_itself_whether_it_can_do_without_a_member() -> None:
         with lab.world.clock.lock:
             lab.world.failover["DAG1"].found(weights={"ex2": 0, "ex3": 0})
         stays = perform(lab, server_maintenance, state="entered")
-        assert stays["failed"] and stays["rule"] == "quorum", stays
+        assert stays["failed"], stays
+        assert stays["rule"] == "quorum", stays
         assert "Get-ClusterNode" in stays["remedy"]
         assert not perform(lab, server_maintenance, host="ex2", state="entered")["failed"]
 
@@ -103,7 +112,9 @@ def test_a_database_that_returned_to_a_drained_member_is_switched_over_again() -
         perform(lab, database_move, moves=[{"database": "DB01", "to": "EX1"}])
         assert active(lab)["DB01"] == "EX1"
         again = perform(lab, server_maintenance, state="entered")
-        assert (again["failed"], again["changed"]) == (False, True) and active(lab)["DB01"] != "EX1", again
+        assert again["failed"] is False, again
+        assert again["changed"] is True, again
+        assert active(lab)["DB01"] != "EX1", again
 
 
 @pytest.mark.release(ci=["FailedAndSuspended-0"])
@@ -116,11 +127,9 @@ def test_an_unhealthy_member_is_reported_and_returned_to_service(status: str, ho
         ill = next(each for each in organization.databases if each.name == "DB03").copy_on("ex1")
         ill.lasting = status
         back = perform(lab, server_maintenance, state="left", copies_timeout=60)
-        assert (
-            back["failed"]
-            and f"its copy of DB03 is {status}" in back["msg"]
-            and "Test-ReplicationHealth EX1" in back["remedy"]
-        )
+        assert back["failed"]
+        assert f"its copy of DB03 is {status}" in back["msg"]
+        assert "Test-ReplicationHealth EX1" in back["remedy"]
         assert (r"Update-MailboxDatabaseCopy DB03\EX1" in back["remedy"]) is (status != "Failed"), back["remedy"]
         assert group(lab)["members"]["EX1"]["held"] == {}
         assert "its copy of DB03" in perform(lab, server_maintenance, state="left", copies_timeout=60)["msg"]
@@ -136,7 +145,8 @@ def test_a_lagged_copy_with_only_a_replay_queue_counts_as_healthy() -> None:
         (organization,) = lab.organizations.values()
         organization.databases[0].copy_on("ex1").lasting = "FailedAndSuspended"
         after = perform(lab, server_check, web_port=0, before=before, settle_timeout=60)
-    assert after["failed"] and "its copy of DB01 is FailedAndSuspended" in after["msg"], after
+    assert after["failed"], after
+    assert "its copy of DB01 is FailedAndSuspended" in after["msg"], after
 
 
 def test_a_member_is_back_when_its_content_indexes_are() -> None:
@@ -148,7 +158,8 @@ def test_a_member_is_back_when_its_content_indexes_are() -> None:
         assert not perform(lab, server_maintenance, state="entered")["failed"]
         copies["DB04"].indexing = 900.0
         back = perform(lab, server_maintenance, state="left")
-        assert not back["failed"] and copies["DB04"].indexing == 0 < copies["DB03"].indexing, back
+        assert not back["failed"], back
+        assert copies["DB04"].indexing == 0 < copies["DB03"].indexing, back
         assert not perform(lab, server_maintenance, state="entered")["failed"]
         copies["DB03"].lasting = "FailedAndSuspended"
         assert "its copy of DB03 is FailedAndSuspended" in perform(lab, server_maintenance, state="left")["msg"]
@@ -164,7 +175,8 @@ def test_a_database_fails_back_with_its_previous_content_index_state() -> None:
         assert not perform(lab, server_maintenance, state="entered")["failed"]
         assert database.server.lower() != "ex1"
         back = perform(lab, server_maintenance, state="left")
-        assert not back["failed"] and database.server.lower() == "ex1", back
+        assert not back["failed"], back
+        assert database.server.lower() == "ex1", back
 
 
 @pytest.mark.parametrize("state", ["Failed", "FailedAndSuspended"])
@@ -177,15 +189,18 @@ def test_a_content_index_that_stays_failed_is_reported_with_a_remedy(state: str)
         copies["DB03"].broken_index, copies["DB04"].indexing = state, 1500.0
         begun = lab.world.clock.time
         back = perform(lab, server_maintenance, state="left")
-        assert back["failed"] and f"its copy of DB03 has a content index that is {state}" in back["msg"], back
-        assert r"; Update-MailboxDatabaseCopy DB03\EX1 -CatalogOnly; " in back["remedy"] and "DB04" not in back["msg"]
+        assert back["failed"], back
+        assert f"its copy of DB03 has a content index that is {state}" in back["msg"], back
+        assert r"; Update-MailboxDatabaseCopy DB03\EX1 -CatalogOnly; " in back["remedy"]
+        assert "DB04" not in back["msg"]
         assert 1500 < lab.world.clock.time - begun < 2400
         copies["DB03"].broken_index = ""
         assert not perform(lab, server_maintenance, state="entered")["failed"]
         copies["DB03"].broken_index = state
         lab.world.clock.after(600, lambda: setattr(copies["DB03"], "broken_index", ""))
         back = perform(lab, server_maintenance, state="left")
-        assert not back["failed"] and not copies["DB03"].broken_index, back
+        assert not back["failed"], back
+        assert not copies["DB03"].broken_index, back
 
 
 @pytest.mark.parametrize(("times", "leaves"), [(3, True), (99, False)])

@@ -51,14 +51,20 @@ def perform(lab: Lab, state: str, *, check: bool = False, **options: Any) -> dic
 def test_an_edge_server_enters_and_leaves_maintenance_mode(lab: Lab) -> None:
     """If a restart has ended the pause, transport is paused again. A second call changes nothing."""
     transport, manager = lab.world.hosts["edge1"].services[SERVICE], lab.world.hosts["edge1"].service_manager
-    assert perform(lab, "entered", check=True)["changed"] and transport.state == "running"
+    assert perform(lab, "entered", check=True)["changed"]
+    assert transport.state == "running"
     left = perform(lab, "entered")
-    assert (left["changed"], left["messages_left"], transport.state) == (True, 0, "paused")
+    assert left["changed"] is True
+    assert left["messages_left"] == 0
+    assert transport.state == "paused"
     assert not perform(lab, "entered")["changed"]
     manager.resume(SERVICE)
-    assert perform(lab, "entered")["changed"] and transport.state == "paused"
+    assert perform(lab, "entered")["changed"]
+    assert transport.state == "paused"
     back = perform(lab, "left")
-    assert (back["changed"], back["before"], transport.state) == (True, {"serving": False}, "running")
+    assert back["changed"] is True
+    assert back["before"] == {"serving": False}
+    assert transport.state == "running"
     assert not perform(lab, "left")["changed"]
 
 
@@ -69,7 +75,8 @@ def test_transport_started_from_an_older_state_file_is_paused_too(lab: Lab) -> N
     with session(lab) as reached:
         write_entries(reached, {MAINTENANCE: None})
     transport.state = "stopped"
-    assert perform(lab, "entered")["changed"] and transport.state == "paused"
+    assert perform(lab, "entered")["changed"]
+    assert transport.state == "paused"
 
 
 def test_an_edge_server_returns_to_service_from_its_state_file(lab: Lab) -> None:
@@ -77,9 +84,12 @@ def test_an_edge_server_returns_to_service_from_its_state_file(lab: Lab) -> None
     transport = lab.world.hosts["edge1"].services[SERVICE]
     lab.world.faults.load([{"host": "edge1", "on": f"answer {COUNTERS}", "do": "missing", "times": 999}])
     left = perform(lab, "entered")
-    assert (left["changed"], left["messages_left"], transport.state) == (True, None, "paused")
+    assert left["changed"] is True
+    assert left["messages_left"] is None
+    assert transport.state == "paused"
     lab.world.faults.load([{"host": "edge1", "on": "answer reg.exe", "do": "refused", "times": 999}])
-    assert perform(lab, "left")["changed"] and transport.state == "running"
+    assert perform(lab, "left")["changed"]
+    assert transport.state == "running"
 
 
 @pytest.mark.parametrize("service", [SERVICE, "ADAM_MSExchange"])
@@ -91,7 +101,8 @@ def test_a_service_that_does_not_start_is_not_forgotten(lab: Lab, service: str) 
     manager.set_at_once(service, "stopped", "installer")
     for unused in range(2):
         back = perform(lab, "left", timeout=60)
-        assert back["failed"] and f"{service} ran before" in back["msg"], back
+        assert back["failed"], back
+        assert f"{service} ran before" in back["msg"], back
         with session(lab) as reached:
             assert (incomplete_recovery.observe(reached) or {})["services"] == [service]
     assert not perform(lab, "left", retry=False)["failed"]
@@ -106,7 +117,9 @@ def test_transport_paused_by_an_administrator_is_left_alone(lab: Lab) -> None:
     lab.world.hosts["edge1"].service_manager.pause(SERVICE)
     for state in ("entered", "left"):
         refused = perform(lab, state)
-        assert refused["failed"] and "not by this collection" in refused["msg"] and "sc continue" in refused["remedy"]
+        assert refused["failed"]
+        assert "not by this collection" in refused["msg"]
+        assert "sc continue" in refused["remedy"]
     assert lab.world.hosts["edge1"].services[SERVICE].state == "paused"
 
 

@@ -42,7 +42,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.trans
 
 pytestmark = pytest.mark.ci
 
-USER, WRONG = "CONTOSO\\exadmin", "s3cret-wrong"
+USER = "CONTOSO\\exadmin"
+WRONG = "s3cret-wrong"
 
 
 class WrongTicket(Exception):
@@ -80,7 +81,8 @@ def test_a_password_that_two_hosts_refuse_is_not_tried_on_others(tmp_path: Path)
 
 def test_a_host_that_may_be_starting_asks_once_more_and_not_again(tmp_path: Path) -> None:
     said = [log_on(tmp_path, "ex1", PasswordRefused()) for unused in range(3)]
-    assert said[:2] == ["PasswordRefused"] * 2 and "was not tried again after ex1 had" in said[2]
+    assert said[:2] == ["PasswordRefused"] * 2
+    assert "was not tried again after ex1 had" in said[2]
 
 
 @pytest.mark.parametrize(("user", "last"), [(USER, "let in"), (".\\exadmin", "was not tried again after ex1")])
@@ -97,7 +99,8 @@ def test_a_starting_host_may_refuse_a_right_password_as_often_as_it_locks_no_acc
 def test_repeated_logon_refusals_by_one_host_count_once(tmp_path: Path) -> None:
     """A domain controller may not know an account of another domain that the servers accept."""
     assert [log_on(tmp_path, "dc1", PasswordRefused()) for unused in range(2)] == ["PasswordRefused"] * 2
-    assert "was not tried" in log_on(tmp_path, "dc1") and log_on(tmp_path, "ex1") == "let in"
+    assert "was not tried" in log_on(tmp_path, "dc1")
+    assert log_on(tmp_path, "ex1") == "let in"
 
 
 def test_the_domains_own_word_is_enough(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -146,7 +149,8 @@ def test_a_host_that_falls_silent_holds_up_nobody_for_long(tmp_path: Path, monke
 
     with try_on_one_host_first(tmp_path, USER, WRONG, "ex1"), ThreadPoolExecutor(4) as pool:
         seen = sorted(pool.map(other, ["ex2", "ex3", "ex4", "ex5"]))
-    assert (seen, most) == (["NotTried"] * 2 + ["PasswordRefused"] * 2, [1])
+    assert seen == ["NotTried"] * 2 + ["PasswordRefused"] * 2
+    assert most == [1]
 
 
 def test_a_nested_logon_to_the_same_host_does_not_deadlock(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -229,6 +233,7 @@ def adhoc(lab: Lab, folder: Path, module: str, arguments: Any, password: str) ->
     inventory = folder / "inventory.json"
     inventory.write_text(json.dumps({"all": {"hosts": hosts, "vars": variables}}))
     ansible = Path(sys.executable).with_name("ansible")
+
     done = subprocess.run(
         [ansible, "all", "-f5", "-i", inventory, "-m", module, "-a", arguments],
         capture_output=True,

@@ -60,7 +60,8 @@ def test_a_service_that_does_not_start_holds_nothing_back(service: str) -> None:
         assert not perform(lab, "entered", timeout=60)["failed"] or service == "MSExchangeTransport"
         stop(lab, service)
         back = perform(lab, "left", timeout=60)
-        assert back["failed"] and f"{service} ran before, but is not running now" in back["msg"], back
+        assert back["failed"], back
+        assert f"{service} ran before, but is not running now" in back["msg"], back
         assert back["details"]["serving"]
         assert asked(lab) == {"HubTransport": {"Sidelined": "Inactive"}}
         # A retry that only restores the server does not wait for the service again. One that ends maintenance again
@@ -80,7 +81,9 @@ def test_a_server_without_its_topology_service_leaves_maintenance_mode_and_is_re
         lab.world.faults.load([fault for name in names for fault in broken(name)])
         stop(lab, *names)
         back = perform(lab, "left", timeout=60)
-        assert back["failed"] and "unavailable to users" in back["msg"] and "serving" not in back.get("details", {})
+        assert back["failed"]
+        assert "unavailable to users" in back["msg"]
+        assert "serving" not in back.get("details", {})
         assert asked(lab) == {"HubTransport": {"Sidelined": "Inactive"}}
         assert {*names} <= {*noted(lab)["services"]}
         lab.world.faults.faults.clear()
@@ -101,7 +104,8 @@ def test_a_server_whose_wmi_does_not_start_leaves_maintenance_mode(monkeypatch: 
         perform(lab, "entered")
         stop(lab, "Winmgmt", start_type="disabled")
         back = perform(lab, "left", timeout=60)
-        assert back["failed"] and "Winmgmt on ex1 does not start" in back["msg"], back
+        assert back["failed"], back
+        assert "Winmgmt on ex1 does not start" in back["msg"], back
         assert asked(lab) == {"HubTransport": {"Sidelined": "Inactive"}}
 
 
@@ -117,7 +121,8 @@ def test_a_service_that_was_not_waited_for_stays_in_the_state_file() -> None:
         assert f"{HOST} ran before" in perform(lab, "left", timeout=60)["msg"]
         lab.world.faults.faults.clear()
         assert not perform(lab, "left", timeout=60)["failed"]
-        assert lab.world.hosts["ex1"].service_running(HOST) and noted(lab) == {}
+        assert lab.world.hosts["ex1"].service_running(HOST)
+        assert noted(lab) == {}
 
 
 def test_copies_of_a_server_that_is_in_no_group_any_more_are_not_waited_for() -> None:
@@ -127,7 +132,8 @@ def test_copies_of_a_server_that_is_in_no_group_any_more_are_not_waited_for() ->
         with session_to(lab) as session:
             write_entries(session, {UNRECOVERED: incomplete_recovery.IncompleteRecovery(member=member).plain()})
         back = perform(lab, "left", timeout=60, copies_timeout=60)
-        assert not back["failed"] and noted(lab) == {}, back
+        assert not back["failed"], back
+        assert noted(lab) == {}, back
         assert "Test-ReplicationHealth" not in str(lab.world.journal.entries)
 
 
@@ -153,7 +159,8 @@ def test_a_service_that_was_not_running_before_is_not_waited_for() -> None:
     with estate(start_types={"MSExchangeEdgeSync": "disabled", "MSExchangeThrottling": "manual"}) as lab:
         assert not perform(lab, "entered")["failed"]
         back = perform(lab, "left", timeout=60)
-        assert (back["failed"], back["changed"]) == (False, True), back
+        assert back["failed"] is False, back
+        assert back["changed"] is True, back
 
 
 def test_services_are_started_together() -> None:
@@ -179,7 +186,8 @@ def test_services_left_disabled_by_another_update_are_restored(others: tuple[str
         names = [*others, *(name for name in host.services if name.startswith("MSExchange"))]
         stop(lab, *names, start_type="disabled")
         back = perform(lab, "left")
-        assert (back["failed"], back["changed"]) == (False, True), back
+        assert back["failed"] is False, back
+        assert back["changed"] is True, back
         assert {name: host.services[name].start_type for name in names} == {
             name: "manual" if name in manual else "auto" for name in names
         }
@@ -196,8 +204,10 @@ def test_the_performance_logs_come_back_too(others: tuple[str, ...]) -> None:
         names = [name for name in ("pla", *others) if name in host.services]
         stop(lab, *names, start_type="disabled")
         back = perform(lab, "left")
-        assert (back["failed"], back["changed"]) == (False, True), back
-        assert (host.services["pla"].start_type, host.services["pla"].state) == ("manual", "running")
+        assert back["failed"] is False, back
+        assert back["changed"] is True, back
+        assert host.services["pla"].start_type == "manual"
+        assert host.services["pla"].state == "running"
 
 
 def test_a_service_keeps_its_delayed_start() -> None:
@@ -216,7 +226,8 @@ def test_a_service_keeps_its_delayed_start() -> None:
             assert found.start_type == ("disabled" if state == "stopped" else "auto")
         assert found.delayed
         assert perform(lab, "left")["changed"]
-        assert (host.services["W3SVC"].start_type, host.services["W3SVC"].delayed) == ("auto", True)
+        assert host.services["W3SVC"].start_type == "auto"
+        assert host.services["W3SVC"].delayed is True
 
 
 @pytest.mark.parametrize("command", ["", 'msiexec.exe /p "C:\\su.msp" /qn', "msiexec /I ExchangeServer.msi"])
@@ -231,7 +242,8 @@ def test_while_somebody_installs_services_stay_disabled(command: str) -> None:
             installer_service.begin_installation(host)
         stop(lab, "MSExchangeTransport", start_type="disabled")
         back = perform(lab, "left")
-        assert back["failed"] and "msiexec.exe is running on" in back["msg"], back
+        assert back["failed"], back
+        assert "msiexec.exe is running on" in back["msg"], back
         assert host.services["MSExchangeTransport"].start_type == "disabled"
 
 
@@ -280,7 +292,8 @@ def test_a_database_that_was_mounted_is_mounted_again() -> None:
             assert back["failed"] == bool(faults), back
             assert server(lab).state("ServerWideOffline") == "Active"
             mounted = {each.name: bool(each.mounted) for each in organization.databases}
-            assert (mounted["Archive"], mounted["Old"]) == (not faults, False)
+            assert mounted["Archive"] == (not faults)
+            assert mounted["Old"] is False
             if faults:
                 assert "mounted before the update, but not now: Archive" in back["msg"]
                 assert "Mount-Database Archive" in back["remedy"]

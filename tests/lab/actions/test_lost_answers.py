@@ -42,7 +42,8 @@ def test_a_database_that_was_moved_is_reported_as_moved(monkeypatch: pytest.Monk
     with estate() as lab:
         done = perform(lab, database_move, steps=STEPS)
         assert active(lab)["DB01"] == "EX2"
-    assert (done["failed"], done["msg"]) == (False, "2 databases switched over."), done
+    assert done["failed"] is False, done
+    assert done["msg"] == "2 databases switched over.", done
     told = [(row["changed"], row["before"]["active"], row["after"]["active"]) for row in done["steps"]]
     assert told == [(True, "EX1", "EX2")] * 2
 
@@ -51,5 +52,7 @@ def test_moves_before_a_failure_stay_in_the_result(monkeypatch: pytest.MonkeyPat
     lose(monkeypatch, NoAnswer("no server answers"), "DB02")
     with estate() as lab:
         done = perform(lab, database_move, steps=STEPS)
-    assert (done["failed"], done["changed"], done["after"]) == (True, True, {"DB01": "EX2", "DB02": None})
+    assert done["failed"] is True
+    assert done["changed"] is True
+    assert done["after"] == {"DB01": "EX2", "DB02": None}
     assert [(row["changed"], bool(row.get("failed"))) for row in done["steps"]] == [(True, False), (True, True)]

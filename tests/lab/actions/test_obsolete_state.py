@@ -77,7 +77,8 @@ def test_an_old_file_starts_only_the_transport_that_nobody_has_claimed(start_typ
         if colleague:
             request(lab, "Inactive")
         assert perform(lab, "left")["failed"] == colleague
-        assert (host.services[TRANSPORT].state, host.services[IMAP].state) == (state, "stopped")
+        assert host.services[TRANSPORT].state == state
+        assert host.services[IMAP].state == "stopped"
         assert not host.files.exists(STATE_FILE)
 
 
@@ -90,7 +91,8 @@ def test_a_transport_that_does_not_start_fails_the_late_return() -> None:
         wait(lab, MONTH)
         lab.world.faults.load([{"host": "ex1", "on": f"start {TRANSPORT}", "do": "fail", "times": 99}])
         result = perform(lab, "left", timeout=30)
-        assert result["failed"] and TRANSPORT in result["msg"]
+        assert result["failed"]
+        assert TRANSPORT in result["msg"]
 
 
 def test_a_member_leaves_maintenance_mode_with_only_the_required_fields() -> None:

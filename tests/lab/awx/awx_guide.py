@@ -21,7 +21,8 @@ GUIDE = ROOT / "docs/awx.md"
 MODULES = ROOT / ".cache/tree/ansible_collections/awx/awx"
 SECRET = "Zirkel-17"
 MANAGERS = "Change managers"
-APPROVER, OPERATOR = User("maria", MANAGERS), User("otto", "Service desk")
+APPROVER = User("maria", MANAGERS)
+OPERATOR = User("otto", "Service desk")
 ADMINISTRATOR = User("anna", "Exchange administrators")
 USERS = {"approvers": APPROVER, "operators": OPERATOR, "administrators": ADMINISTRATOR}
 NEEDS_MODULES = pytest.mark.skipif(not MODULES.exists(), reason="the collection awx.awx could not be fetched")

@@ -80,7 +80,8 @@ def test_awx_gets_what_the_guide_says_and_a_second_run_changes_nothing(tmp_path:
     with serve(awx):
         awx.repository = False
         failed = set_up(awx, tmp_path, settings, well=False)
-        assert "Project update failed" in failed and "awx_setup_new_passwords" not in failed
+        assert "Project update failed" in failed
+        assert "awx_setup_new_passwords" not in failed
         # The project was written by an earlier release.
         awx.repository, awx.lacks = True, {"maintenance.yml", "ready.yml", "reinstall.yml"}
         set_up(awx, tmp_path, settings)
@@ -102,7 +103,9 @@ def test_awx_gets_what_the_guide_says_and_a_second_run_changes_nothing(tmp_path:
     update = awx.named("job_templates", "Exchange apply")
     for each in (update, awx.named("inventories", "Exchange servers")):
         assert awx.names("instance_groups", each, "instance_groups") == settings["awx_setup_instance_groups"]
-    assert (update["playbook"], update["job_slice_count"], update["allow_simultaneous"]) == ("apply.yml", 1, False)
+    assert update["playbook"] == "apply.yml"
+    assert update["job_slice_count"] == 1
+    assert update["allow_simultaneous"] is False
     assert "Exchange accounts" in awx.names("credentials", update, "credentials")
     assert "Exchange change record" in awx.names("credentials", update, "credentials")
     asked = {each["variable"] for each in awx.surveys[update["related"]["survey_spec"]]["spec"]}
@@ -160,8 +163,10 @@ def test_the_token_goes_to_no_other_host(tmp_path: Path, status: int) -> None:
             check=False,
             timeout=LIMIT,
         )
+
     assert bytes(elsewhere.heard) == b""
-    assert done.returncode != 0 and "Set CONTROLLER_HOST to the address of AWX itself" in " ".join(done.stdout.split())
+    assert done.returncode != 0
+    assert "Set CONTROLLER_HOST to the address of AWX itself" in " ".join(done.stdout.split())
 
 
 def read_yaml(file: Path) -> Any:
@@ -348,7 +353,8 @@ def test_the_objects_of_an_earlier_release_are_upgraded_in_place(tmp_path: Path,
     assert names() == before | added
     assert_job_types(awx)
     last_question = awx.survey(awx.named("job_templates", "Exchange server_maintenance"))["spec"][-1]
-    assert (last_question["variable"], last_question["default"]) == ("ignore_window", "no")
+    assert last_question["variable"] == "ignore_window"
+    assert last_question["default"] == "no"
     assert_permissions_of_the_guide(awx)
     templates = awx.objects["job_templates"].values()
     assert {(awx.job_timeout(each), each["ask_limit_on_launch"]) for each in templates} == {(0, False)}
@@ -377,7 +383,8 @@ def test_administrators_can_cancel_a_scheduled_workflow_unless_the_site_declines
         set_up(awx, tmp_path, monthly)
         assert may_cancel() == ["administrators"]
         set_up(awx, tmp_path, monthly | {"awx_setup_admin_role": False})
-        assert may_cancel() == [] and awx.objects["schedules"]
+        assert may_cancel() == []
+        assert awx.objects["schedules"]
         assert not any(awx.may(ADMINISTRATOR.team, "admin", each) for each in awx.objects["job_templates"].values())
         assert permissions(awx, ADMINISTRATOR.team)["Relaunch an interrupted update"]
         set_up(awx, tmp_path, settings)
@@ -399,7 +406,8 @@ def test_a_removed_team_loses_its_roles_and_a_foreign_team_keeps_them(tmp_path: 
         grant(awx, "Auditors", "read", update)
         awx.named("teams", "Deleted")["organization"] = None
         set_up(awx, tmp_path, settings | {"awx_setup_teams": {"administrators": [ADMINISTRATOR.team]}})
-    assert not any(permissions(awx, former).values()) and not awx.may(former, "read", update)
+    assert not any(permissions(awx, former).values())
+    assert not awx.may(former, "read", update)
     assert awx.may("Auditors", "read", update)
     assert awx.named("workflow_job_templates", "Exchange maintenance")["description"].endswith(
         f'["{ADMINISTRATOR.team}"]'
@@ -493,7 +501,8 @@ def test_an_invalid_update_is_refused_when_the_job_is_launched(tmp_path: Path, e
         in_workflow = jobs.run("preflight", answers, launched="workflow")
         direct = Templates(configured(exported), jobs).launch(ADMINISTRATOR, "Exchange apply", answers)
     for job in (in_workflow, direct):
-        assert job.status == "failed" and "expires before the maintenance window" in job.page, job.output
+        assert job.status == "failed", job.output
+        assert "expires before the maintenance window" in job.page, job.output
 
 
 def test_apply_as_a_check_shows_its_changes_and_makes_none(tmp_path: Path, exported: Path) -> None:
@@ -528,7 +537,8 @@ def test_plan_and_approval_are_passed_on_if_a_result_is_too_large_for_its_event(
     results = [each["event_data"] for each in plan.events if each["event"] == "runner_on_ok"]
     assert {} in [each["res"] for each in results if each["task"] == "Make the plan"]
     digest = plan.artifacts["approved_plan"]
-    assert f"Plan {digest}" in plan.page and plan.artifacts["approved_plan_packed"]
+    assert f"Plan {digest}" in plan.page
+    assert plan.artifacts["approved_plan_packed"]
     assert update.status == "successful", update.output
     assert json.loads((tmp_path / "record.json").read_text(encoding="utf-8"))["approved_digest"] == digest
 
@@ -551,7 +561,8 @@ def test_a_job_is_not_silent_during_a_long_task(tmp_path: Path) -> None:
     (project / "wait.yml").write_text(yaml.safe_dump([{"hosts": "localhost", "gather_facts": False, "tasks": tasks}]))
     with serving(tmp_path, two_nodes()) as lab:
         job = Jobs(lab, tmp_path, project=project).run("wait", {})
-    assert job.status == "successful" and job.page.count("Still running at") >= 3, job.output
+    assert job.status == "successful", job.output
+    assert job.page.count("Still running at") >= 3, job.output
 
 
 def test_from_the_setup_to_an_approved_update_that_is_cancelled_and_goes_on(tmp_path: Path) -> None:
@@ -583,8 +594,10 @@ def test_from_the_setup_to_an_approved_update_that_is_cancelled_and_goes_on(tmp_
         # A refused job names the question and the answer that it needs. Its relaunch on failed hosts includes all
         # hosts.
         refused = templates.launch(OPERATOR, "Exchange preflight")
-        assert refused.status == "failed" and refused.failed == ["n1", "n2"], refused.output
-        assert 'answer "Completed prerequisites"' in refused.page and "YOUR NAME: release_notes" in refused.page
+        assert refused.status == "failed", refused.output
+        assert refused.failed == ["n1", "n2"], refused.output
+        assert 'answer "Completed prerequisites"' in refused.page
+        assert "YOUR NAME: release_notes" in refused.page
 
         def approve(done: dict[str, Job]) -> bool:
             plan = done["plan"]
@@ -608,16 +621,20 @@ def test_from_the_setup_to_an_approved_update_that_is_cancelled_and_goes_on(tmp_
         rehearsal = night["dress_rehearsal"]
         assert rehearsal.status == "successful", rehearsal.output
         request = templates.page(APPROVER, rehearsal).partition("TO BE APPROVED")[2]
-        assert "Start: 2026-01-10 22:00+01:00" in request and "confirmed by A. Rossi" in request
-        assert "User downtime (" in request and "Cannot be undone" in request
+        assert "Start: 2026-01-10 22:00+01:00" in request
+        assert "confirmed by A. Rossi" in request
+        assert "User downtime (" in request
+        assert "Cannot be undone" in request
         assert f"The model: {mounted}/rehearsal/estate.yml" in " ".join(rehearsal.page.split())
         assert (mounted / "rehearsal/night/record.html").exists()
         cut_off = night["apply"]
         assert cut_off.variables["stated_at"] == night["preflight"].artifacts["stated_at"]
         assert cut_off.variables[WINDOW] == "2026-01-10 22:00+01:00"
-        assert cut_off.status == "canceled" and "The last dress rehearsal of this plan was on" in cut_off.page
+        assert cut_off.status == "canceled"
+        assert "The last dress rehearsal of this plan was on" in cut_off.page
         record = json.loads((mounted / "record.json").read_text(encoding="utf-8"))
-        assert record["outcome"] == "stopped" and (mounted / "record.html").exists()
+        assert record["outcome"] == "stopped"
+        assert (mounted / "record.html").exists()
 
         # Only its record and the files on the servers are left of that job, and of the plan only a digest was typed.
         assert cut_off.variables["approved_plan_packed"]
@@ -628,11 +645,14 @@ def test_from_the_setup_to_an_approved_update_that_is_cancelled_and_goes_on(tmp_
         done = templates.relaunch(ADMINISTRATOR, launched, environment={"MAILOPS_EXCHANGE_RECORD_DIR": str(another)})
         assert done.status == "successful", done.output
         verified = templates.launch(OPERATOR, "Exchange verify")
-        assert verified.status == "successful" and "2 of 2 servers patched" in templates.page(APPROVER, verified)
+        assert verified.status == "successful"
+        assert "2 of 2 servers patched" in templates.page(APPROVER, verified)
     record = json.loads((another / "record.json").read_text(encoding="utf-8"))
-    assert record["outcome"] == "done" and (another / "record.html").exists()
+    assert record["outcome"] == "done"
+    assert (another / "record.html").exists()
     assert f"Record: {another}/record.html" in done.page
     # A relaunched job is no part of the workflow.
-    assert (record["workflow"], record["approved_digest"]) == ("1", night["plan"].artifacts["approved_plan"])
+    assert record["workflow"] == "1"
+    assert record["approved_digest"] == night["plan"].artifacts["approved_plan"]
     assert [each["job"] for each in record["earlier_runs"]] == [str(cut_off.number)]
     assert record["window"] == {"start": "2026-01-10 22:00+01:00", "end": ""}

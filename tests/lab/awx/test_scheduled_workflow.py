@@ -93,44 +93,60 @@ def test_three_months_by_the_schedule(tmp_path: Path, installed: Path, monkeypat
         # Windows updates.
         release("KB9900201")
         first = launch()
-        assert (first.notifications, "KB9900201" in host.hotfixes) == ([(WORKFLOW, "success")], True)
-        assert "Windows Server (KB9900201) (ex1)" in requests[-1] and f"Start: {opens:%F %H:%M}" in requests[-1]
+        assert first.notifications == [(WORKFLOW, "success")]
+        assert ("KB9900201" in host.hotfixes) is True
+        assert "Windows Server (KB9900201) (ex1)" in requests[-1]
+        assert f"Start: {opens:%F %H:%M}" in requests[-1]
         record = json.loads((records / "record.json").read_text(encoding="utf-8"))
-        assert (record["outcome"], record["schedule"]) == ("done", f"{WORKFLOW} after Patch Tuesday")
-        assert (record["workflow"], record["approved_digest"]) == ("1", first["plan"].artifacts["approved_plan"])
+        assert record["outcome"] == "done"
+        assert record["schedule"] == f"{WORKFLOW} after Patch Tuesday"
+        assert record["workflow"] == "1"
+        assert record["approved_digest"] == first["plan"].artifacts["approved_plan"]
         assert record["window"]["start"].startswith(f"{opens:%F %H:%M}")
 
         # Nothing to do.
         second = launch()
-        assert (second.asked, second.notifications) == (False, [(WORKFLOW, "success")])
-        assert list(second) == ["preflight", "plan", "verify"] and "fails on purpose" in words(second["plan"].page)
-        assert "FAILED" not in second["plan"].page and "nothing left to do" in second["plan"].page
+        assert second.asked is False
+        assert second.notifications == [(WORKFLOW, "success")]
+        assert list(second) == ["preflight", "plan", "verify"]
+        assert "fails on purpose" in words(second["plan"].page)
+        assert "FAILED" not in second["plan"].page
+        assert "nothing left to do" in second["plan"].page
 
         # Only a security update that the collection does not know. Nobody is asked, so the workflow has to fail.
         release("KB5999901", "Exchange Server Subscription Edition", build=job.NEW)
         gap = launch()
-        assert (list(gap), gap.asked, gap.notifications) == (list(second), False, [(WORKFLOW, "error")])
+        assert list(gap) == list(second)
+        assert gap.asked is False
+        assert gap.notifications == [(WORKFLOW, "error")]
         last = words(gap["verify"].page).partition("CHANGE RECORD")[2]
-        assert "Search.aspx?q=KB5999901" in last and "launch the workflow" in last
-        assert "apply" not in gap["verify"].page and "ex1 may lack updates" in words(gap["plan"].page)
+        assert "Search.aspx?q=KB5999901" in last
+        assert "launch the workflow" in last
+        assert "apply" not in gap["verify"].page
+        assert "ex1 may lack updates" in words(gap["plan"].page)
 
         # Windows updates join it. The approver waits for it.
         release("KB9900203")
         denied = launch(approve=False)
-        assert denied.notifications == [(WORKFLOW, "error")] and "NOT in this plan: KB5999901 (ex1)" in requests[-1]
+        assert denied.notifications == [(WORKFLOW, "error")]
+        assert "NOT in this plan: KB5999901 (ex1)" in requests[-1]
 
         # Had last week's workflow been approved only now, it would not use this week's window.
         handed = denied["preflight"].artifacts["workflow_run"]
         last_week = {"start_after": opens - timedelta(days=7), "stop_after": opens - timedelta(days=6, hours=12)}
         handed = {**handed, "window": {name: f"{each:%F %H:%M} UTC" for name, each in last_week.items()}}
         late = jobs.run("apply", {**first["apply"].variables, **denied["plan"].artifacts, "workflow_run": handed})
-        assert late.status == "failed" and f"window ended at {last_week['stop_after']:%F}" in words(late.page)
+        assert late.status == "failed"
+        assert f"window ended at {last_week['stop_after']:%F}" in words(late.page)
         assert "KB9900203" not in host.hotfixes
 
         job.download(tmp_path, installed / job.COLLECTION)
         third = launch(guide.OPERATOR, stated="A. Rossi: release_notes")
         assert third.notifications == [(WORKFLOW, "success")]
-        assert "KB5999901" in requests[-1] and "NOT in this plan" not in requests[-1]
-        assert (host.exchange_build, "KB9900203" in host.hotfixes) == (job.NEW, True)
+        assert "KB5999901" in requests[-1]
+        assert "NOT in this plan" not in requests[-1]
+        assert host.exchange_build == job.NEW
+        assert ("KB9900203" in host.hotfixes) is True
         with lab.world.clock.lock:
-            assert (lab.world.referee.report()["violations"], lab.trouble) == ([], [])
+            assert lab.world.referee.report()["violations"] == []
+            assert lab.trouble == []

@@ -50,7 +50,8 @@ def check_of(run: Ended) -> str:
 
 def assert_stays_in_service(lab: Bench, run: Ended, cause: str) -> None:
     (problem,) = run.record["problems"]
-    assert "ex2 stays in service" in problem["what"] and cause in problem["what"], problem
+    assert "ex2 stays in service" in problem["what"], problem
+    assert cause in problem["what"], problem
     assert (run.outcome, broken_rules(lab), run.record["clients"]) == ("stopped", [], {})
     assert not [each for each in unavailable(lab) if each.startswith("ex2")]
     assert {step["phase"] for step in run.record["steps"] if step["changed"]} <= {"prepare", "finish"}
@@ -125,16 +126,19 @@ def test_a_partner_whose_page_answers_with_an_error_is_no_cover(tmp_path: Path, 
         if web_failure == "stop":
             assert_stays_in_service(lab, run, "ex1 answers /owa/healthcheck.htm with 500")
         else:
-            assert (run.outcome, [*run.record["clients"]]) == ("done", ["Outlook on the web (only on ex2)"])
+            assert run.outcome == "done"
+            assert [*run.record["clients"]] == ["Outlook on the web (only on ex2)"]
 
 
 def test_an_override_lets_it_leave_and_the_record_has_the_outage(tmp_path: Path) -> None:
     with lab_of(pair(NO_OUTLOOK, settings=OVERRIDE), tmp_path) as lab:
         run = lab.run()
         assert (run.outcome, check_of(run), broken_rules(lab)) == ("done", "overridden", [])
-        assert f"{OUTLOOK}, for " in run.record["plan_text"] and OUTLOOK in render(run.record)
+        assert f"{OUTLOOK}, for " in run.record["plan_text"]
+        assert OUTLOOK in render(run.record)
         (line,) = (line for line in summary(run.record, "") if OUTLOOK in line)
-        assert "unavailable for" in line and "user downtime" in line
+        assert "unavailable for" in line
+        assert "user downtime" in line
 
 
 IMAP = {"start_types": {"MSExchangeImap4": "automatic"}}
@@ -171,7 +175,8 @@ def test_a_partner_whose_service_is_stopped_is_no_cover(tmp_path: Path) -> None:
         # The referee would blame the run for the stopped service.
         type_commands(lab, "ex1", [f"Start-Service {FRONT_END}"])
         assert_stays_in_service(lab, run, f"incoming mail: {FRONT_END} is not running on ex1")
-        assert (run.record["server_states"]["ex1"], run.record["no_mail"]) == ("stopped", {})
+        assert run.record["server_states"]["ex1"] == "stopped"
+        assert run.record["no_mail"] == {}
 
 
 def test_a_service_that_stops_after_the_plan_counts_too(tmp_path: Path) -> None:
@@ -179,7 +184,8 @@ def test_a_service_that_stops_after_the_plan_counts_too(tmp_path: Path) -> None:
         when_partner_is_read(lab, 1, lambda: stop_service(lab, "ex1", FRONT_END))
         run = lab.run()
         type_commands(lab, "ex1", [f"Start-Service {FRONT_END}"])
-        assert (check_of(run), run.record["no_mail"]) == ("passed", {})
+        assert check_of(run) == "passed"
+        assert run.record["no_mail"] == {}
         assert_stays_in_service(lab, run, FRONT_END)
 
 

@@ -27,6 +27,7 @@ def random_estate(number: int) -> dict[str, Any]:
     has_pool = chance.random() < 0.25
     affected = chance.sample(COMPONENTS, 3)
     hosts: dict[str, Any] = {}
+
     for name in names:
         inactive = [component for component in affected if chance.random() < 0.5]
         hosts[name] = {
@@ -37,6 +38,7 @@ def random_estate(number: int) -> dict[str, Any]:
         }
         if has_pool and name in members:
             hosts[name] |= {"load_balanced": "mail", "balancer": "hardware"}
+
     if chance.random() < 0.5:
         hosts[chance.choice(names)]["build"] = "15.2.2562.56"
     dags = {"DAG1": {"members": members, "databases": {"DB01": {"copies": members}}}} if members else {}

@@ -95,7 +95,8 @@ def test_an_image_on_the_control_node_is_all_that_is_given(tmp_path: Path, monke
         run = lab.run()
         assert run.outcome == "done", run.record["problems"]
         jobs = [call["call"] for call in run.calls if "run.cmd.new" in call["call"] and "/Mode:Upgrade" in call["call"]]
-        assert jobs and all(rf"{COPY}\Setup.exe" in job for job in jobs)
+        assert jobs
+        assert all(rf"{COPY}\Setup.exe" in job for job in jobs)
         assert not any("\\\\dc1\\updates" in call["call"] for call in run.calls)
         assert rf"smb write {COPY}\Setup.EXE" in [call["call"] for call in run.calls]
         assert not lab.world.hosts["ex1"].files.is_dir(COPY)
@@ -105,6 +106,7 @@ def test_another_medium_than_the_catalogue_says_is_refused_before_anything_stops
     wrong = {"update": "exchange2019-cu15", "updates": ["exchange2019-cu15"], "package": {"hash": "wrong"}}
     with bench({**estate(), **wrong}, tmp_path) as lab:
         run = lab.run()
-        assert run.outcome == "stopped" and "SHA-256" in run.record["problems"][0]["what"]
+        assert run.outcome == "stopped"
+        assert "SHA-256" in run.record["problems"][0]["what"]
         assert "begin_maintenance" not in [step[1] for step in run.steps]
         assert (lab.world.hosts["ex1"].exchange_build, judged(lab)) == ("15.2.1544.25", [])

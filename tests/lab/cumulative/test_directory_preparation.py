@@ -42,8 +42,10 @@ def test_a_person_is_asked_for_it_first(tmp_path: Path) -> None:
     """test_examples.py covers the preparation by the run itself."""
     with bench(estate(), tmp_path, extra=PERSON) as lab:
         check, run = lab.run(check=True), lab.run()
-        assert (check.outcome, run.outcome) == ("planned", "done"), run.record["problems"]
-        assert check.steps == run.steps and run.steps[0] == PREPARED
+        assert check.outcome == "planned", run.record["problems"]
+        assert run.outcome == "done", run.record["problems"]
+        assert check.steps == run.steps
+        assert run.steps[0] == PREPARED
         assert "the run first asks you to do it" in gate(run)["observed"]
         assert (preparations(lab), judged(lab)) == (1, [])
 
@@ -67,6 +69,7 @@ def test_the_call_of_a_killed_run_does_not_stay(tmp_path: Path) -> None:
         "directory": {"prepared_for": "exchange2019-cu14"},
         "hosts": {"ex1": {"product": "2019", "build": "15.2.1544.25"}},
     }
+
     with bench(complete(written), tmp_path, extra=PERSON) as lab:
         files = lab.world.hosts["ex1"].files
         kills = ["run"]
@@ -74,6 +77,7 @@ def test_the_call_of_a_killed_run_does_not_stay(tmp_path: Path) -> None:
             lambda *_event: files.exists(note) and kills and lab.world.kill_controller(kills.pop())
         )
         assert lab.run().killed
+
         with lab.world.clock.lock:
             lab.world.clock.sleep(7200)
         assert (preparations(lab), files.exists(note)) == (1, True)
@@ -82,4 +86,5 @@ def test_the_call_of_a_killed_run_does_not_stay(tmp_path: Path) -> None:
             lambda kind, _facts: kind == "installer_started" and notes_at_setup.append(files.exists(note))
         )
         run = lab.run()
-        assert (run.outcome, notes_at_setup) == ("done", [False]), str(run.record["problems"])
+        assert run.outcome == "done", str(run.record["problems"])
+        assert notes_at_setup == [False], str(run.record["problems"])

@@ -11,8 +11,10 @@ from typing import Any
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, Ended, bench
 
-OWA, EWS = r"FrontEnd\HttpProxy\owa\web.config", r"ClientAccess\exchweb\ews\web.config"
-ROOT, SAVED = r"C:\Program Files\Microsoft\Exchange Server\V15", r"C:\Windows\mailops\configuration\15.2.1544.25"
+OWA = r"FrontEnd\HttpProxy\owa\web.config"
+EWS = r"ClientAccess\exchweb\ews\web.config"
+ROOT = r"C:\Program Files\Microsoft\Exchange Server\V15"
+SAVED = r"C:\Windows\mailops\configuration\15.2.1544.25"
 SECRET = "s3cr3t-of-the-site"
 SITE = {
     # Setup keeps maxRequestLength and appSettings itself.
@@ -42,7 +44,8 @@ def judge(lab: Bench, run: Ended) -> None:
         assert f"{ROOT}\\{name}, and these settings changed: system.web/httpRuntime exec" in said
         assert f"{SAVED}\\{name}." in said
     assert SECRET not in str(run.record)
-    assert "901" in text(lab, f"{SAVED}\\{OWA}") and "901" not in text(lab, f"{ROOT}\\{OWA}")
+    assert "901" in text(lab, f"{SAVED}\\{OWA}")
+    assert "901" not in text(lab, f"{ROOT}\\{OWA}")
 
 
 def test_configuration_is_compared_with_the_state_before_the_first_attempt(tmp_path: Path) -> None:

@@ -55,7 +55,8 @@ def test_a_second_apply_installs_its_own_update(tmp_path: Path) -> None:
     tool = site_tool(tmp_path, str(write(tmp_path, "patch.yml", [TOOL])))
     with bench_with_short_setups(tmp_path, DAG) as lab:
         run = lab.run(imports(tmp_path, ("apply", {"mailops_exchange_update": OCTOBER}), ("apply", tool)))
-        assert (run.status, [each["outcome"] for each in (*run.earlier, run.record)]) == (0, ["done", "done"])
+        assert run.status == 0
+        assert [each["outcome"] for each in (*run.earlier, run.record)] == ["done", "done"]
         installed = {(host, update) for host, step, update, _changed in run.steps if step == "install_update"}
         assert installed == {("m1", "site-tool"), ("m2", "site-tool")}
         assert (unavailable(lab), left_behind(lab), lab.world.referee.report()["violations"]) == ([], [], [])
@@ -135,7 +136,8 @@ def test_a_role_that_is_missing_is_refused_before_the_first_change(tmp_path: Pat
     hook = write(tmp_path, "tidy.yml", [{"ansible.builtin.include_role": {"name": "absent"}}])
     with bench_with_short_setups(tmp_path, ALONE) as lab:
         run = lab.run(extra={"mailops_exchange_hooks": {"after_installation": str(hook)}})
-        assert (run.status, run.steps) == (FAILED, [])
+        assert run.status == FAILED
+        assert run.steps == []
         assert "the role absent is not found" in run.record["problems"][0]["what"]
 
 

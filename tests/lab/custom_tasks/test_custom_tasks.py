@@ -33,7 +33,9 @@ HOOKS = (
     *("before_run", "before_wave", "before_turn", "before_installation", "attention"),
     *("after_installation", "after_turn", "after_wave", "after_run", "always"),
 )
-STEP, BALANCER, UPDATE = "restart_host", ("state", "leave", "join"), ("check", "prepare", "tasks")
+STEP = "restart_host"
+BALANCER = ("state", "leave", "join")
+UPDATE = ("check", "prepare", "tasks")
 PLACES = (*HOOKS, STEP, *BALANCER, *UPDATE)
 LAST = ("after_wave", "after_run", "always")
 LINEAR = ("before_run", "check", "prepare", *LAST)
@@ -115,7 +117,9 @@ class Night:
     def is_refused(self, place: str, task: dict[str, Any], alternative: str) -> None:
         run = self.run(place, [task])
         problems = str(run.record["problems"])
-        assert run.status == FAILED and f"site/{place}.yml, line 3" in problems and alternative in problems, problems
+        assert run.status == FAILED, problems
+        assert f"site/{place}.yml, line 3" in problems, problems
+        assert alternative in problems, problems
         assert (run.steps, self.reboots, unavailable(self.lab)) == ([], [], [])
 
 
@@ -234,7 +238,8 @@ def test_pause_works_for_front_ends_of_exchange_2003(tmp_path: Path) -> None:
 
 def test_a_run_does_not_wait_for_a_window_in_which_it_will_be_refused(night: Night) -> None:
     run = night.lab.run(extra=settings(night.folder, "after_turn", [PAUSE]) | in_three_hours())
-    assert run.status == FAILED and "ansible.builtin.wait_for" in str(run.record["problems"])
+    assert run.status == FAILED
+    assert "ansible.builtin.wait_for" in str(run.record["problems"])
     assert not any("waits until then" in line for line in run.said)
 
 
@@ -261,7 +266,8 @@ def test_a_refusal_keeps_no_interrupted_server_out_of_service(
     with bench_with_short_setups(tmp_path, estate) as lab:
         installs = moment == "installer_started"
         killed = interrupt(lab, moment) if installs else lab.run(between=lambda kill: unavailable(lab) and kill())
-        assert killed.killed and unavailable(lab)
+        assert killed.killed
+        assert unavailable(lab)
         (tmp_path / "plan.json").write_text(json.dumps(killed.plan))
         approval = {"approved_plan": killed.plan["digest"]}
         hooks = dict.fromkeys(("before_run", "after_turn", "always"), str(write(tmp_path, "hook.yml", [hook[0]])))

@@ -50,7 +50,8 @@ def test_a_hook_that_was_killed_runs_again_with_those_after_it(tmp_path: Path, p
         assert place != "after_turn" or "after_turn ex1" in printed(again, "begun")
         assert not lab.world.hosts["ex1"].files.exists(STATE_FILE)
         report = lab.world.referee.report()
-    assert (report["violations"], report["installations"]) == ([], {"ex1": 1})
+    assert report["violations"] == []
+    assert report["installations"] == {"ex1": 1}
 
 
 def test_a_failed_hook_after_an_installation_runs_again_in_maintenance_mode(tmp_path: Path) -> None:
@@ -58,7 +59,8 @@ def test_a_failed_hook_after_an_installation_runs_again_in_maintenance_mode(tmp_
         failed = lab.run(extra={"failing": "after_installation"})
         assert failed.outcome == "stopped"
         (outcome,) = printed(failed, "outcome")
-        assert outcome.startswith("stopped ") and outcome.endswith("Not now.")
+        assert outcome.startswith("stopped ")
+        assert outcome.endswith("Not now.")
         again = lab.run()
         assert (again.outcome, printed(again), restarts(again)) == ("done", ["after_installation", "always"], 0)
         assert ("ex1", "begin_maintenance", "ex1", True) in again.steps
@@ -73,11 +75,13 @@ def test_a_failed_hook_causes_no_second_installation(tmp_path: Path, topology: s
     with bench(complete({"speed": 0, **topologies.ESTATES[topology]}), tmp_path, extra=settings) as lab:
         failed = lab.run(extra={"failing": "after_installation"})
         again = lab.run()
-        assert (failed.outcome, again.outcome) == ("stopped", "done"), again.record["problems"]
+        assert failed.outcome == "stopped", again.record["problems"]
+        assert again.outcome == "done", again.record["problems"]
         assert set(printed(failed, "begun")) <= set(printed(again, "begun"))
         assert not any(host.files.exists(STATE_FILE) for host in lab.world.hosts.values())
         report = lab.world.referee.report()
-    assert (report["violations"], set(report["installations"].values())) == ([], {1})
+    assert report["violations"] == []
+    assert set(report["installations"].values()) == {1}
 
 
 def test_always_also_ends_a_run_that_only_catches_up_on_a_hook(tmp_path: Path) -> None:
@@ -124,10 +128,12 @@ def test_a_hook_for_updates_finds_all_its_variables_in_maintenance(tmp_path: Pat
         (update,) = map(json.loads, printed(lab.run(check=True, extra=before_turn), "seen"))
         runs = [maintain(lab, "ex1", state) for state in ("entered", "left", "restarted")]
     found = [json.loads(line) for run in runs for line in printed(run, "seen")]
-    assert [run.outcome for run in runs] == ["done"] * 3 and len(found) == 2 * len(AROUND)
+    assert [run.outcome for run in runs] == ["done"] * 3
+    assert len(found) == 2 * len(AROUND)
     assert all(shape(each) == shape(update) and each["wave"] == 0 for each in found)
     assert [len(found[index]["plan"]["steps"]) for index in (0, -1)] == [2, 3]
-    assert len(found[0]["plan"]["digest"]) == 64 and found[0]["plan"]["updates"] == ["maintenance"]
+    assert len(found[0]["plan"]["digest"]) == 64
+    assert found[0]["plan"]["updates"] == ["maintenance"]
 
 
 def test_a_hook_in_maintenance_knows_the_dag_of_its_server(tmp_path: Path) -> None:
@@ -169,7 +175,8 @@ def test_maintenance_refuses_if_the_servers_of_the_site_cannot_be_read(
     monkeypatch.setattr(organization_info, "read_organization", fail)
     with bench(estate("ex1", "ex2"), tmp_path) as lab:
         refused = maintain(lab, "ex1", "entered")
-        assert (refused.outcome, refused.steps) == ("refused", [])
+        assert refused.outcome == "refused"
+        assert refused.steps == []
         assert "Get-ExchangeServer did not answer" in refused.record["problems"][0]["what"]
 
 
@@ -185,5 +192,6 @@ def test_maintenance_begins_only_inside_a_window_that_recurs(tmp_path: Path) -> 
 def test_maintenance_begins_only_in_the_window_and_ends_at_any_time(tmp_path: Path, name: str, time: str) -> None:
     with bench(estate("ex1"), tmp_path, extra={f"mailops_exchange_{name}": time}) as lab:
         refused = maintain(lab, "ex1", "restarted")
-        assert refused.outcome == "refused" and time in refused.record["problems"][0]["what"]
+        assert refused.outcome == "refused"
+        assert time in refused.record["problems"][0]["what"]
         assert maintain(lab, "ex1", "left").record["problems"] == []

@@ -29,7 +29,9 @@ def front_ends(first: dict[str, Any], second: dict[str, Any]) -> dict[str, Any]:
 
 def test_antivirus_of_the_second_front_end_is_stopped_before_its_installer(tmp_path: Path) -> None:
     run = rehearse(tmp_path, front_ends({}, {"services": {"TrendServer": "running"}}))
-    assert (run.status, run.record["outcome"], run.referee["violations"]) == (0, "done", []), run.output[-3000:]
+    assert run.status == 0, run.output[-3000:]
+    assert run.record["outcome"] == "done", run.output[-3000:]
+    assert run.referee["violations"] == [], run.output[-3000:]
     assert run.referee["installations"] == {"fe1": 1, "fe2": 1}
     assert [step[:2] for step in run.steps if step[1] == "stop_services"] == [("fe2", "stop_services")]
 

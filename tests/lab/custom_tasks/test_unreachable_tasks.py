@@ -58,6 +58,8 @@ def test_an_unreachable_task_fails_unless_it_ignores_that_itself(tmp_path: Path)
             timeout=120,
             check=False,
         )
+
     told = [text.partition(":")[0] for text in re.findall(r'"msg": "<(.*)>"', done.stdout)]
     reason = "The custom task 'Mute' could not reach monitoring"
-    assert (done.returncode, told) == (0, [reason, "ignored", reason, reason]), done.stdout + done.stderr
+    assert done.returncode == 0, done.stdout + done.stderr
+    assert told == [reason, "ignored", reason, reason], done.stdout + done.stderr

@@ -60,7 +60,8 @@ def test_a_failback_at_every_moment_costs_no_further_switchover(
         run = lab.run()
         assert_done(lab, run)
         assert count_switchovers(lab, run) == (4, 4, 4)
-    assert not calls(run, SETS_DAG) and not calls(run, 'sc stop "MSExchangeRepl"')
+    assert not calls(run, SETS_DAG)
+    assert not calls(run, 'sc stop "MSExchangeRepl"')
     shown = [line for line in list_final_locations(run.record) if "automatic failback" in line]
     assert len(shown) == len(calls(run, "becomes active (home)")) == 2
     assert "is already active on" in capsys.readouterr().out
@@ -80,7 +81,8 @@ def test_the_block_before_the_switchovers_ends_with_the_member_s_own_policy(ends
             done = actions.perform(lab, dag_hold, dag="DAG1", state=ends)
         else:
             done = actions.perform(lab, server_maintenance, state="left")
-        assert done["changed"] and not done["failed"]
+        assert done["changed"]
+        assert not done["failed"]
         assert actions.group(lab)["members"]["EX1"]["policy"] == "IntrasiteOnly"
 
 
@@ -99,7 +101,8 @@ def test_a_rerun_unblocks_the_member_at_whose_switchovers_a_run_was_killed(tmp_p
                 kill()
 
         killed = lab.run(between=kill_when_blocked)
-        assert killed.killed and not calls(killed, "Draining")
+        assert killed.killed
+        assert not calls(killed, "Draining")
         assert_done(lab, lab.run())
 
 
@@ -125,7 +128,8 @@ def test_a_limit_of_active_databases_needs_the_pause(tmp_path: Path, read_at_sta
         run = lab.run()
         assert_done(lab, run)
         assert {dag_of(lab).interval_of(member) for member in dag_of(lab).members} == {60.0 * minutes}
-    assert calls(run, SETS_DAG) and any("is paused during the run" in notice for notice in run.plan["notices"])
+    assert calls(run, SETS_DAG)
+    assert any("is paused during the run" in notice for notice in run.plan["notices"])
 
 
 def test_a_refused_pause_does_not_stop_the_run(tmp_path: Path) -> None:

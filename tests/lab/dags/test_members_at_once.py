@@ -123,7 +123,8 @@ def test_servers_left_out_of_service_by_a_run_are_returned_first() -> None:
         assert not out or plan["waves"][0] == out
         assert at_once != 1 or all(len(wave) == 1 for wave in plan["waves"][bool(out) :])
         night(world, plan, draw)
-        assert plan["final"] == first["final"] and not world.plan()["changes"]
+        assert plan["final"] == first["final"]
+        assert not world.plan()["changes"]
 
 
 def test_of_a_load_balanced_set_somebody_serves_and_the_first_goes_alone() -> None:
@@ -131,7 +132,8 @@ def test_of_a_load_balanced_set_somebody_serves_and_the_first_goes_alone() -> No
     for name in ("ex1", "ex2"):
         world.hosts[name]["rotation"] = {"set": "owa", "method": "hook", "state": "in"}
     waves = world.plan(members_at_once="most")["waves"]
-    assert len(waves) == 3 and ["ex1", "ex2"] not in waves
+    assert len(waves) == 3
+    assert ["ex1", "ex2"] not in waves
     for name in ("ex3", "ex4", "ex5", "ex6"):
         world.hosts[name]["rotation"] = {"set": "owa", "method": "hook", "state": "in"}
     assert [len(wave) for wave in world.plan(members_at_once="most")["waves"]] == [2, 2, 2]

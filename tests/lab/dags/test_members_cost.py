@@ -65,7 +65,9 @@ def test_a_rerun_ends_maintenance_mode_after_a_kill_at_any_call(number: int) -> 
         assert not perform(lab, dag_hold, dag="DAG1", state="released")["failed"]
         found = group(lab)
         here = found["members"]["EX1"]
-        assert (here["policy"], here["node"], here["held"]) == ("Unrestricted", "up", {})
+        assert here["policy"] == "Unrestricted"
+        assert here["node"] == "up"
+        assert here["held"] == {}
         assert found["moves_home_every"] == 3600
         assert all(map(lab.world.hosts["ex1"].service_running, ("MSExchangeTransport", "MSExchangeRepl")))
         (organization,) = lab.organizations.values()
@@ -117,7 +119,8 @@ def test_preflight_reads_ten_servers_over_the_network(tmp_path: Path) -> None:
     """So many are read by threads, within a worker process of Ansible."""
     with serving(tmp_path, sizes.organization(10)) as lab:
         run = lab.play("preflight")
-    assert run.status == 0 and "server 10 of 10" in run.output, run.output
+    assert run.status == 0, run.output
+    assert "server 10 of 10" in run.output, run.output
     cmdlets = [call["call"] for call in run.journal if call["channel"] == "shell"]
     asked = [text.split()[-1] for text in cmdlets[cmdlets.index("Get-AuthConfig") + 1 :][:30]]
     assert sorted(asked) == sorted([f"EX{number}" for number in range(1, 11)] * 3)
@@ -162,10 +165,13 @@ def test_a_database_that_moves_between_two_answers_is_read_again(monkeypatch: py
     answer_for_server(monkeypatch, "EX2", move)
     with estate() as lab:
         database = perform(lab, dag_info, only=["DAG1"])["dags"]["DAG1"]["databases"]["DB01"]
-    assert database["active"] == "EX2" and database["copies"]["EX1"]["status"] != "Mounted"
+    assert database["active"] == "EX2"
+    assert database["copies"]["EX1"]["status"] != "Mounted"
 
 
 def test_an_unknown_dag_is_refused_with_the_names_of_the_others() -> None:
     with estate() as lab:
         done = perform(lab, dag_info, only=["DAG9"])
-    assert done["failed"] and "no DAG DAG9" in done["msg"] and "DAG1" in done["remedy"]
+    assert done["failed"]
+    assert "no DAG DAG9" in done["msg"]
+    assert "DAG1" in done["remedy"]

@@ -30,7 +30,8 @@ def test_the_queue_drive_stays_below_the_back_pressure_limit(tmp_path: Path, per
         (organization,) = lab.lab.organizations.values()
         receiver = TodayReceiver(lab.world, organization, lab.world.hosts["mx1"], organization.servers["mx1"])
         assert receiver.refuses() == (result == "warning")
-    assert "Q:" in said and ("back pressure" in said) == (result != "passed")
+    assert "Q:" in said
+    assert ("back pressure" in said) == (result != "passed")
 
 
 def test_bursts_of_logs_do_not_stop_the_run(tmp_path: Path) -> None:
@@ -52,13 +53,15 @@ def test_a_dag_without_any_healthy_content_index_is_updated(tmp_path: Path) -> N
         assert lab.world.referee.report()["final"]["MAIL"]["databases"] == {"Staff": "mx1", "Sales": "mx3"}
     assert "no copy of Staff has a healthy content index" in check(run, "dag_copies", "warning")
     skipped = [call["call"] for call in run.calls if "SkipClientExperienceChecks" in call["call"]]
-    assert skipped and all("Staff" in call for call in skipped)
+    assert skipped
+    assert all("Staff" in call for call in skipped)
 
 
 def test_a_suspended_copy_is_a_warning(tmp_path: Path) -> None:
     with bench(estate(members(4), databases={"Staff": {"states": {"mx4": "Suspended"}}}), tmp_path) as lab:
         said = check(lab.run("preflight"), "dag_copies", "warning")
-    assert "Staff on MX4 is Suspended" in said and "Resume-MailboxDatabaseCopy" in said
+    assert "Staff on MX4 is Suspended" in said
+    assert "Resume-MailboxDatabaseCopy" in said
 
 
 def test_a_script_policy_is_a_warning_before_a_security_update(tmp_path: Path) -> None:
@@ -81,7 +84,8 @@ MEMBER = {"product": "2019", "os": "server2019"}
 def test_a_disabled_windows_update_service_fails_the_preflight_check(tmp_path: Path) -> None:
     with bench(estate({"mx1": MEMBER | {"start_types": {"wuauserv": "disabled"}}}, WINDOWS), tmp_path) as lab:
         run = lab.run()
-    assert run.outcome == "refused" and "sc config wuauserv start= demand" in check(run, "services_enabled", "failed")
+    assert run.outcome == "refused"
+    assert "sc config wuauserv start= demand" in check(run, "services_enabled", "failed")
 
 
 def test_a_superseded_windows_update_is_skipped_and_not_tried_again(tmp_path: Path) -> None:
@@ -112,16 +116,19 @@ def test_a_cumulative_windows_update_replaces_its_predecessor(tmp_path: Path, *,
         run = lab.run()
         listed = [lab.world.hosts[name].hotfixes for name in ("mx1", "mx2")]
     if rolls_back:
-        assert "hotfix KB5066586 is missing" in str(run.record["problems"]) and listed == [["KB5065428"]] * 2
+        assert "hotfix KB5066586 is missing" in str(run.record["problems"])
+        assert listed == [["KB5065428"]] * 2
     else:
-        assert (run.outcome, listed) == ("done", [["KB5066586"]] * 2), run.record["problems"]
+        assert run.outcome == "done", run.record["problems"]
+        assert listed == [["KB5066586"]] * 2, run.record["problems"]
 
 
 def test_a_declined_windows_update_fails_without_a_newer_one(tmp_path: Path) -> None:
     with bench(estate({"mx1": MEMBER | {"superseded": ["KB5066586"]}}, WINDOWS), tmp_path) as lab:
         run = lab.run()
     (problem,) = run.record["problems"]
-    assert "exit code 0x80240017" in problem["what"] and "Setup event log" in problem["remedy"]
+    assert "exit code 0x80240017" in problem["what"]
+    assert "Setup event log" in problem["remedy"]
 
 
 @pytest.mark.parametrize("order", [[SECURITY, WINDOWS], [WINDOWS, SECURITY]], ids=["Exchange first", "Windows first"])
@@ -138,8 +145,10 @@ def test_the_first_update_gets_its_restart_if_the_second_one_fails(tmp_path: Pat
         run = lab.run()
         lab.settle()
         ((host, started),) = updated
-        assert run.outcome != "done" and "although" not in str(run.record["problems"])
-        assert host.boot_time != started and not host.pending_restart
+        assert run.outcome != "done"
+        assert "although" not in str(run.record["problems"])
+        assert host.boot_time != started
+        assert not host.pending_restart
         assert lab.world.referee.report()["violations"] == []
         put_back = [step["step"] for step in run.record["steps"] if step["phase"] == "put_back"]
         assert put_back.index("restart_host") < put_back.index("end_maintenance")

@@ -58,13 +58,18 @@ def test_after_a_broken_installer_the_member_serves_and_the_next_run_completes_a
     broken = {"host": "ex4", "on": "install", "do": "services_disabled", "code": 1603, "times": 1}
     with bench(complete(TWO_GROUPS), tmp_path, faults=[broken]) as lab:
         run = lab.run()
-        assert run.outcome == "stopped" and "1603" in problems(run)
+        assert run.outcome == "stopped"
+        assert "1603" in problems(run)
         # The other group has completed the current turn, and no new turn has started.
         installed = {host for host, step, *unused in run.steps if step == "install_update"}
-        assert len(installed) == 2 and "ex4" in installed and "ex3" not in installed, run.steps
+        assert len(installed) == 2, run.steps
+        assert "ex4" in installed, run.steps
+        assert "ex3" not in installed, run.steps
         assert ("ex4", "end_maintenance", "ex4", True) in run.steps
         found = final(lab)
-        assert (found["ex4"]["components"], found["ex4"]["services_down"], found["DAG2"]["paused"]) == ({}, [], [])
+        assert found["ex4"]["components"] == {}
+        assert found["ex4"]["services_down"] == []
+        assert found["DAG2"]["paused"] == []
         done = lab.run()
         assert done.outcome == "done", problems(done)
         assert {each["build"] for name, each in final(lab).items() if name.startswith("ex")} == {"15.2.2562.56"}
@@ -80,7 +85,8 @@ def test_databases_of_a_finished_dag_fail_back_although_another_dag_has_stopped(
     stays = {"dag": "DAG1", "on": "move DB01", "do": "suppressed", "times": 1}
     with bench(complete(written), tmp_path, faults=[stays]) as lab:
         run = lab.run()
-        assert run.outcome == "stopped" and "DB01 was not switched over" in problems(run), problems(run)
+        assert run.outcome == "stopped", problems(run)
+        assert "DB01 was not switched over" in problems(run), problems(run)
         assert {host for host, step, *unused in run.steps if step == "install_update"} == {"ex2", "ex3", "ex4", "ex5"}
         assert [each for unused, step, *each in run.steps if step == "move_database_home"] == [["DB03", True]]
         assert final(lab)["DAG2"]["databases"] == {"DB03": "ex3"}
@@ -98,9 +104,11 @@ def test_a_failback_that_exchange_suppresses_is_a_follow_up_task(tmp_path: Path)
         for state in ("entered", "left"):
             assert lab.run("maintenance", limit=["ex1"], extra={"maintenance": state}).status == 0
         pilot = lab.run(limit=["ex1"])
-        assert (pilot.outcome, pilot.status) == ("done", 0), problems(pilot)
+        assert pilot.outcome == "done", problems(pilot)
+        assert pilot.status == 0, problems(pilot)
         (task,) = [task for task in pilot.record["due"] if "DB01" in task]
-        assert "mounted on EX2" in task and "-SkipMoveSuppressionChecks" in task
+        assert "mounted on EX2" in task
+        assert "-SkipMoveSuppressionChecks" in task
         assert final(lab)["DAG1"]["databases"] == {"DB01": "ex2"}
 
 
@@ -108,7 +116,8 @@ def test_a_failed_switchover_stops_the_update_before_maintenance_mode(tmp_path: 
     stays = {"dag": "DAG1", "on": "move DB02", "do": "suppressed", "times": 1}
     with bench(complete(ESTATE), tmp_path, faults=[stays]) as lab:
         run = lab.run()
-        assert run.outcome == "stopped" and "DB02 was not switched over" in problems(run), problems(run)
+        assert run.outcome == "stopped", problems(run)
+        assert "DB02 was not switched over" in problems(run), problems(run)
         assert "SkipMoveSuppressionChecks" in problems(run)
         assert not any(step in ("begin_maintenance", "install_update") for unused_host, step, *unused in run.steps)
         final(lab)
@@ -124,7 +133,8 @@ def test_the_survey_of_awx_names_the_server_in_place_of_a_limit(tmp_path: Path, 
         run = lab.run("maintenance")
     assert ("has @servers.txt; expected one of ex1, ex2" in problems(run)) is refused, problems(run)
     changed = [call["call"] for call in run.calls if "Set-ServerComponentState" in call["call"] and call["changes"]]
-    assert bool(changed) is not refused and all("EX2" in call for call in changed)
+    assert bool(changed) is not refused
+    assert all("EX2" in call for call in changed)
 
 
 def test_maintenance_does_not_take_the_setting_rehearsal_for_check_mode(tmp_path: Path) -> None:
@@ -175,7 +185,8 @@ def test_when_one_of_several_fails_the_others_come_back_and_nothing_new_begins(t
     broken = {"host": "ex5", "on": "install", "do": "services_disabled", "code": 1603, "times": 1}
     with bench(estate, tmp_path, faults=[broken], side_by_side=True) as lab:
         run = lab.run()
-        assert run.outcome == "stopped" and "1603" in problems(run)
+        assert run.outcome == "stopped"
+        assert "1603" in problems(run)
         assert run.plan["waves"] == [["bari", "ex1", "ex5", "turin"], ["ex2"]]
         assert not [step for host, step, *unused in run.steps if host == "ex2" and step == "begin_maintenance"]
         found = final(lab)

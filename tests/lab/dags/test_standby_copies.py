@@ -33,7 +33,8 @@ def test_a_run_serves_users_from_the_standby_site_and_keeps_its_settings(tmp_pat
         assert_done(lab, run)
         dag = next(iter(lab.lab.organizations.values())).dags["MAIL"]
     assert (dag.server("ex2").activation_policy, dag.server("ex2").max_preferred) == ("Blocked", 0)
-    assert dag.databases[0].server == "EX1" and dag.databases[0].copies[1].activation_suspended
+    assert dag.databases[0].server == "EX1"
+    assert dag.databases[0].copies[1].activation_suspended
     assert any("users of Staff will be served from EX2 in the site DR" in notice for notice in run.plan["notices"])
 
 
@@ -52,7 +53,8 @@ def test_maintenance_mode_names_the_standby_copy(standby: dict[str, Any], databa
         assert SETTING in perform(lab, server_maintenance, state="entered")["remedy"]
         for state, active in (("entered", "EX2"), ("left", "EX1")):
             done = perform(lab, server_maintenance, state=state, standby_copies=True)
-            assert not done["failed"] and staff.server == active, done
+            assert not done["failed"], done
+            assert staff.server == active, done
 
 
 def test_early_builds_of_exchange_2013_never_have_all_members_blocked() -> None:

@@ -43,7 +43,9 @@ def test_servers_in_maintenance_are_the_paused_nodes(monkeypatch: pytest.MonkeyP
         before = group(lab)["members"]
         assert not perform(lab, server_maintenance, state="entered")["failed"]
         away = group(lab)["members"]["EX1"]
-        assert listed and away["up"] and away["held"]
+        assert listed
+        assert away["up"]
+        assert away["held"]
         assert not perform(lab, server_maintenance, state="left")["failed"]
         assert group(lab)["members"] == before
 

@@ -13,7 +13,8 @@ import pytest
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Ended, bench
 
-MAIL, OLD = "Chief's Büro", "Old mail"
+MAIL = "Chief's Büro"
+OLD = "Old mail"
 
 
 def estate(

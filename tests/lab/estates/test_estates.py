@@ -45,20 +45,26 @@ def test_the_example_from_the_first_look_to_the_record(tmp_path: Path) -> None:
         "n2": (1, 2),
     }
     assert any("mbx1" in due and "backup" in due for due in run.record["due"])
-    assert "waiting for" in run.output and "of at most" in run.output
+    assert "waiting for" in run.output
+    assert "of at most" in run.output
+
     # Terminal, plan and record use the same numbers and names for steps.
     plan = json.loads((tmp_path / "run" / "plan.json").read_text(encoding="utf-8"))
     numbered = {(step["index"] + 1, step["words"]) for step in plan["steps"]}
     told = re.findall(rf"^\d\d:\d\d \S+ +(\d+)/{len(numbered)} (.*)$", run.output, re.MULTILINE)
+
     # For a move, the terminal also shows the reason. Of a restart, it says that none is needed.
     assert {(int(number), words.partition(". ")[0]) for number, words in told} == {
         (step["index"] + 1, f"{step['host']} needs no restart now" if step["step"] == "restart_host" else step["words"])
         for step in plan["steps"]
     }
     assert {(step["index"] + 1, step["words"]) for step in run.record["steps"]} == numbered
-    assert "User impact:" in run.output and "failover test of its virtual servers" in run.output
+    assert "User impact:" in run.output
+    assert "failover test of its virtual servers" in run.output
+
     page = (tmp_path / "run" / "record.html").read_text(encoding="utf-8")
-    assert "<svg" in page and "EVS1" in page
+    assert "<svg" in page
+    assert "EVS1" in page
 
 
 PLACES: dict[str, dict[str, Any]] = {
@@ -116,7 +122,8 @@ def test_two_clusters_side_by_side(tmp_path: Path) -> None:
 
 def test_a_failed_group_is_refused_before_anything_changes(tmp_path: Path) -> None:
     run = rehearse(tmp_path, two_nodes(clusters={"mail": {"virtual_servers": {"EVS1": {"state": "failed"}}}}))
-    assert (run.status, run.record["outcome"]) == (2, "refused")
+    assert run.status == 2
+    assert run.record["outcome"] == "refused"
     assert run.changing == []
     assert any("EVS1" in problem["what"] and problem["remedy"] for problem in run.record["problems"])
 

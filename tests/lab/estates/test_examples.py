@@ -27,8 +27,11 @@ OFFLINE_AT_FIRST = ("nodes_updated",)
 @pytest.mark.usefixtures("all_forks")
 def test_rehearsed(tmp_path: Path, name: str) -> None:
     check, run = (rehearse(tmp_path, ESTATES / f"{name}.yml", check=each) for each in (True, False))
-    assert (check.status, check.record["outcome"], check.changing) == (0, "planned", []), check.output[-3000:]
-    assert (run.status, run.record["outcome"]) == (0, "done"), run.output[-3000:]
+    assert check.status == 0, check.output[-3000:]
+    assert check.record["outcome"] == "planned", check.output[-3000:]
+    assert check.changing == [], check.output[-3000:]
+    assert run.status == 0, run.output[-3000:]
+    assert run.record["outcome"] == "done", run.output[-3000:]
     assert check.steps == run.steps
     assert run.referee["violations"] == []
     for server, planned in run.record["plan"]["outages"].items():

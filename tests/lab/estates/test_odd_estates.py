@@ -38,9 +38,12 @@ ESTATES: dict[str, dict[str, Any]] = {
 def test_check_mode_and_the_run_agree(tmp_path: Path, name: str) -> None:
     with bench(complete({"speed": 0, **ESTATES[name]}), tmp_path) as lab:
         planned = lab.run(check=True)
-        assert (planned.outcome, planned.record["problems"]) == ("planned", [])
+        assert planned.outcome == "planned"
+        assert planned.record["problems"] == []
         run = lab.run()
         lab.settle()
         report = lab.world.referee.report()
-    assert (run.outcome, run.record["problems"], report["violations"]) == ("done", [], [])
+    assert run.outcome == "done"
+    assert run.record["problems"] == []
+    assert report["violations"] == []
     assert run.steps == planned.steps

@@ -65,11 +65,14 @@ def _smallest(found: Case, error: Broken, folder: Path) -> tuple[Case, Broken]:
 def test_the_cases_are_of_all_kinds() -> None:
     cases = [case(seed) for seed in range(200)]
     nodes = [len(cluster["nodes"]) for each in cases for cluster in each.estate["clusters"].values()]
-    assert {2, 3, 4} < set(nodes) and max(nodes) > 4
+    assert {2, 3, 4} < set(nodes)
+    assert max(nodes) > 4
+
     hosts = [host for each in cases for host in each.estate["hosts"].values()]
     assert {(host["os"], host["channel"]) for host in hosts} >= {("server2003", "winrm"), ("2000", "rpc")}
     assert {host["edition"] for host in hosts} == {"standard", "enterprise", "small_business"}
     assert {host["balancer"] for host in hosts if host["load_balanced"]} == {"nlb", "none"}
+
     cuts = {next(iter(each.cut)) if each.cut else None for each in cases}
     assert cuts == {None, "kill", "fault"}
     assert {str(each.written["update"]) for each in cases} >= {
@@ -78,6 +81,7 @@ def test_the_cases_are_of_all_kinds() -> None:
         "exchange2003-kb912442",
     }
     assert case(7) == case(7)
+
     products = [product_of(seed) for seed in range(200)]
     assert {product: products.count(product) for product in products} == {
         "2003": 80,
@@ -86,6 +90,7 @@ def test_the_cases_are_of_all_kinds() -> None:
         "today": 30,
         "mixed": 10,
     }
+
     groups = [each["dags"] for each in (case(seed, "today").estate for seed in range(60))]
     assert {len(each) for each in groups} == {0, 1, 2}
     assert {len(dag["members"]) for each in groups for dag in each.values()} == {2, 3, 4, 5, 8}

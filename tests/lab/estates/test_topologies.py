@@ -33,7 +33,8 @@ def estate_of(name: str) -> dict[str, Any]:
 
 
 def assert_updated_as_planned(run: Run, estate: dict[str, Any]) -> None:
-    assert (run.status, run.record["outcome"]) == (0, "done"), run.output[-3000:]
+    assert run.status == 0, run.output[-3000:]
+    assert run.record["outcome"] == "done", run.output[-3000:]
     assert run.referee["violations"] == run.referee["not_back"] == []
     assert set(run.referee["installations"]) == {host for wave in run.record["plan"]["waves"] for host in wave} != set()
     assert any(step["step"] == "upgrade_connector" for step in run.record["steps"]) == ("directory_connector" in estate)
@@ -58,7 +59,9 @@ def test_check_mode_shows_the_update_that_follows(
         # The collection's callback has no recap.
         patched.setenv("ANSIBLE_STDOUT_CALLBACK", "default")
         checked = rehearse(tmp_path, estate, check=True, arguments=["--diff"])
-    assert (checked.status, checked.record["outcome"], checked.changing) == (0, "planned", []), checked.output[-3000:]
+    assert checked.status == 0, checked.output[-3000:]
+    assert checked.record["outcome"] == "planned", checked.output[-3000:]
+    assert checked.changing == [], checked.output[-3000:]
 
     if name in ("2003 cluster", "availability group"):
         request.getfixturevalue("all_forks")

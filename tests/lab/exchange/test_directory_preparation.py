@@ -122,7 +122,8 @@ def test_wherever_a_run_is_killed_it_is_prepared_once(site: Site, calls: int) ->
 @pytest.mark.parametrize("site", [{"accounts": {"exsetup": {"not_enterprise_admin": True}}}], indirect=True)
 def test_why_setup_refuses_is_told(site: Site) -> None:
     (problem,) = site.prepare()["problems"]
-    assert "not prepared for this version" in problem["what"] and "Enterprise Admins" in problem["remedy"]
+    assert "not prepared for this version" in problem["what"]
+    assert "Enterprise Admins" in problem["remedy"]
     site.lab.world.accounts[r"contoso\exsetup"].groups = (518, 519)
     assert site.prepare()["after"] == AFTER, "the next run tries again"
 

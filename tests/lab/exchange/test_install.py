@@ -85,28 +85,37 @@ def test_installed_once() -> None:
     folder = r"C:\WINDOWS\mailops\exchange2003-sp2"
     assert observe(session, update) == nothing | {"reported": False, "folder": folder}
     result = run(session, update)
-    assert (result["changed"], result["success"], result["restart_required"]) == (True, True, False)
-    assert (result["before"]["service_pack"], result["after"]["service_pack"]) == (1, 2)
+    assert result["changed"] is True
+    assert result["success"] is True
+    assert result["restart_required"] is False
+    assert result["before"]["service_pack"] == 1
+    assert result["after"]["service_pack"] == 2
     assert result["exit_code"] == 0
     found = observe(session, update)
-    assert (found["phase"], found["reported"]) == ("finished", False)
+    assert found["phase"] == "finished"
+    assert found["reported"] is False
     clear(session, update)
     again = run(session, update)
-    assert (again["changed"], again["success"]) == (False, True)
+    assert again["changed"] is False
+    assert again["success"] is True
     assert session.world.referee.violations == []
 
 
 def test_a_restart_that_is_asked_for() -> None:
     session, update = start(described=estate(setup={"exit_code": 3010, "minutes": 5}))
     result = run(session, update)
-    assert (result["success"], result["restart_required"], result["exit_code"]) == (True, True, 3010)
+    assert result["success"] is True
+    assert result["restart_required"] is True
+    assert result["exit_code"] == 3010
     assert observe(session, update)["restart_pending"] is True
 
 
 def test_a_failure_is_reported_and_the_next_run_retries() -> None:
     session, update = start([{"host": "mbx1", "on": "install", "do": "exit", "code": 1603}])
     result = run(session, update)
-    assert (result["changed"], result["success"], result["restart_required"]) == (True, False, False)
+    assert result["changed"] is True
+    assert result["success"] is False
+    assert result["restart_required"] is False
     assert "1603" in what(result)
     assert "does not show" in what(result)
     assert observe(session, update)["reported"] is True
@@ -140,10 +149,14 @@ def test_before_each_start_the_package_is_proved_and_alone() -> None:
     session.world.clock.after(100, lambda: files.write(path, b"MZ another"))
     with pytest.raises(CommandFailed, match=r"E3SP2ENG\.EXE has the SHA-256"):
         run(session, update, package=path, prove=prove)
+
     starts = [line for line in session.lines if line.startswith("schtasks /run")]
-    assert len(starts) == 1 and session.world.hosts["mbx1"].service_pack == 1
+    assert len(starts) == 1
+    assert session.world.hosts["mbx1"].service_pack == 1
     assert any("version.dll was removed" in said for said in session.said)
-    assert not files.exists(rf"{folder}\version.dll") and not files.exists(rf"{folder}\files\setup\i386\version.dll")
+    assert not files.exists(rf"{folder}\version.dll")
+    assert not files.exists(rf"{folder}\files\setup\i386\version.dll")
+
     files.copy(r"C:\mailops\E3SP2ENG.EXE", path)
     assert run(session, update, package=path, prove=prove)["success"] is True
 
@@ -173,7 +186,9 @@ def test_a_setup_log_in_utf_16_is_read_too() -> None:
     session, update = start([fault], described=estate(setup={"log": "utf-16", "minutes": 5}))
     assert "a file was in use during the installation: store.exe" in what(run(session, update))
     again = run(session, update, method="operator")
-    assert (again["success"], again["problems"], again["without_log"]) == (True, [], "")
+    assert again["success"] is True
+    assert again["problems"] == []
+    assert again["without_log"] == ""
     path = "C:\\Exchange Server Setup Progress.log"
     assert [text[11:] for text in new_lines(session, path, 0, ["setup COMPLETED"])] == ["Setup completed successfully."]
     # A log without a byte order mark is read, too.
@@ -188,7 +203,8 @@ def test_a_setup_log_in_utf_16_is_read_too() -> None:
 def test_no_log_after_a_service_pack_is_said(method: str) -> None:
     session, update = start(described=estate(setup={"log": "none", "minutes": 5}))
     result = run(session, update, method=method)
-    assert result["success"] and " left no log (C:\\Exchange Server Setup Progress.log)" in result["without_log"]
+    assert result["success"]
+    assert " left no log (C:\\Exchange Server Setup Progress.log)" in result["without_log"]
 
 
 def test_no_restart_for_an_update_that_a_file_in_use_has_kept_out() -> None:
@@ -197,7 +213,9 @@ def test_no_restart_for_an_update_that_a_file_in_use_has_kept_out() -> None:
     setup = {"exit_code": 3010, "minutes": 5}
     session, update = start(faults, described=estate(setup=setup))
     result = run(session, update)
-    assert (result["success"], result["restart_required"], result["exit_code"]) == (False, False, 3010)
+    assert result["success"] is False
+    assert result["restart_required"] is False
+    assert result["exit_code"] == 3010
     assert result["installation"]["restart_pending"] is False
     assert observe(session, update, result["after"])["restart_pending"] is False
     session, update, path = hotfix(faults, setup=setup)
@@ -226,7 +244,9 @@ def hotfix(
 def test_a_hotfix_and_its_file_version() -> None:
     session, update, path = hotfix()
     result = run(session, update, package=path)
-    assert (result["success"], result["restart_required"], result["problems"]) == (True, False, [])
+    assert result["success"] is True
+    assert result["restart_required"] is False
+    assert result["problems"] == []
     assert result["after"]["hotfixes"] == ["KB831464", KB]
     assert result["after"]["store_version"] == "6.5.7650.28"
     assert observe(session, update, result["after"])["unproven"] is False
@@ -235,16 +255,19 @@ def test_a_hotfix_and_its_file_version() -> None:
 def test_a_hotfix_that_the_registry_shows_is_not_there_while_a_file_was_in_use() -> None:
     session, update, path = hotfix([{"host": "mbx1", "on": "install", "do": "file_in_use", "file": "store.exe"}])
     result = run(session, update, package=path)
-    assert (result["success"], result["exit_code"]) == (False, 0)
+    assert result["success"] is False
+    assert result["exit_code"] == 0
     assert "store.exe" in what(result)
     # Some installers register files that only a restart replaces, so the registry alone proves nothing.
     session.world.hosts["mbx1"].hotfixes.append(KB)
     found = observe(session, update, read_exchange(session))
-    assert (found["unproven"], found["in_use"]) == (True, ["store.exe"])
+    assert found["unproven"] is True
+    assert found["in_use"] == ["store.exe"]
     # Even without its note, the update stays unproven, and the next run installs it again.
     clear(session, update)
     again = run(session, update, package=path)
-    assert (again["changed"], again["success"]) == (True, True)
+    assert again["changed"] is True
+    assert again["success"] is True
     assert observe(session, update, again["after"])["unproven"] is False
     assert run(session, update, package=path)["changed"] is True
     clear(session, update)
@@ -256,7 +279,8 @@ def test_a_file_that_was_in_use_for_a_person_is_named_too() -> None:
     host = session.world.hosts["mbx1"]
     session.world.clock.after(1200, lambda: host.hotfixes.append(KB))
     result = run(session, update, package=path, method="operator", account=None, password=None)
-    assert (result["changed"], result["success"]) == (True, False)
+    assert result["changed"] is True
+    assert result["success"] is False
     assert "store.exe" in what(result)
     assert observe(session, update, result["after"])["in_use"] == ["store.exe"]
 
@@ -269,7 +293,8 @@ def test_the_fix_of_windows_asks_for_its_restart() -> None:
         run(session, update, package=path)
     free(session)
     result = run(session, update, package=path)
-    assert (result["success"], result["restart_required"]) == (True, True)
+    assert result["success"] is True
+    assert result["restart_required"] is True
     assert result["after"]["hotfixes"] == ["KB831464"]
     assert observe(session, update)["restart_pending"] is True
 
@@ -364,7 +389,9 @@ def test_missing_input_is_reported_before_anything_is_sent() -> None:
 def test_a_person_installs_it() -> None:
     session, update = start()
     result = run(session, update, method="operator", account=None, password=None)
-    assert (result["changed"], result["success"], result["exit_code"]) == (True, True, None)
+    assert result["changed"] is True
+    assert result["success"] is True
+    assert result["exit_code"] is None
     assert result["after"]["service_pack"] == 2
     assert any("run Setup for" in text for text in session.said)
     assert session.read_text("C:\\WINDOWS\\mailops\\exchange2003-sp2\\WAITING-FOR-OPERATOR.txt") is None
@@ -378,7 +405,8 @@ def test_old_files_left_by_setup_require_a_restart(by_setup: bool) -> None:
     more.left_over = not by_setup
     session.world.clock.after(60, partial(setattr, more, "left_over", True))
     result = run(session, update, method="operator", account=None, password=None)
-    assert (result["success"], result["restart_required"]) == (True, by_setup)
+    assert result["success"] is True
+    assert result["restart_required"] == by_setup
 
 
 @pytest.mark.parametrize("seat", ["console", "remote"])
@@ -388,17 +416,21 @@ def test_a_service_pack_that_was_installed_by_remote_desktop_needs_a_restart(sea
     changed["operator"] = {"session": seat}
     session, update = start(described=changed)
     result = run(session, update, method="operator", account=None, password=None)
-    assert (result["success"], result["restart_required"]) == (True, remote)
+    assert result["success"] is True
+    assert result["restart_required"] == remote
+
     said = " ".join(session.said)
     assert "use the console session (mstsc /console" in said
     assert (
         "needs a restart after Exchange Server 2003 Service Pack 2: Setup ran in a Remote Desktop session" in said
     ) is remote
+
     # If the run is interrupted here, the next one still finds this state, until Windows has restarted.
     found = observe(session, update, read_exchange(session))
     assert (found["phase"], found["restart_pending"]) == (("finished", True) if remote else ("none", False))
     assert run(session, update, method="operator")["restart_required"] is remote
     assert [each["rule"] for each in session.world.referee.report()["violations"]] == ([8] if remote else [])
+
     if remote:
         restart_and_wait(session, "Service Pack 2", 1800)
         assert observe(session, update, read_exchange(session))["restart_pending"] is False
@@ -411,7 +443,8 @@ def test_on_a_cluster_node_it_needs_none() -> None:
     session, update = start(host="n1", described=changed)
     free(session)
     result = run(session, update, method="operator", account=None, password=None)
-    assert (result["success"], result["restart_required"]) == (True, False)
+    assert result["success"] is True
+    assert result["restart_required"] is False
     assert 8 not in [each["rule"] for each in session.world.referee.report()["violations"]]
 
 

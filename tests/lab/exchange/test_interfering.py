@@ -110,7 +110,8 @@ def test_running_services_are_stopped_and_restored_exactly(world: Any, session: 
     )
     assert state(world)["UPS"] == before["UPS"], "what was not running is left alone"
     note = interfering_services.read_state_file(session)
-    assert note is not None and note["CqMgServ"]["start_type"] == "manual"
+    assert note is not None
+    assert note["CqMgServ"]["start_type"] == "manual"
     assert interfering_services.restore(session, 60)["changed"] is True
     assert state(world) == before
     assert interfering_services.read_state_file(session) is None
@@ -176,7 +177,8 @@ def test_protected_services_are_detected_and_not_stopped() -> None:
     services = {"ekrn": scanner, "SNMP": "running", "UALSVC": "running"}
     session = LabSession(world_of({**ESTATE, "hosts": {"mbx1": {"services": services}}}), "mbx1")
     seen = interfering_services.observe(session, pick, protected)
-    assert (set(seen["running"]), seen["held"]) == ({"SNMP"}, {"ekrn": "it cannot be stopped"})
+    assert set(seen["running"]) == {"SNMP"}
+    assert seen["held"] == {"ekrn": "it cannot be stopped"}
     result = stop(session)
     assert result["after"] == {"SNMP": "stopped", "ekrn": "running"}
     assert not [line for line in session.changes if "ekrn" in line]
@@ -187,8 +189,10 @@ def test_no_service_needs_restoring_if_all_refuse_to_stop(world: Any, session: L
         world.hosts["mbx1"].services[name].refuses = "protected"
     before = state(world)
     result = stop(session)
-    assert (result["changed"], set(result["left"])) == (False, {"CqMgServ", "Watcher", "SNMP", "TrendServer"})
-    assert interfering_services.read_state_file(session) is None and state(world) == before
+    assert result["changed"] is False
+    assert set(result["left"]) == {"CqMgServ", "Watcher", "SNMP", "TrendServer"}
+    assert interfering_services.read_state_file(session) is None
+    assert state(world) == before
 
 
 def test_nothing_is_sent_in_check_mode(world: Any) -> None:
@@ -209,7 +213,8 @@ def test_a_service_that_stops_slowly_is_not_waited_for_and_is_restarted(world: A
 
     world.hosts["mbx1"].service_stoppers["TrendServer"] = hang
     result = interfering_services.stop(session, pick, protected, 30)
-    assert result["left"] == {} and any("TrendServer has not stopped yet" in line for line in session.said)
+    assert result["left"] == {}
+    assert any("TrendServer has not stopped yet" in line for line in session.said)
     # The note stays, so that the service is started again with the others when it has stopped.
     assert (interfering_services.read_state_file(session) or {})["TrendServer"]["start_type"] == "auto"
     hanging.clear()
@@ -343,13 +348,15 @@ def test_service_dependencies_are_kept_in_the_exported_estate() -> None:
     found = world_of({**ESTATE, "hosts": {"mbx1": {"services": services}}})
     session = LabSession(found, "mbx1")
     seen = interfering_services.observe(session, pick, protected)
-    assert (list(seen["running"]), seen["needed_by"]) == (["AcmeAgent", "SNMP"], {"SNMP": ["AcmeAgent"]})
+    assert list(seen["running"]) == ["AcmeAgent", "SNMP"]
+    assert seen["needed_by"] == {"SNMP": ["AcmeAgent"]}
     told = {
         name: {"display_name": each.display_name, "state": each.state, "start_type": each.start_type}
         for name, each in session.all_services().items()
     }
     model = machines.services(read_host_facts({"facts": {"services": told}, "interfering": seen}, "mbx1"), modern=False)
-    assert model["AcmeAgent"] == services["AcmeAgent"] and "AcmeUpdate" not in model
+    assert model["AcmeAgent"] == services["AcmeAgent"]
+    assert "AcmeUpdate" not in model
     again = LabSession(world_of({**ESTATE, "hosts": {"mbx1": {"services": model}}}), "mbx1")
     assert interfering_services.observe(again, pick, protected) == seen
 

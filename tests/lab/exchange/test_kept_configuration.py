@@ -19,10 +19,13 @@ from ansible_collections.mailops.exchange.tests.support.estates.modern import se
 
 pytestmark = pytest.mark.ci
 
-ROOT, NAME = r"C:\Program Files\Microsoft\Exchange Server\V15", r"FIP-FS\Data\Configuration.xml"
+ROOT = r"C:\Program Files\Microsoft\Exchange Server\V15"
+NAME = r"FIP-FS\Data\Configuration.xml"
 SITE = "<Configuration><System><DatabaseUpdates>\\\\files\\engines</DatabaseUpdates></System></Configuration>"
-BUILD, UPDATE = "15.2.1544.25", "exchange2019-cu15"
-PLACE, EARLIER = r"C:\Windows\mailops", r"C:\mailops"
+BUILD = "15.2.1544.25"
+UPDATE = "exchange2019-cu15"
+PLACE = r"C:\Windows\mailops"
+EARLIER = r"C:\mailops"
 
 
 @pytest.fixture
@@ -77,7 +80,9 @@ def test_a_file_that_is_gone_or_overwritten_is_named_with_its_copy(
             write(host, f"{ROOT}\\{name}", new)
         (told,) = configuration_backup.find_settings_lost_in_setup(session)
     saved = rf"{PLACE}\configuration\{BUILD}\{name}"
-    assert f"{ROOT}\\{name}" in told and advice in told and saved in told
+    assert f"{ROOT}\\{name}" in told
+    assert advice in told
+    assert saved in told
     assert host.files.read(saved).decode() == SITE
 
 

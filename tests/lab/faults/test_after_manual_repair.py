@@ -22,7 +22,8 @@ from ansible_collections.mailops.exchange.tests.support.faults import administra
 from ansible_collections.mailops.exchange.tests.support.faults.administrator import MONTH, organization, server
 from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, Ended, bench
 
-OCTOBER, NOVEMBER = "exchangese-rtm-kb5128895", "exchangese-rtm-kb5133453"
+OCTOBER = "exchangese-rtm-kb5128895"
+NOVEMBER = "exchangese-rtm-kb5133453"
 PACKAGES = {NOVEMBER: {"kind": "security_update", "product": "se", "build": "15.2.2562.57"}}
 SERVER = {"product": "se", "services": {"SNMP": "running"}, "start_types": {"MSExchangeImap4": "automatic"}}
 MEMBERS = ["m1", "m2", "m3"]
@@ -80,6 +81,7 @@ def next_month(lab: Bench, seed: int) -> tuple[dict[str, Any], int]:
     lab.may_break(6, because="the site accepts backups that are a month old")
     run = lab.run(extra=settings | OLD_BACKUPS)
     found["in the window"] = summary(run)
+
     # Some services of Windows run for a few seconds, minutes after a restart.
     administrator.wait(lab, 1800)
     found["services"] = {
@@ -104,7 +106,9 @@ def test_a_killed_run_leaves_nothing_that_changes_the_next_month(tmp_path: Path,
     with bench(estate, tmp_path / "untouched") as lab:
         expected, changes = next_month(lab, seed)
     outcomes = [expected[run]["outcome"] for run in ("without backups", "in the window")]
-    assert (outcomes, expected["after the window"]["steps"], expected["left"]) == (["refused", "done"], [], [])
+    assert outcomes == ["refused", "done"]
+    assert expected["after the window"]["steps"] == []
+    assert expected["left"] == []
 
     # Each seed has a part of the run for itself, so that together they cover all of it.
     parts = sum(each == name for each, unused in CASES)

@@ -41,17 +41,20 @@ def test_the_next_run_completes_it(tmp_path: Path, row: str) -> None:
                 lab.settle()
                 assert lab.world.referee.report()["violations"] == [], run.record["problems"]
             run = lab.run()
+
         lab.settle()
         report = lab.world.referee.report()
         assert report["violations"] == []
         if fault["do"] == "crash" and for_a_person(run):
             return
+
         assert run.outcome == "done", run.record["problems"]
         final_as_planned(lab, run)
         if fault["do"] == "kill":
             updates = lab.world.estate["update"]
             once = 1 if isinstance(updates, str) else len(updates)
             assert set(report["installations"].values()) == {once}, "an installer was started again"
+
         assert lab.lab.trouble == []
         assert [host for host in lab.world.hosts.values() if not host.up] == []
         assert {key: each["services_down"] for key, each in report["final"].items() if each.get("services_down")} == {}

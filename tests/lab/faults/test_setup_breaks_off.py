@@ -17,7 +17,8 @@ import pytest
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, bench
 
-OLD, NEW = "15.2.1544.25", "15.2.1748.10"
+OLD = "15.2.1544.25"
+NEW = "15.2.1748.10"
 #: Stage at which setup fails -> the server's build afterwards, and whether it serves until the next run.
 STAGES = {
     "prerequisites": (OLD, True),
@@ -72,7 +73,8 @@ def test_the_next_run_completes_it(tmp_path: Path, member: bool, do: str, stage:
     others = ["ex2"] if member else []
     with bench(estate(*others), tmp_path, faults=[{"host": "ex1", "on": "install", "do": do, "at": stage}]) as lab:
         failed, ex1 = lab.run(), lab.world.hosts["ex1"]
-        assert (failed.outcome, ex1.exchange_build) == ("stopped", build)
+        assert failed.outcome == "stopped"
+        assert ex1.exchange_build == build
         (problem,) = failed.record["problems"]
         if do == "crash":
             assert "interrupted" in problem["what"]
@@ -82,6 +84,7 @@ def test_the_next_run_completes_it(tmp_path: Path, member: bool, do: str, stage:
             assert "no run repeats it" in problem["remedy"]
         else:
             assert "resumes where it failed" in problem["remedy"]
+
         assert (violations(lab), asked_of_it(lab) == {}) == ([], serves)
         if member:
             assert ex1.service_running("ClusSvc") == serves
@@ -139,7 +142,8 @@ def test_an_upgrade_that_no_run_has_begun_is_for_a_person(tmp_path: Path) -> Non
         lab.settle()
         refused = lab.run()
         told = str(refused.record["problems"])
-        assert refused.outcome == "refused" and "Run the same Setup.exe with /Mode:Upgrade" in told, told
+        assert refused.outcome == "refused", told
+        assert "Run the same Setup.exe with /Mode:Upgrade" in told, told
         assert not any(call["changes"] for call in refused.calls)
 
 
@@ -149,6 +153,7 @@ def test_an_installation_that_broke_off_is_for_a_person(tmp_path: Path) -> None:
         lab.world.hosts["ex1"].exchange_upgrade = "Install"
         refused = lab.run()
         (problem,) = refused.record["problems"]
-        assert refused.outcome == "refused" and "Setup wizard" in problem["what"]
+        assert refused.outcome == "refused"
+        assert "Setup wizard" in problem["what"]
         assert "Run Setup.exe from the same installation media manually on the server" in problem["remedy"]
         assert not any(call["changes"] for call in refused.calls)

@@ -26,7 +26,8 @@ def roll(folder: Path, estate: dict[str, Any], name: str, weather: int, **option
         befell = dict(lab.world.befell)
         print(f"WEATHER {name} {weather}: {run.outcome}, {len(run.calls)} calls, {befell}")
         assert run.outcome == "done", run.record["problems"]
-        assert (lab.world.referee.report()["violations"], lab.lab.trouble) == ([], []), befell
+        assert lab.world.referee.report()["violations"] == [], befell
+        assert lab.lab.trouble == [], befell
         assert befell
 
 

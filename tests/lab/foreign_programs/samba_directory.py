@@ -183,6 +183,7 @@ def domain_controller(folder: Path) -> Iterator[Controller]:
     )
     empty = folder / "empty.conf"
     empty.write_text("[global]\n", encoding="ascii")
+
     options: Mapping[str, str] = {
         "configfile": str(empty),
         "targetdir": str(folder),
@@ -198,6 +199,7 @@ def domain_controller(folder: Path) -> Iterator[Controller]:
     run([_SYSTEM_PYTHON, str(script), "domain", "provision", *given])
     for name in ("run", "cache"):
         (folder / name).mkdir(exist_ok=True)
+
     controller = Controller(folder, configuration)
     with (folder / "samba.log").open("w", encoding="utf-8") as log:
         command = ["/usr/sbin/samba", "-i", "-M", "single", "-s", str(configuration), "--debug-stdout"]
@@ -215,7 +217,8 @@ def wait(child: subprocess.Popen[bytes], log: Path) -> None:
     """Wait until the server has created its certificate and listens."""
     deadline = time.monotonic() + LIMIT
     while True:
-        assert child.poll() is None and time.monotonic() < deadline, log.read_text(encoding="utf-8")
+        assert child.poll() is None, log.read_text(encoding="utf-8")
+        assert time.monotonic() < deadline, log.read_text(encoding="utf-8")
         try:
             with socket.create_connection((ADDRESS, 636), timeout=1):
                 return

@@ -23,7 +23,8 @@ pytestmark = [
     pytest.mark.skipif(bool(kdc.missing()), reason=f"no {kdc.missing()} (Debian: krb5-kdc, krb5-admin-server)"),
     pytest.mark.skipif(bool(missing()), reason=f"not installed: {', '.join(missing())} (Debian package samba)"),
 ]
-EX1, PASSWORD = "ex1.contoso.example", "Lab-only 1"
+EX1 = "ex1.contoso.example"
+PASSWORD = "Lab-only 1"
 
 
 @pytest.fixture(scope="module")

@@ -32,7 +32,8 @@ pytest.importorskip("gssapi", reason="Kerberos' libraries are not there (make ke
 pytest.importorskip("krb5", reason="Kerberos' libraries are not there (make kerberos)")
 pytestmark = pytest.mark.skipif(bool(kdc.missing()), reason=f"no {kdc.missing()} (Debian: krb5-kdc, krb5-admin-server)")
 
-EX1, MBX1 = "ex1.contoso.example", "mbx1.contoso.example"
+EX1 = "ex1.contoso.example"
+MBX1 = "mbx1.contoso.example"
 DC1 = "dc1.contoso.example"
 
 

@@ -340,10 +340,8 @@ def test_a_moved_folder_is_restricted_with_its_contents(tmp_path_factory: pytest
         files.make_dir("C:\\next")
         files.rename("C:\\other\\below", "C:\\next\\below")
         session.move_folder("C:\\next", "C:\\away")
-        assert (
-            session.rights("C:\\away").is_administrators_only
-            and session.rights("C:\\away\\below").is_administrators_only
-        )
+        assert session.rights("C:\\away").is_administrators_only
+        assert session.rights("C:\\away\\below").is_administrators_only
         note = session.rights("C:\\away\\below\\note")
         assert {each.account.sid for each in note.entries or ()} == {SYSTEM, ADMINISTRATORS}
         assert session.read_text("C:\\away\\below\\note") == "x"
@@ -360,20 +358,24 @@ def test_a_package_is_copied_and_gone_on_with(server: Samba, session: RpcSession
     expected = hashlib.sha256(data).hexdigest()
     session.put_file(str(local), remote)
     assert session.file_hash(remote) == expected
+
     for begun in (data[:1], data[:1_700_000], data):
         there.write_bytes(begun)
         before = there.stat().st_ino
         session.put_file(str(local), remote)
         assert there.read_bytes() == data
         assert there.stat().st_ino == before, "what was there is not sent again"
+
     for other in (b"\0" * 1_700_000, data + b"more"):
         there.write_bytes(other)
         session.put_file(str(local), remote)
         assert there.read_bytes() == data
+
     session.move_file(remote, "C:\\E3SP2ENG.EXE")
     session.move_file(remote, "C:\\E3SP2ENG.EXE")
     assert session.file_size("C:\\E3SP2ENG.EXE") == len(data)
     assert session.file_size(remote) is None
+
     session.get_file("C:\\E3SP2ENG.EXE", str(tmp_path / "back"))
     assert (tmp_path / "back").read_bytes() == data
 

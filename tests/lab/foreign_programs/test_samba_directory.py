@@ -61,7 +61,8 @@ def test_each_account_gets_the_directory_data_that_it_may_read(controller: Contr
     identifiers = {name: controller.account(name) for name in ("reader", "half", "blind")}
     for there in range(2):
         found = read("reader")
-        assert (found["directory"]["exchange"], found["directory"]["preparation"]) == (False, None)
+        assert found["directory"]["exchange"] is False
+        assert found["directory"]["preparation"] is None
         assert "has no Exchange organization" in found["msg"]
         if not there:
             controller.add(EXCHANGE, "container")
@@ -71,14 +72,15 @@ def test_each_account_gets_the_directory_data_that_it_may_read(controller: Contr
         "directory"
     ]
     assert found["servers"]["EX1"]["organization"] == "Müller, Söhne"
-    assert (found["servers"]["EX1"]["cumulative_update"], found["servers"]["EX1"]["full_build"]) == (
-        "CU23",
-        "15.1.2507.6",
-    )
-    assert {part: found["preparation"][part] for part in NUMBERS} == NUMBERS and found["preparation"]["unknown"] == []
+    assert found["servers"]["EX1"]["cumulative_update"] == "CU23"
+    assert found["servers"]["EX1"]["full_build"] == "15.1.2507.6"
+    assert {part: found["preparation"][part] for part in NUMBERS} == NUMBERS
+    assert found["preparation"]["unknown"] == []
     assert [each["numbers"] for each in found["preparation"]["controllers"]] == [NUMBERS]
     (domain,) = found["preparation"]["domains"]
-    assert (domain["name"], domain["exchange"], domain["hardened"]) == (DOMAIN, True, None)
+    assert domain["name"] == DOMAIN
+    assert domain["exchange"] is True
+    assert domain["hardened"] is None
     assert "do not have what it adds" in domain["problem"], "its permissions were read"
 
     # One account cannot read the version number, and the other can read only names.
@@ -89,20 +91,24 @@ def test_each_account_gets_the_directory_data_that_it_may_read(controller: Contr
         result = read(user, updates=["exchange2016-cu23"], addresses={"dc1": ADDRESS})
         preparation = result["directory"]["preparation"]
         assert result["directory"]["exchange"] is True
-        assert (preparation["schema"], preparation["unknown"]) == (15334, ["organization", "domain"]), user
-        assert preparation["prepared_for"] == [] and preparation["controllers"][0]["numbers"] is None
+        assert preparation["schema"] == 15334, user
+        assert preparation["unknown"] == ["organization", "domain"], user
+        assert preparation["prepared_for"] == []
+        assert preparation["controllers"][0]["numbers"] is None
         assert "may not read objectVersion" in result["msg"]
 
     harden(controller)
     (domain,) = read("reader", updates=["exchange-2023-03-su"])["directory"]["preparation"]["domains"]
-    assert (domain["hardened"], domain["problem"]) == (True, None)
+    assert domain["hardened"] is True
+    assert domain["problem"] is None
 
 
 def test_the_groups_of_an_account_are_read(controller: Controller) -> None:
     forest = Forest(f"ldaps://{ADDRESS}", controller.user, PASSWORD, validate_certs=False)
     for user in (controller.user, "CONTOSO\\Administrator"):
         groups = forest.membership_of(user, PASSWORD)[0]
-        assert groups and {512, 518, 519} <= set(groups), user
+        assert groups, user
+        assert {512, 518, 519} <= set(groups), user
     for name, own in (("CONTOSO", True), ("contoso.example", True), ("CHILD", False), ("child.contoso.example", False)):
         assert (
             forest._with_connection(lambda connection, name=name: forest._is_called(connection, BASE, name)) is own

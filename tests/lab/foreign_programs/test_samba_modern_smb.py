@@ -264,6 +264,7 @@ def test_a_share_with_an_account_of_its_own_is_read_from_here(server: Samba, pac
                 assert b"".join(iter(partial(file.read, 2**20), b"")) == package.read_bytes()
             assert share.file(r"\\files\C$\updates")
             assert share.file(r"\\files\C$\updates\none.exe") is None
+
     for wanted, password, said in (
         (path, "wrong", r"the share \\files\C$ cannot be opened as CONTOSO\{user}: the logon was refused"),
         (r"\\files\none\update.exe", server.password, "there is no such share"),

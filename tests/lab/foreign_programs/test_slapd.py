@@ -102,12 +102,15 @@ def directory(server: Server, uri: str | None = None, **options: Any) -> Directo
 def test_the_collection_reads_the_same_from_slapd(servers: dict[str, Server], scheme: str) -> None:
     found = directory(servers["slapd"], getattr(servers["slapd"], scheme)).servers()
     assert set(found) == {"FE1", "FE2", "MBX1", "OLD", "EVS1", "POSTBRO"}
-    assert (found["FE2"]["service_pack"], found["FE2"]["front_end"], found["OLD"]["product"]) == (2, True, "2000")
+    assert found["FE2"]["service_pack"] == 2
+    assert found["FE2"]["front_end"] is True
+    assert found["OLD"]["product"] == "2000"
     assert found["FE1"]["administrative_group"] == "First Administrative Group"
     assert {entry["organization"] for entry in found.values()} == {ORGANIZATION}
     assert found == directory(servers["lab"], getattr(servers["lab"], scheme)).servers()
     connectors = [directory(each).connectors() for each in servers.values()]
-    assert connectors[0] and connectors[0] == connectors[1]
+    assert connectors[0]
+    assert connectors[0] == connectors[1]
 
 
 def test_slapd_errors_are_reported_in_one_sentence(servers: dict[str, Server]) -> None:
@@ -123,7 +126,8 @@ def test_directory_info_reads_the_same_from_slapd(servers: dict[str, Server]) ->
     for server in servers.values():
         arguments = {"uri": server.ldap, "user": USER, "password": server.password, "ca_file": server.ca_file}
         result = run(directory_info.ActionModule, arguments)
-        assert not result["failed"] and result["msg"] == "The directory lists 6 servers.", server.name
+        assert not result["failed"], server.name
+        assert result["msg"] == "The directory lists 6 servers.", server.name
         found.append(result["directory"])
     assert found[0] == found[1]
 
@@ -146,7 +150,9 @@ def test_the_inventory_is_the_same(servers: dict[str, Server], tmp_path: Path) -
             [str(tool), "-i", str(path), "--list"], capture_output=True, text=True, timeout=60, check=False
         )
         assert done.returncode == 0, done.stderr
+
         listed.append(json.loads(done.stdout))
+
     assert set(listed[1]["_meta"]["hostvars"]) == {"fe1", "fe2", "mbx1", "old"}
     assert listed[0] == listed[1]
 

@@ -102,7 +102,8 @@ def test_all_of_them_talk_to_every_windows(lab: Lab, name: str, version: str, bu
     user = f"CONTOSO\\exadmin%{lab.password('exadmin')}"
     words = [samba("rpcclient"), "-p", str(lab.smb_port), NT1, "-m", "NT1", "-U", user, *to(name)]
     answer = run(*words, host(lab, name).address, "-c", "srvinfo;getusername")
-    assert f"os version      :\t{version}" in answer and "Account Name: exadmin" in answer
+    assert f"os version      :\t{version}" in answer
+    assert "Account Name: exadmin" in answer
     assert folder in program(lab, "reg.py", "query", "-keyName", setup, name=name)
     assert "MSExchangeIS -  RUNNING" in program(lab, "services.py", "status", "-name", "MSExchangeIS", name=name)
 
@@ -112,7 +113,8 @@ def test_net_rpc_service(lab: Lab) -> None:
     listed = net(lab, "service", "list")
     assert 'MSExchangeIS            "Microsoft Exchange Information Store"' in listed
     status = net(lab, "service", "status", "MSExchangeIS")
-    assert "MSExchangeIS service is running" in status and "Executable Path      = C:\\WINNT" in status
+    assert "MSExchangeIS service is running" in status
+    assert "Executable Path      = C:\\WINNT" in status
     assert "service is stopped" in net(lab, "service", "stop", "MSExchangeIS")
     assert host(lab).services["MSExchangeIS"].state == "stopped"
     assert "Successfully started service" in net(lab, "service", "start", "MSExchangeIS")
@@ -127,7 +129,8 @@ def test_net_rpc_registry(lab: Lab) -> None:
     keys = net(lab, "registry", "enumerate", "HKLM\\SOFTWARE\\Microsoft")
     assert "Keyname   = Exchange" in keys
     values = net(lab, "registry", "enumerate", "HKLM\\SOFTWARE\\Microsoft\\Exchange\\Setup")
-    assert "Valuename  = NewestBuild" in values and "Value      = 7226" in values
+    assert "Valuename  = NewestBuild" in values
+    assert "Value      = 7226" in values
     assert "7226" in net(lab, "registry", "getvalue", "HKLM\\SOFTWARE\\Microsoft\\Exchange\\Setup", "NewestBuild")
     assert "createkey created" in net(lab, "registry", "createkey", "HKLM\\SOFTWARE\\Mailops")
     net(lab, "registry", "setvalue", "HKLM\\SOFTWARE\\Mailops", "Words", "sz", "one two")
@@ -196,5 +199,7 @@ def test_impacket_smbclient(lab: Lab, tmp_path: Path) -> None:
     target = f"CONTOSO/exadmin:{lab.password('exadmin')}@{host(lab).address}"
     words = ["-port", str(lab.smb_port), target, "-inputfile", "commands"]
     answer = run(sys.executable, "-c", ANY_PORT, str(path), *words, cwd=tmp_path)
-    assert "ADMIN$" in answer and "text.txt" in answer and "hello" in answer
+    assert "ADMIN$" in answer
+    assert "text.txt" in answer
+    assert "hello" in answer
     assert not host(lab).files.exists("C:\\text.txt")

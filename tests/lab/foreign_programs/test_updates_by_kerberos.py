@@ -68,14 +68,16 @@ def test_a_run_waits_for_the_network(tmp_path, moment, is_kdc_known):
     with lab_in(tmp_path) as lab, domain_of(lab, tmp_path) as domain:
         calls = once_during(moment, lab, lambda: domain.cut_network(20 * 60, is_kdc_known=is_kdc_known))
         assert_updated(lab, lab.run())
-        assert calls and not domain.outage_seconds
+        assert calls
+        assert not domain.outage_seconds
 
 
 def test_a_run_waits_for_a_domain_controller_that_shuts_down(tmp_path):
     with lab_in(tmp_path) as lab, domain_of(lab, tmp_path) as domain:
         calls = once_during("restart", lab, lambda: domain.forget_user(600))
         assert_updated(lab, lab.run())
-        assert calls and not domain.seconds_without_user
+        assert calls
+        assert not domain.seconds_without_user
         assert domain.count_wrong_passwords() == 0
 
 
@@ -125,10 +127,12 @@ def test_a_short_ticket_gets_a_warning_and_no_refusal(tmp_path, capsys):
         domain.kinit("20m")
         tomorrow = {"mailops_exchange_start_after": (datetime.now(UTC) + timedelta(days=1)).isoformat("T", "minutes")}
         early = lab.run(extra=tomorrow, between=lambda kill: "The run waits" in " ".join(lab.said) and kill())
-        assert early.killed and warns(early)
+        assert early.killed
+        assert warns(early)
         for playbook in ("ready", "apply"):
             run = lab.run(playbook)
-            assert run.status == 0 and warns(run)
+            assert run.status == 0
+            assert warns(run)
             assert "kinit" in run.record["plan"]["notices"][0]
 
 

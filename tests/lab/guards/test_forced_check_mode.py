@@ -36,7 +36,8 @@ def test_the_playbooks_of_the_manual_need_check_mode(tmp_path: Path, playbook: s
     with estate(PAIR, tmp_path) as here:
         extra = {**FORCED, "exchange_shell": here.shell, "mailops_exchange_hooks": {"before_run": str(hook)}}
         refused = here.play(playbook, extra=extra)
-        assert (len(refused.changes), refused.status) == (0, 2)
+        assert len(refused.changes) == 0
+        assert refused.status == 2
         assert "mailops_exchange_rehearsal is true" in refused.last["msg"]
         assert here.play(playbook, extra=extra, check=True).succeeded().changes == []
 
@@ -45,7 +46,8 @@ def test_the_playbooks_of_the_manual_need_check_mode(tmp_path: Path, playbook: s
 def test_playbooks_of_the_collection_run_without_a_change(tmp_path: Path, playbook: str) -> None:
     with estate(SINGLE, tmp_path) as here:
         run = here.bench.run(playbook, extra=FORCED)
-        assert (run.status, [call for call in run.calls if call["changes"]]) == (0, []), report(run)
+        assert run.status == 0, report(run)
+        assert [call for call in run.calls if call["changes"]] == [], report(run)
 
 
 def test_a_module_that_reads_does_not_enable_what_an_installer_has_disabled(tmp_path: Path) -> None:
@@ -60,10 +62,12 @@ def test_the_role_for_maintenance_runs_no_hook(tmp_path: Path) -> None:
     variables = {**FORCED, "maintenance_server": "ex2", "mailops_exchange_hooks": {"before_turn": str(hook)}}
     with estate(SINGLE, tmp_path) as here:
         played = here.run("ex2", [], roles=["mailops.exchange.exchange_maintenance"], vars=variables)
-        assert (len(played.changes), "mailops_exchange_rehearsal is true" in played.last["msg"]) == (0, True)
+        assert len(played.changes) == 0
+        assert ("mailops_exchange_rehearsal is true" in played.last["msg"]) is True
 
 
 def test_a_mistyped_value_is_not_taken_for_false(tmp_path: Path) -> None:
     with estate(SINGLE, tmp_path) as here:
         played = here.run("ex2", [RESTART], vars={"mailops_exchange_rehearsal": "ture"})
-        assert (played.changes, "mailops_exchange_rehearsal" in played.last["msg"]) == ([], True)
+        assert played.changes == []
+        assert ("mailops_exchange_rehearsal" in played.last["msg"]) is True

@@ -60,7 +60,8 @@ def test_each_module_refuses_an_installer_that_does_not_end_and_the_run_waits_on
         install_by_hand(here.bench, "Windows update", minutes=200)
         tasks = [RESTART, task("interfering_services", state="restored"), LEAVE]
         played = here.run("ex2", tasks, ignore_errors=True)
-        assert (broken_rules(here.bench), played.changes) == ([], [])
+        assert broken_rules(here.bench) == []
+        assert played.changes == []
         assert ["wusa.exe is running on ex2" in result["msg"] for _module, result in played.results] == [True] * 3
 
 

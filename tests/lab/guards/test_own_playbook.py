@@ -50,7 +50,8 @@ def test_the_other_members_of_the_batch_count(
     with estate(written, tmp_path) as here:
         played = here.run("ex1,ex2", tasks, check=check)
         assert (broken_rules(here.bench), refusals(played)) == ([], [rule, rule])
-        assert "serial: 1" in played.last["remedy"] and "server_maintenance" in played.last["remedy"]
+        assert "serial: 1" in played.last["remedy"]
+        assert "server_maintenance" in played.last["remedy"]
 
 
 @pytest.mark.explore(release=["real-install", "check mode-restart"])
@@ -62,7 +63,8 @@ def test_a_member_that_is_not_drained_gets_a_warning(tmp_path: Path, tasks: list
             here.bench.may_break(8, 11, 13, 18, because="the playbook works on a member that serves users")
         played = here.run("ex2", tasks, check=check).succeeded()
         assert played.last["changed"]
-        assert "ex2 is not drained" in warnings(played) and "server_maintenance" in warnings(played)
+        assert "ex2 is not drained" in warnings(played)
+        assert "server_maintenance" in warnings(played)
 
 
 @MODES
@@ -123,7 +125,8 @@ def test_an_ad_hoc_command_does_not_restart_two_members_that_the_inventory_knows
         lab.inventory.write_text(re.sub(r"\bex(\d):", r"alias\1:", lab.inventory.read_text()))
         command = [TOOLS / "ansible", "-i", lab.inventory, "alias1,alias2", "-m", "mailops.exchange.host_restart"]
         done = subprocess.run([*command, "-a", "reason=test"], capture_output=True, text=True, timeout=300, check=False)
-        assert (done.returncode, "would lose quorum" in done.stdout) == (2, True), done.stdout + done.stderr
+        assert done.returncode == 2, done.stdout + done.stderr
+        assert ("would lose quorum" in done.stdout) is True, done.stdout + done.stderr
         assert len([call for call in lab.calls if call["call"].startswith("shutdown")]) < 2
 
 

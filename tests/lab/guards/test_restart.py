@@ -68,7 +68,9 @@ def test_in_the_window_such_a_member_is_drained_again_before_its_restart(tmp_pat
         took_mail: list[bool] = []
         after(lab, "shutdown", 0, lambda: took_mail.append(server(lab, "ex2").takes_mail))
         run = lab.run()
-        assert (here.violations(), run.status, took_mail) == ([], 0, [False]), report(run)
+        assert here.violations() == [], report(run)
+        assert run.status == 0, report(run)
+        assert took_mail == [False], report(run)
 
 
 def test_a_replaced_restart_is_guarded_too(tmp_path: Path) -> None:
@@ -102,7 +104,9 @@ def test_a_single_server_gets_its_restart_while_cmdlets_and_wmi_are_down(tmp_pat
         after(lab, "installer_ended", 0, leave_services_disabled)
         restarted = watch_restarts(lab)
         run = lab.run()
-        assert (here.violations(), restarted, run.status) == ([], ["ex2"], 0), report(run)
+        assert here.violations() == [], report(run)
+        assert restarted == ["ex2"], report(run)
+        assert run.status == 0, report(run)
 
 
 @pytest.mark.explore(release=["Get-MailboxDatabaseCopyStatus"])
@@ -129,7 +133,8 @@ def test_a_registry_that_does_not_show_maintenance_mode_keeps_no_restart_back(tm
         lab = here.bench
         after(lab, "installer_ended", 0, lambda: lab.world.hosts["ex2"].registry.set(key, "Maintenance", "REG_SZ", "?"))
         restarted = watch_restarts(lab)
-        assert (lab.run().status, restarted) == (0, ["ex2"])
+        assert lab.run().status == 0
+        assert restarted == ["ex2"]
 
 
 @pytest.mark.parametrize(

@@ -73,8 +73,10 @@ def test_maintenance_does_not_return_half_a_cumulative_update(tmp_path: Path, st
         run = lab.run("maintenance", limit=["ex2"], extra={"maintenance": state})
         # Rule 8 knows no restart that an operator asks for.
         assert [rule for rule in broken_rules(lab) if not rule.startswith("8:")] == []
-        assert (is_out(lab), run.status) == (True, 2)
-        assert "mailops.exchange.apply" in run.record["next_step"] and CMDLET in report(run)
+        assert is_out(lab) is True
+        assert run.status == 2
+        assert "mailops.exchange.apply" in run.record["next_step"]
+        assert CMDLET in report(run)
         run = lab.run()
         assert (run.status, is_out(lab)) == (0, False), report(run)
 
@@ -130,6 +132,7 @@ def test_the_evidence_outlasts_a_manual_return_and_every_module(tmp_path: Path) 
         lab.run()
         return_by_hand(here)
         assert unavailable(lab) == []
+
         for each in (INSTALL, task("update_install", update=SU, state="cleared")):
             assert "has broken off" in here.run("ex2", [each]).last["msg"]
         here.run("ex2", [task("stale_state", jobs=[PACKAGE])]).succeeded()
@@ -137,10 +140,14 @@ def test_the_evidence_outlasts_a_manual_return_and_every_module(tmp_path: Path) 
         lab.run(extra=OTHER_UPDATE)
         for extra in ({}, OTHER_UPDATE):
             run = lab.run("verify", extra=extra)
-            assert (run.status, run.record["verdicts"]["ex2"]["verdict"]) == (2, "missing")
+            assert run.status == 2
+            assert run.record["verdicts"]["ex2"]["verdict"] == "missing"
+
         # Somebody has decided that it serves like this, so a maintenance does not keep it out.
         back = here.run("ex2", [ENTER, LEAVE]).succeeded().last
-        assert (is_out(lab), "has broken off" in back["due"][0]) == (False, True)
+        assert is_out(lab) is False
+        assert ("has broken off" in back["due"][0]) is True
+
         install_by_hand(lab)
         lab.settle()
         assert lab.run("verify", extra=OTHER_UPDATE).record["verdicts"]["ex2"]["verdict"] == "patched"

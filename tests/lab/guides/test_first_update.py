@@ -44,7 +44,8 @@ ESTATE: dict[str, Any] = {
 }
 CONFIRMED = f"update={UPDATE} backup=system_state who='A. Rossi'"
 COLUMNS = 120
-INSTALLATION, PROMPT = 10, 1
+INSTALLATION = 10
+PROMPT = 1
 """Lines of ``make install``, and of the prompt for the password."""
 
 
@@ -66,7 +67,8 @@ def test_the_first_update_prints_little_and_leads_from_command_to_command(tmp_pa
             said = done.stderr + done.stdout
             (tmp_path / f"{len(shown)}-{playbook}.txt").write_text(said, encoding="utf-8")
             lines = said.rstrip().splitlines()
-            assert done.returncode == status and result in "\n".join(lines[-25:]), said
+            assert done.returncode == status, said
+            assert result in "\n".join(lines[-25:]), said
             assert f"mailops.exchange.{then} " in lines[-1], said
             assert not any(line.startswith(("passed ", "  ok ")) for line in lines), said
             shown.append(PROMPT + sum(max(1, -(-len(line) // COLUMNS)) for line in lines))
@@ -90,7 +92,8 @@ def test_the_first_update_prints_little_and_leads_from_command_to_command(tmp_pa
         subprocess.run(confirm, cwd=folder, env=environment, capture_output=True, timeout=LIMIT, check=True)
         play("ready", result=": ready", then="apply")
         page = (folder / "mailops-exchange-record/plan.html").read_text(encoding="utf-8")
-        assert ">passed (" in page and "not checked yet" not in page
+        assert ">passed (" in page
+        assert "not checked yet" not in page
         play("apply", result=": done", then="verify")
         play("verify", result="All 5 servers have the specified updates", then="ready")
 

@@ -132,7 +132,8 @@ def test_an_upgrade_keeps_the_installation_also_behind_a_private_ca(tmp_path: Pa
     def has_the_new_release() -> bool:
         script = ". venv/bin/activate; ansible-playbook --syntax-check mailops.exchange.apply; python -c 'import own'"
         run(["bash", "-ec", f"{script}; pip --version"], site, home, temporary)
-        assert {each.name for each in site.iterdir()} == {"venv", "ansible.cfg"} and not (home / "exchange").exists()
+        assert {each.name for each in site.iterdir()} == {"venv", "ansible.cfg"}
+        assert not (home / "exchange").exists()
         assert (site / "ansible.cfg").read_text(encoding="utf-8") == "# my own\n"
         return (collection / "docs/news.md").exists()
 
@@ -155,4 +156,5 @@ def test_an_upgrade_keeps_the_installation_also_behind_a_private_ca(tmp_path: Pa
 
         shutil.copy(ROOT / "playbooks/apply.yml", release / "playbooks")
         make(["make", "install"], release)
-        assert has_the_new_release() and not (collection / ".vault-password").exists()
+        assert has_the_new_release()
+        assert not (collection / ".vault-password").exists()

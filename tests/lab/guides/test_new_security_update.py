@@ -56,21 +56,27 @@ def test_from_an_empty_folder_to_an_updated_dag(tmp_path: Path, installed: Path)
         download(folder, installed / COLLECTION)
 
         status, said = play("verify")
-        assert status == 2 and f"Its package is {folder / 'packages' / FILE}." in said, said
+        assert status == 2, said
+        assert f"Its package is {folder / 'packages' / FILE}." in said, said
         assert "Download from Microsoft" not in said
         assert "mailops.exchange.apply" in printed["verify"][-1], said
 
         status, said = play("apply", "-e", "stated='A. Rossi: release_notes backup_system_state'")
         assert status == 0, said
         # Checks that passed are counted. test_first_update.py counts the lines of the whole guide.
-        assert said.count("The preflight checks passed: ") == 1 and "disk_space" not in said, said
-        assert len(printed["apply"]) <= 130 and "mailops.exchange.verify" in printed["apply"][-1], said
+        assert said.count("The preflight checks passed: ") == 1, said
+        assert "disk_space" not in said, said
+        assert len(printed["apply"]) <= 130, said
+        assert "mailops.exchange.verify" in printed["apply"][-1], said
 
         status, said = play("verify")
-        assert status == 0 and "All 2 servers have the specified updates" in said, said
-        assert len(printed["verify"]) <= 20 and "mailops.exchange.ready" in printed["verify"][-1], said
+        assert status == 0, said
+        assert "All 2 servers have the specified updates" in said, said
+        assert len(printed["verify"]) <= 20, said
+        assert "mailops.exchange.ready" in printed["verify"][-1], said
 
     referee = json.loads((lab.out / "referee.json").read_text(encoding="utf-8"))
-    assert (referee["violations"], referee["installations"]) == ([], {"ex1": 1, "ex2": 1})
+    assert referee["violations"] == []
+    assert referee["installations"] == {"ex1": 1, "ex2": 1}
     assert [referee["final"][name]["build"] for name in ("ex1", "ex2")] == [NEW, NEW]
     assert referee["final"]["DAG1"]["databases"] == {"DB01": "ex1"}

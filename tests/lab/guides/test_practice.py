@@ -31,15 +31,22 @@ def test_the_commands_of_the_guides_work_in_the_shell_of_make_practice(tmp_path:
         first_update = [*re.findall(r"ansible-playbook .*", welcome), *preparation, *offered, pilot, apply, verify]
         typed = [*first_update, MONTH, verify, apply, verify]
         said = type_commands(shell, typed)
+
     (tmp_path / "said.txt").write_text(welcome + said, encoding="utf-8")
     statuses = [int(each) for each in re.findall(r"^status (\d+)$", said, re.MULTILINE)]
-    assert len(statuses) == len(typed) and shell.returncode == 0, said
+    assert len(statuses) == len(typed), said
+    assert shell.returncode == 0, said
+
     # The checks fail until they are confirmed, and `verify` fails until the Windows updates are installed.
     failed = [each for each, status in zip(typed, statuses, strict=True) if status]
     assert failed == [f"ansible-playbook -k mailops.exchange.{name}" for name in ("ready", "verify")], said
-    assert statuses[-3:] == [2, 0, 0] and "4 of 4 servers ready" in said and "DRESS REHEARSAL  done" in said, said
-    assert ": ready\n" in said and "DEPRECATION" not in said, said
-    assert "Kerberos libraries" not in said and "The preflight checks failed: 2 failed" in said, said
+    assert statuses[-3:] == [2, 0, 0], said
+    assert "4 of 4 servers ready" in said, said
+    assert "DRESS REHEARSAL  done" in said, said
+    assert ": ready\n" in said, said
+    assert "DEPRECATION" not in said, said
+    assert "Kerberos libraries" not in said, said
+    assert "The preflight checks failed: 2 failed" in said, said
     assert json.loads((tmp_path / "referee.json").read_text(encoding="utf-8"))["violations"] == []
 
 

@@ -33,7 +33,8 @@ def test_a_rerun_mounts_the_database_first_and_continues_only_if_that_works(tmp_
     with bench(servers, tmp_path, faults=[fault], extra=QUICK) as lab:
         for _attempt in range(2):
             run = lab.run()
-            assert run.outcome in ("stopped", "refused") and updated(lab) == ["ex1"], problems(run)
+            assert run.outcome in ("stopped", "refused"), problems(run)
+            assert updated(lab) == ["ex1"], problems(run)
         assert any("ex2 is skipped because of ex1" in line for line in run.said)
         lab.world.faults.faults.clear()
         run = lab.run()

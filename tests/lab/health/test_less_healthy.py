@@ -32,9 +32,12 @@ def test_the_next_server_waits_unless_the_site_wants_it(tmp_path: Path, database
         builds = [each["build"] for each in lab.world.referee.report()["final"].values()]
         due = " ".join(run.record["due"])
     if "stop" not in (databases, health):
-        assert (run.outcome, len({*builds})) == ("done", 1)
-        assert "mounted before the update, but not now: DB01" in due and "the health set OWA is Unhealthy" in due
+        assert run.outcome == "done"
+        assert len({*builds}) == 1
+        assert "mounted before the update, but not now: DB01" in due
+        assert "the health set OWA is Unhealthy" in due
         return
-    assert (run.outcome, len({*builds})) == ("stopped", 2)
+    assert run.outcome == "stopped"
+    assert len({*builds}) == 2
     wrong = "mounted before the update, but not now: DB01" if databases == "stop" else "the health set OWA is Unhealthy"
     assert wrong in run.record["problems"][0]["what"]

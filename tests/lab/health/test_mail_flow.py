@@ -30,12 +30,18 @@ def test_the_next_server_is_not_begun_unless_the_site_wants_it(tmp_path: Path, f
         assert "MAIL DOES NOT FLOW through mbx1" in run.record["due"][-1]
         final = lab.world.referee.report()["final"]
         if failure == "continue":
-            assert run.outcome == "done" and run.record["mail"]["mbx2"]["result"] == "through"
+            assert run.outcome == "done"
+            assert run.record["mail"]["mbx2"]["result"] == "through"
             return
-        assert run.outcome == "stopped" and "The update itself is installed" in run.record["problems"][0]["remedy"]
+
+        assert run.outcome == "stopped"
+        assert "The update itself is installed" in run.record["problems"][0]["remedy"]
         assert run.record["standing"]["away"] == []
-        assert (final["mbx1"]["hotfixes"], final["mbx2"]["hotfixes"]) == (["KB912442"], [])
+        assert final["mbx1"]["hotfixes"] == ["KB912442"]
+        assert final["mbx2"]["hotfixes"] == []
+
         # The operator has repaired it, so the repeated test passes, and the other servers follow.
         lab.world.faults.faults.clear()
         again = lab.run()
-        assert (again.outcome, list(again.record["mail"])) == ("done", ["mbx1", "mbx2"])
+        assert again.outcome == "done"
+        assert list(again.record["mail"]) == ["mbx1", "mbx2"]

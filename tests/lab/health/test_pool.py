@@ -29,11 +29,14 @@ def test_no_way_back_joins_a_broken_server_and_a_rerun_joins_it_once_it_is_healt
     with bench(estate("ex1", "ex2", **NLB), tmp_path, extra=QUICK) as lab:
         lab.may_break(8, because="the administrator asks for a restart without an update")
         first = lab.run()
-        assert "ex1 is kept out of its load balancer's pool" in problems(first) and in_pool(lab) == ["ex2"]
+        assert "ex1 is kept out of its load balancer's pool" in problems(first)
+        assert in_pool(lab) == ["ex2"]
         assert not [task for task in first.record["due"] if "kept out" in task], "it is said once"
         assert (lab.run().outcome, in_pool(lab)) == ("refused", ["ex2"])
         restarted = lab.run("maintenance", limit=["ex1"])
-        assert restarted.status and "kept out" in problems(restarted) and in_pool(lab) == ["ex2"]
+        assert restarted.status
+        assert "kept out" in problems(restarted)
+        assert in_pool(lab) == ["ex2"]
         repair_web(lab)
         last = lab.run()
         assert (last.outcome, in_pool(lab)) == ("done", ["ex1", "ex2"]), problems(last)
@@ -66,7 +69,8 @@ def test_otherwise_it_joins(tmp_path: Path, names: list[str], extra: dict[str, A
 def test_a_repaired_server_does_not_wait_for_the_window(tmp_path: Path, balancer: str) -> None:
     with bench(estate("ex1", "ex2", load_balanced="owa", balancer=balancer), tmp_path, extra=QUICK) as lab:
         lab.run()
-        assert type_command(lab, f"apply {BEFORE_WINDOW}").waited and in_pool(lab) == ["ex2"]
+        assert type_command(lab, f"apply {BEFORE_WINDOW}").waited
+        assert in_pool(lab) == ["ex2"]
         repair_web(lab)
         early = type_command(lab, f"apply {BEFORE_WINDOW}")
         assert (early.waited, in_pool(lab), updated(lab)) == (True, ["ex1", "ex2"], ["ex1"])
@@ -81,4 +85,5 @@ def test_the_pages_of_a_returned_server_are_reported_before_the_wait(tmp_path: P
         assert lab.run().killed
         lab.settle()
         early = type_command(lab, f"apply {BEFORE_WINDOW}")
-        assert (early.waited, "cannot reach Outlook on the web" in early.last_lines) == (True, bool(protocols))
+        assert early.waited is True
+        assert ("cannot reach Outlook on the web" in early.last_lines) == bool(protocols)

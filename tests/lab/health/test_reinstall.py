@@ -34,7 +34,8 @@ def test_the_advised_command_cures_a_dag_member_and_the_update_continues(tmp_pat
         first = lab.run()
         (broken,) = updated(lab)
         assert first.record["next_step"].endswith(f"mailops.exchange.reinstall --limit {broken}.")
-        assert "UpdateCas.ps1" in problems(first) and broken not in in_pool(lab)
+        assert "UpdateCas.ps1" in problems(first)
+        assert broken not in in_pool(lab)
 
         def cure(_kill: Any) -> None:
             if installations(lab, broken) == 2:
@@ -52,11 +53,13 @@ def test_check_mode_shows_it_and_a_rollback_returns_the_server(tmp_path: Path) -
         before = installations(lab, "ex1")
         checked = lab.run("reinstall", limit=["ex1"], check=True)
         (install,) = [step for step in checked.plan["steps"] if step["step"] == "install_update"]
-        assert checked.status == 0 and install["words"].endswith("on ex1 again")
+        assert checked.status == 0
+        assert install["words"].endswith("on ex1 again")
         assert checked.changed == {"ex1"}
         assert not [call for call in checked.calls if call["changes"]]
         failed = lab.run("reinstall", limit=["ex1"])
-        assert failed.outcome == "stopped" and "Return value 3" in problems(failed)
+        assert failed.outcome == "stopped"
+        assert "Return value 3" in problems(failed)
         assert lab.world.referee.witness.state("ex1") == "in_service"
         done = lab.run("reinstall", limit=["ex1"])
         assert (done.outcome, installations(lab, "ex1")) == ("done", before + 1), problems(done)
@@ -79,7 +82,8 @@ def test_a_killed_run_is_finished_with_one_more_installation(tmp_path: Path, mom
         rerun = lab.run("reinstall", limit=["ex1"])
         assert (installations(lab, "ex1"), lab.world.referee.witness.state("ex1")) == (2, "in_service")
         # It has not cured the server, so nothing advises a third installation.
-        assert "UpdateCas.ps1" in problems(rerun) and "first cure" not in problems(rerun)
+        assert "UpdateCas.ps1" in problems(rerun)
+        assert "first cure" not in problems(rerun)
         assert rerun.record["next_step"] == "Fix the problems, then run mailops.exchange.verify."
 
 
@@ -88,7 +92,8 @@ def test_it_needs_a_limit_and_the_update_that_the_server_has(tmp_path: Path) -> 
         assert "has no --limit" in problems(lab.run("reinstall"))
         assert "is no setting" in problems(lab.run(limit=["ex1"], extra={"exchange_roll_reinstall": True}))
         lacking = lab.run("reinstall", limit=["ex1"])
-        assert (lacking.outcome, updated(lab)) == ("refused", []) and "nothing to install again" in problems(lacking)
+        assert (lacking.outcome, updated(lab)) == ("refused", [])
+        assert "nothing to install again" in problems(lacking)
 
 
 def interrupt_reinstall(lab):
@@ -117,7 +122,8 @@ def test_whoever_collects_a_failed_installer_returns_the_server_and_fails(tmp_pa
             lab.settle()
         name = name or playbook(tmp_path, "exchange_mailbox_server")
         run = lab.run(name, limit=["ex1"], extra=extra, between=partial(cancel_the_wait, lab))
-        assert run.status and "1603" in problems(run), problems(run)
+        assert run.status, problems(run)
+        assert "1603" in problems(run), problems(run)
         assert lab.world.referee.witness.state("ex1") == run.record["server_states"]["ex1"] == "in_service"
         if collector == "apply":
             lab.may_break(8, because="the administrator asks for a restart without an update")
@@ -152,4 +158,6 @@ def test_a_page_that_still_fails_is_a_follow_up_task(tmp_path, finished_by):
             lab.settle()
         run = lab.run(finished_by, limit=["ex1"])
         (task,) = [task for task in run.record["due"] if "Outlook on the web" in task]
-        assert run.status == 0 and "UpdateCas.ps1" in task and "first cure" not in task
+        assert run.status == 0
+        assert "UpdateCas.ps1" in task
+        assert "first cure" not in task

@@ -71,18 +71,22 @@ def test_a_dead_store_holds_the_next_server_until_it_starts(tmp_path: Path, serv
         updated = watch_installers(lab)
         for _attempt in range(2):
             run = lab.run()
-            assert run.outcome != "done" and len(updated) == 1, problems(run)
+            assert run.outcome != "done", problems(run)
+            assert len(updated) == 1, problems(run)
         lab.world.faults.faults.clear()
         run = lab.run()
-        assert (run.outcome, sorted(updated)) == ("done", ["ex1", "ex2"]), problems(run)
+        assert run.outcome == "done", problems(run)
+        assert sorted(updated) == ["ex1", "ex2"], problems(run)
         assert lab.world.hosts[updated[0]].service_running(STORE)
 
 
 def test_a_service_that_mail_does_not_need_fails_the_update_and_holds_no_rerun(tmp_path: Path) -> None:
     with lab_of(tmp_path, SP2, never_starts("mbx1", "MSExchangeMTA"), mbx1=RESTARTS, mbx2={}) as lab:
         updated = watch_installers(lab)
-        assert (lab.run().outcome, updated) == ("stopped", ["mbx1"])
-        assert (lab.run().outcome, updated) == ("stopped", ["mbx1", "mbx2"])
+        assert lab.run().outcome == "stopped"
+        assert updated == ["mbx1"]
+        assert lab.run().outcome == "stopped"
+        assert updated == ["mbx1", "mbx2"]
         lab.world.hosts["mbx1"].services["MSExchangeMTA"].start_type = "disabled"
         run = lab.run()
         assert run.outcome == "done", problems(run)
@@ -94,7 +98,8 @@ def test_a_front_end_joins_its_pool_only_when_iis_runs(tmp_path: Path) -> None:
         updated = watch_installers(lab)
         for _attempt in range(2):
             lab.run()
-            assert (in_pool(lab), updated) == (["fe2"], ["fe1"])
+            assert in_pool(lab) == ["fe2"]
+            assert updated == ["fe1"]
         lab.world.faults.faults.clear()
         run = lab.run()
         assert (run.outcome, in_pool(lab)) == ("done", ["fe1", "fe2"]), problems(run)
@@ -113,11 +118,13 @@ def test_a_failed_mail_test_is_repeated_before_the_next_server(
         updated = watch_installers(lab)
         for hosts_of_run in (None, limit):
             run = lab.run(limit=hosts_of_run)
-            assert run.status != 0 and updated == ["ex1"], problems(run)
+            assert run.status != 0, problems(run)
+            assert updated == ["ex1"], problems(run)
         assert results(run, "earlier_health") == ["warning"]
         lab.world.faults.faults.clear()
         run = lab.run(limit=limit)
-        assert (run.outcome, sorted(updated)) == ("done", ["ex1", "ex2"]), problems(run)
+        assert run.outcome == "done", problems(run)
+        assert sorted(updated) == ["ex1", "ex2"], problems(run)
 
 
 def test_a_dead_store_also_holds_a_server_that_is_named_alone(tmp_path: Path) -> None:
@@ -157,7 +164,9 @@ def test_a_back_end_with_a_disabled_store_is_not_in_service_unless_it_is_retired
     retired = [{"gate": "services_enabled", "hosts": ["mbx1"], "reason": "It is retired."}]
     with lab_of(tmp_path, SP2, mbx1=server, fe1={**server, "role": "front_end"}) as lab:
         run = lab.run("verify")
-        assert run.status == 2 and run.record["server_states"] == {"mbx1": "disabled", "fe1": "in_service"}
+        assert run.status == 2
+        assert run.record["server_states"] == {"mbx1": "disabled", "fe1": "in_service"}
         assert f"net start {STORE}" in run.record["next_step"]
         run = lab.run("verify", extra={"mailops_exchange_overrides": retired})
-        assert (run.status, run.record["server_states"]["mbx1"]) == (0, "retired"), problems(run)
+        assert run.status == 0, problems(run)
+        assert run.record["server_states"]["mbx1"] == "retired", problems(run)

@@ -34,7 +34,8 @@ def test_the_programs_of_each_windows(tmp_path: Path, kind: str, language: str, 
         assert leftovers(session) == []
     assert {name: finding.result for name, finding in found.items()} == dict.fromkeys(found, "ok")
     seen = found["tools"].seen
-    assert there in seen and foreign in seen
+    assert there in seen
+    assert foreign in seen
     assert ("not part of this Windows" in seen) is bool(foreign)
     assert "asks Windows itself" in seen
     assert "is an administrator" in found["rights"].seen
@@ -45,7 +46,8 @@ def test_by_winrm_the_programs_are_needed(tmp_path: Path) -> None:
     try:
         with winrm_lab.opened(lab) as session:
             found = host_checks.tools(session)
-            assert (found.result, "asks Windows itself" in found.seen) == ("ok", False)
+            assert found.result == "ok"
+            assert ("asks Windows itself" in found.seen) is False
     finally:
         lab.stop()
 
@@ -59,5 +61,6 @@ def test_a_program_that_windows_has_and_that_is_gone() -> None:
     session.registry_values = lambda key: {"CurrentVersion": ("REG_SZ", "5.2")}  # type: ignore[method-assign]
     session.services = lambda names: {}  # type: ignore[method-assign]
     found = host_checks.tools(session)
-    assert (found.result, "missing: sc" in found.seen) == ("failed", True)
+    assert found.result == "failed"
+    assert ("missing: sc" in found.seen) is True
     assert "Restore these Windows programs" in found.remedy

@@ -64,12 +64,14 @@ def test_cut_off_at_every_call_it_still_runs_once(tmp_path: Path, system: str, b
     count = changing_calls(first)
     first.stop()
     assert count >= 6
+
     for number in range(1, count + 1):
         lab = begin(tmp_path, system=system)
         with opened(lab, kind=Cutting) as session:
             session.at, session.before = number, before
             with pytest.raises(Cut):
                 start(lab, Job(session, FOLDER, "job"))
+
         with opened(lab, WindowsSession) as session:
             job = Job(session, FOLDER, "job")
             phase = job.observe().phase
@@ -77,8 +79,10 @@ def test_cut_off_at_every_call_it_still_runs_once(tmp_path: Path, system: str, b
             if phase in ("none", "prepared", "armed"):
                 start(lab, job)
             state = job.wait(3600, "the setup")
-            assert (state.phase, state.exit_code) == ("finished", 3010), f"call {number}"
+            assert state.phase == "finished", f"call {number}"
+            assert state.exit_code == 3010, f"call {number}"
             assert runs(session) == "run\n", f"call {number}"
+
         lab.stop()
         assert lab.trouble == []
 

@@ -27,7 +27,8 @@ from ansible_collections.mailops.exchange.tests.support.sessions.running_lab imp
 pytestmark = pytest.mark.ci
 
 MEGABYTE = 2**20
-FIRST, DATABASE = r"C:\ExchangeVolumes\Volume1", r"C:\ExchangeDatabases\DB01"
+FIRST = r"C:\ExchangeVolumes\Volume1"
+DATABASE = r"C:\ExchangeDatabases\DB01"
 
 
 def estate(queue: str = "", **settings: Any) -> dict[str, Any]:
@@ -69,7 +70,8 @@ def test_a_small_partition_without_a_letter_is_nobodys_matter() -> None:
         small = [each for each in lab.world.hosts["ex1"].files.unlettered.values() if not each.folders]
         found = read_drives(session)
     assert [each.label for each in small if each.free_bytes < 100 * MEGABYTE] == ["Recovery", "System"]
-    assert list(found) == ["C:"] and found["C:"]["free"] > 2**30
+    assert list(found) == ["C:"]
+    assert found["C:"]["free"] > 2**30
 
 
 def test_drives_are_known_where_the_volumes_are_not() -> None:

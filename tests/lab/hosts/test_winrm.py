@@ -355,4 +355,5 @@ def test_a_task_in_a_hurry_hurries_none_after_it(lab: Lab) -> None:
         session.run("hostname", changes=False)
         session.next_task(None)
         transport = session._get_connection()._wsman.transport
-        assert (session.endpoint.connection_timeout, transport.connection_timeout) == (30, 30)
+        assert session.endpoint.connection_timeout == 30
+        assert transport.connection_timeout == 30

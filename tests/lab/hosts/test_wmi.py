@@ -199,7 +199,8 @@ def test_a_job_that_stops_wmi_is_checked_lightly(tmp_path: Path, phase: str, lat
         job.start(lines, f"{lab.world.prefix}\\exsetup", lab.password("exsetup"))
         clock.spawn(partial(end, next(each for each in host.processes if each.image == "cmd.exe")))
         state = job.wait(3600, "the setup")
-    assert (state.phase, state.exit_code or 0) == (phase, 0)
+    assert state.phase == phase
+    assert (state.exit_code or 0) == 0
     assert clock.time - ended[0] < late
     assert sum(call.startswith("schtasks /query /v") for call in calls(lab)) <= 6
     lab.stop()
@@ -318,30 +319,36 @@ def test_a_share_is_opened_without_a_password_on_a_command_line(tmp_path: Path) 
             assert why_share_is_unreadable(session, share, None, None) == ""
         assert not host._connections
         assert not any("/user:" in call for call in calls(lab))
+
         attempts = len(calls(lab))
         with pytest.raises(CommandFailed, match="cannot be opened as"), OpenedShare(session, seen, user, "wrong"):
             pass
         assert len(calls(lab)) == attempts + 1, "another attempt would help to lock the account"
+
         session.trying = partial(try_on_one_host_first, tmp_path, max_refusing_hosts=1)
         for words in ("", "user .* was not tried again after n1 had refused it"):
             with pytest.raises(CommandFailed, match="cannot be opened as") as refused:
                 open_share(session, share, user, "mistyped")
             assert re.search(words, refused.value.output)
+
         assert len(calls(lab)) == attempts + 2, "as on the other hosts of a run"
         # Exchange's setup leaves WMI in this state.
         host.service_manager.set_at_once("winmgmt", "stopped", "command")
         host.services["winmgmt"].start_type = "disabled"
         with OpenedShare(session, seen, user, password):
             assert why_share_is_unreadable(session, share, None, None) == ""
+
         assert sum("/user:" in call for call in calls(lab)) == 1
         assert not host._connections
         host.services["winmgmt"].start_type = "auto"
         open_share(session, share, user, password)
         assert host._connections
+
         session.close()
         session.reconnect()
         session.run("ver", changes=False)
         assert not host._connections, "it ends with the logon"
+
     with opened(lab, WindowsSession, read_only=True) as session, pytest.raises(ReadOnlyViolation):
         open_share(session, share, user, password)
     lab.stop()

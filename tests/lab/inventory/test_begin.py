@@ -85,6 +85,7 @@ def begin(
         "-u",
         directory["user"],
     )
+
     done = subprocess.run(
         [*command, *typed, *arguments],
         cwd=folder,
@@ -137,7 +138,8 @@ def test_tls_is_used_if_there_is_no_other_ldap(tmp_path: Path, directory: dict[s
     (fingerprint,) = set(re.findall(r"-e trust=([0-9A-F]{64})", said))
     assert (status, list(folder.iterdir())) == (2, [])
     # The remedy is printed once, and not in Ansible's line of JSON.
-    assert said.count("(certlm.msc, Personal)") == 1 and '"remedy"' not in said, said
+    assert said.count("(certlm.msc, Personal)") == 1, said
+    assert '"remedy"' not in said, said
     status, said = begin(folder, directory, "-e", f"trust={'0' * 64}", known=port)
     assert (status, list(folder.iterdir())) == (2, [])
     status, said = begin(folder, directory, "-e", f"trust={fingerprint}", known=port)
@@ -161,7 +163,8 @@ def test_an_inventory_of_an_earlier_release_reads_the_directory(tmp_path: Path, 
     done = subprocess.run(
         [*command, "-m", "mailops.exchange.directory_info"], cwd=tmp_path, capture_output=True, text=True, timeout=LIMIT
     )
-    assert done.returncode == 0 and '"EX2"' in done.stdout, done.stdout + done.stderr
+    assert done.returncode == 0, done.stdout + done.stderr
+    assert '"EX2"' in done.stdout, done.stdout + done.stderr
 
 
 def begin_at_server(
@@ -213,7 +216,8 @@ def test_a_person_learns_what_the_directory_has_for_an_address(tmp_path: Path) -
     text = (folder / "inventory.yml").read_text(encoding="utf-8")
     assert yaml.safe_load(text)["exchange_servers"]["hosts"] == {"ex1": {}, "ex2": {}}
     remark = "as the address of ex1, which is not a DNS name. It is reached as ex1: if DNS cannot resolve that, set"
-    assert remark in " ".join(said.split()) and remark in " ".join(text.replace("#", "").split())
+    assert remark in " ".join(said.split())
+    assert remark in " ".join(text.replace("#", "").split())
     assert "{{" not in text + said
 
 

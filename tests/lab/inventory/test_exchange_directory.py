@@ -114,12 +114,16 @@ def test_hosts_variables_and_groups(source: Source) -> None:
         "exchange_administrative_group": "First Administrative Group",
         **dict.fromkeys(["exchange_role", "exchange_site", "exchange_dag"]),
     }
+
     hosts = {name: group.get("hosts") for name, group in listed.items() if name != "_meta"}
     assert hosts["exchange_front_ends"] == ["fe1"]
     assert sorted(hosts["exchange_back_ends"]) == ["mbx1", "old", "older"]
-    assert hosts["exchange_2003_sp1"] == ["fe1"] and hosts["exchange_2003_rtm"] == ["mbx1"]
-    assert hosts["exchange_2000_sp3"] == ["old"] and hosts["exchange_5_5_sp4"] == ["older"]
+    assert hosts["exchange_2003_sp1"] == ["fe1"]
+    assert hosts["exchange_2003_rtm"] == ["mbx1"]
+    assert hosts["exchange_2000_sp3"] == ["old"]
+    assert hosts["exchange_5_5_sp4"] == ["older"]
     assert sorted(listed["exchange_2003"]["children"]) == ["exchange_2003_rtm", "exchange_2003_sp1"]
+
     assert sorted(listed["exchange_servers"]["children"]) == [
         "exchange_2000",
         "exchange_2003",
@@ -145,7 +149,8 @@ def test_an_address_outside_the_forest_is_reported_and_not_used(
     done = source.run()
     variables = unwrapped(json.loads(done.stdout))["_meta"]["hostvars"]
     assert variables["fe1"]["ansible_host"] == "fe1.contoso.example"
-    assert "ansible_host" not in variables["mbx1"] and variables["mbx1"]["exchange_fqdn"] is None
+    assert "ansible_host" not in variables["mbx1"]
+    assert variables["mbx1"]["exchange_fqdn"] is None
     assert "which is not in a domain of the forest" in " ".join(done.stderr.split())
 
 
@@ -160,12 +165,14 @@ def test_later_versions_go_by_their_cumulative_update(tmp_path: Path) -> None:
     }
     with Lab(complete({"speed": 0, "hosts": hosts, "dags": {"DAG-1": {"members": ["ex1"]}}})) as lab:
         listed = Source(lab, tmp_path).read()
+
     assert "edge2" not in listed["_meta"]["hostvars"]
     groups = {name for name, group in listed.items() if "ex1" in group.get("hosts", ())}
     assert {"exchange_dag_dag_1", "exchange_site_rom__süd", "exchange_mailbox_servers"} < groups
     assert listed["exchange_site_bonn"]["hosts"] == listed["exchange_client_access_servers"]["hosts"] == ["cas1"]
     assert listed["exchange_edge_servers"]["children"] == ["exchange_edge_servers_bonn"]
     assert listed["exchange_edge_servers_bonn"]["hosts"] == ["edge1"]
+
     variables = listed["_meta"]["hostvars"]["ex1"]
     assert variables["exchange_product"] == "2019"
     assert variables["exchange_build"].startswith("15.2.1748.")
@@ -241,7 +248,8 @@ def test_errors_are_reported_without_the_password(
     done = source.run(said=said, **options)
     assert done.returncode != 0
     assert words in " ".join(done.stderr.split())
-    assert "not-the-Password1" not in done.stderr and source.lab.password("exadmin") not in done.stderr
+    assert "not-the-Password1" not in done.stderr
+    assert source.lab.password("exadmin") not in done.stderr
 
 
 def test_the_name_of_the_file_tells_whose_it_is(source: Source) -> None:
@@ -288,7 +296,8 @@ def test_only_a_name_of_a_computer_is_that_of_a_host(
     finally:
         attributes |= kept
     assert done.returncode == 0, done.stderr
-    assert words in " ".join(done.stderr.split()) and bool(words) is ("Active Directory" in done.stderr)
+    assert words in " ".join(done.stderr.split())
+    assert bool(words) is ("Active Directory" in done.stderr)
     variables = unwrapped(json.loads(done.stdout))["_meta"]["hostvars"]
     assert set(variables) == {"fe1", "mbx1", "older", *filter(None, [host])}
     assert "ansible_host" not in variables.get(host, {})

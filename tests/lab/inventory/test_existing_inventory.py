@@ -93,6 +93,7 @@ def site(request: pytest.FixtureRequest, tmp_path: Path, monkeypatch: pytest.Mon
         ours = inventory(lab, tmp_path / "lab")["all"]["children"]["exchange_servers"]
         hosts = {name: {"ansible_host": host.address} for name, host in lab.world.hosts.items()}
         authority = str(tmp_path / "lab" / AUTHORITY)
+
         connection = {
             "psrp": {"ansible_psrp_auth": "kerberos", "ansible_psrp_ca_cert": authority},
             "winrm": {
@@ -111,6 +112,7 @@ def site(request: pytest.FixtureRequest, tmp_path: Path, monkeypatch: pytest.Mon
         )
         write(tmp_path / "group_vars", "windows.yml", company | connection)
         write(tmp_path / "group_vars", "all.yml", BECOME)
+
         # The update, and what leads to the lab's ports, clock and packages.
         added = {name: value for name, value in ours["vars"].items() if name.startswith("mailops_")}
         added["mailops_exchange_shell"] = {**added["mailops_exchange_shell"], "transport": "kerberos"}
@@ -125,6 +127,7 @@ def site(request: pytest.FixtureRequest, tmp_path: Path, monkeypatch: pytest.Mon
             for name, value in realm.environment.items():
                 monkeypatch.setenv(name, value)
             yield Site(lab, tmp_path)
+
         assert lab.trouble == []
 
 
@@ -133,7 +136,8 @@ def test_the_inventory_works_with_an_ansible_windows_playbook(site: Site) -> Non
     write(site.folder, "site.yml", [{"hosts": "ex1", "gather_facts": False, "tasks": TASKS + BEYOND_LINUX}])
     status, said = site.play("site.yml")
     assert status == 0, said
-    assert "CreateProcessAsUser" in said and "The ActiveDirectory module failed to load" in said, said
+    assert "CreateProcessAsUser" in said, said
+    assert "The ActiveDirectory module failed to load" in said, said
 
 
 @pytest.mark.explore(release=["winrm"])
@@ -144,9 +148,11 @@ def test_the_inventory_works_with_ansible_windows_in_a_hook_of_apply(site: Site)
     window = {"mailops_exchange_start_after": f"{datetime.now():%Y-%m-%d %H:%M}", "exchange_roll_wait": 1}
     status, said = site.play("mailops.exchange.apply", "-e", json.dumps(hooks | window))
     assert status == 0, said[-5000:]
-    assert said.count("All assertions passed") == 2 and "ok: [ex1 -> localhost] => (item=0)" in said
+    assert said.count("All assertions passed") == 2
+    assert "ok: [ex1 -> localhost] => (item=0)" in said
     referee = site.lab.world.referee.report()
-    assert (referee["violations"], referee["installations"]) == ([], {"ex1": 1, "ex2": 1})
+    assert referee["violations"] == []
+    assert referee["installations"] == {"ex1": 1, "ex2": 1}
 
 
 @pytest.mark.parametrize("site", ["psrp"], indirect=True)
@@ -162,5 +168,6 @@ def test_a_missing_or_wrong_password_is_said_at_once_after_a_run(site: Site) -> 
         ("mistyped", "ntlm", "does not accept user"),
     ):
         status, said = site.play("mailops.exchange.verify", "-e", f"ansible_psrp_auth={logon}", password=password)
-        assert status and words in " ".join(said.split()), said
+        assert status, said
+        assert words in " ".join(said.split()), said
     assert site.lab.world.clock.now() - begun < 20

@@ -67,12 +67,14 @@ def test_windows_updates_go_past_the_proxy_whatever_the_inventory_says(proxy, tm
         del entries["windows-updates"]
         (tmp_path / CATALOGUE).write_text(yaml.safe_dump(entries), encoding="utf-8")
         run = lab.run("plan")
-    assert "roles/update_tasks/tasks/win_updates.yml" in run.files and proxy.asked == []
+    assert "roles/update_tasks/tasks/win_updates.yml" in run.files
+    assert proxy.asked == []
 
 
 def test_no_step_of_an_update_asks_the_proxy(proxy, tmp_path):
     with bench(complete({**ESTATE, "update": "exchange-2026-10-su"}), tmp_path, extra=PSRP, wire=True) as lab:
-        assert (lab.run().outcome, proxy.asked) == ("done", [])
+        assert lab.run().outcome == "done"
+        assert proxy.asked == []
 
 
 @pytest.mark.ci
@@ -81,7 +83,9 @@ def test_the_doctor_names_the_proxy(proxy, tmp_path, capsys):
         lab.run("doctor")
     said = " ".join(capsys.readouterr().out.split())
     assert f"psrp goes through the proxy 127.0.0.1:{proxy.server_port} from the control node's environment" in said
-    assert "HTTP 403" in said and "ansible_psrp_ignore_proxy: true" in said and "Secret1" not in said
+    assert "HTTP 403" in said
+    assert "ansible_psrp_ignore_proxy: true" in said
+    assert "Secret1" not in said
     # The collection's own connection never asks the proxy.
     (headers,) = proxy.asked
     assert "Authorization" not in headers
@@ -107,4 +111,5 @@ def test_what_the_proxy_means_for_each_connection(proxy, monkeypatch):
         proxy.asked.clear()
         assert [check("psrp", ansible_psrp_ignore_proxy=True), check("winrm", ansible_winrm_proxy=None)] == [None, None]
         monkeypatch.setenv("no_proxy", host.address)
-        assert (check("winrm"), proxy.asked) == (None, [])
+        assert check("winrm") is None
+        assert proxy.asked == []

@@ -29,7 +29,8 @@ def set_in_inventory(lab, settings):
 
 
 def assert_refused(run, text):
-    assert run.status and text in str(run.record["problems"])
+    assert run.status
+    assert text in str(run.record["problems"])
     assert not [call for call in run.calls if call["changes"]]
 
 

@@ -52,7 +52,8 @@ def exit_code(bash):
 def test_only_yes_after_the_question_starts_the_update(tmp_path):
     with shell(tmp_path) as (lab, bash):
         bash.sendline(f"{APPLY} -check; echo code=$?")
-        assert exit_code(bash) == 2 and "--check" in bash.before
+        assert exit_code(bash) == 2
+        assert "--check" in bash.before
         for keys in ("no\n", "\x03"):
             bash.sendline(f"{APPLY}; echo code=$?")
             bash.sendline("")  # What is typed ahead is no answer.
@@ -63,7 +64,10 @@ def test_only_yes_after_the_question_starts_the_update(tmp_path):
             )
             bash.send(keys)
             assert exit_code(bash) != 0
-            assert ": refused" in bash.before and "To be asked again" in bash.before and "FAILED" not in bash.before
+            assert ": refused" in bash.before
+            assert "To be asked again" in bash.before
+            assert "FAILED" not in bash.before
+
         assert not [call for call in lab.calls if call["changes"]]
         bash.sendline(f"{APPLY}; echo code=$?")
         bash.expect(PROMPT)
@@ -124,7 +128,8 @@ def test_no_answer_fails_and_changes_nothing(tmp_path, operator, monkeypatch):
     operator.answer = ""
     with site(tmp_path) as lab:
         run = lab.run(extra=ASK)
-    assert run.status and "no answer" in str(run.record["problems"])
+    assert run.status
+    assert "no answer" in str(run.record["problems"])
     assert not [call for call in run.calls if call["changes"]]
 
 
@@ -134,15 +139,19 @@ def test_a_run_asks_before_its_wait_and_not_again(tmp_path, operator):
         operator.answer = "YES\n"
         assert starts(lab, **ASK, **TOMORROW)
     first, _second = operator.questions
-    assert SINGLE["update"] in first and "waits until then" in first and "User impact" not in first
+    assert SINGLE["update"] in first
+    assert "waits until then" in first
+    assert "User impact" not in first
 
 
 def test_the_run_after_a_pilot_and_a_reinstallation_ask(tmp_path, operator):
     with site(tmp_path, PAIR) as lab:
-        assert lab.run(limit=["ex1"]).status == 0 and not operator.questions
+        assert lab.run(limit=["ex1"]).status == 0
+        assert not operator.questions
         assert not starts(lab, **ASK)
         assert lab.run("reinstall", limit=["ex1"], extra=ASK).status
-    assert "Servers: ex2" in operator.questions[0] and "Servers: ex1" in operator.questions[1]
+    assert "Servers: ex2" in operator.questions[0]
+    assert "Servers: ex1" in operator.questions[1]
 
 
 @pytest.mark.explore(release=["now"])

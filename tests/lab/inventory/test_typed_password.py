@@ -34,7 +34,9 @@ def test_one_account_does_everything_on_servers_of_several_versions(tmp_path: Pa
     # With any argument, a rehearsal would put the password into a variable.
     monkeypatch.setenv("ANSIBLE_VERBOSITY", "3")
     run = rehearse(tmp_path, MIXED)
-    assert (run.status, run.record["outcome"], run.referee["violations"]) == (0, "done", []), run.output[-3000:]
+    assert run.status == 0, run.output[-3000:]
+    assert run.record["outcome"] == "done", run.output[-3000:]
+    assert run.referee["violations"] == [], run.output[-3000:]
     inventory = yaml.safe_load((tmp_path / "run/inventory.yml").read_text(encoding="utf-8"))["all"]["children"]
     assert "password" not in json.dumps([group["vars"] for group in inventory.values()])
     assert not (tmp_path / "run/connection-password").exists()
@@ -50,7 +52,8 @@ def test_a_machine_credential_gives_it_as_awx_does(tmp_path: Path) -> None:
         lab.inventory.write_text(yaml.safe_dump(found), encoding="utf-8")
         (lab.out / "connection-password").unlink()
         job = Jobs(lab, tmp_path).run("apply", {}, credential=(r"CONTOSO\exsetup", typed))
-    assert job.status == "successful" and "Security update of October 2026: done" in job.output, job.output
+    assert job.status == "successful", job.output
+    assert "Security update of October 2026: done" in job.output, job.output
     assert typed not in json.dumps(job.events)
 
 
@@ -62,7 +65,8 @@ def test_maintenance_tries_the_password_of_a_credential_for_no_other_account(tmp
         found["all"]["children"]["exchange_servers"]["hosts"]["ex2"] = {"ansible_user": r"CONTOSO\exother"}
         lab.inventory.write_text(yaml.safe_dump(found), encoding="utf-8")
         job = Jobs(lab, tmp_path).run("maintenance", {"maintenance_server": "ex1"}, credential=(user, "Zirkel-17"))
-        assert job.status == "failed" and lab.calls == []
+        assert job.status == "failed"
+        assert lab.calls == []
     said = " ".join(job.output.split())
     assert rf"the inventory specifies CONTOSO\exother for ex2, but AWX has the password of {user}" in said, job.output
 
@@ -80,7 +84,8 @@ def test_a_mistake_in_the_settings_keeps_no_server_out_of_service(tmp_path: Path
         lab.inventory.write_text(yaml.safe_dump(found), encoding="utf-8")
         assert maintain("left").status == 0
         refused = maintain("entered")
-        assert refused.status != 0 and "mailops_exchange_home is 'west'" in " ".join(refused.output.split())
+        assert refused.status != 0
+        assert "mailops_exchange_home is 'west'" in " ".join(refused.output.split())
 
 
 @pytest.mark.parametrize(

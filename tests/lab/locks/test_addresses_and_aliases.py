@@ -73,7 +73,8 @@ def test_one_server_does_not_release_the_hold_of_another(tmp_path: Path, kind: s
         assert type_command(lab, f"maintenance --limit {other} -e maintenance=left").run.status == 2
         screen = type_command(lab, "apply")
         assert screen.run.record["server_states"] == {other: "in_service", held: "held"}
-        assert (is_out(lab), screen.command) == (True, f"maintenance --limit {held} -e maintenance=left")
+        assert is_out(lab) is True
+        assert screen.command == f"maintenance --limit {held} -e maintenance=left"
         assert type_command(lab, screen.command).run.status == 0
         assert (is_out(lab), locked(lab)) == (False, [])
 
@@ -103,7 +104,8 @@ def test_a_run_locks_the_excluded_member_and_names_it_after_an_interruption(tmp_
         assert lab.run(limit=[updated], between=lambda kill: kill() if is_out(lab) else None).killed
         assert locked(lab) == ["ex1", "ex2"]
         screen = type_command(lab, f"apply --limit {other}")
-        assert (screen.run.status, screen.command) == (2, f"apply --limit {updated}")
+        assert screen.run.status == 2
+        assert screen.command == f"apply --limit {updated}"
         assert f"OUT OF SERVICE: {updated}" in screen.last_lines
         assert "Set-ServerComponentState" not in screen.last_lines
 

@@ -118,7 +118,8 @@ def test_runs_for_two_groups_leave_their_sites_a_server(tmp_path: Path) -> None:
         first = lab.run(limit=["ex1", "ex2"], between=between)
         assert first.outcome == "done", told(first)
         (second,) = later
-        assert second.outcome == "refused" and "is working there in a run on" in told(second), told(second)
+        assert second.outcome == "refused", told(second)
+        assert "is working there in a run on" in told(second), told(second)
         # The run succeeds as soon as no other run is working.
         last = lab.run(limit=["ex3", "ex4"])
         assert last.outcome == "done", told(last)
@@ -142,20 +143,25 @@ def test_a_run_takes_over_the_lock_of_a_killed_run(tmp_path: Path) -> None:
         # On the same control node, the next run detects that the process has ended, and continues at once. It is
         # killed, too.
         killed(lab)
+
         # Another control node cannot know that until the heartbeat has been missing for some time.
         lab.processes.another_system()
         refused = lab.run(limit=["ex2"])
-        assert refused.outcome == "refused" and "is working there in a run on" in told(refused), told(refused)
+        assert refused.outcome == "refused", told(refused)
+        assert "is working there in a run on" in told(refused), told(refused)
         assert "Remove" not in told(refused)
+
         name = told(refused).partition("mailops_exchange_take_over=")[2].partition("'")[0]
         looked = lab.run(check=True)
         assert looked.outcome == "planned", told(looked)
         assert any("is working there in a run on" in gate["observed"] for gate in looked.record["gates"])
+
         # The operator knows that the run has ended. The run that takes over is killed as well.
         killed(lab, extra={"mailops_exchange_take_over": name})
         lab.processes.another_system()
         with lab.world.clock.lock:
             lab.world.clock.sleep(lock_file.HEARTBEAT_TIMEOUT)
+
         run = lab.run()
         assert run.outcome == "done", told(run)
         lab.settle()
@@ -184,7 +190,8 @@ def test_a_server_that_an_administrator_put_into_maintenance_mode_is_left_alone(
         assert entered.outcome == "done"
         update, without_it, second = lab.run(), lab.run(limit=["ex2"]), maintain("ex2", "entered")
         for run in (update, without_it, second):
-            assert run.outcome == "refused" and "has ex1 in maintenance mode in a run on" in told(run), told(run)
+            assert run.outcome == "refused", told(run)
+            assert "has ex1 in maintenance mode in a run on" in told(run), told(run)
         for run in (entered, update, second):
             assert run.record["next_step"].endswith(way_back)
         for state in ("left", "restarted"):
@@ -211,7 +218,8 @@ def test_a_run_that_works_elsewhere_keeps_the_servers_that_wait(tmp_path: Path) 
         for host, claim in zip(hosts, claims, strict=True):
             host.files.write(note, json.dumps(claim).encode())
         run = lab.run("maintenance", limit=["ex1"])
-        assert run.outcome == "refused" and "rossi is working there" in told(run), told(run)
+        assert run.outcome == "refused", told(run)
+        assert "rossi is working there" in told(run), told(run)
         assert json.loads(hosts[0].files.read(note))["run"] == "theirs"
 
 
@@ -229,14 +237,13 @@ def test_a_server_that_was_taken_over_during_a_hook_is_left_to_the_other_run(tmp
                 host.files.write(note, json.dumps({**claim, "run": "theirs", "user": "rossi", "process": ""}).encode())
 
         run = lab.run(between=between)
-        assert (
-            run.outcome == "stopped"
-            and "another run took over ex1" in told(run)
-            and "rossi is working there" in told(run)
-        ), told(run)
+        assert run.outcome == "stopped", told(run)
+        assert "another run took over ex1" in told(run), told(run)
+        assert "rossi is working there" in told(run), told(run)
         # Nothing is installed, and the other run finds the server out of service as before.
         (server,) = _servers(lab).values()
-        assert host.exchange_build == before and server.offline
+        assert host.exchange_build == before
+        assert server.offline
 
 
 SINGLE: dict[str, Any] = {"speed": 0, "update": UPDATE, "hosts": dict.fromkeys(["s1", "s2", "s3"], QUICKLY)}
@@ -263,7 +270,8 @@ def test_a_run_that_was_asleep_leaves_its_servers_to_the_one_that_has_taken_them
 
         lab.world.observers.append(take_over)
         run = lab.run()
-        assert run.outcome == "stopped" and "another run took over s1" in told(run), told(run)
+        assert run.outcome == "stopped", told(run)
+        assert "another run took over s1" in told(run), told(run)
         assert "rossi is working there in a run on ctl2" in told(run)
         taken = [(step["host"], step["step"]) for step in run.record["steps"] if step["step"] != "stage_package"]
         assert taken == [("s1", "begin_maintenance"), ("s1", "install_update")]
@@ -276,7 +284,8 @@ def test_a_run_lives_if_it_works_on_any_of_its_servers(tmp_path: Path) -> None:
     with bench(complete(SINGLE), tmp_path, extra=QUICK) as lab:
         claimed(lab, {"s1": 3000.0, "s3": 10.0})
         run = lab.run(limit=["s2"])
-        assert run.outcome == "refused" and "s3: rossi is working there in a run on ctl2" in told(run), told(run)
+        assert run.outcome == "refused", told(run)
+        assert "s3: rossi is working there in a run on ctl2" in told(run), told(run)
         assert json.loads(lab.world.hosts["s1"].files.read(NOTE))["run"] == "theirs"
 
 
@@ -290,7 +299,8 @@ def test_a_run_for_one_server_takes_no_second_one_out(tmp_path: Path) -> None:
 
         assert lab.run(between=between).killed
         run = lab.run(limit=["s2"])
-        assert run.outcome == "refused" and "s1 is out of service" in told(run), told(run)
+        assert run.outcome == "refused", told(run)
+        assert "s1 is out of service" in told(run), told(run)
         assert [*run.record["out_of_service"]] == ["s1"]
         assert not any(step["changed"] for step in run.record["steps"])
         assert lab.run(limit=["s1", "s2"]).outcome == "done"
@@ -312,7 +322,8 @@ def test_members_that_leave_at_the_same_moment(tmp_path: Path, member: str, ende
         begun: list[float] = []
         lab.world.observers.append(leave)
         run = lab.run("maintenance", limit=[member], extra={"maintenance": "entered"})
-        assert begun and run.outcome == ended, told(run)
+        assert begun, told(run)
+        assert run.outcome == ended, told(run)
         assert ended == "done" or "entering it right now; EX2 stays in service" in told(run), told(run)
         assert (servers[member].state("HubTransport") == "Active") is (ended == "stopped")
 

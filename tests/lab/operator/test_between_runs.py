@@ -46,7 +46,8 @@ def test_a_scanner_that_a_late_operator_has_stopped_runs_after_the_next_window(t
         assert scanner.state == "stopped"
 
         assert played.type("apply").run.outcome == "done"
-        assert (scanner.state, scanner.start_type) == ("running", "auto")
+        assert scanner.state == "running"
+        assert scanner.start_type == "auto"
 
 
 def test_a_report_without_a_setup_does_not_cost_the_next_window(tmp_path: Path) -> None:

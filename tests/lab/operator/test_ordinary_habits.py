@@ -61,7 +61,8 @@ def test_a_server_that_no_run_has_reached_may_be_updated_by_hand(tmp_path: Path)
 
         done = played.type("apply")
         assert done.run.outcome == "done"
-        assert (played.histories[other].setups, played.histories[other].restarts_since_setup) == (1, 1)
+        assert played.histories[other].setups == 1
+        assert played.histories[other].restarts_since_setup == 1
         assert "nobody has checked" not in done.last_lines
 
 

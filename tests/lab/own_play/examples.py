@@ -16,11 +16,15 @@ import yaml
 from ansible_collections.mailops.exchange.tests.support.estates import topologies
 from ansible_collections.mailops.exchange.tests.support.playbooks.user_tasks import CLUSTER, DAG, Site, estate
 
-MEMBER, ACTIVE, PASSIVE = (DAG, "ex1"), (CLUSTER, "n1"), (CLUSTER, "n2")
+MEMBER = (DAG, "ex1")
+ACTIVE = (CLUSTER, "n1")
+PASSIVE = (CLUSTER, "n2")
 UPDATED = {**CLUSTER, "hosts": {**CLUSTER["hosts"], "n2": {"cluster": "mail", "service_pack": 2}}}, "n2"
 SINGLE = {"update": "exchange2003-sp2", "hosts": {"mbx1": {"setup": {"exit_code": 3010}}}}, "mbx1"
-CONNECTOR, EXCHANGE55 = (estate("connector"), "mbx1"), (estate("exchange55_single"), "mbx1")
-FRONT_END, CUMULATIVE = (estate("front_ends"), "fe1"), (estate("exchange_cu"), "ex1")
+CONNECTOR = (estate("connector"), "mbx1")
+EXCHANGE55 = (estate("exchange55_single"), "mbx1")
+FRONT_END = (estate("front_ends"), "fe1")
+CUMULATIVE = (estate("exchange_cu"), "ex1")
 WHERE = {
     "adc_info": [CONNECTOR],
     "adc_schema_maps": [CONNECTOR],

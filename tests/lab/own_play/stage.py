@@ -167,6 +167,7 @@ class Stage:
         self._site = enter(site(self._estate, folder))
         if "host_restart:" in self._text and "update_install:" not in self._text:
             self._site.bench.may_break(8, because="the example restarts the server without an update")
+
         enter(_reaching_only({listener.getsockname() for listener in self._site.lab._loopback._listeners}))
         hostvars = variables_of(self._site.bench._inventory)
         self._hosts = Actions(self._site.lab, name="ansible-local-1")

@@ -119,7 +119,8 @@ def changed_tasks(folder: Path, *arguments: str) -> int:
     command = [TOOLS / "ansible-playbook", "-i", "hosts.yml", "sp2.yml", "--diff", *arguments]
     done = subprocess.run(command, cwd=folder, capture_output=True, text=True, timeout=LIMIT, check=False)
     counts = re.findall(r" changed=(\d+) ", done.stdout)
-    assert done.returncode == 0 and counts, done.stdout[-3000:] + done.stderr[-1000:]
+    assert done.returncode == 0, done.stdout[-3000:] + done.stderr[-1000:]
+    assert counts, done.stdout[-3000:] + done.stderr[-1000:]
     return sum(map(int, counts))
 
 
@@ -135,7 +136,8 @@ def test_in_check_mode_for_real_and_again_without_a_change(tmp_path: Path, playb
         assert changed_tasks(tmp_path) == 0
         assert [call for call in lab.calls[earlier_calls:] if call["changes"]] == []
     referee = json.loads((lab.out / "referee.json").read_text())
-    assert (referee["violations"], referee["installations"]) == ([], {"n1": 1, "n2": 1})
+    assert referee["violations"] == []
+    assert referee["installations"] == {"n1": 1, "n2": 1}
     final = referee["final"]
     assert [final["n1"]["service_pack"], final["n2"]["service_pack"], final["mail"]["EVS1"]["state"]] == [
         2,

@@ -12,9 +12,12 @@ import pytest
 
 from ansible_collections.mailops.exchange.tests.support.playbooks.user_tasks import CLUSTER, DAG, estate, site, task
 
-SP2, SU, SP4 = "exchange2003-sp2", "exchange-2026-10-su", "exchange55-sp4"
+SP2 = "exchange2003-sp2"
+SU = "exchange-2026-10-su"
+SP4 = "exchange55-sp4"
 ATTENDANT = "Exchange System Attendant (EVS1)"
-STOP, COPY = task("cluster_service", state="stopped"), task("update_package", update=SP2)
+STOP = task("cluster_service", state="stopped")
+COPY = task("update_package", update=SP2)
 ENTER = task("server_maintenance", state="entered")
 CU14 = {**estate("exchange_cu"), "update": ["exchange2019-cu15", "exchangese-rtm", SU]}
 Task = dict[str, Any]
@@ -119,8 +122,10 @@ def test_check_mode_expects_what_a_real_run_refuses_without(tmp_path: Path, case
     with site(written, tmp_path) as here:
         here.run(host, earlier).succeeded()
         checked, real = here.run(host, [lacking], check=True).succeeded(), here.run(host, [lacking])
-    assert checked.last["changed"] and f"(mailops.exchange.{module})" in " ".join(checked.last["expects"])
-    assert real.last["failed"] and f"mailops.exchange.{module}" in real.last["remedy"]
+    assert checked.last["changed"]
+    assert f"(mailops.exchange.{module})" in " ".join(checked.last["expects"])
+    assert real.last["failed"]
+    assert f"mailops.exchange.{module}" in real.last["remedy"]
     assert checked.changes == real.changes == []
 
 
@@ -129,8 +134,10 @@ def test_what_no_task_can_mend_fails_in_check_mode(tmp_path: Path, case: str) ->
     written, host, wrong, message = UNMENDABLE[case]
     with site(written, tmp_path) as here:
         checked = here.run(host, [wrong], check=True)
-    assert checked.last["failed"] and message in checked.last["msg"], checked.last
-    assert "expects" not in checked.last and not checked.last["changed"]
+    assert checked.last["failed"], checked.last
+    assert message in checked.last["msg"], checked.last
+    assert "expects" not in checked.last
+    assert not checked.last["changed"]
 
 
 def test_a_security_update_may_follow_the_upgrade_to_its_product(tmp_path: Path) -> None:
@@ -198,7 +205,8 @@ def test_the_collections_own_playbooks_assume_nothing(tmp_path: Path) -> None:
     with site(estate("dag"), tmp_path) as here:
         here.run("ex2", [ENTER]).succeeded()
         refused = here.bench.run("maintenance", check=True, limit=["ex1"], extra={"maintenance": "entered"})
-        assert refused.status and "EX2 is out of service" in str(refused.record["problems"])
+        assert refused.status
+        assert "EX2 is out of service" in str(refused.record["problems"])
 
 
 def test_an_operator_is_promised_no_rescue(tmp_path: Path) -> None:
@@ -211,4 +219,5 @@ def test_an_operator_is_promised_no_rescue(tmp_path: Path) -> None:
     with site(updated, tmp_path) as here:
         text = " ".join(here.run("n2", tasks).succeeded().last["call"]["text"])
     assert "fails at this task, which undoes nothing" in text
-    assert "back online" not in text and "the run does" not in text
+    assert "back online" not in text
+    assert "the run does" not in text

@@ -57,7 +57,8 @@ def run(folder: Path, playbook: str, *arguments: str) -> tuple[Run, dict[str, An
 
 def test_the_plan_with_the_role_of_a_topology(tmp_path: Path) -> None:
     done, referee = run(tmp_path, LONG_FORM)
-    assert (done.record["outcome"], referee["violations"]) == ("done", [])
+    assert done.record["outcome"] == "done"
+    assert referee["violations"] == []
     assert referee["installations"] == {"ex1": 1, "ex2": 1}
     assert "ex1 is next." in done.output
 
@@ -99,7 +100,8 @@ def test_the_cluster_playbook_in_check_mode_for_real_and_a_second_time(tmp_path:
         assert foreseen == offline
         for check in (True, False):
             again = here.play(KB_328839, check=check).succeeded()
-            assert (changed(again), again.changes) == ([], [])
+            assert changed(again) == []
+            assert again.changes == []
         assert here.lab.world.referee.report()["installations"] == {"n1": 1, "n2": 1}
         assert here.violations() == []
 
@@ -109,7 +111,8 @@ def test_the_cluster_playbook_in_check_mode_for_real_and_a_second_time(tmp_path:
 def test_the_cluster_playbook_continues_after_a_failed_setup(tmp_path: Path, host: str) -> None:
     with site(CLUSTER, tmp_path, [{**FAILED_SETUP, "host": host}]) as here:
         failed = here.play(KB_328839)
-        assert failed.status and failed.results[-1][0] == "update_install"
+        assert failed.status
+        assert failed.results[-1][0] == "update_install"
         assert here.play(KB_328839, check=True).succeeded().changes == []
         here.play(KB_328839).succeeded()
         assert here.violations() == []
@@ -137,10 +140,13 @@ def test_verify_asks_for_what_is_due_after_a_service_pack_by_modules(tmp_path: P
         else:
             tasks += [task("exchange_services", state="stopped"), task("update_install", update=update)]
             tasks += [task("exchange_services", state="restored")]
+
         here.run(host, tasks).succeeded()
         verified = here.bench.run("verify")
         said = json.dumps([verified.record, verified.said])
-        assert "Performance Optimizer" in said and "left services stopped" not in said
+        assert "Performance Optimizer" in said
+        assert "left services stopped" not in said
+
         if not others:
             # The update is not finished without the optimizer, and the backup follows it.
             assert verified.status != 0
@@ -154,7 +160,8 @@ def test_the_dag_playbook_continues_after_a_failed_installer(tmp_path: Path) -> 
     with site(SCANNED_DAG, tmp_path, [{**FAILED_SETUP, "host": "ex2"}]) as here:
         extra = {"exchange_shell": here.shell}
         failed = here.play(MODULES_ALONE, extra=extra)
-        assert failed.status and failed.results[-1][0] == "update_install"
+        assert failed.status
+        assert failed.results[-1][0] == "update_install"
         checked = here.play(MODULES_ALONE, check=True, extra=extra).succeeded()
         assert checked.changes == []
         # The job of ex1 is still there, but its update is installed.
@@ -181,7 +188,8 @@ def test_the_playbook_that_a_lone_role_advises_works_when_it_is_pasted(tmp_path,
         assert f"roles: [{play['roles'][0]}]" in advice
         playbook.write_text(advice, encoding="utf-8")
         done = lab.play(str(playbook))
-    assert (done.status, done.record["outcome"]) == (0, "done"), done.output[-3000:]
+    assert done.status == 0, done.output[-3000:]
+    assert done.record["outcome"] == "done", done.output[-3000:]
 
 
 def test_the_output_of_a_json_callback_is_json(tmp_path: Path) -> None:
@@ -197,4 +205,5 @@ def test_the_output_of_a_json_callback_is_json(tmp_path: Path) -> None:
         command = [str(TOOLS / "ansible-playbook"), "-i", str(lab.inventory), "mailops.exchange.apply", "--check"]
         done = subprocess.run(command, env=environment, capture_output=True, text=True, timeout=LIMIT, check=False)
     assert (done.returncode, json.loads(done.stdout)) == (0, {"failures": {}})
-    assert "The preflight checks passed" in done.stderr and "CHANGE RECORD" in done.stderr
+    assert "The preflight checks passed" in done.stderr
+    assert "CHANGE RECORD" in done.stderr

@@ -103,7 +103,9 @@ def distinct_variations(stage: Stage) -> Iterator[tuple[Variation, bool]]:
         options = stage.options(variation.of)
         if options is None:
             refusal = stage.run(variation.of).result
-            assert refusal["failed"] and refusal["remedy"] and not PYTHON_ERROR.search(refusal["msg"]), refusal
+            assert refusal["failed"], refusal
+            assert refusal["remedy"], refusal
+            assert not PYTHON_ERROR.search(refusal["msg"]), refusal
             assert variation.kind not in ("quoted", "full name"), (str(variation), refusal)
         elif options not in seen:
             seen.append(options)

@@ -62,12 +62,14 @@ def test_an_example_runs_in_check_mode_and_for_real(
         tasks = at_site(examples(name)[number], here, tmp_path)
         checked = here.run(host, tasks, check=True, vars=vault).succeeded()
         assert checked.changes == []
+
         real = here.run(host, tasks, vars=vault).succeeded()
         assert not [result for _module, result in real.results if "expects" in result]
         if "attributes.CHANGES" in documentation(name).DOCUMENTATION:
             assert any(result["changed"] for _module, result in checked.results)
             changed = any(result["changed"] for module, result in real.results if module == name)
             assert changed != ("state: verified" in examples(name)[number])
+
         assert [each["rule"] for each in here.violations()] == ([8] if (name, number) == ("host_restart", 0) else [])
         if (name, number) not in PAIRS:
             again = here.run(host, tasks, vars=vault).succeeded()

@@ -42,7 +42,8 @@ def test_an_upgrade_on_the_wrong_node_names_the_right_one(tmp_path):
     prepare = [task("cluster_resource", group="EVS1", state="offline"), task("cluster_group", name="EVS1", node="n2")]
     with site(N2_UPDATED, tmp_path) as here:
         remedy = here.run("n1", [*prepare, task("virtual_server", group="EVS1", update=SP2)]).last["remedy"]
-    assert "N2" in remedy and "N1" not in remedy
+    assert "N2" in remedy
+    assert "N1" not in remedy
 
 
 def test_a_command_runs_from_the_task_and_warns_from_the_inventory(tmp_path):
@@ -54,7 +55,8 @@ def test_a_command_runs_from_the_task_and_warns_from_the_inventory(tmp_path):
         warned = [module for module, result in checked.results if "upgrade_command" in str(result.get("warnings"))]
         assert warned == ["cluster_resource", "virtual_server"]
         played = here.run("n2", [*prepare, task("virtual_server", **upgrade, command=UPGRADE)]).succeeded()
-    assert (played.last["exit_code"], played.last["after"]["version"]["service_pack"]) == (0, 2)
+    assert played.last["exit_code"] == 0
+    assert played.last["after"]["version"]["service_pack"] == 2
 
 
 def test_only_a_service_pack_that_awaits_its_restart_gets_a_warning(tmp_path):

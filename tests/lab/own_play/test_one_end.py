@@ -109,7 +109,8 @@ def test_the_last_try_of_a_failback_in_another_dag(
         lab.world.observers.append(refuse_the_failback)
         run = lab.run(command, extra=hooks(tmp_path, "always"))
         assert any("NORTH is not finished" in line for line in run.said)
-        assert (run.status, {problem["host"] for problem in run.record["problems"]}) == (FAILED, failing)
+        assert run.status == FAILED
+        assert {problem["host"] for problem in run.record["problems"]} == failing
         assert ("Staff" in printed(run, "outcome")[0]) is ("m1" in failing)
         assert ("m2" in hosts_with(lab, "server.json")) is ("m1" in failing)
         assert hosts_with(lab, "run.json") == []

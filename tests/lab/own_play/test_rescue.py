@@ -48,7 +48,8 @@ def guarded(folder: Path, role: str, *rescue: Any, section: str = "tasks", **key
 def assert_ended_once(lab: Bench, run: Ended, failed: str) -> None:
     lab.settle()
     assert (run.status, run.outcome, printed(run)) == (FAILED, "stopped", ["always"]), problems(run)
-    assert "1603" in problems(run) and "lost contact" not in str(run.record)
+    assert "1603" in problems(run)
+    assert "lost contact" not in str(run.record)
     assert {problem["host"] for problem in run.record["problems"]} == set(failed.split()), run.record["problems"]
     assert [file for file in left_behind(lab) if file.endswith("run.json")] == []
     assert lab.world.referee.report()["violations"] == []
@@ -75,7 +76,8 @@ def test_rescue_and_always_run_and_no_further_batch_begins(
         assert printed(run, "did") == [f"{word} m2" for word in done.split()]
         assert run.said.index("m2: ended always") < run.said.index("m2: did unmute m2")
         assert_ended_once(lab, run, "m2")
-        assert (unavailable(lab), run.record["out_of_service"]) == ([], {})
+        assert unavailable(lab) == []
+        assert run.record["out_of_service"] == {}
 
 
 def test_a_rerun_finishes_a_cluster_whose_second_node_has_failed(tmp_path: Path) -> None:

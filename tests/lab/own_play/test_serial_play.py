@@ -99,10 +99,8 @@ def test_a_failed_task_of_the_user_leaves_no_server_out(tmp_path: Path, role: st
         failed = lab.run(own, extra={"failing_on": host})
         lab.settle()
         assert (failed.status, failed.outcome, unavailable(lab)) == (FAILED, "stopped", [])
-        assert (problems(failed), failed.record["next_step"]) == (
-            "Not now",
-            "Fix the problems, then rerun the same command.",
-        )
+        assert problems(failed) == "Not now"
+        assert failed.record["next_step"] == "Fix the problems, then rerun the same command."
         assert_updated(lab, lab.run(own), ESTATES[role])
 
 
@@ -110,7 +108,8 @@ def test_an_interrupted_server_returns_before_a_task_of_the_user_can_fail(tmp_pa
     own = playbook(tmp_path, "exchange_dag", pre_tasks=[FAILS])
     with bench_with_short_setups(tmp_path, DAG) as lab:
         after(lab, "installer_started", 30)
-        assert lab.run(own).killed and unavailable(lab)
+        assert lab.run(own).killed
+        assert unavailable(lab)
         wait(lab, 1800)
         failed = lab.run(own, extra={"failing_on": "m2"})
         lab.settle()
@@ -130,7 +129,8 @@ def test_after_a_failed_update_no_task_of_the_user_runs_but_the_end_does(tmp_pat
         run = lab.run(playbook(tmp_path, "exchange_dag"), extra=extra)
         lab.settle()
         assert (run.status, unavailable(lab), own_output(run)) == (FAILED, [], ["m2 is next."])
-        assert cause in problems(run) and printed(run) == ["always"]
+        assert cause in problems(run)
+        assert printed(run) == ["always"]
         assert not [file for file in left_behind(lab) if file.endswith("run.json")]
 
 
@@ -145,7 +145,8 @@ def test_the_end_of_the_window_is_the_cause_of_the_next_step(tmp_path: Path) -> 
     with bench_with_short_setups(tmp_path, DAG) as lab:
         run = lab.run(playbook(tmp_path, "exchange_dag"), extra={"mailops_exchange_stop_after": "2000-01-01 00:00"})
         assert (run.status, installations(lab)) == (FAILED, {})
-        assert run.situation and run.situation.cause is Cause.WINDOW_ENDED
+        assert run.situation
+        assert run.situation.cause is Cause.WINDOW_ENDED
 
 
 def test_a_pool_and_a_cluster_in_one_play_with_both_roles(tmp_path: Path) -> None:
@@ -233,4 +234,5 @@ def test_the_long_form_with_a_divided_pool_blames_no_member(tmp_path: Path) -> N
     with bench_with_short_setups(tmp_path, POOL) as lab:
         run = lab.run(write(tmp_path, "own.yml", plays))
         assert (run.status, unavailable(lab), run.record["sets"]["web"]["outages"]) == (FAILED, [], [])
-        assert "have to be updated together" in problems(run) and "serial: [2]" in problems(run)
+        assert "have to be updated together" in problems(run)
+        assert "serial: [2]" in problems(run)

@@ -42,7 +42,8 @@ SCENES: dict[Scene, tuple[int, ...]] = {}
 """Each scene, with the situations that it judges."""
 
 _ASKS_FOR_RESTART = {"setup": {"exit_code": 3010}}
-_SCANNER, _SCANNER_RULE = "SMSMSE", 22
+_SCANNER = "SMSMSE"
+_SCANNER_RULE = 22
 _MANUAL_SERVICES = {"se": "MSExchangePop3", "2003": "POP3Svc", "2000": "POP3Svc", "5.5": "MSExchangeES"}
 _SPARE_SERVICES = {
     "se": "MSExchangeAntispamUpdate",
@@ -83,11 +84,13 @@ def untidy_site(stage: Stage) -> None:
     services = {_SCANNER: "running", spare: {"state": "stopped", "start_type": "auto"}}
     if stage.applies(12):
         services[manual] = {"state": "running", "start_type": "manual"}
+
     archive = {"databases": {"Archive": {"host": "ex1", "mounted": False}}} if stage.topology.is_modern else {}
     stage.build({"services": services, **_ASKS_FOR_RESTART}, **archive)
     for host in stage.hosts.values():
         stage.fault(host, f"start {spare}")
         stage.fault(host, "mount Public Folder Store")
+
     for host, store in stage.world.stores.running():
         if store.kind == "public":
             stage.world.stores.mount(host, store)
@@ -161,10 +164,12 @@ def dead_service(stage: Stage) -> None:
         stage.expect(18, "NO MEMBER IN SERVICE" in last_lines(run), "pool" in stage.unserved())
         if stage.applies(19):
             stage.expect(19, _wrongly_advised_nodes(stage, run), [])
+
     if str(stage.topology) == "2000-cluster":
         # The group has upgraded itself on EX2. The rescue keeps it there, so nobody has to move it.
         stage.expect(19, stage.group.owner, "EX2")
         stage.expect(19, "/moveto" in last_lines(run), False)
+
     stage.expect(8, set(stage.in_pool()) & set(stage.lacking(WEB)), set())
     is_harmful = False
     stage.repair()

@@ -17,7 +17,8 @@ from ansible_collections.mailops.exchange.tests.support.playbooks.parity_stage i
 
 AUTOMATIC = {"state": "running", "start_type": "auto"}
 MANUAL = {**AUTOMATIC, "start_type": "manual"}
-SINGLE, CLUSTER = Topology("2003", "single"), Topology("2003", "cluster")
+SINGLE = Topology("2003", "single")
+CLUSTER = Topology("2003", "cluster")
 TEN_WEEKS = 70 * 86400
 
 
@@ -40,7 +41,8 @@ def test_the_advice_to_turn_a_service_off_leads_to_the_end(
         assert "set it to Manual or Disabled" in last_lines(stage.run())
         first.services[service].start_type = choice
         assert (stage.run().outcome, stage.installations, stage.unserved()) == ("done", list(HOSTS), [])
-        assert (stage.run("verify").outcome, first.services[service].start_type) == ("done", choice)
+        assert stage.run("verify").outcome == "done"
+        assert first.services[service].start_type == choice
 
 
 def test_a_manual_connector_runs_again_after_a_failed_setup_and_a_restart(tmp_path: Path) -> None:
@@ -94,7 +96,8 @@ def test_what_ran_counts_for_a_setup_after_the_timeout(tmp_path: Path) -> None:
             host.service_manager.set_at_once("LME-NOTES", "stopped", "boot")
         disable(stage.lab, "ex1", "SMTPSVC")
         assert stage.run(extra=settings).outcome == "done"
-        assert host.service_running("LME-NOTES") and host.service_running("SMTPSVC")
+        assert host.service_running("LME-NOTES")
+        assert host.service_running("SMTPSVC")
 
 
 @pytest.mark.parametrize("method", ["command", "operator"])
@@ -107,7 +110,8 @@ def test_a_rescue_before_the_restart_forgets_no_manual_connector(tmp_path: Path,
         stage.build({"services": services, "setup": {"exit_code": 3010}}, names=("ex1",), imitated=False)
         host = stage.hosts["ex1"]
         stage.run(extra={**settings, "mailops_exchange_step_tasks": {"restart_host": str(failing)}})
-        assert host.pending_restart and host.service_running("LME-NOTES")
+        assert host.pending_restart
+        assert host.service_running("LME-NOTES")
         restart(stage)
         assert (stage.run(extra=settings).outcome, stage.lacking("LME-NOTES")) == ("done", [])
 
@@ -127,7 +131,8 @@ def test_a_held_server_returns_without_its_update(tmp_path: Path, topology: Topo
         stage.build(imitated=not topology.is_cluster, mail_test="mailtest@contoso.example")
         first, second = reversed(HOSTS) if topology.is_cluster else HOSTS
         stage.fault(stage.hosts[first], fault, "stay" if fault == "mail" else "fail")
-        assert (stage.run().outcome, stage.installations) == ("stopped", [first])
+        assert stage.run().outcome == "stopped"
+        assert stage.installations == [first]
 
         def kill_when_out(kill: Callable[[], None]) -> None:
             if stage.witness.state(second) != "in_service" and not stage.in_pool()[1:]:
@@ -143,11 +148,14 @@ def test_a_held_server_returns_without_its_update(tmp_path: Path, topology: Topo
 
         run = stage.run()
         assert [row["result"] for row in run.record["gates"] if row["id"] == "earlier_health"] == [result]
-        assert (run.outcome, stage.installations, run.record["out_of_service"]) == ("stopped", [first], {})
+        assert run.outcome == "stopped"
+        assert stage.installations == [first]
+        assert run.record["out_of_service"] == {}
         assert stage.witness.state(second) == "in_service"
         assert not topology.is_cluster or stage.group.owner == first.upper()
         stage.repair()
-        assert (stage.run().outcome, stage.installations) == ("done", [first, second])
+        assert stage.run().outcome == "done"
+        assert stage.installations == [first, second]
 
 
 def test_a_failed_store_counts_until_the_directory_lacks_it(tmp_path: Path) -> None:
@@ -155,7 +163,8 @@ def test_a_failed_store_counts_until_the_directory_lacks_it(tmp_path: Path) -> N
         stage.build(names=("ex1",))
         stage.fault(stage.hosts["ex1"], "mount Public Folder Store")
         run = stage.run()
-        assert (run.outcome, run.record["no_mail"]) == ("stopped", {})
+        assert run.outcome == "stopped"
+        assert run.record["no_mail"] == {}
         wait(stage.lab, TEN_WEEKS)
         assert stage.run("verify").outcome != "done"
         entries = stage.world.directory_model.entries
@@ -175,7 +184,8 @@ def test_a_store_that_does_not_mount_at_startup_counts_until_it_is_mounted(
         stage.world.stores.mounted_by_hand.add(store)
         for outcome in ("stopped", "refused"):
             run = stage.run()
-            assert (run.outcome, list(run.record["no_mail"])) == (outcome, [without_mail])
+            assert run.outcome == outcome
+            assert list(run.record["no_mail"]) == [without_mail]
             assert "Do not mount this store at start-up" in last_lines(run)
             warnings = [row["observed"] for row in run.record["gates"] if row["id"] == "services_enabled"]
             assert (store.name in str(warnings)) is (outcome == "stopped")
@@ -194,4 +204,5 @@ def test_without_events_such_a_store_is_a_follow_up_task(tmp_path: Path) -> None
             if entry["dn"].startswith("CN=Mailbox Store"):
                 entry["attributes"]["msExchEDBOffline"] = ["TRUE"]
         run = stage.run()
-        assert (run.outcome, sum("Mailbox Store (EX1)" in task for task in run.record["due"])) == ("done", 1)
+        assert run.outcome == "done"
+        assert sum("Mailbox Store (EX1)" in task for task in run.record["due"]) == 1

@@ -25,12 +25,15 @@ def test_the_last_good_node_is_not_updated_until_the_fault_is_repaired(tmp_path:
         stage.build({"service_pack": 2}, update="exchange2003-kb912442", mail_test="mailtest@contoso.example")
         stage.world.faults.load([dict(FAULTS[fault])])
         run = stage.run()
-        assert (run.outcome, stage.installations) == ("stopped", ["ex2"])
+        assert run.outcome == "stopped"
+        assert stage.installations == ["ex2"]
         assert ("previous node may help" in last_lines(run)) is (fault == "store")
         with stage.world.clock.lock:
             stage.group.cluster.move_group("EVS1", "EX1")
         wait(stage.lab, 600)
-        assert (stage.run().outcome, stage.installations) == ("stopped", ["ex2"])
+        assert stage.run().outcome == "stopped"
+        assert stage.installations == ["ex2"]
         assert stage.unserved() == []
         stage.repair()
-        assert (stage.run().outcome, stage.installations) == ("done", ["ex2", "ex1"])
+        assert stage.run().outcome == "done"
+        assert stage.installations == ["ex2", "ex1"]

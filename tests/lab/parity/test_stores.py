@@ -13,7 +13,8 @@ from ansible_collections.mailops.exchange.tests.support.data.parity_table import
 from ansible_collections.mailops.exchange.tests.support.estates.for_guards import report
 from ansible_collections.mailops.exchange.tests.support.playbooks.parity_stage import Stage
 
-SINGLE, CLUSTER = Topology("2003", "single"), Topology("2003", "cluster")
+SINGLE = Topology("2003", "single")
+CLUSTER = Topology("2003", "cluster")
 
 
 def test_a_store_that_fails_only_on_the_last_node_counts_until_it_is_mounted(tmp_path: Path) -> None:
@@ -47,7 +48,9 @@ def test_a_store_that_logs_no_mounts_is_still_judged_and_the_setting_leads_past_
         stage.build()
         stage.world.stores.logs_mounts = False
         stage.fault(stage.hosts["ex1"], "mount Mailbox Store")
-        assert (stage.run().outcome, stage.installations) == ("stopped", ["ex1"])
+        assert stage.run().outcome == "stopped"
+        assert stage.installations == ["ex1"]
         stage.repair()
         rerun = stage.run(extra={"mailops_exchange_databases_failure": "continue"})
-        assert (rerun.outcome, stage.installations) == ("done", ["ex1", "ex2"])
+        assert rerun.outcome == "done"
+        assert stage.installations == ["ex1", "ex2"]

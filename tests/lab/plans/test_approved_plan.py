@@ -78,7 +78,8 @@ def test_a_run_that_is_killed_on_the_way_home_goes_on_with_that_first(tmp_path: 
                     lab.world.faults.load([{"controller": "run", "on": f"call {next_one}", "do": "kill", "times": 1}])
 
         lab.world.observers.append(watch)
-        assert lab.run().killed and len(moves) == 2
+        assert lab.run().killed
+        assert len(moves) == 2
         lab.world.faults.faults.clear()
         lab.settle()
         planned = lab.run(check=True)
@@ -101,7 +102,8 @@ def test_a_database_that_does_not_go_home_holds_nobody_up_and_is_tried_again(tmp
 
         lab.world.observers.append(watch)
         run = lab.run()
-        assert (run.outcome, run.record["problems"]) == ("done", [])
+        assert run.outcome == "done"
+        assert run.record["problems"] == []
         tried = [
             step for step in run.record["steps"] if step["step"] == "move_database_home" and step["object"] == "Board"
         ]

@@ -41,7 +41,8 @@ def test_check_mode_equals_the_run_and_reaches_no_host_with_a_change(
     with serving(tmp_path, estate) as lab:
         for arguments in (["apply", "--check"], ["rehearse", "--diff"]):
             planned = lab.play(*arguments)
-            assert (planned.status, planned.record["outcome"]) == (0, "planned"), planned.output[-3000:]
+            assert planned.status == 0, planned.output[-3000:]
+            assert planned.record["outcome"] == "planned", planned.output[-3000:]
             assert planned.steps == done.steps
             assert "Install Exchange Server 2003 Service Pack 2 on n2" in planned.output
             has_diff = bool(re.search(r"n2 +\d+/\d+ Stop the Cluster service on N2\n--- before", planned.output))
@@ -56,7 +57,8 @@ def test_each_server_counts_as_changed_and_none_is_changed(tmp_path: Path, situa
     estate, settings = SITUATIONS[situation]
     with bench(complete({**estate, "speed": 0}), tmp_path, extra={**QUICK, **settings}) as lab:
         checked = lab.run(check=True)
-    assert (checked.status, checked.outcome) == (0, "planned"), checked.record["problems"]
+    assert checked.status == 0, checked.record["problems"]
+    assert checked.outcome == "planned", checked.record["problems"]
     assert checked.changed == set(estate["hosts"])
     assert [call for call in checked.calls if call["changes"]] == []
 
@@ -75,7 +77,8 @@ def test_check_mode_costs_less_than_the_update_of_a_dag_of_eight(tmp_path: Path)
     with bench(load_estate(ROOT / "tests/benchmarks/dag_of_eight.yml"), tmp_path, extra=QUICK) as lab:
         checked = lab.run(check=True, between=tasks_in_check_mode.append)
         run = lab.run(between=tasks_of_update.append)
-    assert (checked.outcome, run.outcome) == ("planned", "done")
+    assert checked.outcome == "planned"
+    assert run.outcome == "done"
     assert checked.changed == run.changed
     assert len(checked.calls) < len(run.calls) / 4
     assert len(tasks_in_check_mode) < len(tasks_of_update)
@@ -102,10 +105,12 @@ def test_plan_apply_again_and_verify(tmp_path: Path, capsys: pytest.CaptureFixtu
         del said["approved_plan"]
         capsys.readouterr()
         second = lab.run()
-        assert (second.outcome, [entry for entry in second.calls if entry["changes"]]) == ("done", [])
+        assert second.outcome == "done"
+        assert [entry for entry in second.calls if entry["changes"]] == []
         assert "Nothing to do" in capsys.readouterr().out
         checked = lab.run(check=True)
-        assert (checked.outcome, checked.changed) == ("planned", set())
+        assert checked.outcome == "planned"
+        assert checked.changed == set()
         assert lab.run("verify").record["problems"] == []
 
 

@@ -88,7 +88,8 @@ def plan(folder: Path, estate: dict[str, Any], entries: dict[str, Any], digest: 
 @pytest.mark.parametrize("site", SITES)
 def test_a_digest_of_1_7_0_still_approves_its_plan(tmp_path: Path, site: str) -> None:
     run = plan(tmp_path, *SITES[site], DIGESTS[site])
-    assert (run.outcome, run.plan["digest"]) == ("planned", DIGESTS[site]), run.record["problems"]
+    assert run.outcome == "planned", run.record["problems"]
+    assert run.plan["digest"] == DIGESTS[site], run.record["problems"]
 
 
 def test_it_does_not_approve_a_command_that_the_site_has_changed(tmp_path: Path) -> None:

@@ -121,7 +121,8 @@ def test_a_set_needs_a_fork_for_each_member(tmp_path: Path) -> None:
         run = lab.run()
         assert [call for call in run.calls if call["changes"]] == []
         (problem,) = run.record["problems"]
-        assert (run.outcome, "Add --forks 2 or more" in problem["what"]) == ("refused", True)
+        assert run.outcome == "refused"
+        assert ("Add --forks 2 or more" in problem["what"]) is True
         # With a single host, no host waits for another.
         assert lab.run(limit=["relay"]).outcome == "done"
 
@@ -129,5 +130,7 @@ def test_a_set_needs_a_fork_for_each_member(tmp_path: Path) -> None:
 def test_ansible_limits_in_the_same_way(tmp_path: Path) -> None:
     """With a pattern and Ansible itself, only the single front-end is updated, and the set is not changed."""
     run = rehearse(tmp_path, estate(), arguments=["--limit", "rel*"])
-    assert (run.status, run.record["outcome"], run.referee["violations"]) == (0, "done", []), run.output[-3000:]
+    assert run.status == 0, run.output[-3000:]
+    assert run.record["outcome"] == "done", run.output[-3000:]
+    assert run.referee["violations"] == [], run.output[-3000:]
     assert run.referee["installations"] == {"relay": 1}

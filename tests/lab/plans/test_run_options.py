@@ -36,7 +36,8 @@ def test_hooks_at_every_place_and_the_first_turn_of_each_kind_alone(tmp_path: Pa
     estate = two_nodes(hosts={"s1": None, "s2": None})
     variables = hooks(tmp_path / "hooks", log)
     run = rehearse(tmp_path, estate, arguments=["-e", variables, "-e", "mailops_exchange_canary=true"])
-    assert (run.status, run.record["outcome"]) == (0, "done"), run.output[-3000:]
+    assert run.status == 0, run.output[-3000:]
+    assert run.record["outcome"] == "done", run.output[-3000:]
     lines = [line.split() for line in log.read_text(encoding="utf-8").splitlines()]
     assert run.record["plan"]["waves"][:2] == [["s1"], ["n2"]]
     assert [lines[0][0], lines[-1][0]] == ["before_run", "after_run"]
@@ -59,7 +60,8 @@ def test_a_hook_that_fails_stops_the_run(tmp_path: Path) -> None:
     )
     variables = json.dumps({"mailops_exchange_hooks": {"before_wave": str(path)}})
     run = rehearse(tmp_path, two_nodes(), arguments=["-e", variables])
-    assert (run.status, run.record["outcome"]) == (2, "stopped")
+    assert run.status == 2
+    assert run.record["outcome"] == "stopped"
     assert run.referee["installations"] == {}
     assert any("not tonight" in problem["what"] for problem in run.record["problems"])
 
@@ -84,11 +86,14 @@ def test_after_the_window_nothing_new_begins_and_the_approval_holds_until_the_en
         digest = lab.play("plan", record="run").record["digest"]
         approved = f"approved_plan={digest}"
         late = lab.play("apply", "-e", approved, "-e", "mailops_exchange_stop_after=2026-01-01T04:00", record="run")
-        assert (late.status, late.record["outcome"], late.steps) == (2, "refused", []), late.output[-2000:]
+        assert late.status == 2, late.output[-2000:]
+        assert late.record["outcome"] == "refused", late.output[-2000:]
+        assert late.steps == [], late.output[-2000:]
         assert any("n1" in problem["what"] and "window" in problem["what"] for problem in late.record["problems"])
         opens = datetime.now(UTC).replace(microsecond=0) + timedelta(seconds=45)
         begin = {"mailops_exchange_start_after": opens.isoformat()}
         done = lab.play("apply", "-e", approved, "-e", json.dumps(begin), record="run")
-        assert (done.status, done.record["outcome"]) == (0, "done"), done.output[-3000:]
+        assert done.status == 0, done.output[-3000:]
+        assert done.record["outcome"] == "done", done.output[-3000:]
         # A server gets its file in this folder with its first change. The record has only simulated times.
         assert (tmp_path / "lab/run/changed-hosts").stat().st_mtime >= opens.timestamp()

@@ -120,5 +120,7 @@ def test_progress_and_record_have_the_clock_of_the_window(tmp_path: Path, capsys
     shown, page = capsys.readouterr().out, render(run.record)
     (step,) = (each for each in run.record["steps"] if each["step"] == "begin_maintenance")
     began = datetime.fromisoformat(step["started"]).astimezone(ZoneInfo("Asia/Kathmandu"))
-    assert f"{began:%H:%M} ex1 2/" in shown and "(Asia/Kathmandu)  Wave 1" in shown
-    assert f"{began:%H:%M:%S}" in page and "All times are in Asia/Kathmandu" in page
+    assert f"{began:%H:%M} ex1 2/" in shown
+    assert "(Asia/Kathmandu)  Wave 1" in shown
+    assert f"{began:%H:%M:%S}" in page
+    assert "All times are in Asia/Kathmandu" in page

@@ -119,7 +119,8 @@ def carried(connect: Callable[[], WSMan]) -> Iterator[Callable[[str], str]]:
         done = subprocess.run(
             command, env={**os.environ, **QUIET, **own}, capture_output=True, text=True, timeout=2 * LIMIT, check=False
         )
-        assert done.returncode == 0 and not done.stderr, done.stderr
+        assert done.returncode == 0, done.stderr
+        assert not done.stderr, done.stderr
         return done.stdout
 
     threading.Thread(target=accept, daemon=True).start()

@@ -76,20 +76,23 @@ def test_every_field_is_read(shell: ExchangeShell, cmdlet: str) -> None:
     found = shell.read(cmdlet, **NEEDED.get(cmdlet, {}))
     assert found
     for each in found:
-        assert {name: each[name] for name in each} and each.has_name
+        assert {name: each[name] for name in each}
+        assert each.has_name
 
 
 def test_cmdlet_results_are_parsed_into_values(shell: ExchangeShell) -> None:
     server = shell.one("Get-ExchangeServer", Identity="ex2")
     assert values.version(server["AdminDisplayVersion"]) == "15.2.2562.17"
-    assert (server["ServerRole"], server["Site"]) == ("Mailbox", "contoso.example/Configuration/Sites/Rome")
+    assert server["ServerRole"] == "Mailbox"
+    assert server["Site"] == "contoso.example/Configuration/Sites/Rome"
     database = shell.one("Get-MailboxDatabase", Status=True)
     assert values.size(database["DatabaseSize"]) == 54_895_443_968
     assert values.pairs(database["ActivationPreference"]) == {"EX1": "1", "EX2": "2"}
     assert values.seconds(values.pairs(database["ReplayLagTimes"])["EX2"]) == 604800
     assert timedelta(hours=5) < datetime.now(UTC) - database["LastFullBackup"] < timedelta(hours=7)
     group = shell.one("Get-DatabaseAvailabilityGroup", Status=True)
-    assert (group["Servers"], group["ServersInMaintenance"]) == (["EX1", "EX2"], [])
+    assert group["Servers"] == ["EX1", "EX2"]
+    assert group["ServersInMaintenance"] == []
     assert values.seconds(group["PreferenceMoveFrequency"]) == 3600
 
 
@@ -136,7 +139,8 @@ def test_errors_are_classified_by_kind(
 ) -> None:
     with pytest.raises(CmdletFailed) as failed:
         shell.ask(cmdlet, **parameters)
-    assert (failed.value.reason, remedy in failed.value.remedy) == (reason, True)
+    assert failed.value.reason == reason
+    assert (remedy in failed.value.remedy) is True
     assert len(failed.value.details.get("others", [])) == (2 if parameters.get("What") == "errors" else 0)
 
 
@@ -172,7 +176,8 @@ def test_a_change_needs_no_hand_and_a_trial_changes_nothing(shell: ExchangeShell
         return shell.one("Get-ServerComponentState", Identity="EX2", Component="HubTransport")
 
     shell.what_if("Set-ServerComponentState", **DRAIN)
-    assert (state()["State"], shell.mutated) == ("Active", False)
+    assert state()["State"] == "Active"
+    assert shell.mutated is False
     shell.change("Set-ServerComponentState", **DRAIN)
     assert state()["State"] == "Draining"
     assert values.requesters(state()["LocalStates"]) == {"Maintenance": "Draining"}
@@ -235,8 +240,11 @@ def test_large_answers_and_odd_ones(shell: ExchangeShell) -> None:
     assert [each["Name"] for each in shell.ask("Test-Behaviour", What="many")] == [f"DB{n}" for n in range(1, 501)]
     (odd,) = shell.ask("Test-Behaviour", What="odd")
     assert odd.pop("Itself")["Name"] == "a"
-    assert (odd["Queue"], odd["First"].year, odd["Last"].year) == ([1, 2], 1, 9999)
-    assert (odd["Text"], odd["Nothing"]) == ("Umlaut äöü 😀\r\n<&> _x000D_", None)
+    assert odd["Queue"] == [1, 2]
+    assert odd["First"].year == 1
+    assert odd["Last"].year == 9999
+    assert odd["Text"] == "Umlaut äöü 😀\r\n<&> _x000D_"
+    assert odd["Nothing"] is None
 
 
 @remote_alone
@@ -280,7 +288,8 @@ def test_a_session_that_ends_in_the_middle(exchange: tuple[Site, RealShells], sh
         with pytest.raises(ConnectionLost, match="error 995") as lost:
             opened.change("Start-Work", Name=name)
         assert "next run" in lost.value.remedy
-        assert opened.mutated and opened.ask("Test-Work", Name=name) == [{"value": True}]
+        assert opened.mutated
+        assert opened.ask("Test-Work", Name=name) == [{"value": True}]
 
 
 @remote_alone
@@ -299,4 +308,5 @@ def test_a_playbook_asks_twice(exchange: tuple[Site, RealShells], shell: Exchang
     (tmp_path / "play.yml").write_text(yaml.safe_dump([play]), encoding="utf-8")
     command = [str(Path(sys.executable).with_name("ansible-playbook")), str(tmp_path / "play.yml")]
     done = subprocess.run(command, capture_output=True, text=True, timeout=120, check=False)
-    assert "2 Exchange servers" in done.stdout and "DAG1: 2 members, 1 databases" in done.stdout, done.stdout
+    assert "2 Exchange servers" in done.stdout, done.stdout
+    assert "DAG1: 2 members, 1 databases" in done.stdout, done.stdout

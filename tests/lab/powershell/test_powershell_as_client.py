@@ -90,8 +90,11 @@ def test_objects_arrive(told: dict[str, Any]) -> None:
 def test_typed_parameters_mean_what_they_say(told: dict[str, Any], site: Site) -> None:
     """PowerShell sends names and values of a typed line separately, and only the server knows which are switches."""
     (full,), (bare,) = told["switch"]["Found"], told["bare"]["Found"]
-    assert (full["Name"], full["Mounted"], bare["Mounted"]) == ("DB01", True, None)
-    assert told["change"] == {"Found": [], "Errors": []} and told["changed"]["Found"][0]["State"] == "Draining"
+    assert full["Name"] == "DB01"
+    assert full["Mounted"] is True
+    assert bare["Mounted"] is None
+    assert told["change"] == {"Found": [], "Errors": []}
+    assert told["changed"]["Found"][0]["State"] == "Draining"
 
 
 @pytest.mark.parametrize(
@@ -108,5 +111,6 @@ def test_errors_have_their_kind(told: dict[str, Any], line: str, reason: str) ->
 
 
 def test_sessions_live_by_themselves_and_leave_nothing(told: dict[str, Any], site: Site) -> None:
-    assert (told["beside"], told["states"]) == (2, "Closed Opened")
+    assert told["beside"] == 2
+    assert told["states"] == "Closed Opened"
     assert site.endpoints["ex1"].shells.open_shells(ADMIN) == 0

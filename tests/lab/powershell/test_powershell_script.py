@@ -51,7 +51,8 @@ def test_it_ends_and_leaves_nothing(server: Server) -> None:
         assert shell.ask("Get-Queue")
         (name,) = server.file_names(server.run_path(FOLDER)) or []
         process = Task.running[f"mailops-cmdlets-{name}"]
-    assert process.wait(30) == 0 and server.file_names(server.run_path(FOLDER)) == []
+    assert process.wait(30) == 0
+    assert server.file_names(server.run_path(FOLDER)) == []
     assert (server.root / "schtasks.txt").read_text("ascii") == f"/delete /tn mailops-cmdlets-{name} /f\n"
 
 
@@ -100,4 +101,5 @@ def test_it_executes_no_input_and_ends_by_itself_without_requests(
         assert [each["Value"] for each in shell.ask("Get-Received", Text=code)] == [code]
         (name,) = server.file_names(server.run_path(FOLDER)) or []
         assert Task.running[f"mailops-cmdlets-{name}"].wait(120) == 0
-        assert server.file_names(server.run_path(FOLDER)) == [] and not (tmp_path / "executed").exists()
+        assert server.file_names(server.run_path(FOLDER)) == []
+        assert not (tmp_path / "executed").exists()

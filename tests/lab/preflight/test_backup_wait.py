@@ -102,4 +102,6 @@ def test_expired_certificates_do_not_keep_windows_updates_from_a_server(tmp_path
     with bench(complete(expired), tmp_path) as lab:
         run = lab.run()
     warned = {row["id"] for row in run.record["gates"] if row["result"] == "warning"}
-    assert (run.outcome, run.status) == ("done", 0) and warned >= {"certificates", "auth_certificate"}
+    assert run.outcome == "done"
+    assert run.status == 0
+    assert warned >= {"certificates", "auth_certificate"}

@@ -56,7 +56,8 @@ def assert_refused(run: Ended, gate: str) -> None:
     """Check that only this gate has stopped the run, and that nothing is changed."""
     assert {failing for failing, unused in failed(run)} == {gate}
     problems = run.record["problems"]
-    assert problems and all(each["what"].startswith(f"{gate}: ") and each["remedy"] for each in problems)
+    assert problems
+    assert all(each["what"].startswith(f"{gate}: ") and each["remedy"] for each in problems)
     assert (run.outcome, changes(run), words(run)) == ("refused", [], [])
 
 
@@ -94,7 +95,8 @@ def test_check_mode_goes_on_without_a_statement(tmp_path: Path) -> None:
     assert "install_update" in [step for _host, step, *_rest in check.steps]
     for each in (alone, run):
         assert (each.outcome, each.steps, changes(each)) == ("refused", [], [])
-    assert (late.outcome, late.steps) == ("refused", []), "a statement opens no other gate"
+    assert late.outcome == "refused", "a statement opens no other gate"
+    assert late.steps == [], "a statement opens no other gate"
 
 
 @pytest.mark.explore(
@@ -169,6 +171,7 @@ def test_services_stopped_by_a_killed_run_are_started_despite_a_failed_check(tmp
     number = calls.index('sc stop "SNMP"') + 1
     fault = {"controller": "run", "on": f"call {number}", "do": "kill"}
     said: dict[str, Any] = {"mailops_exchange_width": 100}
+
     with bench(complete(estate), tmp_path / "again", faults=[fault], extra=said) as lab:
         assert lab.run().killed
         said["mailops_exchange_statements"] = []
@@ -176,13 +179,19 @@ def test_services_stopped_by_a_killed_run_are_started_despite_a_failed_check(tmp
         check = lab.run(check=True)
         assert (check.outcome, check.record["problems"], changes(check)) == ("planned", [], [])
         assert "install_update" in [step for _host, step, *_rest in check.steps]
+
         held = lab.run()
-        assert (held.outcome, server.service_pack, server.services["SNMP"].state) == ("stopped", 1, "running")
+        assert held.outcome == "stopped"
+        assert server.service_pack == 1
+        assert server.services["SNMP"].state == "running"
         assert "it failed these preflight checks: release_notes" in held.record["problems"][0]["what"]
         assert "SNMP" not in str(held.record["due"])
+
         del said["mailops_exchange_statements"]
         done = lab.run()
-        assert (done.outcome, server.service_pack, server.services["SNMP"].state) == ("done", 2, "running")
+        assert done.outcome == "done"
+        assert server.service_pack == 2
+        assert server.services["SNMP"].state == "running"
 
 
 def only_the_connector(**settings: Any) -> dict[str, Any]:
@@ -203,7 +212,8 @@ CONNECTOR = ["stage_package", "export_schema_maps", "upgrade_connector", "compar
 def test_a_connector_that_was_forgotten_is_upgraded_alone(tmp_path: Path) -> None:
     with bench(only_the_connector(), tmp_path) as lab:
         check = lab.run(check=True)
-        assert changes(check) == [] and check.outcome == "planned"
+        assert changes(check) == []
+        assert check.outcome == "planned"
         run = lab.run()
         assert (run.outcome, words(run)) == ("done", CONNECTOR), run.record["problems"]
         assert check.steps == run.steps
@@ -240,7 +250,8 @@ def test_setup_breaks_off_where_somebody_has_gone_past_the_gate(tmp_path: Path) 
     with bench(load_estate(ESTATES / "gate_installer_packages.yml"), tmp_path, extra=over) as lab:
         run = lab.run()
     (problem,) = run.record["problems"]
-    assert run.outcome == "stopped" and "FixInstallerCache" in problem["remedy"], problem
+    assert run.outcome == "stopped", problem
+    assert "FixInstallerCache" in problem["remedy"], problem
 
 
 def test_each_server_is_checked_with_its_own_settings(tmp_path: Path) -> None:

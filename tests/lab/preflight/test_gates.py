@@ -77,17 +77,21 @@ def test_the_gate_fails_alone_and_nothing_is_changed(tmp_path: Path, gate: str) 
     assert run.record["outcome"] == "refused"
     assert run.record["problems"]
     for problem in run.record["problems"]:
-        assert problem["what"].startswith(f"{gate}: ") and problem["remedy"]
-    assert run.record["steps"] == [] and run.changing == []
+        assert problem["what"].startswith(f"{gate}: ")
+        assert problem["remedy"]
+    assert run.record["steps"] == []
+    assert run.changing == []
     assert run.record["problems"][0]["remedy"] in " ".join(run.output.split())
     # Without a channel no server is read, so there is no table of checks.
     if gate != "channel":
-        assert f"failed      {gate}" in run.output and "The preflight checks failed" in run.output
+        assert f"failed      {gate}" in run.output
+        assert "The preflight checks failed" in run.output
 
 
 def test_every_gate_that_can_fail_has_its_estate(tmp_path: Path) -> None:
     (run,) = preflight(tmp_path, two_nodes(hosts={"mbx1": {}}))
-    assert (run.status, run.record["outcome"]) == (0, "planned"), run.output[-4000:]
+    assert run.status == 0, run.output[-4000:]
+    assert run.record["outcome"] == "planned", run.output[-4000:]
     assert failed(run) == set()
     known = yaml.safe_load(
         (ESTATES.parents[1] / "plugins/plugin_utils/gates/data/gates.yml").read_text(encoding="utf-8")
@@ -97,7 +101,8 @@ def test_every_gate_that_can_fail_has_its_estate(tmp_path: Path) -> None:
     seen = list(dict.fromkeys(row["id"] for row in run.record["gates"]))
     assert seen == [gate for gate in known if gate in FOR_2003]
     page = (tmp_path / "lab" / "record0" / "record.html").read_text(encoding="utf-8")
-    assert "<h2>Preflight checks</h2>" in page and "release_notes" in page
+    assert "<h2>Preflight checks</h2>" in page
+    assert "release_notes" in page
 
 
 def test_statements_and_unreachable_machines(tmp_path: Path) -> None:
@@ -122,7 +127,8 @@ def test_statements_and_unreachable_machines(tmp_path: Path) -> None:
         # No host listens on that port. The channel's gate reports it for each host, and all other gates are judged
         # nevertheless.
         gone = lab.play("preflight", *arguments, "-eansible_port=9", record="gone")
-        assert gone.status != 0 and gone.record["outcome"] == "refused"
+        assert gone.status != 0
+        assert gone.record["outcome"] == "refused"
         assert failed(gone) == {"channel"}
         assert gone.changing == []
         assert all(problem["what"].startswith("channel: ") for problem in gone.record["problems"])

@@ -20,8 +20,10 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.timer.schedule im
 from ansible_collections.mailops.exchange.tests.support.playbooks.bench import bench
 from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import serving
 
-NEWEST, WINDOWS = "exchange-newest-su", "windows-updates"
-DOWNLOADED, OFFERED = "KB9900100", "KB9900200"
+NEWEST = "exchange-newest-su"
+WINDOWS = "windows-updates"
+DOWNLOADED = "KB9900100"
+OFFERED = "KB9900200"
 PACKAGE = {"product": "se", "build": "15.2.2562.200", "hotfix": DOWNLOADED}
 FILE_NAME = f"ExchangeSubscriptionEdition-{DOWNLOADED}-x64-en.exe"
 NOT_READ = {"operator": {"read_release_notes": False}}
@@ -64,8 +66,10 @@ def own_folder(tmp_path, monkeypatch):
 def test_an_offered_security_update_has_to_be_downloaded_and_confirmed(tmp_path, update):
     with bench(complete(estate(200, offer(OFFERED, 201), update=update)), tmp_path) as lab:
         run = lab.run("ready")
-        assert to_do(run) == ([OFFERED], [OFFERED], []) and not run.record["changed"]
-        assert "NOT READY" in last_lines(run) and f"Search.aspx?q={OFFERED}" in last_lines(run)
+        assert to_do(run) == ([OFFERED], [OFFERED], [])
+        assert not run.record["changed"]
+        assert "NOT READY" in last_lines(run)
+        assert f"Search.aspx?q={OFFERED}" in last_lines(run)
         assert f"mailops.exchange.confirm -e update={OFFERED}" in run.record["next_step"]
         assert lab.run("confirm", extra={"update": OFFERED, "who": "A. Rossi"}).calls == []
         assert to_do(lab.run("ready")) == ([OFFERED], [], [])
@@ -75,7 +79,8 @@ def test_an_offered_security_update_has_to_be_downloaded_and_confirmed(tmp_path,
 def test_preflight_names_that_update_in_its_last_lines_and_passes(tmp_path):
     with bench(complete(estate(200, offer(OFFERED, 201))), tmp_path) as lab:
         run = lab.run("preflight")
-        assert run.status == 0 and f"ex1: {OFFERED} is not in the package folder" in last_lines(run)
+        assert run.status == 0
+        assert f"ex1: {OFFERED} is not in the package folder" in last_lines(run)
         # The plan finds the checks by their title.
         assert run.record["title"] == lab.run("plan").record["title"] == "Windows updates"
 
@@ -112,11 +117,14 @@ def test_a_stored_confirmation_adds_to_the_inventorys_and_reaches_the_record_as_
     with bench(complete(estate(199, offer(DOWNLOADED, 200), more=NOT_READ)), tmp_path) as lab:
         assert lab.run("confirm", extra={"update": DOWNLOADED, "who": "S. O'Brien", "what": words}).status == 0
         run = lab.run("ready")
-        assert to_do(run) == ([], [], []) and "is left out" not in " ".join(run.plan["notices"])
+        assert to_do(run) == ([], [], [])
+        assert "is left out" not in " ".join(run.plan["notices"])
         run = lab.run("apply")
         confirmed = {row["id"]: row["statement"][0] for row in run.record["gates"] if row["statement"]}
-        assert run.outcome == "done" and "backup_system_state" in confirmed
-        assert (confirmed["release_notes"]["who"], confirmed["release_notes"]["what"]) == ("S. O'Brien", words)
+        assert run.outcome == "done"
+        assert "backup_system_state" in confirmed
+        assert confirmed["release_notes"]["who"] == "S. O'Brien"
+        assert confirmed["release_notes"]["what"] == words
         assert "Left out" not in last_lines(run)
 
 
@@ -125,13 +133,17 @@ def test_the_printed_command_works_on_a_real_command_line(tmp_path):
         run = lab.play("ready")
         command = run.output.strip().splitlines()[-1]
         words = shlex.split(command)
-        assert run.status == 2 and words[3] == "mailops.exchange.confirm"
+        assert run.status == 2
+        assert words[3] == "mailops.exchange.confirm"
         confirmed = lab.play("confirm", *words[4:], "-e", "who='A. Rossi, IT: {{ night }}'", "--limit", "ex1")
-        assert confirmed.status == 0 and "counts for all servers" in confirmed.output
+        assert confirmed.status == 0
+        assert "counts for all servers" in confirmed.output
         (stored,) = json.loads((lab.out / FILE).read_text(encoding="utf-8"))["release_notes"]
-        assert (stored["update"], stored["who"]) == (DOWNLOADED, "A. Rossi, IT: {{ night }}")
+        assert stored["update"] == DOWNLOADED
+        assert stored["who"] == "A. Rossi, IT: {{ night }}"
         run = lab.play("ready")
-        assert run.status == 0 and "Security update for Exchange SE RTM: ready" in run.output
+        assert run.status == 0
+        assert "Security update for Exchange SE RTM: ready" in run.output
 
 
 def test_a_missing_backup_is_confirmed_with_the_printed_command(tmp_path):

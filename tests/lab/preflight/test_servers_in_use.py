@@ -36,4 +36,5 @@ def test_current_agents_are_reported_and_do_not_stop_the_run(tmp_path: Path) -> 
     assert run.outcome == "done", run.record["problems"]
     ((result, words),) = told(run, "interfering_services")
     assert result == "information"
-    assert "restarted afterwards: GxCVD(Instance001); keeps running" in words and "CrowdStrike Falcon" in words
+    assert "restarted afterwards: GxCVD(Instance001); keeps running" in words
+    assert "CrowdStrike Falcon" in words

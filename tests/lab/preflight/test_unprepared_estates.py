@@ -49,7 +49,8 @@ def test_untouched_every_gate_is_open(tmp_path: Path, name: str, language: str) 
         findings = [row for row in open_rows if row["result"] not in ("passed", "information")]
         if name in WITHOUT_POOL:
             (warning,) = findings
-            assert warning["result"] == "warning" and "fe1, fe2 have no pool" in warning["observed"]
+            assert warning["result"] == "warning"
+            assert "fe1, fe2 have no pool" in warning["observed"]
         else:
             assert findings == []
         assert not [entry for entry in lab.world.journal.entries if entry["changes"]]

@@ -45,9 +45,12 @@ def test_the_doctor_makes_each_kind_of_reading_of_an_update(
         extra = {"mailops_exchange_directory": {}} if written is EDGE else {}
         doctor = here.bench.run("doctor", extra=extra)
         said = capsys.readouterr().out
-        assert doctor.status == 0 and "DOCTOR" in said and "cannot be read" not in said, said
+        assert doctor.status == 0, said
+        assert "DOCTOR" in said, said
+        assert "cannot be read" not in said, said
         applied = here.bench.run(extra=extra)
-    assert applied.status == 0 and len(readings(applied.calls)) > 15
+    assert applied.status == 0
+    assert len(readings(applied.calls)) > 15
     assert readings(applied.calls) - readings(doctor.calls) == set()
 
 
@@ -66,7 +69,9 @@ def test_an_answer_that_cannot_be_read_fails_only_if_an_update_needs_it(
     with estate(PAIR, tmp_path, fault) as here:
         doctor = here.bench.run("doctor", limit=["ex1"])
     said = " ".join(capsys.readouterr().out.split())
-    assert (doctor.status, "cannot be read" in said, field in said) == (status, True, True), said
+    assert doctor.status == status, said
+    assert ("cannot be read" in said) is True, said
+    assert (field in said) is True, said
 
 
 @pytest.mark.parametrize("schtasks_works", [True, False], ids=["schtasks", "neither"])
@@ -81,4 +86,5 @@ def test_an_unknown_form_of_a_tasks_result_is_not_blamed_on_the_account(
         doctor = here.bench.run("doctor")
     said = " ".join(capsys.readouterr().out.split())
     assert (doctor.status, "cannot be read" in said) == ((0, False) if schtasks_works else (2, True)), said
-    assert "cannot log on" not in said and "batch job" not in said
+    assert "cannot log on" not in said
+    assert "batch job" not in said

@@ -103,7 +103,8 @@ def test_the_guards_refuse_the_same(tmp_path: Path, name: str, spelling: str) ->
     with other_letter_case(spelling), estate(act.estate, tmp_path) as here:
         act.arrange(here)
         result = here.run(act.host, [act.task]).last
-        assert result["failed"] and act.refusal in result["msg"], result["msg"]
+        assert result["failed"], result["msg"]
+        assert act.refusal in result["msg"], result["msg"]
 
 
 @pytest.mark.explore(release=["DAG"])

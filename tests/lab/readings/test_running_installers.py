@@ -77,7 +77,8 @@ def test_preflight_names_what_a_guard_would_wait_for(
         if has_mark:
             installer_service.begin_installation(here.lab.world.hosts["ex2"])
         run = here.bench.run("preflight")
-        assert check_of(run)[0] == result and words in check_of(run)[1]
+        assert check_of(run)[0] == result
+        assert words in check_of(run)[1]
         assert "PASSWORD" not in str(run.record)
 
 
@@ -151,4 +152,5 @@ def test_an_installer_that_may_be_exchanges_keeps_the_server_out(tmp_path: Path,
         with installer_service.transaction(host, "a.msi", 4 if doubt == "another process has begun it" else client):
             played = here.run("ex2", [LEAVE], ignore_errors=True)
         assert "is running on ex2" in played.results[0][1]["msg"]
-        assert (is_out(lab), played.changes) == (True, [])
+        assert is_out(lab) is True
+        assert played.changes == []

@@ -43,4 +43,5 @@ def test_a_failed_reading_keeps_no_server_out_of_service(tmp_path: Path, reading
         here.run("ex2", [ENTER]).succeeded()
         was_asked = fail_reading(here.bench, reading)
         result = here.run("ex2", [LEAVE]).last
-        assert was_asked() and not is_out(here.bench), result["msg"]
+        assert was_asked(), result["msg"]
+        assert not is_out(here.bench), result["msg"]

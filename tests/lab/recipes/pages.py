@@ -27,7 +27,9 @@ def run_command(lab: Bench, command: str, settings: dict[str, object]) -> Ended:
     """Run a command of the manual. ``settings``: what the reader has put into the inventory."""
     program, prompt, playbook, *words = shlex.split(command)
     options = list(zip(words[::2], words[1::2], strict=True))
-    assert (program, prompt) == ("ansible-playbook", "-k") and {name for name, _ in options} <= {"-e", "--limit"}
+    assert program == "ansible-playbook"
+    assert prompt == "-k"
+    assert {name for name, _ in options} <= {"-e", "--limit"}
     variables = dict(value.split("=", 1) for name, value in options if name == "-e")
     limit = dict(options).get("--limit")
     name = playbook.removeprefix("mailops.exchange.")

@@ -42,12 +42,14 @@ def test_each_member_gets_what_it_lacks_also_after_a_failed_installer(tmp_path: 
         together = lab.run("ready", extra=settings | {"mailops_exchange_update": "cu-prerequisites,exchange2019-cu15"})
         assert "the check prerequisites fails on ex1, ex2" in together.record["readiness"]["fix"]
         answer = run_command(lab, ready, settings)
-        assert (answer.status, windows.installed) == (0, []), problems(answer)
+        assert answer.status == 0, problems(answer)
+        assert windows.installed == [], problems(answer)
 
         # Exchange's services are stopped when this installer fails.
         windows.failing = {"framework"}
         failed = run_command(lab, apply, settings)
-        assert (failed.outcome, unavailable(lab)) == ("stopped", []) and "unexpected rc" in problems(failed)
+        assert (failed.outcome, unavailable(lab)) == ("stopped", [])
+        assert "unexpected rc" in problems(failed)
 
         windows.failing = set()
         rerun = run_command(lab, apply, settings)

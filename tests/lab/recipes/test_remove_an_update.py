@@ -76,7 +76,8 @@ def test_the_removed_updates_stay_off_until_the_settings_are_taken_back(tmp_path
         assert verified.status == 0, problems(verified)
         assert {verdict["verdict"] for verdict in verified.record["verdicts"].values()} == {"not_known"}
         kept_off = lab.run(extra=settings)
-        assert kept_off.status == 0 and not kept_off.plan["changes"], problems(kept_off)
+        assert kept_off.status == 0, problems(kept_off)
+        assert not kept_off.plan["changes"], problems(kept_off)
 
         planned = {step["object"] for step in lab.run("plan").plan["steps"] if step["step"] == "install_update"}
         assert len(planned) == len(MONTH), planned

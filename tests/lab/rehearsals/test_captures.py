@@ -105,15 +105,18 @@ def test_a_capture_says_what_the_servers_said_and_not_who_they_are(tmp_path: Pat
         planned, judged = steps(lab), lab.play("preflight", record="gates")
         told = lab.play("doctor", "-e", f"capture={capture}", record="capture")
         inventory = yaml.safe_load(lab.inventory.read_text(encoding="utf-8"))
+
     assert told.status == 0, told.output
     assert f"The servers' responses are saved in {capture}:" in told.output
     assert stat.S_IMODE(capture.stat().st_mode) == 0o600
     text = capture.read_text(encoding="utf-8")
     assert not re.search(NAMES, text, re.IGNORECASE)
+
     variables = inventory["all"]["children"]["exchange_servers"]["vars"]
     secrets = {value for name, value in variables.items() if name.endswith("password")}
     assert len(secrets) == 3
     assert not [secret for secret in secrets if secret in text]
+
     with replaying(tmp_path, capture, whole=True) as replayed:
         replayed.play("plan")
         assert len(planned) > 24

@@ -85,13 +85,16 @@ def test_the_collection_refuses_addresses_outside_the_lab(tmp_path, real):
 def test_a_server_that_the_estate_lacks_is_refused_before_any_task(tmp_path, real, group, capfd):
     further = write(tmp_path, "hosts.yml", {group: {"hosts": {"ex9": real}}})
     status, last_line, calls = run(tmp_path, [echo("first")], "-i", str(further), "-e", "mailops_exchange_hosts=mail")
-    assert (status, NO_CALL in last_line, calls) == (2, True, [])
+    assert status == 2
+    assert (NO_CALL in last_line) is True
+    assert calls == []
     assert "ex9" in capfd.readouterr().err
 
 
 def test_a_syntax_check_succeeds_without_a_call(tmp_path):
     status, last_line, _calls = run(tmp_path, [echo("never")], "--syntax-check")
-    assert (status, NO_CALL in last_line) == (0, True)
+    assert status == 0
+    assert (NO_CALL in last_line) is True
 
 
 def test_the_metrics_and_confirmations_of_the_site_stay_as_they_are(tmp_path):

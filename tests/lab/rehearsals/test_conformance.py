@@ -111,19 +111,25 @@ def test_three_wrong_answers_are_named_without_the_sites_names(tmp_path: Path) -
         {"on": "answer CIM_DataFile Version", "do": "null"},
         {"on": r"answer HKLM\SYSTEM\CurrentControlSet\Control\Nls\Language /v InstallLanguage", "do": "missing"},
     ]
+
     with site_with(tmp_path, [{"host": "srv1", "times": 9999, **each} for each in faults]) as site:
         status, said = site.run()
         assert status != 0, said
         # The free space is read by two tests.
         names = ["InstallLanguage", "FreeSpace", "the same free space", "CIM_DataFile"]
         differed = site.rows("Differed")
-        assert len(differed) == len(names) and all(map(str.__contains__, differed, names)), differed
-        assert len(site.rows("Agreed")) > 40 and any("--restart" in row for row in site.rows("Not tried"))
-        assert site.left() == NOTHING and not [call for call in site.changes if "shutdown" in call]
+        assert len(differed) == len(names), differed
+        assert all(map(str.__contains__, differed, names)), differed
+        assert len(site.rows("Agreed")) > 40
+        assert any("--restart" in row for row in site.rows("Not tried"))
+        assert site.left() == NOTHING
+        assert not [call for call in site.changes if "shutdown" in call]
+
         texts = {name: (tmp_path / f"conformance.{name}").read_text(encoding="utf-8") for name in ("md", "capture")}
         address, password = site.lab.world.machines["srv1"].address, site.lab.password(site.user())
         for word in ("srv1", "finance7", "contoso", "edgeadmin", address, password.lower()):
             assert [name for name, text in texts.items() if word in text.lower()] == [], word
+
         volumes = [
             each for each in yaml.safe_load(texts["capture"])["answers"] if "Win32_Volume" in each.get("wmi", "")
         ]
@@ -133,20 +139,25 @@ def test_three_wrong_answers_are_named_without_the_sites_names(tmp_path: Path) -
 @pytest.mark.parametrize(("host", "why"), [("dc1", "is a domain controller"), ("ex1", "has Exchange")])
 def test_a_machine_that_matters_is_refused(site: Site, host: str, why: str) -> None:
     status, said = site.run(host=host)
-    assert (bool(status), why in said, site.changes) == (True, True, []), said
+    assert bool(status) is True, said
+    assert (why in said) is True, said
+    assert site.changes == [], said
 
 
 def test_a_state_folder_of_the_collection_is_refused(site: Site) -> None:
     site.lab.world.machines["srv1"].files.make_dirs(r"C:\Windows\mailops\roll")
     status, said = site.run()
-    assert (bool(status), "which the tests have not created" in said, site.changes) == (True, True, []), said
+    assert bool(status) is True, said
+    assert ("which the tests have not created" in said) is True, said
+    assert site.changes == [], said
     assert site.left().lower() == r"left behind: file c:\windows\mailops, file c:\windows\mailops\roll"
 
 
 def test_a_wrong_password_for_jobs_is_tried_once(site: Site) -> None:
     wrong = {"mailops_exchange_setup_user": site.user(), "mailops_exchange_setup_password": "Mistyped-1"}
     status, said = site.run("-k 'job or shell'", **wrong)
-    assert status != 0 and "Mistyped-1" not in said
+    assert status != 0
+    assert "Mistyped-1" not in said
     assert sum("RegisterByXml" in entry["call"] for entry in site.lab.world.journal.entries) == 1
 
 
@@ -154,7 +165,9 @@ def test_a_wrong_password_for_jobs_is_tried_once(site: Site) -> None:
 def test_a_traceback_shows_no_password(tmp_path: Path, style: str) -> None:
     with site_with(tmp_path, [{"host": "srv1", "on": "answer msiexec.exe", "do": "exit", "code": 1618}]) as site:
         status, output = site.run(f"-k patch_that_is_not_there {style}")
-        assert status != 0 and "1 differed" in output and "Account(user=" in output, output
+        assert status != 0, output
+        assert "1 differed" in output, output
+        assert "Account(user=" in output, output
         assert site.lab.password(site.user()) not in output
         assert ("without variables" in output) == ("long" in style)
 
@@ -162,18 +175,21 @@ def test_a_traceback_shows_no_password(tmp_path: Path, style: str) -> None:
 def test_a_new_clone_gets_only_hashed_packages_and_no_impacket(site: Site, tmp_path: Path) -> None:
     site.root = shutil.copytree(ROOT, tmp_path / "clone", ignore=shutil.ignore_patterns(".*", "build"))
     status, output = site.run("-k 'test_the_logon or beside or copy_over_smb or test_a_search'")
-    assert status == 0 and "5 agreed" in output, output
+    assert status == 0, output
+    assert "5 agreed" in output, output
     lists = "".join((ROOT / f"requirements/{name}.txt").read_text(encoding="utf-8") for name in ("run", "conformance"))
     pinned = {"pip", "setuptools", "wheel", *re.findall(r"^([\w-]+)==", lists, re.MULTILINE)}
     folders = site.root.glob(".venv/lib/*/site-packages/*.dist-info")
     installed = {each.name.partition("-")[0].lower().replace("_", "-") for each in folders}
-    assert "pytest" in installed and installed <= pinned - {"impacket"}
+    assert "pytest" in installed
+    assert installed <= pinned - {"impacket"}
 
 
 def test_a_disabled_windows_update_is_not_tried(site: Site) -> None:
     site.lab.world.machines["srv1"].services["wuauserv"].start_type = "disabled"
     status, output = site.run("-k test_a_search")
-    assert status == 0 and "(wuauserv) is disabled" in site.rows("Not tried")[0], output
+    assert status == 0, output
+    assert "(wuauserv) is disabled" in site.rows("Not tried")[0], output
 
 
 @pytest.mark.parametrize(
@@ -190,7 +206,8 @@ def test_the_sign_of_an_installation_is_asked_both_ways(
     if installs:
         site.lab.world.machines["srv1"].installing.append("windows-updates")
     status, output = site.run(f"-k test_servicing {arguments}")
-    assert totals in output and bool(status) == ("1 differed" in totals), output
+    assert totals in output, output
+    assert bool(status) == ("1 differed" in totals), output
 
 
 def test_the_service_is_csharp_5(tmp_path: Path) -> None:
@@ -214,7 +231,8 @@ def test_nothing_is_left_after_an_interruption(site: Site, how: signal.Signals) 
     assert "0 agreed" in said or how == signal.SIGKILL, said
     if how == signal.SIGKILL:
         status, said = site.run(SERVICES)
-        assert status == 0 and "What an interrupted run had left was removed" in said, said
+        assert status == 0, said
+        assert "What an interrupted run had left was removed" in said, said
     assert site.left() == NOTHING
 
 
@@ -227,5 +245,7 @@ def test_what_cannot_be_removed_is_named(tmp_path: Path) -> None:
 
         site.lab.world.observers.append(protect)
         status, said = site.run(SERVICES)
-        assert status != 0 and "NOT REMOVED" in said and "sc delete mailops-conformance`" in said, said
+        assert status != 0, said
+        assert "NOT REMOVED" in said, said
+        assert "sc delete mailops-conformance`" in said, said
         assert "service mailops-conformance" in site.left()

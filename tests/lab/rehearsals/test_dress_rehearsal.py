@@ -76,7 +76,8 @@ def test_the_model_of_an_example_has_its_plan_and_its_gates(tmp_path: Path, name
     planned_the_same(run, again)
     # All addresses in the model's inventory belong to this machine.
     addresses = ADDRESS.findall((tmp_path / "model/inventory.yml").read_text(encoding="utf-8"))
-    assert addresses and all(ipaddress.ip_address(each).is_loopback for each in addresses)
+    assert addresses
+    assert all(ipaddress.ip_address(each).is_loopback for each in addresses)
 
 
 @pytest.mark.explore(release=["open_files", "setup_account-locked", "backup_databases"])
@@ -90,7 +91,8 @@ def test_the_rehearsal_assumes_that_failed_preflight_checks_are_resolved(tmp_pat
     resolve_gates(estate, [gate])
     with bench(estate, tmp_path) as lab:
         run = lab.run("preflight")
-    assert gate in {row["id"] for row in run.record["gates"]} and not closed(run)
+    assert gate in {row["id"] for row in run.record["gates"]}
+    assert not closed(run)
 
 
 @pytest.mark.explore(release=["exchange-newest-su"])
@@ -163,6 +165,7 @@ def test_a_user_rehearses_the_run_and_an_injected_fault(tmp_path: Path) -> None:
         "backups": {"databases": 90},
     }
     switched = tmp_path / "switched"
+
     hook = [
         {
             "name": "Switch",
@@ -179,15 +182,24 @@ def test_a_user_rehearses_the_run_and_an_injected_fault(tmp_path: Path) -> None:
         run = lab.play("dress_rehearsal", *given)
         assert run.status == 0, run.output[-3000:]
         assert not run.changing
+
     report = json.loads((folder / "report.json").read_text(encoding="utf-8"))
-    assert (report["outcome"], report["same_plan"], report["differences"]) == ("done", True, [])
+    assert report["outcome"] == "done"
+    assert report["same_plan"] is True
+    assert report["differences"] == []
     assert {row["id"] for row in report["closed_gates"]} == {"backup_databases"}
+
     well, mishap = report["nights"]
     # Custom task files run only if nothing can leave the machine, and then without effects.
     sealed = json.loads((folder / "nights.json").read_text(encoding="utf-8"))["sealed"]
-    assert not switched.exists() and (not sealed or str(tmp_path / "hook.yml") in well["hooks"][0])
-    assert (well["not_back"], well["violations"], mishap["violations"]) == ([], [], [])
-    assert mishap["faults"] and mishap["mishap"] in run.output
+    assert not switched.exists()
+    assert not sealed or str(tmp_path / "hook.yml") in well["hooks"][0]
+    assert well["not_back"] == []
+    assert well["violations"] == []
+    assert mishap["violations"] == []
+    assert mishap["faults"]
+    assert mishap["mishap"] in run.output
     assert "The model has the same plan as the real servers" in run.output
+
     record = json.loads((folder / "night/record.json").read_text(encoding="utf-8"))
     assert list(record["hosts"]) == ["ex1.contoso.example"]

@@ -75,7 +75,8 @@ def test_both_executors_do_what_ansible_playbook_does(tmp_path: Path, fails: boo
             lab.settle()
             final = lab.world.referee.report()["final"]
         assert told(run.record) == told(ansible.record), name
-        assert (run.outcome, run.status) == (ansible.record["outcome"], None if name == "imitated" else ansible.status)
+        assert run.outcome == ansible.record["outcome"]
+        assert run.status == (None if name == "imitated" else ansible.status)
         assert (final, changes(run.calls)) == (ansible.referee["final"], changes(ansible.journal)), name
     assert ansible.record["outcome"] == ("stopped" if fails else "done")
 

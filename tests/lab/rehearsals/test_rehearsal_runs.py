@@ -121,7 +121,8 @@ def test_a_violation_outweighs_everything(stand_in: Callable[[str], None], reque
     request = request_for()
     assert rehearse(request, say) == 3
     (violation,) = json.loads((request.out / "referee.json").read_text())["violations"]
-    assert (violation["host"], violation["rule"]) == ("mbx1", 8)
+    assert violation["host"] == "mbx1"
+    assert violation["rule"] == 8
     assert set(violation) == {"time", "host", "rule", "what"}
     assert any(line.startswith("VIOLATION of rule 8") for line in lines)
 
@@ -192,6 +193,7 @@ record("done")
     assert not (request.out / "survived").exists()
     assert len((request.out / "runs").read_text().splitlines()) == 2
     assert any("Rerunning it" in line for line in lines)
+
     first = int((request.out / "worker0").read_text())
     stat = Path(f"/proc/{first}/stat")
     assert not stat.exists() or stat.read_text().rpartition(")")[2].split()[0] == "Z"
@@ -215,7 +217,8 @@ def test_several_updates_are_one_run(stand_in: Callable[[str], None], request_fo
     request = request_for(f"update: [{', '.join(keys)}]\nprerequisites: [windows2003-kb831464]\n{ESTATE}")
     assert rehearse(request, said()[1]) == 0
     runs = [json.loads(line) for line in (request.out / "runs").read_text().splitlines()]
-    assert len(runs) == 1 and "-e" not in runs[0]
+    assert len(runs) == 1
+    assert "-e" not in runs[0]
     assert [path.name for path in request.out.glob("record*")] == ["record.json"]
     group = yaml.safe_load((request.out / "inventory.yml").read_text())["all"]["children"]["exchange_servers"]
     assert group["vars"]["mailops_exchange_update"] == keys
@@ -250,6 +253,7 @@ def test_a_rehearsal_writes_the_inventory_for_the_playbook(
     group = yaml.safe_load((request.out / "inventory.yml").read_text())["all"]["children"]["exchange_servers"]
     assert set(group["hosts"]) == {"mbx1", "old"}
     assert group["hosts"]["old"]["ansible_connection"] == "mailops.exchange.rpc"
+
     variables = group["vars"]
     assert variables["ansible_connection"] == "mailops.exchange.winrm"
     assert variables["ansible_user"] == r"CONTOSO\exadmin"
@@ -257,6 +261,7 @@ def test_a_rehearsal_writes_the_inventory_for_the_playbook(
     assert variables["mailops_exchange_update"] == "exchange2003-sp2"
     assert Path(variables["mailops_exchange_catalogue"][0]).is_absolute()
     assert variables["mailops_exchange_directory"]["uri"].startswith("ldap://127.")
+
     for name in ("setup", "share"):
         assert variables[f"mailops_exchange_{name}_user"].startswith("CONTOSO\\")
         assert len(variables[f"mailops_exchange_{name}_password"]) >= 12
@@ -268,6 +273,7 @@ def test_a_rehearsal_writes_the_inventory_for_the_playbook(
     assert "{folder}" in update["command"]
     assert (request.out / "inventory.yml").stat().st_mode & 0o077 == 0
     assert (request.out / "client-key.pem").stat().st_mode & 0o077 == 0
+
     journal = (request.out / "journal.jsonl").read_text()
     assert variables["ansible_password"] not in journal
 

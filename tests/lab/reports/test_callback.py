@@ -91,7 +91,9 @@ def test_check_mode_is_planned(site: Path) -> None:
     plays = roll(site)[1]
     run(site, plays, "--check")
     found = record(site)
-    assert (found["outcome"], found["check_mode"], found["due"]) == ("planned", True, [])
+    assert found["outcome"] == "planned"
+    assert found["check_mode"] is True
+    assert found["due"] == []
     assert found["virtual_servers"] == {"mail/EVS1": {"outages": [], "moves": 0}}
 
 
@@ -127,7 +129,8 @@ def test_ignored_items_do_not_stop_it(site: Path) -> None:
     at = next(step["index"] for step in plan["steps"] if step["step"] == "verify_host")
     run(site, plays, "-e", f"fails_at={at}")
     found = record(site)
-    assert (found["outcome"], found["problems"]) == ("done", [])
+    assert found["outcome"] == "done"
+    assert found["problems"] == []
     assert [step["status"] for step in found["steps"] if step["index"] == at] == ["ignored"]
 
 
@@ -137,8 +140,12 @@ def test_no_plan_is_refused(site: Path) -> None:
     task = {"mailops.exchange.rolling_plan": {"updates": ["exchange2003-sp2"], "result": said}}
     run(site, [{"tasks": [{**task, "run_once": True}]}], "-e", "awx_job_id=4711", "-e", "awx_user_name=rossi")
     found = record(site)
-    assert (found["outcome"], found["problems"], found["update"]) == ("refused", problems, "exchange2003-sp2")
-    assert (found["user"], found["job"], found["control_node"]) == ("rossi", "4711", socket.gethostname())
+    assert found["outcome"] == "refused"
+    assert found["problems"] == problems
+    assert found["update"] == "exchange2003-sp2"
+    assert found["user"] == "rossi"
+    assert found["job"] == "4711"
+    assert found["control_node"] == socket.gethostname()
     page = (site / "mailops-exchange-record" / "record.html").read_text()
     assert "It has failed." in page
     assert "rossi, job 4711" in page
@@ -256,6 +263,7 @@ def test_a_run_that_is_ended_says_stopped(site: Path, how: signal.Signals) -> No
     first, second = next(iter(plan["turns"].values()))["steps"][:2]
     plays[0]["tasks"] = [plays[0]["tasks"][0], say(step=first), waits]
     command, environment = prepared(site, plays, "-e", "my_password=hunter2")
+
     # The tests may have been started by nohup, or in the background of a script.
     command = ["env", "--default-signal=HUP,INT", *command]
     with subprocess.Popen(command, cwd=site, env=environment, stdout=subprocess.PIPE, text=True) as process:
@@ -265,10 +273,13 @@ def test_a_run_that_is_ended_says_stopped(site: Path, how: signal.Signals) -> No
             time.sleep(0.05)
         process.send_signal(how)
         said = process.communicate(timeout=60)[0]
+
     found = record(site)
-    assert (found["outcome"], found["ended"]) == ("stopped", None)
+    assert found["outcome"] == "stopped"
+    assert found["ended"] is None
     # The first step has taken n2 out of its cluster.
     assert found["next_step"] == "To return n2 to service, rerun the same command (this also updates n1)."
+
     # Whether it was Ctrl-C or AWX that stopped the run, its output explains how to continue.
     last = said.partition("CHANGE RECORD")[2]
     if how is signal.SIGKILL:
@@ -290,6 +301,7 @@ def test_several_servers_keep_their_levels(site: Path) -> None:
         for pack in (1, 2)
     ]
     steps = [say(step=step) for step in plan["steps"]]
+
     run(
         site,
         [
@@ -301,7 +313,8 @@ def test_several_servers_keep_their_levels(site: Path) -> None:
     )
     found = record(site)
     assert found["outcome"] == "done"
-    assert (found["hosts"]["n1"]["before"]["service_pack"], found["hosts"]["n1"]["after"]["service_pack"]) == (1, 2)
+    assert found["hosts"]["n1"]["before"]["service_pack"] == 1
+    assert found["hosts"]["n1"]["after"]["service_pack"] == 2
     assert any(text.startswith("n1: full backup due") for text in found["due"])
 
 
@@ -362,7 +375,10 @@ def test_a_run_that_ansible_ends_is_not_called_interrupted(site: Path, task: dic
     tasks = [say(step=first), {"ansible.builtin.include_tasks": "custom.json"}, say(step=second)]
     ended = run(site, [{"tasks": plays[0]["tasks"][:1]}, {"hosts": "n2", "strategy": "free", "tasks": tasks}])
     last, found = ended.stdout.partition("CHANGE RECORD")[2], record(site)
-    assert ended.returncode != 0 and found["outcome"] == "stopped" and found["ended"]
+    assert ended.returncode != 0
+    assert found["outcome"] == "stopped"
+    assert found["ended"]
     assert [(each["what"], each["remedy"]) for each in found["problems"]] == [ABORTED]
     assert f"Stopped at step {second['index'] + 1}" in last
-    assert "nterrupted" not in last and "continues on the server" not in last
+    assert "nterrupted" not in last
+    assert "continues on the server" not in last

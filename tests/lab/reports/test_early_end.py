@@ -51,6 +51,7 @@ def test_the_last_lines_arrive_once(tmp_path: Path, redirection: str, hangs: boo
         "MAILOPS_EXCHANGE_RECORD_DIR": str(tmp_path / "record"),
         "HANGS": "600" if hangs else "0",
     }
+
     with pexpect.spawn(
         "bash",
         ["-c", f"trap : INT; {TOOLS}/ansible-playbook site.yml {redirection}; true"],
@@ -68,5 +69,6 @@ def test_the_last_lines_arrive_once(tmp_path: Path, redirection: str, hangs: boo
             assert "Ctrl-C again" in screen
             terminal.sendintr()
         screen += terminal.read()
+
     assert screen.count("CHANGE RECORD") == 1
     assert "record is not complete" not in screen

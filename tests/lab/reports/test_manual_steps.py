@@ -47,7 +47,8 @@ def test_there_is_no_outage_if_nobody_comes(tmp_path: Path, version: str) -> Non
         record = lab.run().record
     assert record["outcome"] == "stopped"
     assert record["servers"]["mbx1"] == {"outages": []}
-    assert not record["out_of_service"] and not record["no_mail"]
+    assert not record["out_of_service"]
+    assert not record["no_mail"]
 
 
 def test_a_serial_play_announces_each_server_and_tells_a_paged_operator_to_stay(tmp_path: Path, capsys) -> None:
@@ -69,6 +70,7 @@ def test_a_serial_play_announces_each_server_and_tells_a_paged_operator_to_stay(
         assert lab.run(tmp_path / "site.yml").outcome == "done"
         shown = capsys.readouterr().out
         backups = [task.partition(":")[0] for task in lab.run("verify").record["due"] if "backup" in task]
+
     assert re.findall(r"\)  Wave \d of 2: (.*)\.", shown) == ["mbx1", "n2", "n1"]
     prompts = shown.split("An operator is needed at ")[1:]
     assert [prompt.partition(" for ")[0] for prompt in prompts if "Stay:" in prompt] == ["N2: run Setup"]

@@ -60,14 +60,16 @@ def test_in_june_2027_a_wsus_site_is_missing_something_and_then_patched(tmp_path
     with real_plugin(site(JUNE, windows_revision=6500), tmp_path) as lab:
         run = lab.run("verify", extra=settings([NEWEST, WINDOWS], builds))
         assert (run.status, codes(run)) == (2, ["newer", "old_windows"])
-        assert "is missing something" in problems(run) and "KB5999905" in problems(run)
+        assert "is missing something" in problems(run)
+        assert "KB5999905" in problems(run)
         # The administrator downloads the package, and approves the Windows update.
         lab.world.hosts["ex1"].more.update_client.offer("KB9900106", revision=6600)
         with_package = settings([NEWEST, WINDOWS], builds, tmp_path / "catalogue.yml")
         run = lab.run(extra=with_package)
         assert run.status == 0, problems(run)
         run = lab.run("verify", extra=with_package)
-        assert (run.status, run.record["verdicts"]["ex1"]["verdict"]) == (0, "patched")
+        assert run.status == 0
+        assert run.record["verdicts"]["ex1"]["verdict"] == "patched"
 
 
 def test_the_file_voids_no_approval_and_what_it_knows_is_named(tmp_path, monkeypatch):
@@ -77,7 +79,8 @@ def test_the_file_voids_no_approval_and_what_it_knows_is_named(tmp_path, monkeyp
     with real_plugin(estate(windows_updates=[{"kb": CU}]), tmp_path) as lab:
         digest = lab.run("plan", extra=settings([NEWEST, WINDOWS])).plan["digest"]
         run = lab.run(extra={**settings([NEWEST, WINDOWS], builds), "approved_plan": digest})
-    assert (run.status, run.plan["digest"]) == (0, digest), problems(run)
+    assert run.status == 0, problems(run)
+    assert run.plan["digest"] == digest, problems(run)
     assert findings(run, "newest_update").startswith("warning: Microsoft has published KB5999905")
     assert f"{JUNE} is missing" in " ".join(run.record["due"])
 
@@ -90,8 +93,10 @@ def test_apply_names_the_catalogues_age_and_a_package_for_another_cu(tmp_path, m
     with bench(estate(), tmp_path) as lab:
         run = lab.run(extra=settings(NEWEST, tmp_path / "site.yml"))
     for text in (findings(run, "newest_update"), " ".join(run.plan["notices"])):
-        assert "Patch Tuesday of 2027-06-08" in text and "can use other.msp (Exchange SE CU1)" in text
-    assert run.status == 0 and "every server has the update" not in " ".join(capsys.readouterr().out.split())
+        assert "Patch Tuesday of 2027-06-08" in text
+        assert "can use other.msp (Exchange SE CU1)" in text
+    assert run.status == 0
+    assert "every server has the update" not in " ".join(capsys.readouterr().out.split())
 
 
 def test_the_doctor_names_the_catalogues_age(tmp_path, monkeypatch, capsys):
@@ -105,10 +110,12 @@ def test_a_cumulative_update_that_loses_fixes_needs_an_override(tmp_path):
     with bench(site("exchangese-cu1", build="15.2.2562.64"), tmp_path) as lab:
         assert "older fixes of build 15.2.2956.6" in " ".join(lab.run("plan").plan["notices"])
         run = lab.run()
-        assert run.outcome == "refused" and "security_fixes: build 15.2.2562.64" in problems(run)
+        assert run.outcome == "refused"
+        assert "security_fixes: build 15.2.2562.64" in problems(run)
         overrides = [{"gate": "security_fixes", "reason": "The security update follows tomorrow."}]
         run = lab.run("preflight", extra={"mailops_exchange_overrides": overrides})
-        assert findings(run, "security_fixes").startswith("failed") and "security_fixes" not in problems(run)
+        assert findings(run, "security_fixes").startswith("failed")
+        assert "security_fixes" not in problems(run)
 
 
 @pytest.mark.explore(release=["windows2022-kb5066782-server0-1", "windows-updates-server2-2"])
@@ -138,10 +145,13 @@ def test_an_approved_run_that_is_killed_before_that_restart_is_finished(tmp_path
     with bench(estate(waiting_hotfixes=["KB5066782"], windows_updates=offers), tmp_path) as lab:
         host = lab.world.hosts["ex1"]
         killed = lab.run(between=kill_when(lambda: lab.world.referee.today.final(host)["components"]))
-        assert killed.killed and host.pending_restart
+        assert killed.killed
+        assert host.pending_restart
         (tmp_path / "plan.json").write_text(json.dumps(killed.plan))
         run = lab.run(extra={"approved_plan": killed.plan["digest"]})
-        assert (run.status, host.pending_restart, CU in host.hotfixes) == (0, False, bool(offers)), problems(run)
+        assert run.status == 0, problems(run)
+        assert host.pending_restart is False, problems(run)
+        assert (CU in host.hotfixes) == bool(offers), problems(run)
         assert lab.world.referee.report()["violations"] == []
 
 
@@ -155,6 +165,7 @@ def test_the_playbook_as_a_user_runs_it(tmp_path):
         environment["ANSIBLE_CALLBACKS_ENABLED"] = "mailops.exchange.change_record"
         environment["MAILOPS_EXCHANGE_RECORD_DIR"] = str(tmp_path / "record")
         done = subprocess.run(command, cwd=tmp_path, env=environment, capture_output=True, text=True, input="")
-    assert done.returncode == 0 and "Exchange SE RTM: 15.2.2562.64 (KB5999905)" in done.stdout, done
+    assert done.returncode == 0, done
+    assert "Exchange SE RTM: 15.2.2562.64 (KB5999905)" in done.stdout, done
     assert "https://support.microsoft.com/help/5999905" in (tmp_path / "microsoft-builds.yml").read_text()
     assert not (tmp_path / "record").exists(), "the record of the last update would be replaced"

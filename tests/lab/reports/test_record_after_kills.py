@@ -101,7 +101,8 @@ def uninterrupted(name: str) -> tuple[Ended, dict[str, float]]:
     with TemporaryDirectory() as folder, lab_of(name, Path(folder)) as lab:
         servers = watch_servers(lab)
         run = lab.run()
-        assert run.outcome == "done" and "not_known" not in json.dumps(run.record)
+        assert run.outcome == "done"
+        assert "not_known" not in json.dumps(run.record)
         return run, compare_outages(lab, run.record, servers)
 
 
@@ -114,7 +115,8 @@ def assert_whole_change(name: str, lab: Bench, record: dict[str, Any], servers: 
     assert record["rollback"][0] == plain.record["rollback"][0]
     for host, expected in plain.record["hosts"].items():
         levels = record["hosts"][host]
-        assert levels["before"] == expected["before"] and levels["after"]["build"] == expected["after"]["build"]
+        assert levels["before"] == expected["before"]
+        assert levels["after"]["build"] == expected["after"]["build"]
         assert {*new_articles(levels), *levels.get("unconfirmed", ())} == set(new_articles(expected))
         assert record["closing"]["servers"][host]["in_service"]
     excess = compare_outages(lab, record, servers)
@@ -134,6 +136,7 @@ def test_the_last_record_has_the_whole_change(tmp_path: Path, name: str, seed: i
     first_change = next(number for number, call in enumerate(calls) if call["changes"])
     kills = random.randint(1, 3)
     saved: list[dict[str, Any]] = []
+
     with lab_of(name, tmp_path) as lab:
         servers = watch_servers(lab)
         while not saved or saved[-1]["ended"] is None:
@@ -147,6 +150,7 @@ def test_the_last_record_has_the_whole_change(tmp_path: Path, name: str, seed: i
             lab.world.clock.sleep(random.choice([0, 600, 3 * 3600]))
         record = saved[-1]
         assert_whole_change(name, lab, record, servers)
+
     with_plan = [run["run_id"] for run in saved[:-1] if run["digest"]]
     assert [run["run_id"] for run in record["earlier_runs"] if run["digest"]] == with_plan
 

@@ -60,12 +60,16 @@ def test_record_and_referee_agree(tmp_path: Path, update: str, os: str, product:
         assert run.outcome == "done", run.record["problems"]
         assert run.record["restarts"] == []
         found = lab.world.referee.availability.outages["mail/EVS1"]
+
     seen = [each.until - each.since for each in found if each.until is not None]
     told = seconds(run.record["virtual_servers"]["mail/EVS1"]["outages"])
-    assert len(told) == len(seen) and all(0 <= one - other <= LATE for one, other in zip(told, seen, strict=True))
+    assert len(told) == len(seen)
+    assert all(0 <= one - other <= LATE for one, other in zip(told, seen, strict=True))
+
     # For a single server, the whole installation counts, though the installer stops services only after some minutes.
     told, seen = seconds(run.record["servers"]["mbx1"]["outages"]), single["mbx1"]
-    assert len(told) == len(seen) and all(0 <= one - other <= 2 * LATE for one, other in zip(told, seen, strict=True))
+    assert len(told) == len(seen)
+    assert all(0 <= one - other <= 2 * LATE for one, other in zip(told, seen, strict=True))
 
 
 def two_members(update: str) -> dict[str, Any]:

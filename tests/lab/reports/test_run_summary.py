@@ -66,13 +66,16 @@ def test_only_the_run_that_finishes_the_update_says_done(tmp_path: Path, run: Ru
     settings = {**QUICK, "mailops_exchange_canary": True}
     with calm_bench(tmp_path, TWO_SERVERS, fault, extra=settings, imitated=True) as lab:
         ended, summary = run(lab, check=True)
-        assert (ended.outcome, summary) == ("planned", "")
+        assert ended.outcome == "planned"
+        assert summary == ""
 
         ended, summary = run(lab, extra={"approved_plan": "0" * 64})
-        assert (ended.outcome, summary) == ("refused", "")
+        assert ended.outcome == "refused"
+        assert summary == ""
 
         ended, summary = run(lab)
-        assert (ended.outcome, summary) == ("stopped", "")
+        assert ended.outcome == "stopped"
+        assert summary == ""
 
         _ended, summary = run(lab)
         assert "done on s2" in summary
@@ -115,7 +118,8 @@ def test_a_failed_last_hook_leaves_no_summary(tmp_path: Path, run: Run) -> None:
     hook = write(tmp_path, "hook.yml", [{"ansible.builtin.fail": {"msg": "no ticket"}}])
     with calm_bench(tmp_path, TWO_SERVERS, extra={**QUICK, "mailops_exchange_hooks": {"always": str(hook)}}) as lab:
         ended, summary = run(lab)
-    assert (ended.status, summary) == (2, "")
+    assert ended.status == 2
+    assert summary == ""
 
 
 def test_the_callback_keeps_the_last_word(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:

@@ -21,14 +21,20 @@ def test_the_plan_is_shown_once_and_verify_has_none(tmp_path, monkeypatch):
         second = lab.play("ready").output
         pilot = lab.play("apply", "--limit", "ex1")
         verify = lab.play("verify")
-    assert "To arrange" in first and "To arrange" not in second + pilot.output + verify.output
+
+    assert "To arrange" in first
+    assert "To arrange" not in second + pilot.output + verify.output
     assert first.count("  ex1: Install") == 2, "with several updates, the plan says which server gets which"
-    assert "only a check" in second and "only a check" not in pilot.output
-    assert pilot.status == 0 and f"Plan {pilot.record['digest']}" in pilot.output
+    assert "only a check" in second
+    assert "only a check" not in pilot.output
+    assert pilot.status == 0
+    assert f"Plan {pilot.record['digest']}" in pilot.output
     assert pilot.output.count("User impact") == pilot.output.count("HealthChecker.ps1") == 1
     assert "Restart ex1" not in pilot.output.split("instead of in the next step")[1]
-    assert verify.status == 2 and "patches.html" in verify.output
-    assert "Wave" not in verify.output and "FAILED" not in verify.output
+    assert verify.status == 2
+    assert "patches.html" in verify.output
+    assert "Wave" not in verify.output
+    assert "FAILED" not in verify.output
 
 
 def test_ready_tells_each_problem_once(tmp_path, monkeypatch):
@@ -59,6 +65,7 @@ def test_each_refusal_and_the_due_backup_of_a_cluster_are_told_once(tmp_path, mo
     without_serial.write_text(
         (ROOT / "examples/exchange2003-cluster/site.yml").read_text().replace("  serial: 1\n", "")
     )
+
     with serving(tmp_path, estate) as lab:
         limited = lab.play("apply", "--limit", "n2")
         runs = {
@@ -69,9 +76,11 @@ def test_each_refusal_and_the_due_backup_of_a_cluster_are_told_once(tmp_path, mo
             "full backup due": lab.play("apply"),
             "full backup due of": lab.play("verify"),
         }
+
     for words, run in runs.items():
         assert " ".join(run.output.split()).count(words) == 1, run.output[-3000:]
-    assert "Remove --limit" in limited.output and "--limit n2" not in limited.output
+    assert "Remove --limit" in limited.output
+    assert "--limit n2" not in limited.output
 
 
 @pytest.mark.parametrize(

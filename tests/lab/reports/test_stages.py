@@ -21,7 +21,9 @@ def test_the_record_of_the_last_stage_has_the_pilot(tmp_path, estate, limit):
         pilot = lab.run(limit=["ex1"]).record
         rest = lab.run(limit=limit, saved=[pilot])
     whole = rest.record
-    assert (rest.status, len(whole["earlier_runs"]), whole["missing_before"]) == (0, 1, None)
+    assert rest.status == 0
+    assert len(whole["earlier_runs"]) == 1
+    assert whole["missing_before"] is None
     assert whole["hosts"]["ex1"]["before"] == pilot["hosts"]["ex1"]["before"]
     assert whole["closing"]["servers"]["ex1"]["away"] == pilot["closing"]["servers"]["ex1"]["away"] > 0
     assert [task for task in whole["due"] if task.startswith("ex1: ") and "HealthChecker" in task]

@@ -95,7 +95,8 @@ def test_a_message_of_several_hosts_is_printed_once_with_all_their_names(site: P
     assert [part.count("no controller that answers") for part in done.stdout.split("CHANGE RECORD")] == [1, 1], (
         done.stdout
     )
-    assert done.stdout.count("FAILED: Reach") == 1 and done.stdout.count("FAILED for the same reason") == 1
+    assert done.stdout.count("FAILED: Reach") == 1
+    assert done.stdout.count("FAILED for the same reason") == 1
 
 
 def test_a_pipe_receives_progress_while_the_task_is_still_running(site: Path) -> None:
@@ -111,7 +112,9 @@ def test_a_pipe_receives_progress_while_the_task_is_still_running(site: Path) ->
 
 def test_with_v_everything_is_shown(site: Path) -> None:
     shown = night(site, "-v").stdout
-    assert "PLAY RECAP" in shown and "skipping: [n1]" in shown and "changed: [n1] => (item=1)" in shown
+    assert "PLAY RECAP" in shown
+    assert "skipping: [n1]" in shown
+    assert "changed: [n1] => (item=1)" in shown
     assert shown.partition("CHANGE RECORD")[2].count(WHY) == 1
 
 
@@ -126,7 +129,8 @@ def test_awx_makes_its_own_callback_of_it(site: Path) -> None:
         AWX_ISOLATED_DATA_DIR=str(site / "artifacts"),
     )
     text = shown.stdout + shown.stderr
-    assert "n1: FAILED: Install it on n1" in text and "TASK [Look]" not in text, text
+    assert "n1: FAILED: Install it on n1" in text, text
+    assert "TASK [Look]" not in text, text
     assert list((site / "mailops-exchange-record").glob("failed-*-n1.json"))
 
 

@@ -58,7 +58,8 @@ def test_a_source_that_offers_nothing_is_no_proof_and_a_harmful_update_is_named(
         for playbook in ("plan", "apply", "verify"):
             run = lab.run(playbook)
             due = " ".join(run.record["due"])
-            assert run.status == 0 and "Install KB5131090" in due, playbook
+            assert run.status == 0, playbook
+            assert "Install KB5131090" in due, playbook
             assert "offers nothing. That is no proof: Windows has build 20348.5761, and was last updated on" in due
             assert "every server has the update" not in " ".join(capsys.readouterr().out.split())
             if playbook == "apply":
@@ -72,7 +73,8 @@ def test_a_server_is_patched_after_its_windows_updates(tmp_path):
     with bench(estate(windows_updates=[{"kb": CU}]), tmp_path) as lab:
         assert [lab.run(playbook).status for playbook in ("verify", "apply")] == [2, 0]
         run = lab.run("verify")
-        assert (run.status, run.record["verdicts"]["ex1"]["verdict"]) == (0, "patched")
+        assert run.status == 0
+        assert run.record["verdicts"]["ex1"]["verdict"] == "patched"
 
 
 @pytest.mark.ci
@@ -127,7 +129,8 @@ def test_after_a_plan_job_that_really_failed_nothing_advises_apply(tmp_path, cap
     with bench(estate(windows_updates=[{"kb": CU}]), tmp_path, extra=workflow) as lab:
         run = lab.run("verify")
     shown = " ".join([capsys.readouterr().out, *run.said, *summary(run.record, "")])
-    assert run.status == 2 and "The plan job of this workflow has failed" in problems(run)
+    assert run.status == 2
+    assert "The plan job of this workflow has failed" in problems(run)
     assert not re.search(r"\bapply\b", shown), shown
 
 
@@ -233,7 +236,8 @@ def test_all_outputs_show_the_verdict_that_the_lab_expects(tmp_path, monkeypatch
     shown = shown_verdicts(tmp_path, run, terminal)
     assert shown == dict.fromkeys(shown, expected), (vars(month), terminal, problems(run))
     failed = {name for name, verdict in expected.items() if verdict == "missing"}
-    assert (run.status, {each["host"] for each in run.record["problems"]}) == (2 if failed else 0, failed)
+    assert run.status == (2 if failed else 0)
+    assert {each["host"] for each in run.record["problems"]} == failed
     worst = next(WORDS[each] for each in ("missing", "not_known", "patched") if each in expected.values())
     assert re.findall(r'class="badge \w+">([^<]+)', render(run.record)) == [worst]
     patched = list(expected.values()).count("patched")

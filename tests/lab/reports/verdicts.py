@@ -7,8 +7,13 @@ from __future__ import annotations
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 
-NEWEST, WINDOWS, OCTOBER, MSU = "exchange-newest-su", "windows-updates", "exchange-2026-10-su", "windows2022-kb5066782"
-CU, HARMFUL, DIRECTORY = "KB9900101", "KB5126655", "mailops_exchange_directory"
+NEWEST = "exchange-newest-su"
+WINDOWS = "windows-updates"
+OCTOBER = "exchange-2026-10-su"
+MSU = "windows2022-kb5066782"
+CU = "KB9900101"
+HARMFUL = "KB5126655"
+DIRECTORY = "mailops_exchange_directory"
 
 
 def estate(update=WINDOWS, **host):

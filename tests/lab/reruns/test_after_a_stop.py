@@ -34,7 +34,8 @@ def test_an_installer_that_hangs_on_the_only_server_is_waited_for_again(tmp_path
         for attempt in ("first", "second"):
             begun = lab.world.clock.time
             run = lab.run()
-            assert run.outcome == "stopped" and "for the installation of Security update" in told(run), told(run)
+            assert run.outcome == "stopped", told(run)
+            assert "for the installation of Security update" in told(run), told(run)
             # Each run waits once for two hours. Then an operator has to know that there is no mail.
             assert lab.world.clock.time - begun < 2.8 * 3600
             if attempt == "first":
@@ -53,7 +54,8 @@ def test_a_security_update_that_was_cut_off_is_installed_again(tmp_path: Path, e
         complete(estate), tmp_path, faults=[{"host": "ex1", "on": "install", "do": "crash"}], extra=QUICK
     ) as lab:
         first = lab.run()
-        assert first.outcome == "stopped" and "was interrupted" in told(first), told(first)
+        assert first.outcome == "stopped", told(first)
+        assert "was interrupted" in told(first), told(first)
         assert "installs the same package again" in str(first.record["problems"])
         second = lab.run()
         assert second.outcome == "done", told(second)
@@ -65,14 +67,16 @@ def test_an_updated_but_unhealthy_server_is_reported_on_every_rerun(tmp_path: Pa
     ill = {**ALONE, "hosts": {"ex1": {"product": "2019", "protocols": {"owa": 503}}, "ex2": {"product": "2019"}}}
     with bench(complete(ill), tmp_path, extra=QUICK) as lab:
         run = lab.run()
-        assert run.outcome == "stopped" and "less healthy than before" in told(run), told(run)
+        assert run.outcome == "stopped", told(run)
+        assert "less healthy than before" in told(run), told(run)
         first = estate_status_lines(run.record["standing"])[0]
         assert first.endswith("Mail is available. CLIENT ACCESS IS IMPAIRED: ex1."), first
         assert any("Not done yet: ex2. Updated, but unhealthy: ex1." in line for line in run.said), run.said
         # The next run leaves the other server alone, and reports this one. So does "verify".
         for playbook in ("apply", "verify"):
             run = lab.run(playbook)
-            assert run.outcome in NOT_DONE and "clients cannot reach Outlook on the web" in told(run), told(run)
+            assert run.outcome in NOT_DONE, told(run)
+            assert "clients cannot reach Outlook on the web" in told(run), told(run)
         assert lab.world.hosts["ex2"].exchange_build != lab.world.hosts["ex1"].exchange_build == "15.2.1748.55"
 
 
@@ -96,17 +100,21 @@ def test_a_health_problem_that_was_not_yet_checked_is_found_on_a_rerun(tmp_path:
     ill = {**ALONE, "hosts": {"ex1": {"product": "2019", "protocols": {"owa": 503}}}}
     with bench(complete(ill), tmp_path, faults=[fault], extra=QUICK) as lab:
         run = lab.run()
-        assert run.outcome == "stopped" and "MSExchangeServiceHost ran before" in told(run), told(run)
+        assert run.outcome == "stopped", told(run)
+        assert "MSExchangeServiceHost ran before" in told(run), told(run)
         lab.world.faults.faults.clear()
         run = lab.run()
-        assert run.outcome in NOT_DONE and "clients cannot reach Outlook on the web" in told(run), told(run)
+        assert run.outcome in NOT_DONE, told(run)
+        assert "clients cannot reach Outlook on the web" in told(run), told(run)
         # Another administrator is working on the server for this reason.
         files, now = lab.world.hosts["ex1"].files, lab.world.clock.time
         theirs = json.dumps({"run": "theirs", "user": "rossi", "node": "ctl2", "since": now, "alive": now}).encode()
         files.write(CLAIM, theirs)
         run = lab.run()
-        assert run.outcome in NOT_DONE and "rossi is working there in a run on ctl2" in told(run), told(run)
-        assert "clients cannot reach" not in told(run) and files.read(CLAIM) == theirs
+        assert run.outcome in NOT_DONE, told(run)
+        assert "rossi is working there in a run on ctl2" in told(run), told(run)
+        assert "clients cannot reach" not in told(run)
+        assert files.read(CLAIM) == theirs
 
 
 @pytest.mark.parametrize(("on", "thing"), [("start MSExchangeIS", "MSExchangeIS"), ("mount Mail A", "Mail A")])
@@ -116,7 +124,8 @@ def test_a_failed_recovery_is_retried_and_reported_until_it_succeeds(tmp_path: P
     with bench(estate, tmp_path, faults=[fault], extra=QUICK) as lab:
         for playbook in ("apply", "apply", "verify"):
             run = lab.run(playbook)
-            assert run.outcome in NOT_DONE and thing in told(run), (playbook, run.outcome, told(run))
+            assert run.outcome in NOT_DONE, (playbook, run.outcome, told(run))
+            assert thing in told(run), (playbook, run.outcome, told(run))
         lab.world.faults.faults.clear()
         for playbook in ("apply", "verify"):
             run = lab.run(playbook)
@@ -142,19 +151,20 @@ def test_no_member_enters_maintenance_mode_while_copies_are_unhealthy_after_an_u
                 database.copy_on(name).lasting = "FailedAndSuspended"
 
         first = lab.run(between=fail_copy)
-        assert first.outcome == "stopped" and "no other member can be updated until then" in str(
-            first.record["problems"]
-        ), told(first)
+        assert first.outcome == "stopped", told(first)
+        assert "no other member can be updated until then" in str(first.record["problems"]), told(first)
         (ill,) = updated()
         # The message does not recommend a run that would be refused before the repair.
         looked = str(lab.run("verify").record["problems"])
         assert f"DB01\\\\{ill.upper()} -DeleteExistingFiles). No update continues before that" in looked, looked
         second = lab.run()
-        assert second.outcome == "refused" and updated() == [ill], told(second)
+        assert second.outcome == "refused", told(second)
+        assert updated() == [ill], told(second)
         assert f"the copy of DB01 on {ill.upper()} has been unhealthy since its update" in str(second.record["gates"])
         database.copy_on(ill).lasting = "Healthy"
         third = lab.run()
-        assert third.outcome == "done" and len(updated()) == 4, told(third)
+        assert third.outcome == "done", told(third)
+        assert len(updated()) == 4, told(third)
         assert lab.run("verify").status == 0
         assert lab.world.referee.report()["violations"] == []
 
@@ -165,6 +175,7 @@ def test_messages_about_a_service_that_blocks_copies_give_the_same_remedy(tmp_pa
     group = {"members": names, "databases": {"DB01": {"copies": names}}}
     estate = {**ALONE, "hosts": {name: {"product": "2019"} for name in names}, "dags": {"DAG1": group}}
     faults = [{"host": name, "on": "start MSExchangeIS", "do": "fail", "times": 99} for name in names]
+
     with bench(complete(estate), tmp_path, faults=faults, extra=QUICK) as lab:
         first = lab.run()
         assert first.outcome == "stopped", told(first)
@@ -176,10 +187,12 @@ def test_messages_about_a_service_that_blocks_copies_give_the_same_remedy(tmp_pa
             parts = [f"{problem['what']} {problem['remedy']}".partition(line) for problem in run.record["problems"]]
             assert all(command and "apply" not in before for before, command, _after in parts), parts
             assert any(re.search("No update continues|continue only when", after) for _, _, after in parts), parts
+
         lab.world.faults.faults.clear()
         lab.world.hosts[ill].service_manager.start("MSExchangeIS")
         with lab.world.clock.lock:
             lab.world.clock.sleep(1800)
+
         last = lab.run()
         assert last.outcome == "done", told(last)
 
@@ -194,7 +207,8 @@ def test_a_store_that_does_not_run_since_a_hotfix_is_named_until_it_does(tmp_pat
     with bench(complete(estate), tmp_path, faults=[fault], extra=QUICK) as lab:
         for playbook in ("apply", "apply", "verify"):
             run = lab.run(playbook)
-            assert run.outcome in NOT_DONE and "MSExchangeIS" in told(run), told(run)
+            assert run.outcome in NOT_DONE, told(run)
+            assert "MSExchangeIS" in told(run), told(run)
         lab.world.faults.faults.clear()
         lab.world.hosts["mbx1"].service_manager.start("MSExchangeIS")
         lab.settle()

@@ -113,7 +113,8 @@ def test_after_a_failed_second_update_with_the_restart_of_the_first(tmp_path: Pa
     with bench_with_short_setups(tmp_path, ALONE) as lab:
         run = lab.run(extra=extra | {"mailops_exchange_update": [OCTOBER, "site-tool"]})
         assert_restored(lab, run, "exchange_mailbox_server", "put_back")
-        assert (installations(lab), lab.world.hosts["post"].pending_restart) == ({"post": 1}, False)
+        assert installations(lab) == {"post": 1}
+        assert lab.world.hosts["post"].pending_restart is False
 
 
 def test_after_a_hook_that_could_not_reach_its_delegate(tmp_path: Path) -> None:
@@ -174,7 +175,8 @@ def test_by_a_rerun_after_the_window_that_cannot_finish_the_update(tmp_path: Pat
     """The cumulative update would need Active Directory to be prepared, and nothing begins after the window."""
     with bench_with_short_setups(tmp_path, {**CU, "hosts": {"post": {"product": "2019"}}}) as lab:
         after(lab, "out", 30)
-        assert lab.run(extra={"mailops_exchange_update": OCTOBER}).killed and unavailable(lab)
+        assert lab.run(extra={"mailops_exchange_update": OCTOBER}).killed
+        assert unavailable(lab)
         run = lab.run(extra={"mailops_exchange_stop_after": "2000-01-01 00:00"})
         assert_restored(lab, run, "exchange_roll", "skip_server")
         assert installations(lab) == {}

@@ -121,6 +121,7 @@ def test_a_night_of_the_first_format_is_ended(tmp_path: Path) -> None:
         assert done.outcome == "done", done.record["problems"]
         assert lab.world.referee.report()["violations"] == []
         snmp = hosts["n2"].services["SNMP"]
-        assert (snmp.state, snmp.start_type) == ("running", "auto")
+        assert snmp.state == "running"
+        assert snmp.start_type == "auto"
         assert done.record["due"] != []
         assert [name for name in hosts if hosts[name].files.exists(ROOT)] == []

@@ -79,7 +79,8 @@ def test_a_read_only_run_does_not_wait_for_an_installer(
         began = lab.world.clock.now()
         run = lab.run(playbook, check=playbook == "apply")
         assert lab.world.clock.now() - began < 300
-        assert (run.outcome, [entry["call"] for entry in run.calls if entry["changes"]]) == (outcome, [])
+        assert run.outcome == outcome
+        assert [entry["call"] for entry in run.calls if entry["changes"]] == []
         assert list(run.record["out_of_service"]) == ["s1"]
         words = " ".join(capsys.readouterr().out.split())
         update = "Security update of October 2026 for Exchange 2019 CU15"
@@ -102,9 +103,12 @@ def test_a_failed_check_of_another_server_keeps_no_server_out_of_service(
         run = lab.run(extra=closed)
         assert builds(lab) == {"s1": UPDATED, "s2": "15.2.1748.10"}
         assert lab.world.referee.report()["violations"] == []
-        assert (run.outcome, run.record["out_of_service"]) == ("stopped", {})
+        assert run.outcome == "stopped"
+        assert run.record["out_of_service"] == {}
         (problem,) = run.record["problems"]
-        assert problem["host"] == "s2" and "these preflight checks: " in problem["what"] and gate in problem["what"]
+        assert problem["host"] == "s2"
+        assert "these preflight checks: " in problem["what"]
+        assert gate in problem["what"]
         # The package for the other server is not copied either.
         assert {step["host"] for step in run.record["steps"]} == {"s1"}
 
@@ -117,7 +121,9 @@ def test_the_servers_that_are_out_of_service_come_first(tmp_path: Path) -> None:
         approved = json.loads((tmp_path / "plan.json").read_text())
         assert approved["waves"] == [["s1", "s3"], ["s2"]]
         run = lab.run(extra={"approved_plan": approved["digest"]})
-        assert (run.outcome, run.plan["begun"], run.plan["waves"]) == ("done", ["s1", "s3"], approved["waves"])
+        assert run.outcome == "done"
+        assert run.plan["begun"] == ["s1", "s3"]
+        assert run.plan["waves"] == approved["waves"]
         assert lab.world.referee.report()["violations"] == []
 
 
@@ -133,7 +139,8 @@ def test_a_member_that_nobody_has_touched_is_not_begun_without_a_backup(tmp_path
     with killed_while_installing(estate, tmp_path, "ex2") as lab:
         run = lab.run(extra={"mailops_exchange_backup_age": 1})
         assert (run.outcome, builds(lab)) == ("stopped", {"ex1": "15.2.1748.10", "ex2": UPDATED})
-        assert (lab.world.referee.report()["violations"], run.record["out_of_service"]) == ([], {})
+        assert lab.world.referee.report()["violations"] == []
+        assert run.record["out_of_service"] == {}
 
 
 def test_a_failed_update_is_not_repeated_after_the_maintenance_window(tmp_path: Path) -> None:
@@ -143,7 +150,8 @@ def test_a_failed_update_is_not_repeated_after_the_maintenance_window(tmp_path: 
         assert lab.run().outcome == "stopped"
         run = lab.run(extra={"mailops_exchange_stop_after": "2000-01-01 00:00"})
         assert [entry["call"] for entry in run.calls if "begin_maintenance" in str(entry)] == []
-        assert (builds(lab), [step for step in run.record["steps"] if step["changed"]]) == ({"s1": "15.2.1748.10"}, [])
+        assert builds(lab) == {"s1": "15.2.1748.10"}
+        assert [step for step in run.record["steps"] if step["changed"]] == []
 
 
 def test_an_updated_server_without_mail_is_reported(tmp_path: Path) -> None:
@@ -165,7 +173,8 @@ def test_a_server_that_fails_its_own_check_is_returned_to_service_as_it_is(tmp_p
     fault = {"controller": "run", "on": f"call {number + 3}", "do": "kill"}
     with bench(estate, tmp_path / "killed", faults=[fault]) as lab:
         killed = lab.run()
-        assert killed.killed and list(killed.record["out_of_service"]) == ["s1"]
+        assert killed.killed
+        assert list(killed.record["out_of_service"]) == ["s1"]
         run = lab.run(extra={"mailops_exchange_disk_space": 99999999})
         assert (run.outcome, builds(lab), run.record["out_of_service"]) == ("stopped", {"s1": "15.2.1748.10"}, {})
         assert lab.world.referee.report()["violations"] == []
@@ -187,7 +196,8 @@ def test_a_virtual_server_comes_online_despite_a_failed_check(tmp_path: Path) ->
         assert lab.run("plan").record["without_mail"] == {"n2": "EVS1"}
         run = lab.run(extra={"mailops_exchange_statements": []})
         assert lab.world.clusters["mail"].groups["EVS1"].state == "online"
-        assert (run.outcome, lab.world.hosts["n1"].service_pack) == ("stopped", 1)
+        assert run.outcome == "stopped"
+        assert lab.world.hosts["n1"].service_pack == 1
         assert lab.world.referee.report()["violations"] == []
         assert lab.run().outcome == "done"
 
@@ -199,6 +209,7 @@ def test_a_load_balancer_pool_returns_to_service_despite_a_failed_check(tmp_path
         # The installer has ended, so fe1 is updated. Both members are still out of the set.
         lab.settle()
         run = lab.run(extra={"mailops_exchange_statements": []})
-        assert (run.outcome, run.record["out_of_service"]) == ("stopped", {})
+        assert run.outcome == "stopped"
+        assert run.record["out_of_service"] == {}
         assert {name: host.service_pack for name, host in lab.world.hosts.items()} == {"fe1": 2, "fe2": 2, "mbx1": 1}
         assert lab.world.referee.report()["violations"] == []

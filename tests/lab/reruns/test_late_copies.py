@@ -48,7 +48,8 @@ def test_a_server_of_the_same_wave_gets_its_package_in_that_wave(tmp_path):
         # Without the saved health, no checks are due.
         lab.world.hosts["ex1"].files.delete(r"C:\WINDOWS\mailops\roll\unwell.json")
         run = lab.run()
-        assert (run.outcome, run.record["plan"]["waves"]) == ("done", [["ex1", "ex2"]])
+        assert run.outcome == "done"
+        assert run.record["plan"]["waves"] == [["ex1", "ex2"]]
     assert LATE_COPIES in run.record["plan_text"]
 
 
@@ -62,6 +63,7 @@ def test_after_a_failed_copy_the_pilot_is_back_and_no_other_server_leaves(tmp_pa
     with interrupted_pilot(ONE_BY_ONE, tmp_path) as lab:
         lab.world.observers.append(switch_off_ex3)
         run = lab.run()
-        assert (run.outcome, run.record["out_of_service"]) == ("stopped", {}), run.record["problems"]
+        assert run.outcome == "stopped", run.record["problems"]
+        assert run.record["out_of_service"] == {}, run.record["problems"]
         assert {step["host"] for step in run.record["steps"] if step["phase"] != "prepare"} == {"ex1"}
         assert not [text for text in unavailable(lab) if text.startswith(("ex1", "ex2"))]

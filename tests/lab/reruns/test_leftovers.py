@@ -93,7 +93,8 @@ def test_a_plan_next_to_a_running_update_names_that_run(tmp_path: Path) -> None:
         run = lab.run("plan")
         assert "is working there" in run.plan["setup_at_work"][0]
         assert run.record["next_step"].startswith("Wait until the other run")
-        assert "is working there" in last_lines(run) and "mailops.exchange.apply" not in last_lines(run)
+        assert "is working there" in last_lines(run)
+        assert "mailops.exchange.apply" not in last_lines(run)
 
 
 def test_the_task_of_a_local_shell_is_deleted_after_a_crash(tmp_path: Path) -> None:
@@ -166,7 +167,8 @@ def test_a_member_without_its_state_file_is_done_only_when_it_is_in_its_cluster(
         administrator.type_commands(lab, name, [each for each in commands if "ComponentState" in each])
         assert "its cluster node is paused" in last_lines(leave())
         administrator.type_commands(lab, name, commands)
-        assert (leave().outcome, host.services["ClusSvc"].start_type) == ("done", "auto")
+        assert leave().outcome == "done"
+        assert host.services["ClusSvc"].start_type == "auto"
         assert server(lab, name).activation_policy == "Unrestricted"
 
 
@@ -184,7 +186,8 @@ def test_a_server_whose_winrm_is_closed_is_called_up(
         monkeypatch.setattr(WinrmServer, "available", property(lambda it: available(it) and host.boot_time == started))
         lines = last_lines(lab.run())
         assert "but WinRM does not respond" in " ".join(capsys.readouterr().out.split())
-        assert "firewall" in lines and "Set-ServerComponentState POST" in lines
+        assert "firewall" in lines
+        assert "Set-ServerComponentState POST" in lines
 
 
 def test_a_wrong_password_is_reported_before_the_wait_for_the_window(tmp_path: Path) -> None:
@@ -205,11 +208,9 @@ def test_a_server_without_mail_does_not_wait_for_the_window(tmp_path: Path, even
         run = lab.run(extra=in_three_hours() | {"mailops_exchange_statements": []})
         host = lab.world.hosts["post"]
         assert any("waits until then" in each for each in run.said)
-        assert (server(lab, "post").offline, host.pending_restart, host.services["SNMP"].state) == (
-            False,
-            False,
-            "running",
-        )
+        assert server(lab, "post").offline is False
+        assert host.pending_restart is False
+        assert host.services["SNMP"].state == "running"
         assert (lab.run().outcome, host.exchange_build, left_behind(lab)) == ("done", UPDATED, [])
         assert lab.world.referee.report()["violations"] == []
 

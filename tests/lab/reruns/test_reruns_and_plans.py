@@ -38,7 +38,8 @@ def test_a_server_rejoins_its_nlb_cluster_before_the_wait(tmp_path: Path) -> Non
                 at_wait.append((out_of_pool(), server(lab, "web1").offline))
 
         after(lab, "installer_started", 100)
-        assert lab.run().killed and out_of_pool() == ["web1"]
+        assert lab.run().killed
+        assert out_of_pool() == ["web1"]
         # Without release notes, the run ends soon after its wait.
         run = lab.run(extra=in_three_hours() | {"mailops_exchange_statements": []}, between=watch)
         assert at_wait == [([], False)], run.record["problems"]
@@ -52,7 +53,9 @@ def test_a_server_rejoins_its_pool_by_custom_tasks_before_the_wait(tmp_path: Pat
         states = {"at_first": "{{ 'out' if inventory_hostname == 'web1' else 'in' }}"}
         run = lab.run(extra=balancer(tmp_path, "in") | states | in_three_hours() | {"mailops_exchange_statements": []})
         before, waits = "\n".join(run.said).partition("waits until then")[:2]
-        assert waits and "web1: ended join owa" in before and "web2: ended" not in before, run.record["problems"]
+        assert waits, run.record["problems"]
+        assert "web1: ended join owa" in before, run.record["problems"]
+        assert "web2: ended" not in before, run.record["problems"]
 
 
 @pytest.mark.parametrize("has_plan", [True, False], ids=["with its plan", "digest only"])
@@ -60,7 +63,9 @@ def test_an_approved_run_ends_maintenance_mode_although_a_server_is_silent(tmp_p
     with security_update_bench(tmp_path, hosts=SITES) as lab:
         after(lab, "shutdown", 30)
         killed = lab.run()
-        assert killed.killed and list(killed.record["out_of_service"]) == ["bergen"]
+        assert killed.killed
+        assert list(killed.record["out_of_service"]) == ["bergen"]
+
         if has_plan:
             (tmp_path / "plan.json").write_text(json.dumps(killed.plan))
         lab.world.hosts["oslo"].crash(comes_back=False)
@@ -69,8 +74,10 @@ def test_an_approved_run_ends_maintenance_mode_although_a_server_is_silent(tmp_p
         problems = str(run.record["problems"])
         assert (run.outcome, server(lab, "bergen").offline) == ("stopped", False), problems
         assert not run.record["out_of_service"]
+
         if has_plan:
-            assert "oslo" in problems and "approved" not in problems
+            assert "oslo" in problems
+            assert "approved" not in problems
         else:
             # A digest alone does not show that this is the rest of its plan.
             assert "The approved plan is not in the record folder" in problems

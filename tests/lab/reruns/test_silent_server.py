@@ -41,10 +41,13 @@ def test_the_other_server_is_returned_to_service_and_can_be_updated_with_a_limit
     with serving(tmp_path, {"speed": 0, "update": "exchange-2026-10-su", "hosts": hosts}) as lab:
         assert lab.play(str(tmp_path / "enter.yml")).status == 0
         run = lab.play("apply", "-i", refused)
-        assert (run.record["outcome"], run.record["out_of_service"]) == ("stopped", {}), run.output[-3000:]
-        assert run.status != 0 and "bergen could not be read" in str(run.record["problems"]), run.output[-3000:]
+        assert run.record["outcome"] == "stopped", run.output[-3000:]
+        assert run.record["out_of_service"] == {}, run.output[-3000:]
+        assert run.status != 0, run.output[-3000:]
+        assert "bergen could not be read" in str(run.record["problems"]), run.output[-3000:]
         run = lab.play("apply", "-i", refused, "--limit", "!bergen")
-        assert (run.status, run.record["outcome"]) == (0, "done"), run.output[-3000:]
+        assert run.status == 0, run.output[-3000:]
+        assert run.record["outcome"] == "done", run.output[-3000:]
 
 
 def hosts_beside(kind: str, *, first: bool) -> dict[str, Any]:
@@ -136,8 +139,10 @@ def test_no_member_is_restarted_if_that_costs_the_quorum(tmp_path: Path, extra: 
     with interrupted(tmp_path, "its DAG", first=True, event="installer_started", witness=False) as lab:
         started = lab.world.hosts["bergen"].boot_time
         run = lab.run(extra=extra)
-        assert (run.status, lab.world.hosts["bergen"].boot_time) == (2, started), run.record["problems"]
-        assert ("would lose quorum" in str(run.record["due"]), run.record["out_of_service"]) == (True, {})
+        assert run.status == 2, run.record["problems"]
+        assert lab.world.hosts["bergen"].boot_time == started, run.record["problems"]
+        assert ("would lose quorum" in str(run.record["due"])) is True
+        assert run.record["out_of_service"] == {}
 
 
 def test_the_playbook_maintenance_restores_the_other_server(tmp_path: Path) -> None:

@@ -53,11 +53,13 @@ def test_the_server_comes_back_restarted_and_no_update_starts(tmp_path: Path, mi
         happen(tmp_path)
         run = lab.run(extra=extra)
         assert_restored(lab, run, "exchange_roll", "run/interrupted_server")
-        assert (installations(lab), lab.world.hosts["post"].pending_restart) == ({"post": 1}, False)
+        assert installations(lab) == {"post": 1}
+        assert lab.world.hosts["post"].pending_restart is False
         assert word in str(run.record["problems"])
 
         refused = lab.run(extra=extra | {"mailops_exchange_update": "pending-restart"})
-        assert (refused.status, refused.outcome) == (FAILED, "refused")
+        assert refused.status == FAILED
+        assert refused.outcome == "refused"
         assert [row["id"] for row in refused.record["gates"] if row["result"] == "failed"] == ["package"]
 
 
@@ -106,7 +108,8 @@ def test_a_playbook_that_only_reads_fails_and_names_who_is_out_of_service(
         extra = with_folder(tmp_path)
         happen(tmp_path)
         run = lab.run(playbook, extra=extra)
-        assert (run.status, run.record["manual_maintenance"]) == (FAILED, ["post"])
+        assert run.status == FAILED
+        assert run.record["manual_maintenance"] == ["post"]
         assert word in str(run.record["problems"])
 
 

@@ -14,7 +14,8 @@ from ansible_collections.mailops.exchange.tests.lab.security.kept_files import P
 from ansible_collections.mailops.exchange.tests.support.playbooks.bench import bench
 from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import write
 
-SU, WINDOWS = "exchangese-rtm-kb5128895", "KB5066586"
+SU = "exchangese-rtm-kb5128895"
+WINDOWS = "KB5066586"
 
 
 def estate(update: Any, directory: dict[str, str] | None = None, **server: Any) -> dict[str, Any]:
@@ -64,17 +65,21 @@ def test_a_declined_update_is_remembered_until_it_is_installed(tmp_path: Path) -
         tmp_path,
     ) as lab:
         files, state_file = lab.world.hosts["ex1"].files, rf"{PLACE}\roll\superseded.json"
-        assert lab.run().status == 0 and files.exists(state_file)
+        assert lab.run().status == 0
+        assert files.exists(state_file)
         lab.world.hosts["ex1"].hotfixes.remove("KB5131085")
         lab.world.estate["hosts"]["ex1"]["superseded"].clear()
-        assert lab.run().status == 0 and not files.exists(state_file)
+        assert lab.run().status == 0
+        assert not files.exists(state_file)
         assert WINDOWS in lab.world.hosts["ex1"].hotfixes
 
 
 def test_marks_that_survive_a_reboot_are_remembered_until_another_one_clears_them(tmp_path: Path) -> None:
     marked = estate("pending-restart", pending_restart="servicing", restart_mark_stays="servicing")
     with bench(marked, tmp_path) as lab:
-        assert lab.run().status == 0 and kept(lab) == {r"roll\restart_marks.json"}
+        assert lab.run().status == 0
+        assert kept(lab) == {r"roll\restart_marks.json"}
         lab.world.hosts["ex1"].more.update_client._mark_stays = None
         lab.world.hosts["ex1"].hotfixes.append("KB5005112")
-        assert lab.run().status == 0 and kept(lab) == set()
+        assert lab.run().status == 0
+        assert kept(lab) == set()

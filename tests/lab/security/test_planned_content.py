@@ -26,7 +26,8 @@ from ansible_collections.mailops.exchange.tests.support.playbooks.bench import B
 from ansible_collections.mailops.exchange.tests.support.playbooks.hook_tasks import balancer
 from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import write
 
-KEY, FILE = "exchangese-rtm-kb5128895", "ExchangeSubscriptionEdition-KB5128895-x64-en.exe"
+KEY = "exchangese-rtm-kb5128895"
+FILE = "ExchangeSubscriptionEdition-KB5128895-x64-en.exe"
 OTHER = [{"ansible.builtin.debug": {"msg": "not approved"}}]
 CHANGED = "has changed since the plan was made"
 
@@ -55,7 +56,8 @@ def once_locked(lab: Bench, change: Callable[[], object]) -> Callable[[Any], Non
 
 def assert_refused(lab: Bench, run: Ended, words: str) -> None:
     lab.settle()
-    assert (run.status, unavailable(lab)) == (FAILED, []) and words in str(run.record["problems"])
+    assert (run.status, unavailable(lab)) == (FAILED, [])
+    assert words in str(run.record["problems"])
     assert "not approved" not in str(run.said)
 
 
@@ -82,7 +84,8 @@ def test_a_command_line_that_is_exchanged_after_the_plan_is_not_run(tmp_path: Pa
     with bench_with_short_setups(tmp_path, ALONE) as lab:
         change = once_locked(lab, lambda: supply(tmp_path, command='"{package}" /passive & other.exe'))
         run = lab.run(extra=supply(tmp_path), between=change)
-        assert "other.exe" not in str(run.calls) and (run.status, installations(lab)) == (0, {"post": 1})
+        assert "other.exe" not in str(run.calls)
+        assert (run.status, installations(lab)) == (0, {"post": 1})
 
 
 def test_the_verified_copy_is_installed_whatever_happens_to_its_source(tmp_path: Path) -> None:
@@ -158,8 +161,10 @@ def test_a_server_rejoins_its_pool_by_the_planned_tasks(tmp_path: Path) -> None:
     with bench_with_short_setups(tmp_path, ALONE) as lab:
         after(lab, "installer_started", 1, lambda: write(tmp_path, "inner.yml", OTHER))
         run = lab.run(extra=settings)
-        assert "post: ended join owa" in str(run.said) and "not approved" not in str(run.said), run.record["problems"]
-        assert (run.status, unavailable(lab)) == (0, []) and CHANGED in str(run.record["due"])
+        assert "post: ended join owa" in str(run.said), run.record["problems"]
+        assert "not approved" not in str(run.said), run.record["problems"]
+        assert (run.status, unavailable(lab)) == (0, [])
+        assert CHANGED in str(run.record["due"])
 
 
 def test_a_file_that_an_earlier_task_writes_is_included(tmp_path: Path) -> None:
@@ -167,5 +172,6 @@ def test_a_file_that_an_earlier_task_writes_is_included(tmp_path: Path) -> None:
     with bench_with_short_setups(tmp_path, ALONE) as lab:
         after(lab, "installer_started", 1, lambda: write(tmp_path, "later.yml", OTHER))
         run = lab.run(extra={"mailops_exchange_hooks": hooks})
-        assert run.status == 0 and "not approved" in str(run.said), run.record["problems"]
+        assert run.status == 0, run.record["problems"]
+        assert "not approved" in str(run.said), run.record["problems"]
         assert "neither checked nor covered" in str(run.plan["notices"])

@@ -68,9 +68,11 @@ def test_the_read_only_playbooks_change_nothing(tmp_path: Path) -> None:
         for playbook in ("preflight", "plan", "verify", "apply", "doctor", "maintenance"):
             run = lab.run(playbook, check=playbook in ("apply", "doctor", "maintenance"), limit=["ex1"])
             # The update is missing, which fails `verify`.
-            assert run.status == (2 if playbook == "verify" else 0) and run.calls, (playbook, run.said)
+            assert run.status == (2 if playbook == "verify" else 0), (playbook, run.said)
+            assert run.calls, (playbook, run.said)
             assert [entry["call"] for entry in run.calls if entry["changes"]] == [], playbook
-            assert tasks_in(seen) == [] and POWERSHELL not in seen, playbook
+            assert tasks_in(seen) == [], playbook
+            assert POWERSHELL not in seen, playbook
 
 
 @pytest.mark.parametrize("playbook", ["doctor", "apply"])
@@ -78,7 +80,9 @@ def test_no_task_or_service_stays_and_powershell_is_not_started(tmp_path: Path, 
     with bench(complete(ESTATE), tmp_path) as lab:
         before, seen = installed(lab), watch(lab)
         assert lab.run(playbook).status == 0
-        assert tasks_in(seen) and POWERSHELL not in seen and installed(lab) == before
+        assert tasks_in(seen)
+        assert POWERSHELL not in seen
+        assert installed(lab) == before
         assert playbook == "apply" or kept(lab) == set()
 
 
@@ -92,7 +96,9 @@ def test_with_local_cmdlets_preflight_starts_powershell_and_leaves_no_task(tmp_p
         assert f"{command[command.index(POWERSHELL) :]} ```" in PAGE
         # The bench does not close its last connection, so the shell has to end by itself.
         lab.world.clock.sleep(1000)
-        assert tasks_in(seen) and POWERSHELL in seen and installed(lab) == before
+        assert tasks_in(seen)
+        assert POWERSHELL in seen
+        assert installed(lab) == before
 
 
 def test_a_task_that_stores_a_password_is_reported(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
@@ -137,10 +143,12 @@ def test_a_run_connects_only_to_the_servers_and_sends_no_readable_password(
         accounts = {name: lab.lab.password(name) for name in ("exadmin", "exsetup", "updshare")}
     assert all(ip_address(address).is_loopback for address, _port in listening)
     assert set(bound) == listening, "the run itself opens no port"
-    assert connected and set(connected) <= listening
+    assert connected
+    assert set(connected) <= listening
     assert [each["call"] for each in run.calls if re.search(r"https?://(?!schemas\.)", each["call"])] == []
     traffic = b"".join(map(bytes, sent))
-    assert b"HTTP-SPNEGO-session-encrypted" in traffic and b"schtasks" not in traffic
+    assert b"HTTP-SPNEGO-session-encrypted" in traffic
+    assert b"schtasks" not in traffic
     for name, password in accounts.items():
         forms = password.encode(), password.encode("utf-16-le"), b64encode(f"CONTOSO\\{name}:{password}".encode())
         assert [form for form in forms if form in traffic] == [], name
@@ -151,7 +159,9 @@ def test_no_password_is_in_the_most_verbose_output_or_in_a_file_of_the_run(tmp_p
         passwords = set(re.findall(r"password: '?([^\s']+)", lab.inventory.read_text(encoding="utf-8")))
         run = lab.play("apply", "-vvvv")
     files = [each.read_text(encoding="utf-8") for each in (lab.out / "record").iterdir() if each.is_file()]
-    assert (run.status, len(passwords) > 1, len(files) > 3) == (0, True, True), run.output[-3000:]
+    assert run.status == 0, run.output[-3000:]
+    assert (len(passwords) > 1) is True, run.output[-3000:]
+    assert (len(files) > 3) is True, run.output[-3000:]
     assert [each for each in passwords if each in "".join([run.output, *files])] == []
 
 
@@ -164,7 +174,8 @@ def test_the_cmdlets_use_kerberos_although_the_connection_uses_ntlm(
     with bench(complete(ESTATE), tmp_path, wire=True) as lab:
         shell = {"servers": [lab.world.hosts["ex1"].address], "port": lab.lab.exchange_port}
         run = lab.run("preflight", extra={"mailops_exchange_shell": shell})
-        assert run.status == 2 and "kerberos" in str(run.record["problems"]).lower()
+        assert run.status == 2
+        assert "kerberos" in str(run.record["problems"]).lower()
         assert [each for each in run.calls if each["channel"] == "shell"] == []
 
 
@@ -173,7 +184,8 @@ def test_a_password_on_the_command_line_of_net_use_is_reported(tmp_path: Path) -
     host, account = lab.world.hosts["n1"], (r"CONTOSO\updshare", lab.password("updshare"))
     try:
         with opened(lab, WindowsSession, progress=said.append) as session:
-            assert (why_share_is_unreadable(session, r"\\dc1\updates", *account), said) == ("", [])
+            assert why_share_is_unreadable(session, r"\\dc1\updates", *account) == ""
+            assert said == []
             host.service_manager.set_at_once("winmgmt", "stopped", "command")
             host.services["winmgmt"].start_type = "disabled"
             assert why_share_is_unreadable(session, r"\\dc1\updates", *account) == ""
@@ -181,11 +193,13 @@ def test_a_password_on_the_command_line_of_net_use_is_reported(tmp_path: Path) -
         lab.stop()
     assert sum("/user:" in entry["call"] for entry in lab.world.journal.entries) == 1
     (warning,) = said
-    assert rf"password of {account[0]} is on a command line" in warning and account[1] not in warning
+    assert rf"password of {account[0]} is on a command line" in warning
+    assert account[1] not in warning
 
 
 def test_the_page_has_the_limits_of_responses() -> None:
-    assert sockets._MAX_RESPONSE_BYTES == winrm_session._MAX_OUTPUT_BYTES and sockets._TIMEOUT_FACTOR == 10
+    assert sockets._MAX_RESPONSE_BYTES == winrm_session._MAX_OUTPUT_BYTES
+    assert sockets._TIMEOUT_FACTOR == 10
     assert (
         f"{sockets._MAX_RESPONSE_BYTES >> 20} MB ({ldap_connection._MAX_SEARCH_BYTES >> 20} MB for an Active "
         f"Directory search) and {requests._MAX_OBJECTS:,} WMI objects, and must finish within ten times"

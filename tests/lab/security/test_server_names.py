@@ -50,7 +50,8 @@ def test_a_run_stops_for_a_server_that_calls_itself_another_one(tmp_path: Path) 
     with bench(estate(), tmp_path) as lab:
         lab.world.hosts["ex1"].registry.set(*NAME, "EX2")
         run = lab.run(limit=["ex1"])
-        assert changes(run.calls) == [] and CONTRADICTION in str(run.record["problems"])
+        assert changes(run.calls) == []
+        assert CONTRADICTION in str(run.record["problems"])
 
 
 def test_it_does_not_enter_maintenance_mode_but_leaves_it(tmp_path: Path) -> None:
@@ -59,13 +60,15 @@ def test_it_does_not_enter_maintenance_mode_but_leaves_it(tmp_path: Path) -> Non
         registry.set(*NAME, "EX2")
         for state in ("entered", "left"):
             run = ansible.play("maintenance", "--limit", "mail-a", "-e", f"maintenance={state}")
-            assert changes(calls) == [] and CONTRADICTION in str(run.record["problems"]), run.output[-3000:]
+            assert changes(calls) == [], run.output[-3000:]
+            assert CONTRADICTION in str(run.record["problems"]), run.output[-3000:]
         for name, state in (("EX1", "entered"), ("EX2", "left")):
             registry.set(*NAME, name)
             run = ansible.play("maintenance", "--limit", "mail-a", "-e", f"maintenance={state}")
             assert run.status == 0, run.output[-3000:]
         offline = [call for call in changes(calls) if "ServerWideOffline" in call]
-        assert len(offline) == 2 and all("EX1" in call for call in offline)
+        assert len(offline) == 2
+        assert all("EX1" in call for call in offline)
 
 
 @pytest.mark.explore(release=["apply", "maintenance"])

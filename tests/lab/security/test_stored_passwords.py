@@ -35,7 +35,8 @@ def test_what_a_killed_run_has_left_goes_with_the_next(tmp_path: Path) -> None:
     begun = next(number for number, call in enumerate(calls, 1) if "StartByPath" in call)
     kill = {"controller": "run", "on": f"call {begun + 2}", "do": "kill"}
     with bench(complete(ESTATE), tmp_path, faults=[kill]) as lab:
-        assert lab.run().killed and accounts(lab) != []
+        assert lab.run().killed
+        assert accounts(lab) != []
         lab.world.clock.sleep(7200)
         done = lab.run()
         assert (done.outcome, accounts(lab)) == ("done", []), done.record["problems"]

@@ -13,7 +13,8 @@ from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal impo
 def test_somebody_always_takes_the_mail_that_comes_in(tmp_path: Path) -> None:
     run = rehearse(tmp_path, ESTATES / "edge.yml")
     assert run.status == 0, run.output[-3000:]
-    assert (run.record["outcome"], run.referee["violations"]) == ("done", [])
+    assert run.record["outcome"] == "done"
+    assert run.referee["violations"] == []
     final = run.referee["final"]
     assert {name: final[name]["build"] for name in final} == {
         **dict.fromkeys(("ex1", "edge1"), "15.2.2562.56"),

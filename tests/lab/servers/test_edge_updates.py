@@ -58,7 +58,8 @@ def test_after_a_broken_installer_it_takes_mail_on_its_old_build(tmp_path: Path)
     fault = {"host": "edge1", "on": "install", "do": "services_disabled", "code": 1603}
     with bench(alone(), tmp_path, faults=[fault]) as lab:
         failed = lab.run()
-        assert failed.outcome == "stopped" and "1603" in failed.record["problems"][0]["what"]
+        assert failed.outcome == "stopped"
+        assert "1603" in failed.record["problems"][0]["what"]
         assert (builds(lab), judged(lab)) == ({"edge1": "15.2.1748.24"}, [])
         done = lab.run()
         assert done.outcome == "done", done.record["problems"]
@@ -91,7 +92,8 @@ def test_maintenance_for_other_work(tmp_path: Path) -> None:
         lab.world.hosts["edge1"].service_manager.pause("MSExchangeTransport")
         refused = lab.run("preflight")
         (problem,) = refused.record["problems"]
-        assert problem["what"].startswith("in_service: ") and "sc continue" in problem["remedy"]
+        assert problem["what"].startswith("in_service: ")
+        assert "sc continue" in problem["remedy"]
 
 
 def test_a_local_account_without_rights_is_reported_with_a_remedy(tmp_path: Path) -> None:
@@ -99,4 +101,5 @@ def test_a_local_account_without_rights_is_reported_with_a_remedy(tmp_path: Path
     with bench(alone(filtered_token=True), tmp_path, wire=True) as lab:
         refused = lab.run("preflight")
     (problem,) = refused.record["problems"]
-    assert problem["what"].startswith("channel: ") and "LocalAccountTokenFilterPolicy" in problem["remedy"]
+    assert problem["what"].startswith("channel: ")
+    assert "LocalAccountTokenFilterPolicy" in problem["remedy"]

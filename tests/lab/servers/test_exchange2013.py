@@ -24,7 +24,8 @@ def estate() -> dict[str, Any]:
 
 def test_somebody_of_the_set_always_serves(tmp_path: Path) -> None:
     run = rehearse(tmp_path, estate())
-    assert (run.status, run.referee["violations"]) == (0, []), run.output[-3000:]
+    assert run.status == 0, run.output[-3000:]
+    assert run.referee["violations"] == [], run.output[-3000:]
     assert {host["build"] for host in run.referee["final"].values()} == {LAST}
     assert run.referee["sets"]["owa"]["times"] == 0
     order = [host for host, step, *unused in run.steps if step in ("leave_rotation", "install_update", "join_rotation")]

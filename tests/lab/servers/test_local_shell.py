@@ -38,4 +38,5 @@ def test_a_whole_run(tmp_path: Path, name: str) -> None:
         assert lab.world.referee.report()["violations"] == []
         for host in lab.world.hosts.values():
             left = [each.image for each in host.processes if each.image == "powershell.exe"]
-            assert (left, [name for name in host.tasks if "cmdlets" in name]) == ([], [])
+            assert left == []
+            assert [name for name in host.tasks if "cmdlets" in name] == []

@@ -26,7 +26,8 @@ def test_after_a_broken_installer_the_next_run_completes_and_the_one_after_it_ch
         failed = lab.run()
         assert failed.outcome == "stopped", failed.record["problems"]
         told = json.dumps(failed.record["problems"])
-        assert "1603" in told and "Windows Installer says: " in told
+        assert "1603" in told
+        assert "Windows Installer says: " in told
         assert failed.record["hosts"]["ex1"]["after"]["build"] == "15.2.2562.17"
         assert ("ex1", "end_maintenance", "ex1", True) in failed.steps
         assert not any(host == "ex2" and step == "install_update" for host, step, *unused in failed.steps)
@@ -37,4 +38,5 @@ def test_after_a_broken_installer_the_next_run_completes_and_the_one_after_it_ch
         assert builds == {"ex1": "15.2.2562.56", "ex2": "15.2.1748.55"}
 
         again = lab.run()
-        assert (again.outcome, [call for call in again.calls if call["changes"]]) == ("done", [])
+        assert again.outcome == "done"
+        assert [call for call in again.calls if call["changes"]] == []

@@ -22,7 +22,8 @@ TWO = {"adm1": {"product": "2019", "role": "tools"}, "ex1": {"product": "2019"}}
 def test_they_are_updated_beside_a_server(tmp_path: Path) -> None:
     run = rehearse(tmp_path, ESTATES / "management_tools.yml")
     assert run.status == 0, run.output[-3000:]
-    assert (run.record["outcome"], run.referee["violations"]) == ("done", [])
+    assert run.record["outcome"] == "done"
+    assert run.referee["violations"] == []
     builds = {name: each["build"] for name, each in run.referee["final"].items()}
     assert builds == {"adm1": "15.2.2562.56", "ex1": "15.2.2562.56", "mon1": "15.2.1748.55"}
     assert list(run.record["servers"]) == ["ex1"]
@@ -35,15 +36,14 @@ def test_one_that_fails_keeps_no_server_from_its_update(tmp_path: Path) -> None:
     with bench(complete(written), tmp_path, faults=BROKEN) as lab:
         stopped = lab.run()
         after = {name: each["after"]["build"] for name, each in stopped.record["hosts"].items()}
-        assert (stopped.record["outcome"], after) == (
-            "stopped",
-            {"adm1": "15.2.1748.10", "ex1": "15.2.1748.55"},
-        )
+        assert stopped.record["outcome"] == "stopped"
+        assert after == {"adm1": "15.2.1748.10", "ex1": "15.2.1748.55"}
         assert {problem["host"] for problem in stopped.record["problems"]} == {"adm1"}
         assert stopped.record["standing"]["away"] == []
         assert lab.run().outcome == "done"
         again = lab.run()
-        assert (again.outcome, again.record["steps"]) == ("done", [])
+        assert again.outcome == "done"
+        assert again.record["steps"] == []
 
 
 def test_where_no_server_is_left_active_directory_is_prepared_for_the_tools(tmp_path: Path) -> None:
@@ -55,6 +55,7 @@ def test_where_no_server_is_left_active_directory_is_prepared_for_the_tools(tmp_
     }
     run = rehearse(tmp_path, estate)
     assert run.status == 0, run.output[-3000:]
-    assert (run.record["outcome"], run.referee["violations"]) == ("done", [])
+    assert run.record["outcome"] == "done"
+    assert run.referee["violations"] == []
     assert run.record["steps"][0]["step"] == "prepare_directory"
     assert run.referee["final"]["adm1"]["build"] == "15.2.1748.10"

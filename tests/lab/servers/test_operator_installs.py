@@ -97,7 +97,8 @@ def test_a_page_that_fails_stops_nothing(tmp_path: Path) -> None:
     hook.write_text("- name: Page\n  ansible.builtin.fail:\n    msg: the mail server is away\n", encoding="utf-8")
     with two_nodes(tmp_path, hook=hook) as lab:
         run = lab.run()
-        assert (run.outcome, run.record["problems"]) == ("done", [])
+        assert run.outcome == "done"
+        assert run.record["problems"] == []
         assert any("still waits for the operator" in line for line in run.said)
 
 
@@ -149,7 +150,8 @@ def test_the_restart_stays_due_when_the_run_is_killed_before_it(tmp_path: Path) 
         run = lab.run()
         assert run.outcome == "done", problem(run)
         steps = {step["step"]: step["changed"] for step in run.record["steps"]}
-        assert steps["restart_host"] is True and "install_update" not in steps
+        assert steps["restart_host"] is True
+        assert "install_update" not in steps
         assert lab.world.referee.report()["violations"] == []
         assert lab.run(check=True).steps == []
 

@@ -40,4 +40,5 @@ def test_packages_are_read_back_before_anything_is_stopped(tmp_path: Path) -> No
         journal = [(call["host"], call["call"]) for call in lab.world.journal.entries]
     for host, file in (("old", "exchange55-sp4\\SP4_550I.EXE"), ("mbx", "exchange2000-sp3\\E2KSP3_ENGLISH.EXE")):
         read = [at for at, call in enumerate(journal) if call == (host, f"smb read C:\\WINNT\\mailops\\{file}")]
-        assert read and max(read) < first[host], (host, read, first)
+        assert read, (host, read, first)
+        assert max(read) < first[host], (host, read, first)

@@ -126,7 +126,8 @@ def test_windows_that_restarts_once_more_by_itself_is_waited_for(tmp_path: Path,
         assert lab.world.hosts["ex1"].service_running("SNMP")
 
 
-SU, WINDOWS = "exchangese-rtm-kb5128895", "windows2022-kb5066782"
+SU = "exchangese-rtm-kb5128895"
+WINDOWS = "windows2022-kb5066782"
 SERVER = {"product": "se", "os": "server2022"}
 RESTARTS = {"host": "ex1", "on": "install", "do": "exit", "code": 1641}
 

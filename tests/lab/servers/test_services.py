@@ -52,10 +52,12 @@ BACK = {"SNMP": ("running", "auto"), "TrendServer": ("running", "auto")}
 
 def test_services_are_stopped_for_the_update_and_restored(tmp_path: Path) -> None:
     run = rehearse(tmp_path, server())
-    assert (run.status, run.record["outcome"]) == (0, "done"), run.output[-3000:]
+    assert run.status == 0, run.output[-3000:]
+    assert run.record["outcome"] == "done", run.output[-3000:]
     assert words(run).index("stop_services") < words(run).index("install_update") < words(run).index("start_services")
     assert state_of(run, "mbx1") == BACK, "and UPS, which did not run, was never touched"
-    assert run.referee["violations"] == [] and run.referee["final"]["mbx1"]["services_down"] == []
+    assert run.referee["violations"] == []
+    assert run.referee["final"]["mbx1"]["services_down"] == []
     # Check mode shows the same steps and sends no change.
     check = rehearse(tmp_path, server(), check=True)
     assert check.steps == run.steps
@@ -78,7 +80,8 @@ def test_the_operator_names_services_of_the_site(tmp_path: Path) -> None:
 def test_services_are_restarted_when_the_update_fails(tmp_path: Path, do: str) -> None:
     fault = {"host": "mbx1", "on": "install", "do": do, **({"code": 1603} if do == "exit" else {"file": "store.exe"})}
     run = rehearse(tmp_path, server(), faults=[fault])
-    assert (run.status, run.record["outcome"]) == (2, "stopped"), run.output[-3000:]
+    assert run.status == 2, run.output[-3000:]
+    assert run.record["outcome"] == "stopped", run.output[-3000:]
     assert state_of(run, "mbx1") == BACK
     assert run.referee["violations"] == []
 
@@ -133,20 +136,24 @@ BY_HAND = ["-e", json.dumps({"mailops_exchange_connector_method": "operator"})]
 @pytest.mark.parametrize("arguments", [None, BY_HAND], ids=["by command", "by a person"])
 def test_the_connector_gets_its_own_setup(tmp_path: Path, arguments: list[str] | None) -> None:
     run = rehearse(tmp_path, connector(), arguments=arguments)
-    assert (run.status, run.record["outcome"]) == (0, "done"), run.output[-3000:]
+    assert run.status == 0, run.output[-3000:]
+    assert run.record["outcome"] == "done", run.output[-3000:]
     own = [word for word in words(run) if "connector" in word or "schema" in word]
     assert own == ["export_schema_maps", "upgrade_connector", "compare_schema_maps"]
     out = tmp_path / "run"
-    assert (out / "connector-maps-mbx1.json").exists() and (out / "connector-maps-mbx1.ldif").exists()
+    assert (out / "connector-maps-mbx1.json").exists()
+    assert (out / "connector-maps-mbx1.ldif").exists()
     assert not any("schema maps" in text for text in run.record["due"])
     check = rehearse(tmp_path, connector(), check=True, arguments=arguments)
-    assert check.steps == run.steps and check.changing == []
+    assert check.steps == run.steps
+    assert check.changing == []
     assert not (tmp_path / "check" / "connector-maps-mbx1.json").exists()
 
 
 def test_customised_maps_are_asked_for_before_anything_begins(tmp_path: Path) -> None:
     run = rehearse(tmp_path, connector(custom_maps=True))
-    assert (run.status, run.record["outcome"]) == (2, "refused"), run.output[-3000:]
+    assert run.status == 2, run.output[-3000:]
+    assert run.record["outcome"] == "refused", run.output[-3000:]
     assert run.changing == []
     assert any(problem["what"].startswith("connector") for problem in run.record["problems"])
     assert any("local.map" in problem["remedy"] for problem in run.record["problems"])
@@ -189,7 +196,8 @@ def test_a_backup_is_due_until_the_event_log_shows_it(tmp_path: Path, taken_afte
 def test_the_record_says_what_going_back_would_take(tmp_path: Path) -> None:
     run = by_ansible(tmp_path, server())
     text = " ".join(run.record["rollback"])
-    assert "There is no uninstall" in text and "remove Exchange" in text
+    assert "There is no uninstall" in text
+    assert "remove Exchange" in text
     assert "all 2 databases were backed up" in text
     page = (tmp_path / "run" / "record.html").read_text(encoding="utf-8")
     assert "There is no uninstall" in page
@@ -202,11 +210,14 @@ def test_the_doctor_as_an_operator_starts_it(tmp_path: Path) -> None:
     with serving(tmp_path, server()) as lab:
         run = lab.play("doctor", "-v")
         assert run.status == 0, run.output[-3000:]
-        assert "ok       Logon" in run.output and "ok       Package share" in run.output
+        assert "ok       Logon" in run.output
+        assert "ok       Package share" in run.output
         assert all(entry["call"].startswith("net use") for entry in run.changing)
         wrong = lab.play("doctor", "-e", "ansible_password=wrong", record="wrong")
-        assert wrong.status == 2 and "UNREACHABLE" not in wrong.output, wrong.output[-3000:]
-        assert wrong.output.count("failed   Logon") == 1 and "DOCTOR  0 of 1 server ready" in wrong.output
+        assert wrong.status == 2, wrong.output[-3000:]
+        assert "UNREACHABLE" not in wrong.output, wrong.output[-3000:]
+        assert wrong.output.count("failed   Logon") == 1
+        assert "DOCTOR  0 of 1 server ready" in wrong.output
         assert not any(text in wrong.output for text in ("Directory", "FAILED", "CHANGE RECORD")), wrong.output
 
 
@@ -218,10 +229,12 @@ def test_antivirus_that_cannot_be_stopped_does_not_stop_the_run(
     scanner = {"display_name": "Sophos Anti-Virus", "refuses": refuses}
     host = {"product": "se", "services": {"SAVService": scanner, "SNMP": "running"}}
     run = rehearse(tmp_path, {"update": "exchange-2026-10-su", "speed": 0, "hosts": {"ex1": host}})
-    assert (run.status, run.record["outcome"]) == (0, "done"), run.output[-3000:]
+    assert run.status == 0, run.output[-3000:]
+    assert run.record["outcome"] == "done", run.output[-3000:]
     assert capsys.readouterr().out.count("keeps running during the update") == 1
     stopped = next(step for step in run.record["steps"] if step["step"] == "stop_services")
     assert stopped["after"] == {"services": {"SNMP": "stopped", "SAVService": "running"}}
     assert state_of(run, "ex1")["SNMP"] == ("running", "auto")
-    assert run.referee["violations"] == [] and run.referee["final"]["ex1"]["services_down"] == []
+    assert run.referee["violations"] == []
+    assert run.referee["final"]["ex1"]["services_down"] == []
     assert not [each for each in run.changing if "WinDefend" in each["call"] or "WdNisSvc" in each["call"]]

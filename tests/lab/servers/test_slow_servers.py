@@ -67,7 +67,8 @@ def test_a_single_server_that_is_slow_at_every_step_is_updated(tmp_path: Path) -
         with delays.directory_away(lab.lab, 3, Component="ServerWideOffline", State="Active") as failed:
             run, minutes = timed_run(lab, hooks={name: str(file) for name, file in hooks.items()})
         assert_done(lab, run)
-        assert failed and minutes > 180 + 45 + 30
+        assert failed
+        assert minutes > 180 + 45 + 30
         assert {Path(file).stem for file in run.files if Path(file).parent == tmp_path} == {"after_run"}, (
             "nobody is paged"
         )
@@ -86,7 +87,8 @@ def test_a_dag_that_is_slow_at_every_step_is_updated(tmp_path: Path) -> None:
         with delays.directory_away(lab.lab, 3, Component="ServerWideOffline", State="Active") as failed:
             run, minutes = timed_run(lab)
         assert_done(lab, run)
-        assert failed and minutes > 2 * (100 + 45 + 55)
+        assert failed
+        assert minutes > 2 * (100 + 45 + 55)
 
 
 def test_a_member_gets_its_policy_back_after_a_directory_error(tmp_path: Path) -> None:
@@ -103,7 +105,9 @@ def test_a_run_waits_once_for_a_dead_shell_and_the_next_one_again(tmp_path: Path
     with lab_of(tmp_path, SU, {"ex1": {"product": "se"}}) as lab:
         delays.refuse_shell(lab.lab, "ex1", delays.after_restart(lab.lab, "ex1", 50))
         run, minutes = timed_run(lab)
-        assert (run.outcome, len(run.record["problems"]), 45 < minutes < 60) == ("stopped", 1, True)
+        assert run.outcome == "stopped"
+        assert len(run.record["problems"]) == 1
+        assert (45 < minutes < 60) is True
         assert (maintain(lab, "ex1", "left").status, unavailable(lab)) == (0, [])
 
 
@@ -122,7 +126,8 @@ def test_the_store_of_55_gets_its_time_once(tmp_path: Path, database_minutes: in
     mbx1 = {"os": "nt4", "service_pack": 3, "database_minutes": database_minutes}
     with lab_of(tmp_path, "exchange55-sp4", {"mbx1": mbx1}) as lab:
         run, minutes = timed_run(lab)
-        assert (run.outcome, minutes < 2 * 240) == (outcome, True)
+        assert run.outcome == outcome
+        assert (minutes < 2 * 240) is True
         assert ("mailops_exchange_database_timeout" in str(run.record["problems"])) == (outcome == "stopped")
 
 

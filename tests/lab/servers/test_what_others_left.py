@@ -31,7 +31,8 @@ def test_components_that_are_inactive_only_in_the_directory_are_activated(tmp_pa
         assert server.offline
         run = lab.run()
         assert run.outcome == "done", run.record["problems"]
-        assert not server.offline and server.state("Monitoring") == "Active"
+        assert not server.offline
+        assert server.state("Monitoring") == "Active"
 
 
 def test_a_failed_witness_is_named(tmp_path):

@@ -134,7 +134,8 @@ def test_a_server_that_is_stopped_on_purpose_hides_no_step(tmp_path: Path) -> No
             world.hosts["ex2"].service_manager.set_at_once("MSExchangeFrontEndTransport", "stopped", "command")
         for typed, advised in (("verify", "apply"), ("ready", "confirm")):
             screen = operator.type(typed)
-            assert (screen.command.split()[0], "net start MSExchangeFrontEnd" in screen.heading) == (advised, True)
+            assert screen.command.split()[0] == advised
+            assert ("net start MSExchangeFrontEnd" in screen.heading) is True
 
 
 @pytest.mark.parametrize("standing", [{}, WEEKLY_WINDOW], ids=["now", "weekly"])
@@ -164,8 +165,10 @@ def test_a_rejected_password_is_said_once(tmp_path: Path) -> None:
     with bench(complete(PAIR), tmp_path, wire=True) as lab:
         operator = Operator(lab, {"ansible_password": "Mistyped-1", "mailops_exchange_update": "exchange-newest-su"})
         screen = operator.type("apply")
-        assert (screen.command, screen.last_lines.count("What to do")) == ("apply", 1)
-        assert "password" in screen.heading and "LOGON REFUSED: ex1, ex2" in screen.last_lines
+        assert screen.command == "apply"
+        assert screen.last_lines.count("What to do") == 1
+        assert "password" in screen.heading
+        assert "LOGON REFUSED: ex1, ex2" in screen.last_lines
         assert not re.search(r"UNREACHABLE|--limit|March 2023|\*\*\*", screen.last_lines)
 
 
@@ -197,7 +200,8 @@ def test_awx_reinstalls_and_names_the_member_that_is_still_due(tmp_path: Path) -
         (waiting,) = {"ex1", "ex2"} - set(damaged.updated(lab))
         damaged.repair_web(lab)
         cured = operator.obey(stopped)
-        assert f"Still to be updated: {waiting}." in cured.heading and "template verify" in cured.heading
+        assert f"Still to be updated: {waiting}." in cured.heading
+        assert "template verify" in cured.heading
 
 
 def test_the_digest_of_the_first_installation_does_not_approve_the_second(tmp_path: Path) -> None:
@@ -207,7 +211,8 @@ def test_the_digest_of_the_first_installation_does_not_approve_the_second(tmp_pa
         lab._inventory["all"]["children"]["exchange_servers"]["vars"]["mailops_exchange_approved_plan"] = digest
         stopped = operator.type("apply")
         refused = operator.type("reinstall --limit ex2")
-        assert (refused.run.outcome, refused.command) == ("refused", stopped.command)
+        assert refused.run.outcome == "refused"
+        assert refused.command == stopped.command
         checked = operator.obey(stopped)
         damaged.repair_web(lab)
         cured = operator.obey(checked)
@@ -232,7 +237,8 @@ def test_an_advised_limit_hides_no_database_on_a_dead_member(tmp_path: Path) -> 
         record = lab.run(limit=["ex2"]).record
         with lab.world.clock.lock:
             dismounted = [database.name for database in lab.world.referee.witness.without_mail()]
-        assert dismounted and sorted(record["no_mail"]) == sorted(dismounted)
+        assert dismounted
+        assert sorted(record["no_mail"]) == sorted(dismounted)
 
 
 def test_the_first_update_of_a_dag_begins_with_a_pilot(tmp_path: Path) -> None:

@@ -119,6 +119,7 @@ def test_the_advice_brings_the_server_back(tmp_path: Path, state: str, place: st
         assert_true(lab, screen, has_read_ex2=command != "limit")
         if command in ("preflight", "plan", "verify"):
             assert screen.run.record["server_states"]["ex2"] == state
+
         if command == "limit" and (state in ("unreachable", *STANDALONE_ONLY) or place == "partner down"):
             # Of an excluded server, a run reads only lock and maintenance mode, and only if it reaches its own servers.
             screen = type_command(lab, "verify")
@@ -131,6 +132,7 @@ def test_the_advice_brings_the_server_back(tmp_path: Path, state: str, place: st
             do_handwork(lab, screen)
             screen = type_command(lab, screen.command)
             assert_true(lab, screen, has_read_ex2=command != "limit")
+
         assert lacks(lab) == []
         # Rule 8 knows no restart that an operator asks for.
         broken = [rule for rule in broken_rules(lab) if not (rule.startswith("8:") and command == "restarted")]

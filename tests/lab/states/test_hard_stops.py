@@ -77,7 +77,8 @@ def test_nothing_resumes_where_nothing_has_begun(tmp_path: Path, capsys: pytest.
         too_small = "-e mailops_exchange_disk_space=99999999"
         for typed, advised in (("verify", "apply"), (restart, restart), (f"preflight {too_small}",) * 2):
             screen = type_command(lab, typed)
-            assert (screen.command, "resumes" in screen.last_lines) == (advised, False)
+            assert screen.command == advised
+            assert ("resumes" in screen.last_lines) is False
         capsys.readouterr()
         assert type_command(lab, f"apply {too_small} {BEFORE_WINDOW}").waited
         assert "disk_space" in " ".join(capsys.readouterr().out.split()).partition("THE UPDATE WILL NOT START")[2]
@@ -89,7 +90,8 @@ def test_a_server_that_has_been_held_for_days(tmp_path: Path) -> None:
         for typed in ("apply", f"apply {BEFORE_WINDOW}", "verify", "plan"):
             screen = type_command(lab, typed)
             assert screen.command.replace(f"{BEFORE_WINDOW} ", "") == LEAVE
-            assert (is_out(lab), screen.run.plan.get("resumes", False)) == (True, False)
+            assert is_out(lab) is True
+            assert screen.run.plan.get("resumes", False) is False
             assert screen.waited == (BEFORE_WINDOW in typed) == ("leaves it alone" in " ".join(screen.run.said))
 
 
@@ -97,7 +99,8 @@ def test_a_limit_that_omits_the_interrupted_member(tmp_path: Path) -> None:
     with server_in("interrupted", "member", tmp_path) as lab:
         for typed in ("verify", "apply", "maintenance", f"apply {BEFORE_WINDOW}"):
             screen = type_command(lab, f"{typed} --limit ex1")
-            assert (screen.command.replace(f" {BEFORE_WINDOW}", ""), screen.waited) == ("apply --limit ex2", False)
+            assert screen.command.replace(f" {BEFORE_WINDOW}", "") == "apply --limit ex2"
+            assert screen.waited is False
             assert "OUT OF SERVICE: ex2" in screen.last_lines
             assert "Set-ServerComponentState" not in screen.last_lines
         assert type_command(lab, screen.command).waited
@@ -107,7 +110,8 @@ def test_a_limit_that_omits_the_interrupted_member(tmp_path: Path) -> None:
 def test_a_mistyped_setting_comes_first(tmp_path: Path) -> None:
     with server_in("interrupted", "standalone", tmp_path) as lab:
         screen = type_command(lab, "apply -e mailops_exchange_canery=true")
-        assert (screen.heading, "canery" in screen.last_lines) == ("Fix the problems, then rerun", True)
+        assert screen.heading == "Fix the problems, then rerun"
+        assert ("canery" in screen.last_lines) is True
 
 
 @pytest.mark.explore(release=["apply"])
@@ -122,8 +126,10 @@ def test_a_newer_build_on_another_server(tmp_path: Path, typed: str) -> None:
         screen = type_command(lab, typed)
         if typed == "plan":
             screen = type_command(lab, screen.command)
-        assert (still_out(lab), lab.world.hosts["ex2"].pending_restart) == ([], False)
-        assert ("version_path" in screen.last_lines, "OUT OF SERVICE" in screen.last_lines) == (typed == "apply", False)
+        assert still_out(lab) == []
+        assert lab.world.hosts["ex2"].pending_restart is False
+        assert ("version_path" in screen.last_lines) == (typed == "apply")
+        assert ("OUT OF SERVICE" in screen.last_lines) is False
 
 
 @pytest.mark.explore(release=["", "--limit '!ex1' -e mailops_exchange_dead_members=EX1"])
@@ -156,8 +162,11 @@ def test_a_database_that_exchange_does_not_activate_is_left_to_a_person(tmp_path
         refused, activated = organization(lab).databases
         refused.copy_on("EX2").activation_suspended = True
         screen = type_command(lab, "apply")
-        assert (is_out(lab), refused.mounted, activated.mounted) == (False, False, True)
-        assert f"NO MAIL: {refused.name} is on EX1" in screen.last_lines and "-MountDialOverride" in screen.last_lines
+        assert is_out(lab) is False
+        assert refused.mounted is False
+        assert activated.mounted is True
+        assert f"NO MAIL: {refused.name} is on EX1" in screen.last_lines
+        assert "-MountDialOverride" in screen.last_lines
         assert list(screen.run.record["no_mail"]) == [refused.name]
 
 

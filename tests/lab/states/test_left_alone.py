@@ -26,8 +26,10 @@ def test_a_server_whose_exchange_is_disabled_is_not_patched(tmp_path: Path) -> N
         lab = here.bench
         for typed in ("verify", "apply"):
             screen = type_command(lab, typed)
-            assert (screen.run.status, screen.run.record["server_states"]) == (2, {"ex2": "disabled"})
-            assert "NO MAIL: ex2" in screen.last_lines and not lab.world.hosts["ex2"].service_running("MSExchangeIS")
+            assert screen.run.status == 2
+            assert screen.run.record["server_states"] == {"ex2": "disabled"}
+            assert "NO MAIL: ex2" in screen.last_lines
+            assert not lab.world.hosts["ex2"].service_running("MSExchangeIS")
         assert type_command(lab, screen.command).run.status == 0
         lab.settle()
         assert (type_command(lab, "verify").run.status, unavailable(lab)) == (0, [])
@@ -37,7 +39,8 @@ def test_the_other_servers_are_updated_beside_it(tmp_path: Path) -> None:
     hosts = {**SWITCHED_OFF["hosts"], "ex3": {**SERVER, "site": "bari"}}
     with estate({**SWITCHED_OFF, "hosts": hosts}, tmp_path) as here:
         run = here.bench.run()
-        assert (run.status, [problem["host"] for problem in run.record["problems"]]) == (2, ["ex2"])
+        assert run.status == 2
+        assert [problem["host"] for problem in run.record["problems"]] == ["ex2"]
         assert here.bench.world.hosts["ex3"].build == PATCHED["build"]
 
 
@@ -46,7 +49,9 @@ def test_a_retired_server_fails_no_run(tmp_path: Path) -> None:
     with estate(SWITCHED_OFF, tmp_path) as here:
         for playbook in ("verify", "apply"):
             run = here.bench.run(playbook, extra={"mailops_exchange_overrides": [override]})
-            assert (run.status, run.record["server_states"], run.record["no_mail"]) == (0, {"ex2": "retired"}, {})
+            assert run.status == 0
+            assert run.record["server_states"] == {"ex2": "retired"}
+            assert run.record["no_mail"] == {}
 
 
 @pytest.mark.parametrize(("state", "place"), [("manual_maintenance", "member"), ("stopped", "standalone")])
@@ -64,5 +69,6 @@ def test_a_dismounted_database_is_named_and_leaves_the_verdict(tmp_path: Path) -
         dismounted = organization(here.bench).databases[-1]
         dismounted.mounted = False
         screen = type_command(here.bench, "verify")
-        assert (screen.run.status, screen.run.record["no_mail"]) == (0, {})
+        assert screen.run.status == 0
+        assert screen.run.record["no_mail"] == {}
         assert f"Mount-Database {dismounted.name}" in screen.last_lines

@@ -130,7 +130,8 @@ def test_transport_that_a_killed_return_has_left_stopped(tmp_path: Path) -> None
         lab.world.observers.remove(watch)
         wait(lab, 9 * 3600)
         record = lab.run("verify").record
-        assert (record["server_states"], list(record["no_mail"])) == ({"ex2": "interrupted"}, ["ex2"])
+        assert record["server_states"] == {"ex2": "interrupted"}
+        assert list(record["no_mail"]) == ["ex2"]
         assert (type_command(lab, f"apply {BEFORE_WINDOW}").waited, unavailable(lab)) == (True, [])
 
 
@@ -138,7 +139,8 @@ def test_an_edge_server_that_takes_mail_again_is_not_out_of_service(tmp_path: Pa
     with estate(EDGE, tmp_path) as here:
         interrupt(here.bench)
         screen = type_command(here.bench, "verify")
-        assert (false_statements(here.bench, screen.run.record), screen.command) == ([], "apply --limit ex2")
+        assert false_statements(here.bench, screen.run.record) == []
+        assert screen.command == "apply --limit ex2"
         assert "UNFINISHED: ex2" in screen.last_lines
 
 

@@ -50,7 +50,8 @@ def test_each_playbook_names_a_patched_server_and_the_advice_returns_it(tmp_path
     with estate(servers(ex2=PATCHED | BY_SETUP), tmp_path) as here:
         for playbook in ("verify", "ready", "apply"):
             screen = type_command(here.bench, playbook)
-            assert (screen.run.status, list(screen.run.record["no_mail"])) == (0, ["ex2"])
+            assert screen.run.status == 0
+            assert list(screen.run.record["no_mail"]) == ["ex2"]
             assert CURE in screen.last_lines
             assert "Restart-Service MSExchangeTransport" in screen.last_lines
         screen = type_command(here.bench, screen.command)
@@ -98,13 +99,16 @@ def test_an_offline_member_keeps_its_partner_in_service(tmp_path: Path, typed: s
 def test_a_limited_run_goes_on_beside_an_offline_standalone_server(tmp_path: Path) -> None:
     with estate(servers(ex1=SERVER, ex2=PATCHED | BY_SETUP), tmp_path) as here:
         run = here.bench.run(limit=["ex1"])
-    assert (run.status, run.outcome) == (0, "done"), report(run)
+    assert run.status == 0, report(run)
+    assert run.outcome == "done", report(run)
 
 
 def test_draining_transport_is_only_a_follow_up_task(tmp_path: Path) -> None:
     with estate(servers(ex2=PATCHED | DRAINING), tmp_path) as here:
         run = here.bench.run("verify")
-    assert (run.status, run.record["server_states"], run.record["no_mail"]) == (0, {"ex2": "in_service"}, {})
+    assert run.status == 0
+    assert run.record["server_states"] == {"ex2": "in_service"}
+    assert run.record["no_mail"] == {}
     assert "-Component HubTransport -Requester Maintenance" in report(run)
 
 
@@ -116,7 +120,8 @@ def test_an_offline_edge_server_is_refused_with_its_cmdlet(tmp_path: Path, reque
     offline = {**edge, "components": {"ServerWideOffline": {requester: "Inactive"}}}
     with estate(servers(ex1=edge, ex2=offline), tmp_path) as here:
         screen = type_command(here.bench, "apply")
-        assert (screen.run.outcome, screen.run.record["server_states"]["ex2"]) == ("refused", state)
+        assert screen.run.outcome == "refused"
+        assert screen.run.record["server_states"]["ex2"] == state
         assert "continue MSExchangeTransport" not in screen.last_lines
         assert "override the check in_service" in " ".join(screen.last_lines.split())
         assert "maintenance" not in screen.command
@@ -135,7 +140,8 @@ def test_an_edge_server_that_its_installer_leaves_offline_is_not_done(
             lab, "installer_started", 30, lambda: server(lab, "ex2").ask("ServerWideOffline", "Functional", "Inactive")
         )
         screen = type_command(lab, "apply")
-    assert (screen.run.status, screen.run.record["server_states"]) == (2, {"ex2": "offline_by_setup"})
+    assert screen.run.status == 2
+    assert screen.run.record["server_states"] == {"ex2": "offline_by_setup"}
     assert CURE in screen.last_lines
     assert "A setting is lost." in screen.last_lines
 
@@ -153,7 +159,8 @@ def test_hooks_may_take_an_edge_server_offline_and_back(tmp_path: Path, requeste
 
     with estate(EDGE, tmp_path) as here:
         run = here.bench.run(extra={"mailops_exchange_hooks": hooks}, between=make_request)
-        assert (run.outcome, here.bench.world.hosts["ex2"].more.edge.takes_mail) == ("done", True), report(run)
+        assert run.outcome == "done", report(run)
+        assert here.bench.world.hosts["ex2"].more.edge.takes_mail is True, report(run)
     assert f"still offline by request of {requester}" in str(run.record["due"])
 
 
@@ -176,4 +183,5 @@ def test_a_rerun_resumes_the_setup_of_an_edge_server(tmp_path: Path) -> None:
         assert server(lab, "ex2").offline
         wait(lab, 600)
         run = lab.run()
-        assert (run.outcome, lab.world.hosts["ex2"].more.edge.takes_mail) == ("done", True), report(run)
+        assert run.outcome == "done", report(run)
+        assert lab.world.hosts["ex2"].more.edge.takes_mail is True, report(run)

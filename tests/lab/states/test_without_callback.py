@@ -31,7 +31,8 @@ def test_the_only_server_does_not_come_back_from_its_restart(tmp_path: Path) -> 
             command, cwd=tmp_path, env=environment, capture_output=True, text=True, timeout=LIMIT, check=False
         )
     last_task = done.stdout.rpartition("\nTASK [")[2]
-    assert (done.returncode, "CHANGE RECORD" in done.stdout) == (2, False), last_task
+    assert done.returncode == 2, last_task
+    assert ("CHANGE RECORD" in done.stdout) is False, last_task
     for words in ("NO MAIL: ex2", "OUT OF SERVICE: ex2", "Next step: Bring ex2 up"):
         assert words in last_task
 

@@ -95,6 +95,7 @@ def booted(root: Path, readable: Path, cache: Path, environment: Mapping[str, st
     command += [f"--bind-ro={folder}" for folder in sorted(folders)]
     command += [f"--bind={root}/programs:/usr/local/sbin", f"--bind={cache}:/var/cache"]
     command += ["--boot", "--", "--unit=basic.target"]
+
     # With the old control groups, systemd in a container does not learn that a service's last process has ended.
     unified = {**os.environ, "SYSTEMD_NSPAWN_UNIFIED_HIERARCHY": "1"}
     with _only_container(), subprocess.Popen(command, stdin=subprocess.DEVNULL, env=unified) as nspawn:
@@ -149,6 +150,7 @@ def _make_file_system(root: Path, environment: Mapping[str, str]) -> None:
         (root / folder).mkdir(parents=True)
     for link in ("bin", "sbin", "lib", "lib64"):
         (root / link).symlink_to(f"usr/{link}")
+
     os.chown(root / "home" / ACCOUNT, ACCOUNT_ID, ACCOUNT_ID)
     variables = " ".join(f'"{name}={value}"' for name, value in environment.items())
     files = {
@@ -164,6 +166,7 @@ def _make_file_system(root: Path, environment: Mapping[str, str]) -> None:
     }
     for name, text in files.items():
         (root / "etc" / name).write_text(text, encoding="utf-8")
+
     # Of the services of a boot, only the journal is needed.
     for unit in Path("/usr/lib/systemd/system").glob("*.wants/*"):
         link = root / "etc/systemd/system" / unit.name

@@ -48,7 +48,8 @@ def test_systemd_accepts_the_units(tmp_path):
     units = [str(tmp_path / name) for name in ("mailops-a@ready.service", *timer_names("mailops-a"))]
     done = subprocess.run(["systemd-analyze", "verify", *units], capture_output=True, text=True, check=False)
     # An unknown key is only a warning.
-    assert (done.returncode, done.stdout + done.stderr) == (0, "")
+    assert done.returncode == 0
+    assert done.stdout + done.stderr == ""
 
 
 @pytest.mark.parametrize(
@@ -76,6 +77,7 @@ def test_systemd_starts_each_months_runs_around_its_window(start, end, delay):
     months = zip(dates["ready"][0], dates["ready"][-1], *dates["apply"], *dates["verify"], strict=True)
     for first_ready, last_ready, apply, verify in months:
         meant = window.resolve(start, end, apply)
-        assert last_ready < apply <= meant.opens <= apply + 3600 and meant.closes < verify
+        assert last_ready < apply <= meant.opens <= apply + 3600
+        assert meant.closes < verify
         assert window.resolve(start, end, last_ready).opens == meant.opens
         assert installed.next_window(start, end, datetime.fromtimestamp(first_ready, UTC)).opens == meant.opens

@@ -49,10 +49,14 @@ def test_a_failed_installer_a_kill_and_the_rerun(site, lab):
     unit = unit_for_lab(site)
     lab.world.faults.load([{"host": "ex1", "on": "install", "do": "exit", "code": 1603}])
     failed = site.run("apply", unit)
-    assert "apply failed on ex1" in failed.subject and "1603" in failed.subject
-    assert "1603" in "".join(failed.body.splitlines()[:3]) and RERUN in failed.body
-    assert "1603" in failed.attachments["record.html"] and "CHANGE RECORD" in failed.attachments["output.txt"]
-    assert (failed.status, failed.mailer.returncode) == (2, 0)
+    assert "apply failed on ex1" in failed.subject
+    assert "1603" in failed.subject
+    assert "1603" in "".join(failed.body.splitlines()[:3])
+    assert RERUN in failed.body
+    assert "1603" in failed.attachments["record.html"]
+    assert "CHANGE RECORD" in failed.attachments["output.txt"]
+    assert failed.status == 2
+    assert failed.mailer.returncode == 0
 
     service = site.service("apply", unit)
     process = service.start(subprocess.PIPE)
@@ -61,8 +65,10 @@ def test_a_failed_installer_a_kill_and_the_rerun(site, lab):
     )
     killed = site.finish(service, process)
     lab.world.observers.pop()
-    assert "ex1 is OUT OF SERVICE" in killed.subject and killed.subject.endswith("apply was killed")
-    assert "1603" not in killed.body and RERUN in killed.body
+    assert "ex1 is OUT OF SERVICE" in killed.subject
+    assert killed.subject.endswith("apply was killed")
+    assert "1603" not in killed.body
+    assert RERUN in killed.body
 
     unstarted = site.run("apply", unit_for_lab(site, "--vault-password-file", "missing"))
     assert unstarted.subject.startswith("Action needed: apply could not start: The vault password file")
@@ -70,8 +76,10 @@ def test_a_failed_installer_a_kill_and_the_rerun(site, lab):
 
     write(site, MAIL_FILE, "{")
     done = site.run("apply", unit)
-    assert (done.status, done.mailer.returncode) == (0, os.EX_TEMPFAIL)
-    assert done.subject.startswith("1 of 1 server updated: Security") and "mail.json cannot be read" in done.body
+    assert done.status == 0
+    assert done.mailer.returncode == os.EX_TEMPFAIL
+    assert done.subject.startswith("1 of 1 server updated: Security")
+    assert "mail.json cannot be read" in done.body
 
 
 def test_a_shutdown_ends_the_wait_for_the_window(site, lab):
@@ -83,7 +91,9 @@ def test_a_shutdown_ends_the_wait_for_the_window(site, lab):
     os.killpg(process.pid, signal.SIGTERM)
     result = site.finish(service, process)
     assert result.subject == "Action needed: apply was stopped before its maintenance window, and will not update"
-    assert "22:00 Asia/Tokyo" in result.body and "The run waits" not in result.body and RERUN in result.body
+    assert "22:00 Asia/Tokyo" in result.body
+    assert "The run waits" not in result.body
+    assert RERUN in result.body
 
 
 def test_a_changed_password_is_named_as_the_cause_and_is_not_shown(site, lab):
@@ -102,18 +112,21 @@ def test_variables_that_cannot_be_read(site, content):
     write(site, "inventory.yml", "exchange_servers: {hosts: {ex1: {ansible_host: 127.0.0.1}}}\n")
     write(site, "group_vars/all.yml", content)
     result = site.run("apply", site.unit())
-    assert result.subject.startswith("Action needed: apply could not start: ") and RERUN in result.body
+    assert result.subject.startswith("Action needed: apply could not start: ")
+    assert RERUN in result.body
     assert "hunter2" not in result.subject + result.body + result.attachments["output.txt"]
 
 
 def test_a_broken_inventory_is_not_quoted(site):
     write(site, "inventory.yml", "exchange_servers:\n  vars:\n    exadmin_pw: hunter2\n   hosts: [\n")
     result = site.run("apply", site.unit())
-    assert result.subject.startswith("Action needed: ") and "inventory.yml, line 4" in result.body
+    assert result.subject.startswith("Action needed: ")
+    assert "inventory.yml, line 4" in result.body
     assert "hunter2" not in result.subject + result.body + "".join(result.attachments.values())
 
 
 def test_the_list_of_builds_cannot_be_read(site):
     (site.folder / "documents").mkdir()
     result = site.run("catalogue", site.unit("-e", "catalogue_source=documents"))
-    assert result.subject.startswith("Action needed: catalogue failed: ") and "exchange@catalogue\n" in result.body
+    assert result.subject.startswith("Action needed: catalogue failed: ")
+    assert "exchange@catalogue\n" in result.body

@@ -70,7 +70,8 @@ class Site:
         variables = json.dumps({f"timer_{name}": value for name, value in answers.items()})
         status, *output = self.run("ansible-playbook", "mailops.exchange.timer", "-e", variables, *arguments)
         said = " ".join("".join(output).split())
-        assert (status != 0) == fails and "s3cret" not in said, said
+        assert (status != 0) == fails, said
+        assert "s3cret" not in said, said
         return said
 
     def set_up(self, *arguments, **changes):
@@ -102,7 +103,8 @@ def test_a_rerun_changes_only_what_it_is_told_and_the_removal_leaves_the_users_f
     own = site.files()
     answers = {"catalogue": True, "override_reason": "Monitored, nightly: #1", "updates": UPDATES}
     assert "Would be written" in site.set_up("--check", **answers)
-    assert site.files() == own and not site.relay.mails
+    assert site.files() == own
+    assert not site.relay.mails
 
     assert "sudo sh -c" in site.set_up("-vvv", "--diff", **answers)
     assert "22:00  apply" in body_of(site.relay.mails[0])
@@ -181,7 +183,8 @@ def test_a_mistake_changes_nothing(site, files, arguments, answers, message):
         write((site.folder / name).parent, (site.folder / name).name, content)
     before = site.files()
     assert message in site.set_up(*arguments, fails=True, **answers)
-    assert site.files() == before and not site.relay.mails
+    assert site.files() == before
+    assert not site.relay.mails
 
 
 # The relay has a thread, but the child only starts the program.
@@ -211,7 +214,9 @@ def test_on_a_terminal_it_asks_for_everything_and_shows_no_password(site):
             terminal.expect_exact(question)
             terminal.send(f"{answer}\r".encode())
         terminal.expect(pexpect.EOF)
-    assert terminal.exitstatus == 0 and b"s3cret" not in shown.getvalue()
+
+    assert terminal.exitstatus == 0
+    assert b"s3cret" not in shown.getvalue()
     assert site.relay.recipients == [["a@contoso.example", "b@contoso.example"]]
     variables = site.variables()["ex1"]
     assert variables["ansible_password"] == PASSWORD
@@ -229,7 +234,8 @@ def test_ctrl_c_at_a_question_changes_nothing_and_restores_the_terminal(site):
         terminal.expect(r"Europe/Berlin: ")
         terminal.sendintr()
         terminal.expect(pexpect.EOF)
-    assert b"status 0" not in terminal.before and {b"icanon", b"echo"} <= set(terminal.before.split())
+    assert b"status 0" not in terminal.before
+    assert {b"icanon", b"echo"} <= set(terminal.before.split())
     assert site.files() == before
 
 
@@ -239,4 +245,5 @@ def test_a_rerun_in_a_folder_of_release_1_4_0_keeps_the_key_and_warns_if_git_has
     subprocess.run("git init -q && git add .vault-password", shell=True, cwd=site.folder, check=True)
     before = site.files()
     assert "Git already has" in site.timer()
-    assert site.changed_since(before) == {".gitignore"} and site.files()[".gitignore"] == b"*.log\n/.vault-password\n"
+    assert site.changed_since(before) == {".gitignore"}
+    assert site.files()[".gitignore"] == b"*.log\n/.vault-password\n"

@@ -99,7 +99,9 @@ def test_from_the_first_mail_to_the_removal(site):
     for file in (f"units/{NAME}@.service", "as-root.sh"):
         site.as_account(f"cp timer/{file} kept && echo '# changed' >> timer/{file}")
         status, said = container.run(as_root)
-        assert status != 0 and "FAILED" in said and not list(container.units.glob("mailops*"))
+        assert status != 0
+        assert "FAILED" in said
+        assert not list(container.units.glob("mailops*"))
         site.as_account(f"mv kept timer/{file}")
 
     container.output(as_root)
@@ -119,19 +121,25 @@ def test_from_the_first_mail_to_the_removal(site):
     wait_until(lambda: container.run(f"grep -q 'window begins' {run_output}")[0] == 0, "the run's wait")
     _output, removal = site.timer("-e timer_state=absent")
     status, said = container.run(removal)
-    assert status != 0 and "apply.service is running" in said and container.timers() == TIMERS
+    assert status != 0
+    assert "apply.service is running" in said
+    assert container.timers() == TIMERS
     container.output(f"systemctl kill --signal=KILL {NAME}@apply")
     site.wait_for_end("apply")
-    assert len(mails) == 4 and "killed" in mails[-1]["Subject"], body_of(mails[-1])
+    assert len(mails) == 4, body_of(mails[-1])
+    assert "killed" in mails[-1]["Subject"], body_of(mails[-1])
 
     # So does a run that cannot start.
     container.output("mv /opt/exchange /opt/moved")
     assert container.run(f"systemctl start {NAME}@verify")[0] != 0
     container.output("mv /opt/moved /opt/exchange")
-    assert len(mails) == 5 and "could not start" in mails[-1]["Subject"] and "/opt/exchange" in body_of(mails[-1])
+    assert len(mails) == 5
+    assert "could not start" in mails[-1]["Subject"]
+    assert "/opt/exchange" in body_of(mails[-1])
 
     container.output(removal)
-    assert container.timers() == set() and not list(container.units.rglob("mailops*.timer"))
+    assert container.timers() == set()
+    assert not list(container.units.rglob("mailops*.timer"))
     assert [path.name for path in site.folder.glob("group_vars/*")] == ["all.yml"]
     assert not (site.folder / "timer").exists()
 
@@ -163,7 +171,8 @@ def test_the_units_of_earlier_manuals_work_until_they_are_replaced(site):
     def assert_works(old_service):
         container.run(f"rm -f /tmp/mail; systemctl start {old_service}@plan")
         mail = container.output("cat /tmp/mail")
-        assert mail.startswith("Exchange plan: success\n") and "Europe/Berlin" in mail, mail
+        assert mail.startswith("Exchange plan: success\n"), mail
+        assert "Europe/Berlin" in mail, mail
 
     assert_works("older-exchange")
     output, as_root = site.timer(
@@ -183,7 +192,8 @@ def test_the_units_of_earlier_manuals_work_until_they_are_replaced(site):
     output, as_root = site.timer(f"""-e "timer_start='{DAY} 01:30 UTC'" """)
     container.output(as_root)
     assert container.show(f"{NAME}@apply.timer", "NextElapseUSecRealtime") == next_apply(output)
-    assert not container.output("systemctl list-jobs --no-legend") and len(site.relay.mails) == 2
+    assert not container.output("systemctl list-jobs --no-legend")
+    assert len(site.relay.mails) == 2
 
 
 def test_the_units_of_release_1_4_0_keep_their_dates_and_a_rerun_brings_them_up_to_date(site):
@@ -209,7 +219,8 @@ def test_the_units_of_release_1_4_0_keep_their_dates_and_a_rerun_brings_them_up_
     assert ready["Subject"].startswith(f"Action needed before {before}: download"), body_of(ready)
 
     output, as_root = site.timer("")
-    assert "keep their old dates" in output and len(mails) == 1
+    assert "keep their old dates" in output
+    assert len(mails) == 1
     container.output(as_root)
     assert next_update() == before
     restrictions = [container.show(f"{NAME}@ready", name) for name in ("PrivateTmp", "LimitCORE", "NoNewPrivileges")]

@@ -122,7 +122,8 @@ def test_the_time_can_be_over_and_the_move_goes_on() -> None:
             result = move_group(session, "EVS1", "N2", 14400)
         assert result["changed"] is False
         group = lab.world.clusters["mail"].groups["EVS1"]
-        assert (group.owner, group.state) == ("N2", "online")
+        assert group.owner == "N2"
+        assert group.state == "online"
 
 
 def test_an_upgrade_that_fails_leaves_mail_online_and_is_explained() -> None:
@@ -182,7 +183,8 @@ def with_unknown(calm: ClusterState) -> ClusterState:
 
 def test_other_pending_cluster_states_get_no_extra_time() -> None:
     calm = read_cluster(LabSession(world_of(CLUSTER), "n2"))
-    assert calm.transient_states == [] and calm.coming_online == []
+    assert calm.transient_states == []
+    assert calm.coming_online == []
 
     def moving(**resources: str) -> list[str]:
         changed = {name: replace(entry, state=resources.get(entry.group, "online"))

@@ -195,7 +195,8 @@ def test_an_outage_that_nobody_saw_and_one_that_goes_on() -> None:
     assert [event["event"] for event in outage.events] == ["offline", "online"]
     going_on = Outage(session, "Exchange", [*session.states, "MSExchangeDS"])
     going_on.poll()
-    assert [event["event"] for event in going_on.events] == ["offline"] and going_on.is_ongoing
+    assert [event["event"] for event in going_on.events] == ["offline"]
+    assert going_on.is_ongoing
     assert not outage.is_ongoing
 
 
@@ -214,12 +215,15 @@ def test_a_service_pack_on_both_nodes(tmp_path: Path) -> None:
             estate.install("n1", SP4, peers=[])
         first = estate.install("n1", SP4)
         assert (first["success"], kinds(first["events"])) == (True, ["offline", "online"])
-        assert (estate.group.owner, estate.group.state) == ("N1", "online")
+        assert estate.group.owner == "N1"
+        assert estate.group.state == "online"
         second = estate.install("n2", SP4)
-        assert (second["success"], second["events"]) == (True, [])
+        assert second["success"] is True
+        assert second["events"] == []
         assert estate.install("n1", SP4)["success"]
         report = estate.world.referee.report()
-        assert (report["violations"], report["installations"]) == ([], {"n1": 1, "n2": 1})
+        assert report["violations"] == []
+        assert report["installations"] == {"n1": 1, "n2": 1}
         assert report["availability"]["mail/Exchange"]["times"] == 1
 
 
@@ -239,14 +243,16 @@ def test_a_hotfix_on_both_nodes(tmp_path: Path) -> None:
         assert back["after"] == {"owner": "N1", "state": "online"}
         assert kinds(back["events"]) == ["moved", "online"]
         report = estate.world.referee.report()
-        assert (report["violations"], report["availability"]["mail/Exchange"]["times"]) == ([], 1)
+        assert report["violations"] == []
+        assert report["availability"]["mail/Exchange"]["times"] == 1
 
 
 def test_a_failed_service_pack_does_not_move_the_group(tmp_path: Path) -> None:
     in_use = {"host": "n1", "on": "install", "do": "file_in_use", "file": "store.exe"}
     with running(tmp_path, faults=[in_use]) as estate:
         failed = estate.install("n1", SP4)
-        assert not failed["success"] and any("store.exe" in problem["what"] for problem in failed["problems"])
+        assert not failed["success"]
+        assert any("store.exe" in problem["what"] for problem in failed["problems"])
         with estate.session("n1") as session:
             operations.take_offline(session, "Exchange")
             served = cluster55.restore_group(session, "Exchange", estate.updates[SP4], "N2", 900)
@@ -274,13 +280,15 @@ def test_a_connection_that_breaks_anywhere_in_an_installation(
             estate.install("n1", SP4)
         assert breaks.count >= at, "the installation takes fewer messages"
         result = estate.install("n1", SP4)
-        assert result["success"] and result["after"]["service_pack"] == 4
+        assert result["success"]
+        assert result["after"]["service_pack"] == 4
         with estate.session("n1") as session:
             catalogue_entry = estate.updates[SP4]
             clear(session, catalogue_entry)
             session.run("ver", changes=False)
         report = estate.world.referee.report()
-        assert (report["violations"], report["installations"]) == ([], {"n1": 1})
+        assert report["violations"] == []
+        assert report["installations"] == {"n1": 1}
         assert estate.group.state == "online"
         assert [entry for entry in estate.leftovers() if entry.startswith("n1")] == []
 
@@ -302,5 +310,6 @@ def test_databases_that_are_too_new_are_recognised(tmp_path: Path) -> None:
 def test_event_1005_alone_says_less() -> None:
     event = Event(0.0, "MSExchangeIS Private", 1005, "error", "Unable to start.", ("0x451",))
     found = recognise(Signs([event]), "5.5")
-    assert found is not None and found["id"] == "store_not_started"
+    assert found is not None
+    assert found["id"] == "store_not_started"
     assert recognise(Signs([event]), "2000") is None

@@ -126,11 +126,13 @@ def test_a_backup_is_due_when_the_databases_are_upgraded_and_not_before(tmp_path
     fails = {"cluster": "mail", "on": "upgrade EVS1", "do": "error", "code": "c1037b44"}
     with cluster(tmp_path, "exchange2003-sp2", {"n1": {}, "n2": {}}, {"EVS1": {"owner": "n1"}}, fails) as lab:
         run = lab.run()
-        assert (run.outcome, run.record["due"]) == ("stopped", [])
+        assert run.outcome == "stopped"
+        assert run.record["due"] == []
         assert "unchanged databases: mail/EVS1" in run.record["rollback"][0]
         assert lab.world.referee.report()["final"]["mail"]["EVS1"] == {"owner": "n1", "state": "online"}
         check, again = lab.run(check=True), lab.run()
-        assert again.outcome == "done" and check.steps == again.steps
+        assert again.outcome == "done"
+        assert check.steps == again.steps
         assert ("n2", "note_backup_due", "n2", True) in again.steps, "only now"
         assert [text.partition(" ")[0] for text in again.record["due"] if "backup" in text] == ["mail/EVS1"]
         assert any("full backup due" in text for text in lab.run("verify").record["due"])
@@ -175,7 +177,8 @@ def test_a_virtual_server_of_exchange_2000_is_upgraded_before_anything_else(tmp_
     """A14: the nodes were reinstalled with Exchange 2003, but the virtual server was not upgraded."""
     with cluster(tmp_path, update, {"n1": {}, "n2": {}}, {"EVS1": {"owner": "n1", "product": "2000"}}) as lab:
         run = lab.run()
-        assert (run.outcome, [call for call in run.calls if call["changes"]]) == ("refused", [])
+        assert run.outcome == "refused"
+        assert [call for call in run.calls if call["changes"]] == []
         assert "still an Exchange 2000 virtual server" in words(run)
         assert "KB 842427" in words(run)
 

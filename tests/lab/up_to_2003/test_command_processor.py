@@ -107,7 +107,9 @@ def test_answers_are_those_of_the_lines(odd: tuple[Lab, str]) -> None:
             if first:
                 session.make_dir("C:\\made")
             output = session.run("echo one", changes=False)
-            assert (output.exit_code, output.stdout, output.stderr) == (0, "one\n", "")
+            assert output.exit_code == 0
+            assert output.stdout == "one\n"
+            assert output.stderr == ""
             output = session.run("echo two! & echo three>&2", changes=False)
             assert (output.exit_code, output.stdout.rstrip(), output.stderr) == (0, "two!", "three\n")
             assert session.run("exit 7", changes=False).exit_code == 7
@@ -162,7 +164,8 @@ def test_the_preflight_says_what_it_is_and_how_to_lift_it(tmp_path: Path, system
     with running(tmp_path, complete({"speed": 0, "update": update, "hosts": hosts})) as lab:
         report = judged(lab, tmp_path)
     odd, usual = row(report, "channel", "mbx1"), row(report, "channel", "mbx2")
-    assert (odd["result"], usual["result"]) == ("warning", "passed")
+    assert odd["result"] == "warning"
+    assert usual["result"] == "passed"
     for name in ("AutoRun", "DelayedExpansion"):
         assert name in odd["observed"]
         assert f'reg delete "{MACHINE_KEY}" /v {name}' in odd["remedy"]

@@ -81,7 +81,8 @@ def test_b4_active_passive(tmp_path: Path, language: str) -> None:
         second = lab.run(check=True)
     assert levels(referee) == {3}
     availability = referee["availability"]["mail/EVS1"]
-    assert (availability["before_failover_test"]["times"], availability["times"]) == (1, 2)
+    assert availability["before_failover_test"]["times"] == 1
+    assert availability["times"] == 2
     assert availability["before_failover_test"]["seconds"] > 12 * 60
     assert {step["step"] for step in run.record["steps"]}.isdisjoint({"take_offline", "upgrade_virtual_server"})
     assert {(group["owner"], group["state"]) for group in referee["final"]["mail"].values()} == {("n1", "online")}
@@ -98,7 +99,8 @@ def test_b5_active_active(tmp_path: Path, language: str) -> None:
     # Both virtual servers are on the node that was updated first before the other node is updated.
     first, second = sorted(begun, key=lambda host: begun[host])
     over = [s for s in run.record["steps"] if s["step"] == "move_group" and s["phase"] == "bring_over"]
-    assert {s["host"] for s in over} == {first} and max(s["index"] for s in over) < begun[second]
+    assert {s["host"] for s in over} == {first}
+    assert max(s["index"] for s in over) < begun[second]
 
 
 @pytest.mark.explore(release=["en"])
@@ -117,7 +119,9 @@ def test_b6_small_business_server_by_its_own_pack(tmp_path: Path, language: str)
     with driven(tmp_path, "sbs", language=language) as lab:
         run = done(lab)[0]
         host = lab.world.hosts["sbs1"]
-        assert (host.service_pack, host.os_service_pack, host.more.suite_service_pack) == (3, 3, 1)
+        assert host.service_pack == 3
+        assert host.os_service_pack == 3
+        assert host.more.suite_service_pack == 1
     assert set(steps(run, "restart_host")) == {"sbs1"}
     assert steps(run, "verify_host")["sbs1"]["index"] > steps(run, "restart_host")["sbs1"]["index"]
     assert steps(run, "note_backup_due")["sbs1"]["changed"]
@@ -179,7 +183,8 @@ def test_after_a_hotfix_of_the_store_no_older_node_may_own_the_virtual_server(tm
         run = done(lab)[0]
     first, second = sorted(allowed, key=lambda host: len(allowed[host]), reverse=True)
     assert allowed == {first: ["N1", "N2"], second: [first.upper()]}
-    assert set(steps(run, "limit_owners")) == {first} and set(steps(run, "restore_owners")) == {second}
+    assert set(steps(run, "limit_owners")) == {first}
+    assert set(steps(run, "restore_owners")) == {second}
 
 
 @pytest.mark.explore(release=["active_passive"])

@@ -23,7 +23,8 @@ from ansible_collections.mailops.exchange.tests.support.playbooks.predictions im
 from ansible_collections.mailops.exchange.tests.support.playbooks.quick_rehearsal import rehearse
 from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import ESTATES, Run, merge
 
-SP4, FIX = "exchange55-sp4", "exchange55-kb894689"
+SP4 = "exchange55-sp4"
+FIX = "exchange55-kb894689"
 FULL = {
     "os": "nt4",
     "service_pack": 3,
@@ -72,10 +73,16 @@ def words(record: dict[str, Any]) -> list[str]:
 
 def test_a_service_pack_with_all_that_goes_with_it(tmp_path: Path) -> None:
     run: Run = rehearse(tmp_path, server(speed=0))
-    assert (run.status, run.record["outcome"]) == (0, "done"), run.output[-3000:]
-    assert run.referee["violations"] == [] and run.referee["installations"] == {"mbx1": 1}
+    assert run.status == 0, run.output[-3000:]
+    assert run.record["outcome"] == "done", run.output[-3000:]
+    assert run.referee["violations"] == []
+    assert run.referee["installations"] == {"mbx1": 1}
+
     final = run.referee["final"]["mbx1"]
-    assert (final["service_pack"], final["optimized"], final["services_down"]) == (4, True, [])
+    assert final["service_pack"] == 4
+    assert final["optimized"] is True
+    assert final["services_down"] == []
+
     assert words(run.record) == [
         "stage_package",
         "save_tuning",
@@ -90,6 +97,7 @@ def test_a_service_pack_with_all_that_goes_with_it(tmp_path: Path) -> None:
         "start_services",
         "note_backup_due",
     ]
+
     saved = json.loads((tmp_path / "run" / "tuning-mbx1.json").read_text())["values"]
     assert any(values.get("Background Threads") == ["REG_DWORD", 96] for values in saved.values())
     assert any("Background Threads 96 -> " in text for text in run.record["due"])
@@ -98,8 +106,10 @@ def test_a_service_pack_with_all_that_goes_with_it(tmp_path: Path) -> None:
 def test_check_mode_saves_no_values(tmp_path: Path) -> None:
     with bench(complete({"speed": 0, **server()}), tmp_path, wire=True) as lab:
         check = lab.run(check=True)
-        assert (check.outcome, [call for call in check.calls if call["changes"]]) == ("planned", [])
-        assert "save_tuning" in words(check.record) and list(tmp_path.rglob("tuning-*")) == []
+        assert check.outcome == "planned"
+        assert [call for call in check.calls if call["changes"]] == []
+        assert "save_tuning" in words(check.record)
+        assert list(tmp_path.rglob("tuning-*")) == []
 
 
 @pytest.mark.explore(release=["it-single", "de-hotfix"])
@@ -120,7 +130,8 @@ def test_service_packs_and_a_hotfix_in_one_run(tmp_path: Path) -> None:
 
 def test_add_ons_that_are_left_are_due(tmp_path: Path) -> None:
     run = driven(tmp_path, server(), mailops_exchange_addons="leave")
-    assert run.outcome == "done" and "update_addon" not in words(run.record)
+    assert run.outcome == "done"
+    assert "update_addon" not in words(run.record)
     assert any("Mailbox Manager" in text for text in run.record["due"])
     assert any("InterOrg" in text for text in run.record["due"])
 
@@ -128,7 +139,8 @@ def test_add_ons_that_are_left_are_due(tmp_path: Path) -> None:
 def test_the_setup_of_an_add_on_by_the_sites_command_line(tmp_path: Path) -> None:
     line = {"mailbox_manager": '"{folder}\\setup.exe" /unattend'}
     run = driven(tmp_path, server(operator=None), mailops_exchange_addon_commands=line)
-    assert run.outcome == "done" and words(run.record).count("update_addon") == 2
+    assert run.outcome == "done"
+    assert words(run.record).count("update_addon") == 2
 
 
 def test_settings_of_the_optimizer_that_mean_nothing(tmp_path: Path) -> None:

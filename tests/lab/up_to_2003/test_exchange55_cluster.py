@@ -23,7 +23,8 @@ from ansible_collections.mailops.exchange.tests.support.playbooks.predictions im
 from ansible_collections.mailops.exchange.tests.support.playbooks.quick_rehearsal import rehearse
 from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import ESTATES
 
-PACK, HOTFIX = "exchange55_cluster", "exchange55_cluster_hotfix"
+PACK = "exchange55_cluster"
+HOTFIX = "exchange55_cluster_hotfix"
 RUNS = "C:\\WINNT\\mailops\\run"
 """Folder in which a session would leave its command files."""
 OF_A_PACK = [
@@ -81,12 +82,16 @@ def group(lab: Bench) -> tuple[str, str]:
 
 def test_a_service_pack_the_active_node_first(tmp_path: Path) -> None:
     run = rehearse(tmp_path, ESTATES / f"{PACK}.yml")
-    assert (run.status, run.record["outcome"]) == (0, "done"), run.output[-3000:]
-    assert run.referee["violations"] == [] and run.referee["installations"] == {"n1": 1, "n2": 1}
+    assert run.status == 0, run.output[-3000:]
+    assert run.record["outcome"] == "done", run.output[-3000:]
+    assert run.referee["violations"] == []
+    assert run.referee["installations"] == {"n1": 1, "n2": 1}
     assert run.referee["final"]["mail"]["Exchange"] == {"owner": "n1", "state": "online"}
     assert words(run.record) == OF_A_PACK
     told = run.record["virtual_servers"]["mail/Exchange"]
-    assert (run.times("mail/Exchange"), len(told["outages"]), told["moves"]) == ((1, 1), 1, 0)
+    assert run.times("mail/Exchange") == (1, 1)
+    assert len(told["outages"]) == 1
+    assert told["moves"] == 0
     assert sum("Performance Optimizer" in due for due in run.record["due"]) == 2
 
 
@@ -118,7 +123,8 @@ def test_a_service_pack_and_a_hotfix_are_two_runs(tmp_path: Path) -> None:
     both = {"updates": ["exchange55-sp4", "exchange55-kb894689"], "update": ["exchange55-sp4", "exchange55-kb894689"]}
     with bench(example(PACK) | both, tmp_path, wire=True) as lab:
         run = lab.run()
-        assert (run.outcome, [call for call in run.calls if call["changes"]]) == ("refused", [])
+        assert run.outcome == "refused"
+        assert [call for call in run.calls if call["changes"]] == []
         assert any("in one run" in problem["what"] for problem in run.record["problems"])
 
 
@@ -154,7 +160,8 @@ def failed(folder: Path, name: str, strike: dict[str, Any]) -> tuple[Ended, Ende
 @pytest.mark.parametrize("name", [PACK, HOTFIX])
 def test_a_failure_leaves_mail_online_and_the_next_run_ends_done(tmp_path: Path, name: str, host: str, do: str) -> None:
     first, second, lab = failed(tmp_path, name, fault(host, do, **FAILS[do]))
-    assert first.outcome == "stopped" and all(problem["what"] for problem in first.record["problems"])
+    assert first.outcome == "stopped"
+    assert all(problem["what"] for problem in first.record["problems"])
     if host == "n1":
         assert "n2" not in {step["host"] for step in first.record["steps"] if step["step"] == "install_update"}
     assert second.outcome == "done", second.record["problems"]
@@ -169,7 +176,8 @@ def test_a_failure_leaves_mail_online_and_the_next_run_ends_done(tmp_path: Path,
 @pytest.mark.parametrize("host", ["n1", "n2"])
 def test_a_node_that_goes_down_in_its_service_pack_is_looked_at_by_a_person_first(tmp_path: Path, host: str) -> None:
     first, second, lab = failed(tmp_path, PACK, fault(host, "crash"))
-    assert (first.outcome, second.outcome) == ("stopped", "refused")
+    assert first.outcome == "stopped"
+    assert second.outcome == "refused"
     assert any("was interrupted" in problem["what"] and problem["remedy"] for problem in second.record["problems"])
     assert group(lab)[1] == "online"
     assert lab.world.referee.report()["installations"] == ({"n1": 1} if host == "n1" else {"n1": 1, "n2": 1})
@@ -189,6 +197,7 @@ def test_an_installer_that_hangs_on_the_owner_is_left_and_said_to_keep_mail_offl
         assert (run.outcome, lab.world.referee.report()["violations"]) == ("stopped", [])
         assert any("Exchange is offline until" in problem["remedy"] for problem in run.record["problems"])
         assert run.record["virtual_servers"]["mail/Exchange"]["outages"][0]["to"] is None
+
         # The next run also waits, and starts no other installer.
         assert any("timed out after" in problem["what"] for problem in lab.run().record["problems"])
         assert lab.world.referee.report()["installations"] == {"n1": 1}
@@ -197,12 +206,15 @@ def test_an_installer_that_hangs_on_the_owner_is_left_and_said_to_keep_mail_offl
         end(lab.lab, "Update.exe", "n1")
         lab.settle()
         assert any("left it that way" in problem["what"] for problem in lab.run().record["problems"])
+
         on_host(lab.lab, 'cluster group "Exchange" /on /wait:900', "n1")
         told = lab.run()
         assert (told.outcome, group(lab)) == ("stopped", ("N1", "online"))
         assert any("exit code 1" in problem["what"] for problem in told.record["problems"])
+
         report = lab.world.referee.report()
-        assert (report["violations"], report["installations"]) == ([], {"n1": 1})
+        assert report["violations"] == []
+        assert report["installations"] == {"n1": 1}
 
 
 MOMENTS = {

@@ -50,7 +50,8 @@ def test_mail_runs_if_nobody_comes(tmp_path: Path) -> None:
     ) as lab:
         stops = stops_of_the_store(lab)
         run = lab.run()
-        assert (run.outcome, stops) == ("stopped", [])
+        assert run.outcome == "stopped"
+        assert stops == []
         assert [step["step"] for step in run.record["steps"] if step["status"] == "failed"] == ["install_update"]
 
 
@@ -58,7 +59,8 @@ def test_what_the_operator_has_stopped_runs_again_after_a_failed_setup(tmp_path:
     with lab_of(tmp_path, {"mbx1": {**SERVER, "services": {"MSExchangeIMC": "running"}}}) as lab:
         stops = stops_of_the_store(lab)
         lab.world.faults.load([{"host": "mbx1", "on": "install", "do": "exit", "code": 1603}])
-        assert (lab.run().outcome, stops) == ("stopped", ["operator"])
+        assert lab.run().outcome == "stopped"
+        assert stops == ["operator"]
         assert lab.world.referee.report()["final"]["mbx1"]["services_down"] == []
 
 
@@ -112,5 +114,6 @@ def test_an_old_add_on_whose_files_are_supplied_still_fails_verify(tmp_path: Pat
     with lab_of(tmp_path, hosts, packages={}) as lab:
         set_program(lab.world.hosts["mbx1"], "interorg_replication", "5.5.2650.24")
         verified = lab.run("verify")
-        assert verified.status != 0 and "is not complete" in str(verified.record["problems"])
+        assert verified.status != 0
+        assert "is not complete" in str(verified.record["problems"])
         assert not any(call["changes"] for call in verified.calls)

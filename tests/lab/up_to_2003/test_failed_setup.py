@@ -44,7 +44,8 @@ def test_the_rerun_repeats_setup(tmp_path: Path, topology: str, host: str) -> No
         assert rerun.outcome == "done", rerun.record["problems"]
         assert (host, "install_update", ESTATES[topology]["update"], True) in rerun.steps
         report = lab.world.referee.report()
-        assert (report["installations"][host], report["violations"]) == (2, [])
+        assert report["installations"][host] == 2
+        assert report["violations"] == []
         assert lab.run("verify").status == 0
 
 
@@ -53,7 +54,8 @@ def test_verify_fails_until_setup_is_repaired(tmp_path: Path, method: str, repai
     with failing(tmp_path, "2003 server", "s1", mailops_exchange_setup_method=method) as lab:
         assert STATE_FILE in lab.run().record["problems"][1]["remedy"]
         verdict = lab.run("verify").record["verdicts"]["s1"]
-        assert (verdict["fails"], verdict["reasons"][0]["code"]) == (True, "unfinished")
+        assert verdict["fails"] is True
+        assert verdict["reasons"][0]["code"] == "unfinished"
         if repair == "manual":
             lab.world.hosts["s1"].files.delete(STATE_FILE)
         assert (lab.run().outcome, lab.run("verify").status) == ("done", 0)

@@ -49,7 +49,8 @@ def switches(run: Run, host: str) -> list[str]:
 def assert_set_updated(run: Run, members: tuple[str, ...] = ("fe1", "fe2")) -> None:
     """Check that all members left before the first update, were updated in parallel, and rejoined afterwards."""
     assert run.status == 0, run.output[-3000:]
-    assert (run.record["outcome"], run.referee["violations"]) == ("done", [])
+    assert run.record["outcome"] == "done"
+    assert run.referee["violations"] == []
     left, installed, joined = (steps(run, word) for word in ("leave_rotation", "install_update", "join_rotation"))
     assert set(left) == set(joined) == set(members)
     begun = [installed[name]["started"] for name in members]
@@ -57,7 +58,8 @@ def assert_set_updated(run: Run, members: tuple[str, ...] = ("fe1", "fe2")) -> N
     assert max(begun) < min(installed[name]["ended"] for name in members)
     assert max(installed[name]["ended"] for name in members) <= min(joined[name]["started"] for name in members)
     behind = [step["started"] for name, step in installed.items() if name.startswith("mbx")]
-    assert behind and min(behind) >= max(joined[name]["ended"] for name in members)
+    assert behind
+    assert min(behind) >= max(joined[name]["ended"] for name in members)
     assert [found["times"] for found in run.referee["sets"].values()] == [1]
     assert [len(found["outages"]) for found in run.record["sets"].values()] == [1]
 
@@ -103,7 +105,9 @@ FAILS = [{"host": "fe2", "on": "install", "do": "exit", "code": 1603}]
 
 def test_when_one_fails_the_others_come_to_their_end_and_nobody_serves(tmp_path: Path) -> None:
     run = rehearse(tmp_path, web(), faults=FAILS)
-    assert (run.status, run.record["outcome"], run.referee["violations"]) == (2, "stopped", [])
+    assert run.status == 2
+    assert run.record["outcome"] == "stopped"
+    assert run.referee["violations"] == []
     assert steps(run, "verify_host").keys() == {"fe1"}
     assert steps(run, "join_rotation") == {}
     assert "mbx1" not in steps(run, "install_update")
@@ -115,7 +119,9 @@ def test_when_one_fails_the_others_come_to_their_end_and_nobody_serves(tmp_path:
 def test_the_next_update_is_not_begun_when_one_has_failed_at_the_one_before(tmp_path: Path) -> None:
     estate = web(update=["exchange2003-sp2", "exchange2003-kb912442"])
     run = rehearse(tmp_path, estate, faults=FAILS)
-    assert (run.status, run.record["outcome"], run.referee["violations"]) == (2, "stopped", [])
+    assert run.status == 2
+    assert run.record["outcome"] == "stopped"
+    assert run.referee["violations"] == []
     assert run.referee["installations"] == {"fe1": 1, "fe2": 1}
     what = {problem["host"]: problem["what"] for problem in run.record["problems"]}
     assert "exchange2003-kb912442 was not started on fe1, because of fe2" in what["fe1"]
@@ -138,7 +144,9 @@ def test_after_the_window_a_set_is_not_begun_and_one_under_way_is_finished(tmp_p
 def test_updated_front_ends_return_to_service_if_the_operator_chooses_so(tmp_path: Path) -> None:
     arguments = ["-e", "mailops_exchange_set_failure=serve_with_updated"]
     run = rehearse(tmp_path, web(), faults=FAILS, arguments=arguments)
-    assert (run.status, run.record["outcome"], run.referee["violations"]) == (2, "stopped", [])
+    assert run.status == 2
+    assert run.record["outcome"] == "stopped"
+    assert run.referee["violations"] == []
     assert steps(run, "join_rotation").keys() == {"fe1"}
     assert "mbx1" not in steps(run, "install_update")
 
@@ -153,10 +161,13 @@ def test_when_one_cannot_leave_nobody_is_updated_and_the_others_join_again(tmp_p
         encoding="utf-8",
     )
     run = rehearse(tmp_path, web("hardware"), arguments=["-e", f"mailops_exchange_rotation_leave_tasks={tasks}"])
-    assert (run.status, run.record["outcome"], run.referee["violations"]) == (2, "stopped", [])
+    assert run.status == 2
+    assert run.record["outcome"] == "stopped"
+    assert run.referee["violations"] == []
     assert steps(run, "install_update") == {}
     assert run.referee["installations"] == {}
     assert run.referee["sets"] == {"web": {"seconds": 0, "times": 0}}
+
     puts = [e["call"] for e in run.changing if e["host"] == "balancer" and "members/fe1" in e["call"]]
     assert ['"out"' in puts[0], '"in"' in puts[-1]] == [True, True]
     what = {problem["host"]: problem["what"] for problem in run.record["problems"]}
@@ -177,7 +188,8 @@ MOMENTS = {
 def test_a_run_that_was_killed_is_finished_by_the_next(tmp_path: Path, moment: str) -> None:
     run = quick_rehearsal.rehearse(tmp_path, web(), at=MOMENTS[moment], do="kill")
     assert run.status == 0, run.output[-3000:]
-    assert (run.record["outcome"], run.referee["violations"]) == ("done", [])
+    assert run.record["outcome"] == "done"
+    assert run.referee["violations"] == []
     assert run.referee["installations"] == {"fe1": 1, "fe2": 1, "mbx1": 1}
     assert all(run.referee["final"][name]["service_pack"] == 2 for name in ("fe1", "fe2", "mbx1"))
     assert run.referee["sets"]["web"]["times"] == 1
@@ -185,5 +197,7 @@ def test_a_run_that_was_killed_is_finished_by_the_next(tmp_path: Path, moment: s
 
 def test_a_host_that_crashes_in_its_update_does_not_come_back_before_users(tmp_path: Path) -> None:
     run = rehearse(tmp_path, web(), faults=[{"host": "fe2", "on": "install", "do": "crash"}])
-    assert (run.status, run.record["outcome"], run.referee["violations"]) == (2, "stopped", [])
+    assert run.status == 2
+    assert run.record["outcome"] == "stopped"
+    assert run.referee["violations"] == []
     assert steps(run, "join_rotation") == {}

@@ -34,9 +34,11 @@ def test_every_command_warns_until_the_second_node_is_updated(tmp_path, topology
         for run in (lab.run(), lab.run("verify")):
             assert run.record["half_updated"] == {"mail/EVS1": {"nodes": [first], "excluded": [second]}}
             warning = f"mail/EVS1 has no safe failover to {second}, and must not be moved there"
-            assert warning in last_lines(run) and warning in render(run.record)
+            assert warning in last_lines(run)
+            assert warning in render(run.record)
         rerun = lab.run()
-        assert (rerun.outcome, rerun.record["half_updated"]) == ("done", {})
+        assert rerun.outcome == "done"
+        assert rerun.record["half_updated"] == {}
 
 
 def test_a_stop_in_the_users_own_task_has_the_warning(tmp_path):
@@ -51,6 +53,8 @@ def test_a_server_that_runs_again_after_a_failed_setup_is_available(tmp_path, to
     with lab_of(topology, tmp_path, host) as lab:
         run = lab.run()
         assert (run.outcome, lab.world.referee.witness.state(host)) == ("stopped", "in_service")
-        assert "UNAVAILABLE" not in last_lines(run) and "HALF UPDATED" not in last_lines(run)
+        assert "UNAVAILABLE" not in last_lines(run)
+        assert "HALF UPDATED" not in last_lines(run)
         final = run.record["closing"]["servers"][host]
-        assert final["in_service"] and final["away"] > 0
+        assert final["in_service"]
+        assert final["away"] > 0

@@ -50,7 +50,9 @@ def test_a_service_pack_is_installed_while_exchange_is_stopped(tmp_path: Path) -
         with opened(lab) as session:
             services55.stop(session, 600)
             result = install.install(session, update_of(), package=package, **account(lab))
-            assert (result["success"], result["restart_required"], result["after"]["service_pack"]) == (True, False, 4)
+            assert result["success"] is True
+            assert result["restart_required"] is False
+            assert result["after"]["service_pack"] == 4
             services55.restore(session, 600)
         assert down(lab) == []
 
@@ -67,7 +69,8 @@ def test_a_file_in_use_is_reported_with_its_remedy(tmp_path: Path, more: str, wo
         result = installed(lab, SP4, staged(lab))
     assert result["success"] is False
     told = [problem for problem in result["problems"] if "was in use" in problem["what"]]
-    assert told and words in told[0]["remedy"]
+    assert told
+    assert words in told[0]["remedy"]
 
 
 @pytest.mark.parametrize("key", [SP4, FIX])
@@ -81,7 +84,9 @@ def test_the_log_is_found_where_exchange_lies_and_read_in_its_encoding(tmp_path:
         result = installed(lab, key, package)
         assert "a file was in use during the installation: gwperf.dll" in [each["what"] for each in result["problems"]]
         again = installed(lab, key, package)
-        assert (again["success"], again["problems"], again["without_log"]) == (True, [], "")
+        assert again["success"] is True
+        assert again["problems"] == []
+        assert again["without_log"] == ""
         place = "D:\\Exchange Server Setup.log" if key == SP4 else "D:\\EXCHSRVR\\894689\\INSTALL.LOG"
         assert lab.world.hosts["mbx1"].files.exists(place)
         assert not lab.world.hosts["mbx1"].files.exists("C:\\Exchange Server Setup.log")
@@ -90,7 +95,8 @@ def test_the_log_is_found_where_exchange_lies_and_read_in_its_encoding(tmp_path:
 def test_a_service_pack_without_a_log_is_reported(tmp_path: Path) -> None:
     with exchange55_lab(tmp_path, "    setup: {log: none}\n") as lab:
         result = installed(lab, SP4, staged(lab))
-    assert result["success"] and " left no log (C:\\Exchange Server Setup.log)" in result["without_log"]
+    assert result["success"]
+    assert " left no log (C:\\Exchange Server Setup.log)" in result["without_log"]
 
 
 def test_a_server_monitor_is_reported_as_the_cause(tmp_path: Path) -> None:
@@ -98,7 +104,8 @@ def test_a_server_monitor_is_reported_as_the_cause(tmp_path: Path) -> None:
         result = installed(lab, SP4, staged(lab))
     assert result["success"] is False
     told = [problem["remedy"] for problem in result["problems"] if "address.dll" in problem["what"]]
-    assert told and "server monitor" in told[0]
+    assert told
+    assert "server monitor" in told[0]
 
 
 @pytest.mark.parametrize("language", ["en", "it", "de"])
@@ -108,8 +115,11 @@ def test_a_hotfix_is_waited_for_behind_its_return(tmp_path: Path, language: str)
         package = staged(lab, FIX)
         with opened(lab, progress=said.append) as session:
             result = install.install(session, update_of(FIX), package=package, **account(lab))
-        assert (result["success"], result["exit_code"], result["restart_required"]) == (True, 0, False)
-        assert result["after"]["hotfixes"] == ["KB894689"] and result["after"]["store_version"] == "5.5.2658.34"
+        assert result["success"] is True
+        assert result["exit_code"] == 0
+        assert result["restart_required"] is False
+        assert result["after"]["hotfixes"] == ["KB894689"]
+        assert result["after"]["store_version"] == "5.5.2658.34"
         assert [line for line in said if "Q894689.exe of exchange55-kb894689 to end" in line]
         assert installed(lab, FIX, package)["after"]["hotfixes"] == ["KB894689"]
         assert lab.world.referee.report()["installations"] == {"mbx1": 1}
@@ -122,7 +132,8 @@ def test_a_hotfix_that_fails_returns_success_and_is_no_success(tmp_path: Path, f
     with exchange55_lab(tmp_path, update=FIX, service_pack=4, faults=faults) as lab:
         package = staged(lab, FIX)
         result = installed(lab, FIX, package)
-        assert (result["success"], result["exit_code"]) == (False, 0)
+        assert result["success"] is False
+        assert result["exit_code"] == 0
         assert "the host does not show KB894689" in " ".join(problem["what"] for problem in result["problems"])
         assert installed(lab, FIX, package)["success"] is True
         assert down(lab) == []
@@ -136,15 +147,18 @@ def test_a_hotfix_that_hangs_runs_for_everybody_to_see(tmp_path: Path) -> None:
         with opened(lab) as session:
             assert services55.save_running(session) is True
             assert services55.save_running(session) is False
+
         with pytest.raises(WaitTimeout) as caught:
             installed(lab, FIX, package, timeout=900)
         assert "Exchange5.5-KB8.exe is still running" in caught.value.remedy
         assert phase(lab) == "running"
+
         with pytest.raises(WaitTimeout):
             installed(lab, FIX, package, timeout=120)
         end(lab, "Exchange5.5-KB894689-x86-ENU.exe")
         assert phase(lab) == "finished"
         assert installed(lab, FIX, package)["success"] is True
+
         # It found the services stopped and left them so. Their initial state was recorded before.
         assert "MSExchangeIS" in down(lab)
         with opened(lab) as session:
@@ -181,7 +195,8 @@ def test_a_store_that_contradicts_the_registry() -> None:
     assert installer_processes.store_problems(update, {**after, "store_version": "5.5.2658.34"}) == []
     assert installer_processes.store_problems(update, {**after, "store_version": None}) == []
     found = installer_processes.store_problems(update, {**after, "store_version": "5.5.2653.23"})
-    assert len(found) == 1 and "5.5.2653.23" in found[0]["what"]
+    assert len(found) == 1
+    assert "5.5.2653.23" in found[0]["what"]
     assert installer_processes.store_problems(update_of(), {**after, "store_version": "5.5.2653.23"}) == []
 
 

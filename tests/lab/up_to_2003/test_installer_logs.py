@@ -31,7 +31,8 @@ def test_the_failed_step_is_quoted_and_not_the_lines_around_it(tmp_path: Path) -
     with lab_of(tmp_path, "exchange2003-sp2", "component_fails") as lab:
         said = " ".join(problem["what"] for problem in lab.run().record["problems"])
     assert "failed, returning error code 1603" in said
-    assert "0X80004002" not in said and "0XC0070424" not in said
+    assert "0X80004002" not in said
+    assert "0XC0070424" not in said
 
 
 @pytest.mark.parametrize("killed", [False, True], ids=["whole", "killed"])
@@ -52,11 +53,13 @@ def test_files_that_an_unattended_setup_leaves_get_their_restart(tmp_path: Path,
         if killed:
             assert lab.run(between=kill_after_setup).killed
         assert lab.run().outcome == "done"
-        assert (host.service_pack, host.pending_restart) == (2, False)
+        assert host.service_pack == 2
+        assert host.pending_restart is False
         assert lab.world.referee.report()["installations"] == {"s1": 1}
 
 
 def test_files_that_were_pending_before_setup_get_no_restart(tmp_path: Path) -> None:
     with lab_of(tmp_path, "exchange2003-sp2", pending_restart=True) as lab:
         run = lab.run(extra={"mailops_exchange_overrides": [{"gate": "pending_restart", "reason": "A printer driver"}]})
-        assert (run.outcome, lab.world.hosts["s1"].pending_restart) == ("done", True), run.record["problems"]
+        assert run.outcome == "done", run.record["problems"]
+        assert lab.world.hosts["s1"].pending_restart is True, run.record["problems"]

@@ -50,7 +50,8 @@ def test_a_late_failure_stops_once_and_takes_no_repaired_node_out(tmp_path: Path
         assert ATTEMPT in lab.run("verify", extra=other_update).record["verdicts"]["n2"]["reasons"][0]["text"]
 
         stopped = lab.run()
-        assert (stopped.outcome, stopped.status) == ("stopped", 2)
+        assert stopped.outcome == "stopped"
+        assert stopped.status == 2
         assert ATTEMPT in " ".join(stopped.plan["notices"])
         assert MARK in stopped.record["problems"][1]["remedy"]
         assert not {"stop_cluster_service", "move_group", "install_update"} & {step[1] for step in stopped.steps}
@@ -72,7 +73,8 @@ def test_the_rescue_and_the_rerun_wait_for_an_operators_setup(tmp_path: Path, to
         assert lab.run(extra={"mailops_exchange_install_timeout": 600}).outcome == "stopped"
         for host in lab.world.hosts.values():
             member = lab.world.balancing.member(host)
-            assert host.installing and not (member and member.in_rotation)
+            assert host.installing
+            assert not (member and member.in_rotation)
             assert service(host, SCANNER) == service(host, FILE_SCANNER) == OFF
         assert lab.run(extra={"mailops_exchange_install_timeout": 30000}).outcome == "done"
         assert lab.world.referee.report()["installations"] == dict.fromkeys(lab.world.hosts, 1)
@@ -152,7 +154,8 @@ def test_custom_installation_tasks_find_the_scanner_stopped(tmp_path: Path) -> N
         readings = []
         at_first_setup(lab, lambda host: readings.append(service(host, SCANNER)))
         run = lab.run(extra={"mailops_exchange_step_tasks": {"install_update": str(tasks)}})
-        assert (run.outcome, readings) == ("done", [OFF])
+        assert run.outcome == "done"
+        assert readings == [OFF]
         assert "unscanned" in str(run.plan["notices"])
         assert "operator is there" not in str(run.plan["steps"])
 

@@ -73,7 +73,11 @@ def test_unknown_values_are_left_out_of_the_answer_file() -> None:
     lines = optimizer.answer_file_lines(given)
     assert {"Users=3", "Org Users=2", "Server Type=3", "Limit Memory Usage=256"} < set(lines)
     read = read_answers("\r\n".join(lines))
-    assert (read.users, read.server_type, read.memory, read.analyze, read.move) == (3, 3, 256, False, False)
+    assert read.users == 3
+    assert read.server_type == 3
+    assert read.memory == 256
+    assert read.analyze is False
+    assert read.move is False
 
 
 def test_a_site_gives_the_whole_answer() -> None:
@@ -151,7 +155,8 @@ VALUES = st.dictionaries(
 @given(VALUES)
 def test_the_file_for_regedit_holds_each_number_once(values: tuning.Values) -> None:
     text = tuning.reg_text(values)
-    assert text.startswith("REGEDIT4\r\n\r\n") and text.endswith("\r\n")
+    assert text.startswith("REGEDIT4\r\n\r\n")
+    assert text.endswith("\r\n")
     found: tuning.Values = {}
     key = ""
     for line in text.split("\r\n")[2:]:
@@ -175,7 +180,8 @@ def test_the_export_and_what_differs_from_it(values: tuning.Values, others: tuni
         one = values.get(change["key"], {}).get(change["name"])
         other = others.get(change["key"], {}).get(change["name"])
         assert one != other
-        assert (change["before"], change["after"]) == (one[1] if one else None, other[1] if other else None)
+        assert change["before"] == (one[1] if one else None)
+        assert change["after"] == (other[1] if other else None)
     assert tuning.describe_changes(found).count(" -> ") >= len(found)
 
 
@@ -197,7 +203,8 @@ def test_the_optimizer_runs_once_if_it_is_required(lab: Lab) -> None:
         said: list[str] = []
         session._tell = said.append
         result = optimizer.run(session, settings=ANSWERS, **account(lab))
-        assert (result["success"], result["exit_code"]) == (True, 0)
+        assert result["success"] is True
+        assert result["exit_code"] == 0
         changed = {change["name"]: (change["before"], change["after"]) for change in result["changes"]}
         assert changed["Background Threads"] == (96, 25)
         assert {"option": "# of background threads", "before": 96, "after": 25} in result["set"]
@@ -244,7 +251,8 @@ def test_a_hanging_optimizer_is_reported_and_rerun_after_it_was_ended(
             optimizer.mark_due(session, SP4)
             with pytest.raises(WaitTimeout) as caught:
                 optimizer.run(session, settings=ANSWERS, timeout=2400, **account(lab))
-            assert "Its log says" in caught.value.remedy and "MSExchangeKMS: 800FF351" in caught.value.remedy
+            assert "Its log says" in caught.value.remedy
+            assert "MSExchangeKMS: 800FF351" in caught.value.remedy
             assert down(lab) == ["MSExchangeKMS"]
             assert optimizer.restore(session, 600)["after"]["MSExchangeKMS"] == "running"
     assert optimizer.exchange55_data()["services"] == table
@@ -303,6 +311,7 @@ def test_a_run_that_is_killed_at_any_moment(tmp_path: Path) -> None:
             with opened(lab) as session:
                 optimizer.mark_due(session, SP4)
                 optimizer.run(session, settings=ANSWERS, **account(lab))
+
         for number, at in enumerate(range(60, counter.count, counter.count // 3), 2):
             with opened(lab) as session:
                 optimizer.mark_due(session, SP4)
@@ -315,6 +324,7 @@ def test_a_run_that_is_killed_at_any_moment(tmp_path: Path) -> None:
                 assert optimizer.run(session, settings=ANSWERS, **account(lab))["success"] is True, at
                 assert read_optimizer_state(session) is None, at
             assert (optimized(lab), down(lab)) == (number, []), at
+
     assert OPTIMIZER_FILE.endswith("optimizer.json")
 
 

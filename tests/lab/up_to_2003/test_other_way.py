@@ -40,7 +40,8 @@ def assert_in_service(lab: Bench) -> None:
     assert report["violations"] == []
     for name, final in report["final"].items():
         if name in lab.world.hosts:
-            assert final["up"] and not final["services_down"], name
+            assert final["up"], name
+            assert not final["services_down"], name
         else:
             assert {group["state"] for group in final.values()} == {"online"}, name
 
@@ -54,7 +55,8 @@ def test_other_words_of_wlbs(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, st
         run = lab.run()
         assert [lab.world.balancing.nlb(lab.world.hosts[name]).state for name in ("fe1", "fe2")] == ["converged"] * 2
         remedies = ["mailops_exchange_rotation: hook" in each["remedy"] for each in run.record["problems"]]
-        assert (run.outcome, remedies) == (outcome, [True] * (outcome == "stopped"))
+        assert run.outcome == outcome
+        assert remedies == [True] * (outcome == "stopped")
 
 
 @pytest.mark.parametrize("name", ["exchange55_cluster_hotfix", "example"])
@@ -69,7 +71,8 @@ def test_other_words_of_cluster_exe(
     with bench(example(name), tmp_path, extra=SOON if outcome == "stopped" else {}) as lab:
         run = lab.run()
         remedies = ["data/words.yml" in each["remedy"] for each in run.record["problems"]]
-        assert (run.outcome, remedies) == (outcome, [True] * (outcome == "stopped")), run.record["problems"]
+        assert run.outcome == outcome, run.record["problems"]
+        assert remedies == [True] * (outcome == "stopped"), run.record["problems"]
         assert_in_service(lab)
 
 

@@ -51,7 +51,9 @@ def test_a_quoted_program_runs_with_or_without_a_further_pair(
     with connected(processor, codepage) as session:
         for line in (f'"{plain}"', plain, f" {plain}", LINE, f'"{LINE}"'):
             output = session.run(line, changes=True)
-            assert (output.exit_code, output.stdout, output.stderr) == (7, '/x:"C:\\a b"\n', ""), line
+            assert output.exit_code == 7, line
+            assert output.stdout == '/x:"C:\\a b"\n', line
+            assert output.stderr == "", line
 
 
 @pytest.mark.parametrize("line", ['"my tool.exe" arg', r'"C:\Program Files"\x.exe'])

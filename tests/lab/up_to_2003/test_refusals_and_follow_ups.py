@@ -38,5 +38,6 @@ def test_the_playbooks_for_later_versions_name_another_one(tmp_path):
         for playbook, extra in (("maintenance", {}), ("maintenance", {"maintenance": "left"}), ("reinstall", {})):
             run = lab.run(playbook, limit=["s1"], extra=extra)
             (problem,) = run.record["problems"]
-            assert "only for Exchange 2013" in problem["what"] and "apply" in str(problem)
+            assert "only for Exchange 2013" in problem["what"]
+            assert "apply" in str(problem)
             assert not run.record["changed"]

@@ -35,6 +35,7 @@ def test_one_installation_and_nothing_behind_it(tmp_path: Path, kind: str, lost:
         _NUMBERS[kind] = chosen(calls_of(tmp_path, kind), 2)
     numbers = _NUMBERS[kind][first::STRIDE]
     assert numbers
+
     for number in numbers:
         with site(tmp_path, kind) as place:
             with pytest.MonkeyPatch.context() as patch:
@@ -44,6 +45,7 @@ def test_one_installation_and_nothing_behind_it(tmp_path: Path, kind: str, lost:
                         first_result = place.install(session)
                 except (Cut, Unreachable, ConnectionLost):
                     first_result = None
+
             if first_result is None:
                 # Work that the interrupted run has just started may finish first.
                 place.lab.world.clock.sleep(5)
@@ -52,7 +54,9 @@ def test_one_installation_and_nothing_behind_it(tmp_path: Path, kind: str, lost:
                 # Every run does this, because a run without work still removes what an earlier one has left.
                 assert session.run("ver", changes=False).exit_code == 0
                 phase = install.observe(session, place.update)["phase"]
+
             assert second["success"], (number, second)
             assert first_result is None or first_result["success"], (number, first_result)
-            assert (place.ended, phase) == ([True], "none"), number
+            assert place.ended == [True], number
+            assert phase == "none", number
             assert place.left() == [], number

@@ -221,16 +221,21 @@ def test_a_job_from_start_to_end(tmp_path: Path, kind: str) -> None:
         session.write_text("C:\\setup.log", ["FileInUse:: of an earlier try", "x"])
         start(lab, job)
         assert job.observe().phase == "running"
+
         state = job.wait(3600, "the setup")
-        assert (state.phase, state.exit_code, state.restart_since) == ("finished", 3010, False)
+        assert state.phase == "finished"
+        assert state.exit_code == 3010
+        assert state.restart_since is False
         assert session.read_text("C:\\runs.txt") == "run\n"
         assert session.read_text("C:\\who.txt") == "exsetup\n"
         assert job.log_lines(["fileinuse::"]) == ["FileInUse:: store.exe"]
+
         with pytest.raises(Refused, match="was already started"):
             start(lab, job)
         job.remove_task()
         assert leftovers(session) == []
         assert job.observe().phase == "finished"
+
         job.clear()
         assert job.observe().phase == "none"
 
@@ -260,7 +265,8 @@ def test_a_restart_cuts_a_job_off(tmp_path: Path) -> None:
             tolerate=(Unreachable, ConnectionLost),
         )
         state = job.observe()
-        assert (state.phase, state.restart_since) == ("interrupted", True)
+        assert state.phase == "interrupted"
+        assert state.restart_since is True
         job.clear()
         assert leftovers(session) == []
 
@@ -286,6 +292,7 @@ def test_a_job_runs_once_wherever_its_start_is_cut_off(tmp_path: Path, lost: str
                 Breaks(number, lost, kill=True).install(patch)
                 with pytest.raises(Cut):
                     start(lab, Job(killed, FOLDER, "job"))
+
             with opened(lab) as session:
                 job = Job(session, FOLDER, "job")
                 phase = job.observe().phase
@@ -293,7 +300,8 @@ def test_a_job_runs_once_wherever_its_start_is_cut_off(tmp_path: Path, lost: str
                 if phase in ("none", "prepared", "armed"):
                     start(lab, job)
                 state = job.wait(3600, "the setup")
-                assert (state.phase, state.exit_code) == ("finished", 3010), f"message {number}"
+                assert state.phase == "finished", f"message {number}"
+                assert state.exit_code == 3010, f"message {number}"
                 assert session.read_text("C:\\runs.txt") == "run\n", f"message {number}"
                 job.clear()
                 assert leftovers(session) == [], f"message {number}"
@@ -309,7 +317,8 @@ def test_a_job_survives_breaks_of_the_connection(tmp_path: Path) -> None:
                 job = Job(session, FOLDER, "job")
                 start(lab, job)
                 state = job.wait(3600, "the setup")
-                assert (state.phase, state.exit_code) == ("finished", 3010), f"message {number}"
+                assert state.phase == "finished", f"message {number}"
+                assert state.exit_code == 3010, f"message {number}"
                 assert session.read_text("C:\\runs.txt") == "run\n", f"message {number}"
                 job.clear()
                 assert leftovers(session) == []

@@ -50,7 +50,9 @@ def virtual_server(lab: Bench) -> dict[str, str]:
 def test_a_scanner_that_needs_the_store_starts_after_the_move_and_the_failback(tmp_path: Path, topology: str) -> None:
     with lab_of(tmp_path, topology, {"n1": NEEDS_STORE, "n2": NEEDS_STORE}, imitated=False) as lab:
         run = lab.run()
-        assert (run.status, run.outcome, run.record["problems"]) == (0, "done", [])
+        assert run.status == 0
+        assert run.outcome == "done"
+        assert run.record["problems"] == []
         assert (scanning(lab), broken_rules(lab)) == (["n1", "n2"], [])
 
 

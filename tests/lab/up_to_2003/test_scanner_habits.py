@@ -35,7 +35,9 @@ def test_the_scanner_returns_after_a_kill(tmp_path: Path, scanner: Any) -> None:
         kill_during_setup(lab)
         assert service.state == "stopped"
         pass_time(lab, 30)
-        assert (lab.run().outcome, service.state, service.start_type) == ("done", "running", "auto")
+        assert lab.run().outcome == "done"
+        assert service.state == "running"
+        assert service.start_type == "auto"
 
 
 def test_the_restart_after_an_operators_setup_starts_no_scanner_beside_the_hotfix(tmp_path: Path) -> None:
@@ -49,5 +51,7 @@ def test_the_restart_after_an_operators_setup_starts_no_scanner_beside_the_hotfi
 
         lab.world.observers.append(note)
         run = lab.run()
-        assert (run.outcome, run.plan["by_hand"]["updates"], service.state) == ("done", [SP2], "running")
+        assert run.outcome == "done"
+        assert run.plan["by_hand"]["updates"] == [SP2]
+        assert service.state == "running"
         assert events[:3] == [(kind, "stopped") for kind in ("installer_started", "shutdown", "installer_started")]

@@ -88,7 +88,8 @@ def test_a_failure_stops_the_roll_with_mail_online(tmp_path: Path, fault: str) -
 def test_a_host_that_stays_down_stops_the_roll(tmp_path: Path) -> None:
     estate = two_nodes(hosts={"n2": {"setup": {"exit_code": 3010}}})
     run = rehearse(tmp_path, estate, faults=[{"host": "n2", "on": "restart", "do": "stay_down"}])
-    assert (run.status, run.record["outcome"]) == (2, "stopped"), run.output[-3000:]
+    assert run.status == 2, run.output[-3000:]
+    assert run.record["outcome"] == "stopped", run.output[-3000:]
     assert run.referee["violations"] == []
     assert run.referee["final"]["mail"]["EVS1"] == {"owner": "n1", "state": "online"}
     assert "n1" not in installations(run)

@@ -48,6 +48,7 @@ def end_of_run(lab: Bench) -> dict[str, Any]:
     world = lab.world
     report = world.referee.report()
     assert [broken for broken in report["violations"] if not is_excused(broken, run.outcome)] == []
+
     end = {"outcome": run.outcome, "setups": report["installations"], "out": sorted(run.record["out_of_service"])}
     for name, host in world.hosts.items():
         member = world.balancing.member(host)
@@ -62,6 +63,7 @@ def end_of_run(lab: Bench) -> dict[str, Any]:
             },
             "files": files_of_attempts(host),
         }
+
     for cluster in world.clusters.values():
         end |= {group.name: (group.owner, group.state) for group in cluster.groups.values() if group.virtual_server}
     return end

@@ -141,7 +141,8 @@ def test_a_pending_restart_in_the_same_list_comes_before_windows_updates(tmp_pat
         lab.world.estate["without_package"].append("pending-restart")
         seen = Seen(lab)
         refused = lab.run()
-        assert (refused.outcome, "pending-restart" in refused.record["problems"][0]["remedy"]) == ("refused", True)
+        assert refused.outcome == "refused"
+        assert ("pending-restart" in refused.record["problems"][0]["remedy"]) is True
         done(lab.run(extra={"mailops_exchange_update": ["windows-updates", "pending-restart"]}))
         assert (seen.installed("ex1"), seen.restarts, seen.violations()) == (MONTH, ["ex1", "ex1"], [])
 
@@ -152,7 +153,8 @@ def test_tasks_run_again_where_they_were_interrupted_and_on_no_finished_server(t
         seen = Seen(lab)
         assert lab.run(check=True).said == []
         killed = lab.run(between=kill_when(lambda: seen.installed("ex2")))
-        assert (killed.killed, seen.restarts) == (True, ["ex1"])
+        assert killed.killed is True
+        assert seen.restarts == ["ex1"]
         assert [line for line in done(lab.run()).said if "patched" in line] == ["ex2: patched"]
         assert (seen.restarts, seen.violations()) == (["ex1", "ex2"], [])
         # The run is complete, so the next one is a new one.

@@ -72,7 +72,9 @@ def test_a_failure_with_a_negative_code_beside_a_success(tmp_path: Path, monkeyp
     with win_updates.real_plugin(server({"kb": CU}, {"kb": OTHER, "fails": 2}), tmp_path) as lab:
         seen, run = Seen(lab), lab.run()
         (problem,) = run.record["problems"]
-        assert (run.status, OTHER in problem["what"], "80070643" in problem["what"]) == (2, True, True)
+        assert run.status == 2
+        assert (OTHER in problem["what"]) is True
+        assert ("80070643" in problem["what"]) is True
         assert (seen.installed("ex1"), seen.restarts, serves(lab)) == ([CU], ["ex1"], True)
 
 

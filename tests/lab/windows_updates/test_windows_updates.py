@@ -48,7 +48,8 @@ def test_a_german_server_gets_its_updates_through_every_hiccup(tmp_path: Path) -
     ]
     with real_plugin(server(language="de"), tmp_path, faults=faults) as lab:
         seen, run = Seen(lab), lab.run()
-        assert (run.status, run.record["problems"]) == (0, [])
+        assert run.status == 0
+        assert run.record["problems"] == []
         assert "roles/update_tasks/tasks/win_updates.yml" in run.files
         assert not any(each.left for each in lab.world.faults.faults)
         assert (seen.installed("ex1"), recorded(run), seen.restarts) == (MONTH, MONTH, ["ex1", "ex1"])
@@ -71,7 +72,9 @@ def test_if_one_update_fails_the_others_get_their_restart_and_are_recorded(tmp_p
     with real_plugin(server({"kb": CU}, {"kb": OTHER, "fails": 2}), tmp_path) as lab:
         seen, run = Seen(lab), lab.run()
         (problem,) = run.record["problems"]
-        assert (run.status, OTHER in problem["what"], "0x80070643" in problem["what"]) == (2, True, True)
+        assert run.status == 2
+        assert (OTHER in problem["what"]) is True
+        assert ("0x80070643" in problem["what"]) is True
         assert (seen.installed("ex1"), recorded(run), seen.restarts) == ([CU], [CU], ["ex1"])
         assert serves(lab)
 
@@ -80,7 +83,8 @@ def test_a_server_whose_updates_ended_unseen_gets_its_restart_before_it_serves(t
     faults = [fault("windows_update installed", "drop"), fault("windows_update installed", "fail", times=5)]
     with real_plugin(server({"kb": CU}), tmp_path, faults=faults) as lab:
         seen, run = Seen(lab), lab.run()
-        assert (run.status, "6 times in a row" in run.record["problems"][0]["what"]) == (2, True)
+        assert run.status == 2
+        assert ("6 times in a row" in run.record["problems"][0]["what"]) is True
         assert (seen.installed("ex1"), seen.restarts, serves(lab), seen.violations()) == ([CU], ["ex1"], True, [])
 
 
@@ -97,11 +101,14 @@ def test_an_installation_that_hangs_ends_the_run_and_keeps_the_server_in_mainten
     with real_plugin(server({"kb": CU}), tmp_path, faults=[fault("install", "hang")], extra=limit) as lab:
         seen, begun = Seen(lab), lab.world.clock.time
         run = lab.run()
-        assert (run.status, "mailops_exchange_install_timeout" in run.record["problems"][0]["remedy"]) == (2, True)
+        assert run.status == 2
+        assert ("mailops_exchange_install_timeout" in run.record["problems"][0]["remedy"]) is True
         assert 1800 < lab.world.clock.time - begun < 7200
-        assert (serves(lab), seen.restarts) == (False, [])
+        assert serves(lab) is False
+        assert seen.restarts == []
         (task,) = (text for text in run.record["due"] if text.startswith("ex1 stays in maintenance mode"))
-        assert "ServicingInProgress is 2" in task and "restart the server" in task
+        assert "ServicingInProgress is 2" in task
+        assert "restart the server" in task
 
 
 def test_after_a_result_the_installation_is_over_whatever_the_registry_says(
@@ -156,9 +163,11 @@ def test_verify_fails_if_a_category_may_have_been_missed(tmp_path: Path, categor
     extra = {"mailops_exchange_windows_categories": selected, "mailops_exchange_metrics": str(tmp_path / "metrics")}
     with real_plugin(server({"kb": CU, "category": category}, build="15.2.2562.58"), tmp_path, extra=extra) as lab:
         run = lab.run("verify")
-        assert (run.status, CU in run.record["problems"][0]["what"]) == (2, True)
+        assert run.status == 2
+        assert (CU in run.record["problems"][0]["what"]) is True
     (row,) = json.loads((tmp_path / "patches.json").read_text(encoding="utf-8"))["servers"]
-    assert (row["complete"], row["lacks_articles"]) == (False, [CU])
+    assert row["complete"] is False
+    assert row["lacks_articles"] == [CU]
     assert f'exchange_patch_left_out{{host="ex1",kb="{CU}"' in (tmp_path / "metrics").read_text(encoding="utf-8")
 
 
@@ -176,7 +185,8 @@ def test_services_that_come_late_are_waited_for(tmp_path: Path) -> None:
         late = [fault("start MSExchangeTransport", "late", minutes=10)]
         lab.world.observers.append(lambda kind, facts: kind == "shutdown" and lab.world.faults.load(late))
         run = lab.run()
-        assert (run.status, run.record["problems"]) == (0, [])
+        assert run.status == 0
+        assert run.record["problems"] == []
         assert lab.world.hosts["ex1"].service_running("MSExchangeTransport")
 
 

@@ -10,7 +10,9 @@ from typing import Any
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench
 
-CU, OTHER, LATER = "KB9900101", "KB9900104", "KB9900105"
+CU = "KB9900101"
+OTHER = "KB9900104"
+LATER = "KB9900105"
 
 
 def server(*offers: dict[str, Any], update: Any = "windows-updates", language: str = "en", **host: Any) -> Any:

@@ -9,7 +9,8 @@ from ansible_collections.mailops.exchange.tests.release.comparison import APPLY,
 from ansible_collections.mailops.exchange.tests.support.estates.topologies import ESTATES, extra
 from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench
 
-SERVER, CLUSTER = ESTATES["2003 server"], ESTATES["2003 cluster"]
+SERVER = ESTATES["2003 server"]
+CLUSTER = ESTATES["2003 cluster"]
 READY = {"ready": USUAL["ready"]}
 
 

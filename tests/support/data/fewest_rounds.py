@@ -124,6 +124,7 @@ def fewest_moves(group: Group, number: int, homes: tuple[int, ...]) -> int:
     outs = [frozenset(out) for size in everybody for out in combinations(sorted(everybody), size + 1)]
     outs = [out for out in outs if _may(group, out)]
     found = {frozenset[int](): {group.active: 0}}
+
     for _round in range(number):
         after: dict[frozenset[int], dict[tuple[int, ...], int]] = {}
         for updated, stands in found.items():
@@ -134,6 +135,7 @@ def fewest_moves(group: Group, number: int, homes: tuple[int, ...]) -> int:
                     if not out.intersection(places):
                         there[places] = min(there.get(places, reached[places]), reached[places])
         found = after
+
     return _moved(found[everybody], able)[homes]
 
 
@@ -170,6 +172,7 @@ def fewest_of_many(members: int, at_once: int, forbidden: Collection[Collection[
     allowed = every
     for together in forbidden:
         allowed &= ~reduce(and_, (having[one] for one in together))
+
     larger = [every] + [0] * (at_once + 1)
     for one in range(members):
         larger = [every, *(larger[size] | larger[size - 1] & having[one] for size in range(1, at_once + 2))]
@@ -181,6 +184,7 @@ def fewest_of_many(members: int, at_once: int, forbidden: Collection[Collection[
         and not any(allowed >> (out | 1 << one) & 1 for one in range(members) if not out >> one & 1)
     ]
     covered, number = allowed, 1
+
     while not covered >> full & 1:
         found = 0
         for out in most:
@@ -190,6 +194,7 @@ def fewest_of_many(members: int, at_once: int, forbidden: Collection[Collection[
                 more = without | without << (1 << one)
             found |= more
         covered, number = found, number + 1
+
     return number
 
 

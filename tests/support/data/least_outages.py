@@ -63,11 +63,13 @@ def _search(case: Case, limit: int, homes: tuple[int, ...]) -> tuple[int, int] |
     rings: list[list[tuple[int, tuple[int, ...], int]]] = [[(updated, owners, upgraded)]]
     seen = set()
     away: list[int] = []
+
     for outages in range(4 * nodes * len(servers) + 1):
         if outages >= len(rings):
             return None
         ring = rings[outages]
         rings.append([])
+
         while ring:
             state = ring.pop()
             if state in seen:
@@ -78,6 +80,7 @@ def _search(case: Case, limit: int, homes: tuple[int, ...]) -> tuple[int, int] |
                 if not homes:
                     return outages, 0
                 away.append(sum(owner != home for owner, home in zip(owners, homes, strict=True)))
+
             ring += [
                 (updated | 1 << node, owners, upgraded)
                 for node in range(nodes)
@@ -91,8 +94,10 @@ def _search(case: Case, limit: int, homes: tuple[int, ...]) -> tuple[int, int] |
                         continue
                     after = (*owners[:number], node, *owners[number + 1 :])
                     rings[-1].append((updated, after, upgraded | (updated >> node & 1) << number))
+
         if away:
             return outages, min(away)
+
     return None
 
 
@@ -108,6 +113,7 @@ def walked(case: Case, plan: dict[str, Any], names: list[str], *, hotfix: bool) 
     offline = set[str]()
     upgraded = {name for name, owner in owners.items() if owner < ready}
     outages = 0
+
     for step in plan["steps"]:
         word, name = step["step"], step["object"]
         if step["phase"] == "finish":
@@ -135,12 +141,14 @@ def walked(case: Case, plan: dict[str, Any], names: list[str], *, hotfix: bool) 
             assert servers[int(name[3:])][1] >> owners[name] & 1
             assert owners[name] not in down
             outages += name not in offline
+
         if word in ("bring_online", "move_group") and name in owners and name not in offline:
             # A virtual server that comes online is upgraded if and only if its node is updated. Some updates upgrade it
             # at once.
             if owners[name] in updated and (hotfix or step.get("upgrades")):
                 upgraded.add(name)
             assert (name in upgraded) == (owners[name] in updated)
+
     assert updated == set(range(nodes))
     assert not down | offline
     assert upgraded == set(owners)

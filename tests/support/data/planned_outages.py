@@ -27,7 +27,8 @@ from ansible_collections.mailops.exchange.tests.support.data.least_outages impor
 from ansible_collections.mailops.exchange.tests.support.data.planner_world import FOR_SP2, SP2
 
 OPTIONS = {"failover_test": "none"}
-BEFORE, AFTER = Level(1, 7226, frozenset()), Level(2, 7638, frozenset())
+BEFORE = Level(1, 7226, frozenset())
+AFTER = Level(2, 7638, frozenset())
 
 
 def planned(case: Case, update: dict[str, Any], turned: int, limit: int = 0) -> int | None:
@@ -61,6 +62,7 @@ def way(case: Case, homes: tuple[int, ...]) -> tuple[int, int] | None:
     for node, name in enumerate(names):
         level, chain = (AFTER, ()) if node < ready else (BEFORE, ("sp2",))
         hosts[name] = Host(name, name, "2003", level, chain, node >= ready, cluster="mail", node=name)
+
     for index, (owner, possible) in enumerate(servers):
         name, done = f"EVS{index}", owner < ready
         nodes_of = tuple(names[node] for node in range(nodes) if possible >> node & 1)
@@ -75,6 +77,7 @@ def way(case: Case, homes: tuple[int, ...]) -> tuple[int, int] | None:
             version_known=True,
             upgraded=done,
         )
+
     found = {group.name: group.owner for group in groups.values()}
     hosts_of = dict(zip(names, names, strict=True))
     model = Model(
@@ -82,6 +85,7 @@ def way(case: Case, homes: tuple[int, ...]) -> tuple[int, int] | None:
         {"mail": Cluster("mail", hosts_of, frozenset(names), groups, found, one_virtual_server_per_node=alone(case))},
     )
     belongs = {f"EVS{index}": names[home] for index, home in enumerate(homes)}
+
     for limit in (1, 0) if alone(case) else (0,):
         try:
             route = find_route(model, "mail", names[ready:], names[:ready], belongs, limit)
@@ -91,6 +95,7 @@ def way(case: Case, homes: tuple[int, ...]) -> tuple[int, int] | None:
             moves = [move for stage in route for move in (*stage.to_updated, *stage.to_not_updated)]
             at = found | dict(moves)
             return len(moves), sum(at[name] != home for name, home in belongs.items())
+
     return None
 
 

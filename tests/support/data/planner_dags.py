@@ -16,7 +16,8 @@ from ansible_collections.mailops.exchange.tests.support.data.defaults import mak
 
 KNOWN = load()
 UPDATES = with_required(KNOWN, update_keys("exchange-2026-10-su", KNOWN))
-OLD, NEW = "15.2.1748.24", "15.2.1748.55"
+OLD = "15.2.1748.24"
+NEW = "15.2.1748.55"
 
 
 class DagWorld:
@@ -87,7 +88,8 @@ class DagWorld:
         database, goal = dag["databases"][step["object"]], step["node"]
         assert database["active"] == step["before"]["active"] != goal
         member = dag["members"][goal]
-        assert not member["held"] and member["node"] == "up"
+        assert not member["held"]
+        assert member["node"] == "up"
         assert member["policy"] != "Blocked" or self.found[step["cluster"]][step["object"]] == goal
         assert database["copies"][goal]["status"] == "Healthy"
         there = sum(each["active"] == goal for each in dag["databases"].values())
@@ -104,6 +106,7 @@ class DagWorld:
         self._check_witness(name)
         if member is None:
             return
+
         dag = self.dags[step["cluster"]]
         for database in dag["databases"].values():
             others = {
@@ -115,10 +118,12 @@ class DagWorld:
             assert len(database["copies"]) == 1 or any(
                 each["status"] in ("Healthy", "Mounted") for each in others.values()
             )
+
         out = [other for other, each in dag["members"].items() if other == name or each["held"]]
         assert len(out) <= self.at_once
         votes = len(dag["members"]) + (dag["witness"] is not None and len(dag["members"]) % 2 == 0)
         assert len(out) == 1 or 2 * (votes - len(out) - 1) > votes
+
         self.kept[name] = copy.deepcopy(member)
         member.update(held={"HubTransport": "Inactive"}, policy="Blocked", node="paused")
 

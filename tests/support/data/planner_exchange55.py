@@ -88,6 +88,7 @@ class World55(World):
         }
         for word, kind in RESOURCES.items():
             self._resource(name, GROUP, f"{GROUP} {word}", kind)
+
         self.outages[f"{name}/{GROUP}"] = 0
         self.old_clusters.add(name)
         return row
@@ -134,12 +135,14 @@ class World55(World):
         bought = CATALOGUE[key]
         assert not entry["interfering"]["running"]
         assert entry["packages"][key]["staged"] or entry["installations"][key]["phase"] in ("armed", "running")
+
         pack = bought["kind"] == "service_pack"
         if entry["exchange"]["clustered"]:
             self._on_node(step, entry, bought)
         elif pack:
             assert not entry["exchange55"]["running"] or entry["installations"][key]["phase"] == "running"
             entry["exchange55"]["optimizer"] = "due"
+
         if pack:
             assert entry["exchange"]["service_pack"] < bought["result"]["service_pack"]
             entry["exchange"].update(bought["result"])
@@ -148,6 +151,7 @@ class World55(World):
             assert {"service_pack": entry["exchange"]["service_pack"]} in bought["from"]
             assert bought["result"]["hotfix"] not in entry["exchange"]["hotfixes"]
             entry["exchange"]["hotfixes"].append(bought["result"]["hotfix"])
+
         entry["installations"][key] = {"phase": "finished", "exit_code": 0, "restart_pending": False}
         self.installed.append((step["host"], key))
 
@@ -163,6 +167,7 @@ class World55(World):
             and each["exchange"]["computer_name"] in found["nodes"]
         ]
         assert not running
+
         if update["kind"] == "hotfix":
             assert row["owner"] == node
             assert row["state"] == "partially_online"
@@ -236,7 +241,8 @@ class World55(World):
 
     def _do_save_tuning(self, step: dict[str, Any], update: Any) -> None:
         found = self.hosts[step["host"]]["exchange55"]
-        assert not found["tuning_saved"] and found["optimizer"] != "begun"
+        assert not found["tuning_saved"]
+        assert found["optimizer"] != "begun"
         found["tuning_saved"] = True
 
     def _do_stop_exchange(self, step: dict[str, Any], update: Any) -> None:
@@ -275,6 +281,7 @@ def from_lab(name: str, updates: list[dict[str, Any]] | None = None) -> World55:
     products = {host: _product(row) for host, row in estate["hosts"].items()}
     if set(products.values()) == {"5.5"}:
         world.directory = None
+
     for cluster, row in (estate.get("clusters") or {}).items():
         nodes = [host for host, each in estate["hosts"].items() if each.get("cluster") == cluster]
         level, product = estate["hosts"][nodes[0]]["service_pack"], products[nodes[0]]
@@ -288,6 +295,7 @@ def from_lab(name: str, updates: list[dict[str, Any]] | None = None) -> World55:
             world.is_of(product)
             world.cluster(cluster, nodes, quorum, level)
             world.evs(cluster, group, server["owner"], server["possible_owners"], preferred, level)
+
     for host, row in estate["hosts"].items():
         if row.get("cluster"):
             continue
@@ -300,6 +308,7 @@ def from_lab(name: str, updates: list[dict[str, Any]] | None = None) -> World55:
         for service in row.get("services") or {}:
             where = entry["exchange55"] if service.startswith("MSExchange") else entry["interfering"]
             where["running"][service] = {"display_name": service, "start_type": "auto"}
+
     return world
 
 

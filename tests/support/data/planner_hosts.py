@@ -73,11 +73,13 @@ class HostDeeds:
         update = update if update and update["id"] == step["object"] else UPDATES[step["object"]]
         assert not entry["interfering"]["running"]
         assert not entry["rotation"] or entry["rotation"]["method"] == "none" or entry["rotation"]["state"] == "out"
+
         for found in self.clusters.values():
             assert found["nodes"].get(entry["exchange"]["computer_name"], "down") == "down"
         for need in update.get("requires") or []:
             required = UPDATES[need["update"]]["result"]["hotfix"]
             assert need["on"] == "cluster" or required in entry["exchange"]["hotfixes"]
+
         needed = [need.get("service_pack") for need in update.get("from") or []]
         assert not needed or entry["exchange"]["service_pack"] in needed or update["kind"] == "service_pack"
         if update["kind"] == "service_pack":
@@ -92,6 +94,7 @@ class HostDeeds:
                 self._entry(name, update["result"]["service_pack"], self.directory[name]["front_end"])
         else:
             entry["exchange"]["hotfixes"].append(update["result"]["hotfix"])
+
         pending = update.get("restart") == "always"
         entry["installations"][step["object"]] = {"phase": "finished", "exit_code": 0, "restart_pending": pending}
 

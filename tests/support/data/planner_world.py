@@ -119,6 +119,7 @@ class World(HostDeeds):
         }
         if not clustered and self.directory is not None:
             self._entry(name.upper(), service_pack, front_end)
+
         return self.hosts[name]
 
     def _entry(self, name: str, service_pack: int, front_end: bool = False) -> None:
@@ -222,6 +223,7 @@ class World(HostDeeds):
                     empty = {"nodes": {}, "groups": {}, "resources": {}}
                     entry["cluster"] = {"service": "stopped", "name": None, "quorum_resource": None, **empty}
                     continue
+
                 entry["cluster"] = own(
                     {
                         "service": "running",
@@ -235,6 +237,7 @@ class World(HostDeeds):
                         "resources": found["resources"],
                     }
                 )
+
         directory = None if self.directory is None else {"servers": own(self.directory)}
         return {"hosts": hosts, "directory": directory}
 
@@ -272,7 +275,8 @@ class World(HostDeeds):
 
     def _do_verify_virtual_server(self, step: dict[str, Any], update: Any) -> None:
         row = self.clusters[step["cluster"]]["groups"][step["group"]]
-        assert (row["owner"], row["state"]) == (step["after"]["owner"], "online")
+        assert row["owner"] == step["after"]["owner"]
+        assert row["state"] == "online"
         if self.directory is not None:
             if self.directory[row["network_name"]]["service_pack"] != self.levels[row["network_name"]]:
                 # By now the directory has caught up.

@@ -168,6 +168,7 @@ def cluster_state() -> dict[str, Any]:
         "MSDTC": ("Cluster Group", "Distributed Transaction Coordinator"),
         "EVS1 SA": ("EVS1", "Microsoft Exchange System Attendant"),
     }
+
     return {
         "service": "running",
         "name": "mail",

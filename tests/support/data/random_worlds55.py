@@ -28,6 +28,7 @@ def worlds(draw: st.DrawFn) -> World55:
     world = World55(updates)
     world.directory = {} if draw(st.booleans()) else None
     levels = [4] if updates == [FIX] else [2, 3, 4] if SP3 in updates else [3, 4]
+
     for number in range(1, clusters + 1):
         nodes = [f"n{number}{letter}" for letter in "ab"]
         owner = draw(st.sampled_from(nodes))
@@ -39,10 +40,12 @@ def worlds(draw: st.DrawFn) -> World55:
             world.group(f"mail{number}", "File Share", draw(st.sampled_from(nodes)))
         if levels[0] < 4 and draw(st.integers(0, 3)) == 0:
             world.hosts[owner]["exchange"].update(service_pack=4, build=2653)
+
     for number in range(draw(st.integers(0 if clusters else 1, 3))):
         entry = world.server55(f"mbx{number}", draw(st.sampled_from(levels)), addons=draw(st.booleans()))
         if draw(st.booleans()):
             entry["exchange55"]["running"]["MSExchangeKMS"] = {"start_type": "manual"}
+
     if draw(st.booleans()) and world.directory is not None:
         world.updates = [*updates, SP2]
         world.server("fe1", front_end=True)
@@ -50,6 +53,7 @@ def worlds(draw: st.DrawFn) -> World55:
         if draw(st.booleans()):
             world.cluster("new", ["x1", "x2"], quorum="x1")
             world.evs("new", "EVS1", "x1", ["x1", "x2"])
+
     for entry in world.hosts.values():
         if draw(st.integers(0, 3)) == 0:
             entry["interfering"]["running"] = {"SNMP": SERVICE}

@@ -38,7 +38,9 @@ def report(hosts, today="2026-10-20", keys=(), known=None, **more) -> list[Row]:
 
 
 KNOWN = {key: {**each, "out_of_reach": needs_contract(each)} for key, each in load().items()}
-NEWEST, WINDOWS, OCTOBER = "exchange-newest-su", "windows-updates", "exchange-2026-10-su"
+NEWEST = "exchange-newest-su"
+WINDOWS = "windows-updates"
+OCTOBER = "exchange-2026-10-su"
 USUAL = ["CriticalUpdates", "SecurityUpdates", "UpdateRollups"]
 
 

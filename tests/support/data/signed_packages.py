@@ -23,7 +23,9 @@ from cryptography.hazmat.primitives.asymmetric import padding, rsa
 needs_osslsigncode = pytest.mark.skipif(shutil.which("osslsigncode") is None, reason="osslsigncode is not installed")
 needs_msibuild = pytest.mark.skipif(shutil.which("msibuild") is None, reason="msibuild is not installed")
 CODE = x509.ExtendedKeyUsageOID.CODE_SIGNING
-SHA1, OLDER_SHA1, MD5 = "1.2.840.113549.1.1.5", "1.3.14.3.2.29", "1.2.840.113549.1.1.4"
+SHA1 = "1.2.840.113549.1.1.5"
+OLDER_SHA1 = "1.3.14.3.2.29"
+MD5 = "1.2.840.113549.1.1.4"
 """Identifiers of RSA with these hashes."""
 _ALIGNMENT = 0x200
 _BITS = 1024
@@ -51,6 +53,7 @@ def program(texts: dict[str, str], build: tuple[int, int, int, int] = (1, 0, 0, 
     )
     at = 0x1000
     folder = struct.pack("<IIHHHH", 0, 0, 0, 0, 0, 1)
+
     # Type 16 (version), its first entry, and the language: nested folders, then the position of the data.
     tree = folder + struct.pack("<II", 16, 0x80000018) + folder + struct.pack("<II", 1, 0x80000030)
     tree += folder + struct.pack("<II", 0x409, 0x48) + struct.pack("<IIII", at + 0x58, len(version), 0, 0)

@@ -19,9 +19,13 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogu
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.guide_months import make_guide
 from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import make
 
-SINCE, WEDNESDAY = date(2026, 12, 8), date(2027, 6, 9)
+SINCE = date(2026, 12, 8)
+WEDNESDAY = date(2027, 6, 9)
 SE = "Microsoft Exchange Server Subscription Edition"
-RTM, CU1, CU2, WINDOWS = f"{SE} RTM", f"{SE} CU1", f"{SE} Cumulative Update 2", "Windows Server 2022"
+RTM = f"{SE} RTM"
+CU1 = f"{SE} CU1"
+CU2 = f"{SE} Cumulative Update 2"
+WINDOWS = "Windows Server 2022"
 TUESDAYS = {
     "2026-Dec": "2026-12-08",
     "2027-Jan": "2027-01-12",

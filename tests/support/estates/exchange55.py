@@ -22,7 +22,8 @@ from ansible_collections.mailops.exchange.tests.support.sessions.rpc_sessions im
 from ansible_collections.mailops.exchange.tests.support.sessions.running_lab import logon, running_lab
 
 SPEED = 0
-SP4, FIX = "exchange55-sp4", "exchange55-kb894689"
+SP4 = "exchange55-sp4"
+FIX = "exchange55-kb894689"
 ANSWERS = {"users": 2, "server_type": ["public", "private"]}
 CORE = ["MSExchangeSA", "MSExchangeDS", "MSExchangeIS", "MSExchangeMTA"]
 FULL = """

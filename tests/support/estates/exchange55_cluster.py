@@ -25,7 +25,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.
 from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import LabClock
 from ansible_collections.mailops.exchange.tests.support.sessions.rpc_sessions import DirectRpcSession, servers
 
-SP4, FIX = "exchange55-sp4", "exchange55-kb894689"
+SP4 = "exchange55-sp4"
+FIX = "exchange55-kb894689"
 
 
 class Cluster55:

@@ -22,8 +22,11 @@ from ansible_collections.mailops.exchange.lab.protocols.connections import Loopb
 from ansible_collections.mailops.exchange.lab.protocols.ntlm import Accounts
 from ansible_collections.mailops.exchange.lab.protocols.tls import Authority
 
-HTTP, HTTPS = 8080, 8443
-ADMIN, READER, PASSWORD = r"CONTOSO\exadmin", r"CONTOSO\reader", "Fritz-1987"
+HTTP = 8080
+HTTPS = 8443
+ADMIN = r"CONTOSO\exadmin"
+READER = r"CONTOSO\reader"
+PASSWORD = "Fritz-1987"
 NOW = datetime(2026, 12, 18, 2, 0, tzinfo=UTC)
 
 
@@ -74,6 +77,7 @@ def served(organization: Organization | None = None, **options: Any) -> Iterator
         site.addresses[name] = address = loopback.listen(number, site.http, endpoint.serve_http)
         context = partial(site.authority.server_context, address, [site.organization.fqdn(server)])
         loopback.listen(number, site.https, partial(endpoint.serve_https, context=context))
+
     loopback.start()
     try:
         yield site

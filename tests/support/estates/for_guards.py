@@ -23,7 +23,8 @@ from ansible_collections.mailops.exchange.tests.support.faults.administrator imp
 from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, Ended
 from ansible_collections.mailops.exchange.tests.support.playbooks.user_tasks import Site, site, task
 
-SU, PACKAGE = "exchange-2026-10-su", "exchangese-rtm-kb5128895"
+SU = "exchange-2026-10-su"
+PACKAGE = "exchangese-rtm-kb5128895"
 SERVER = {"product": "se", "os": "server2022", "setup": {"minutes": 5}}
 SINGLE = {"update": SU, "hosts": {"ex2": SERVER}}
 EDGE = {"update": SU, "hosts": {"ex2": {**SERVER, "role": "edge"}}}
@@ -31,8 +32,10 @@ EDGE = {"update": SU, "hosts": {"ex2": {**SERVER, "role": "edge"}}}
 NOT_APPROVED = {"approved_plan": "0" * 64}
 WINDOW_ENDED = {"mailops_exchange_stop_after": "2000-01-01 00:00"}
 
-ENTER, LEAVE = task("server_maintenance", state="entered"), task("server_maintenance", state="left")
-COPY, INSTALL = task("update_package", update=SU), task("update_install", update=SU)
+ENTER = task("server_maintenance", state="entered")
+LEAVE = task("server_maintenance", state="left")
+COPY = task("update_package", update=SU)
+INSTALL = task("update_install", update=SU)
 RESTART = task("host_restart", reason="test")
 
 

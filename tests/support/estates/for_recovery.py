@@ -57,7 +57,8 @@ def interrupt(lab: Bench, event: str, seconds: float = 30) -> Ended:
     after(lab, event, seconds)
     run = lab.run()
     wait(lab, 1800)
-    assert run.killed and unavailable(lab)
+    assert run.killed
+    assert unavailable(lab)
     return run
 
 
@@ -66,7 +67,9 @@ def assert_restored(lab: Bench, run: Ended, role: str, file: str, status: int = 
     problems = run.record["problems"]
     # Windows starts some of its services with a delay.
     lab.settle()
-    assert (unavailable(lab), run.status, run.record["out_of_service"]) == ([], status, {}), problems
+    assert unavailable(lab) == [], problems
+    assert run.status == status, problems
+    assert run.record["out_of_service"] == {}, problems
     assert all(outage["to"] for pool in run.record["sets"].values() for outage in pool["outages"]), run.record["sets"]
     assert f"roles/{role}/tasks/{file}.yml" in run.files, problems
     assert not (violations := lab.world.referee.report()["violations"]), violations

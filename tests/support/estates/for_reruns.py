@@ -12,7 +12,8 @@ from typing import Any
 
 from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, calm_bench
 
-SE, UPDATED = {"product": "se"}, "15.2.2562.56"
+SE = {"product": "se"}
+UPDATED = "15.2.2562.56"
 SITES = {name: {**SE, "site": name.title()} for name in ("bergen", "oslo")}
 
 

@@ -37,7 +37,8 @@ KINDS = {
     "2000": ("exchange2000-sp3", '{os: "2000"}'),
     "server2003": ("exchange2003-sp2", "{service_pack: 1, channel: rpc}"),
 }
-_OPENING, _TRANSACTION = 0xA2, 0x25
+_OPENING = 0xA2
+_TRANSACTION = 0x25
 _RANDOM = re.compile(rb"m[0-9a-f]{8}-\d+-[0-9a-f]{8}")
 
 

@@ -18,8 +18,10 @@ from ansible_collections.mailops.exchange.tests.support.data.signed_packages imp
 from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import ROOT
 
 COLLECTION = "ansible_collections/mailops/exchange"
-KEY, FILE = "exchangese-rtm-kb5999901", "ExchangeSubscriptionEdition-KB5999901-x64-en.exe"
-OLD, NEW = "15.2.2562.58", "15.2.2562.200"
+KEY = "exchangese-rtm-kb5999901"
+FILE = "ExchangeSubscriptionEdition-KB5999901-x64-en.exe"
+OLD = "15.2.2562.58"
+NEW = "15.2.2562.200"
 MEMBER = {"product": "se", "build": OLD}
 ESTATE: dict[str, Any] = {
     "speed": 0,

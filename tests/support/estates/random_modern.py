@@ -63,6 +63,7 @@ class _Today:
                 found["activation_policy"] = draw.choice(["Blocked", "IntrasiteOnly"])
             if size > 3 and self.maybe(0.2):
                 found["site"] = "Rome"
+
         databases: dict[str, Any] = {}
         away = False
         for number in range(1, draw.randint(1, size + 3) + 1):
@@ -76,11 +77,13 @@ class _Today:
             if len(copies) > 2 and self.maybe(0.15):
                 self._special(database, draw.choice(others))
             databases[f"{name}-{number:02}"] = database
+
         group: dict[str, Any] = {"members": members, "databases": databases}
         if self.maybe(0.2):
             group["core"] = draw.choice(members)
         if away or self.maybe(0.2):
             group["moves_home_every"] = None if away else draw.choice([None, 120])
+
         if size % 2 and self.maybe(0.2):
             group["witness"] = None
         self.dags[name] = group
@@ -113,21 +116,25 @@ def case(seed: int) -> Case:
     if shape != "group":
         for number in range(1, draw.randint(1, 2) + 1):
             made.server(f"mbx{number}", draw.choice(LEVELS))
+
     if shape == "groups":
         made.group("DAG1", draw.randint(2, 3), "a")
         made.group("DAG2", 2, "b")
     elif shape != "single":
         made.group("DAG1", draw.choice(SIZES), "ex")
+
     if made.dags and made.maybe(0.08):
         made.somebody()
     written: Written = {"update": UPDATE, "hosts": made.hosts}
     if shape == "older":
         made.hosts["old1"] = {"product": "2003", "service_pack": 1}
         written["update"] = [UPDATE, "exchange2003-sp2"]
+
     if made.dags:
         written["dags"] = made.dags
     if made.databases:
         written["databases"] = made.databases
+
     extra: dict[str, Any] = {}
     if made.databases:
         # Users of these databases are without mail during the update of their server, which an operator has to allow.
@@ -135,6 +142,7 @@ def case(seed: int) -> Case:
     elif made.special and made.maybe(0.7):
         # By default two of three copies must stay, but only one of the others can be activated.
         extra["mailops_exchange_copies_left"] = 1
+
     if made.maybe(0.25):
         extra["mailops_exchange_databases_home"] = "found"
     cut = _cut(draw, made)
@@ -210,6 +218,7 @@ def smaller(found: Case) -> Iterator[Case]:
                 less = copy.deepcopy(found.written)
                 del less["dags"][name]["databases"][database]
                 yield replace(found, written=less)
+
     members = [member for dag in found.written.get("dags", {}).values() for member in dag["members"]]
     for name, host in found.written["hosts"].items():
         if name not in members and len(found.written["hosts"]) > 1 and not _named(found, [name]):

@@ -127,11 +127,13 @@ class _Maker:
         )
         for node in nodes:
             self.host(node, cluster=name, **more)
+
         most = 1 if self.product == "5.5" else 2 if count == 2 else count - 1
         wanted = draw.randint(1, most)
         owners = draw.sample(nodes, wanted) if self.maybe(0.85) else [draw.choice(nodes) for unused in range(wanted)]
         if count > 2:
             owners = draw.sample(nodes, wanted)
+
         servers: dict[str, Any] = {}
         for number, owner in enumerate(owners, 1):
             found: dict[str, Any] = {"owner": owner}
@@ -143,10 +145,12 @@ class _Maker:
                 able = found.get("possible_owners", nodes)
                 found["preferred_owners"] = draw.sample(able, draw.randint(0, min(2, len(able))))
             servers[f"{name.upper()}{number}"] = found
+
         self.clusters[name] = {"quorum": {"owner": draw.choice(nodes)}, "virtual_servers": servers}
         if self.maybe(0.3):
             state = draw.choice(["online", "online", "offline"])
             self.clusters[name]["other_groups"] = {"File Share": {"owner": draw.choice(nodes), "state": state}}
+
         if self.product != "5.5" and self.maybe(0.2):
             self._part_done(nodes, servers)
 
@@ -205,11 +209,13 @@ def _cut(draw: random.Random, made: _Maker) -> dict[str, Any] | None:
         return None
     if kind == "kill":
         return {"kill": draw.randint(1, 40 + 130 * len(made.hosts))}
+
     host = draw.choice(sorted(made.hosts))
     choices: list[dict[str, Any]] = [
         {"host": host, "on": "install", "do": "exit", "code": draw.choice([1603, 1602, 1])},
         {"host": host, "on": "install", "do": "crash"},
     ]
+
     if made.clusters:
         name = draw.choice(sorted(made.clusters))
         group = draw.choice(sorted(made.clusters[name]["virtual_servers"]))
@@ -220,6 +226,7 @@ def _cut(draw: random.Random, made: _Maker) -> dict[str, Any] | None:
         ]
         if "cluster" in made.hosts[host]:
             choices.append({"host": host, "on": "start_cluster_service", "do": "fail"})
+
     choices += [{"lost": draw.randint(1, 120), "host": host, "do": draw.choice(["drop", "refuse"])}]
     return {"fault": draw.choice(choices)}
 
@@ -271,6 +278,7 @@ def case(seed: int, product: str) -> Case:
     else:
         _updates(made)
         shape = draw.choice(SHAPES[product])
+
     if shape == MIXED:
         pass
     elif shape == "single":
@@ -294,15 +302,18 @@ def case(seed: int, product: str) -> Case:
         made.front_ends(draw.randint(0, 2))
         made.servers(draw.randint(0, 2))
         made.cluster("mail", 2)
+
     written: Written = {"update": made.updates, "hosts": made.hosts}
     if made.clusters:
         written["clusters"] = made.clusters
     if made.controllers:
         written["controllers"] = made.controllers
+
     if product == "2003" and shape != "small_business" and draw.random() < 0.08:
         written["directory_connector"] = {"host": draw.choice(sorted(made.hosts))}
     if draw.random() < 0.15:
         written["language"] = draw.choice(["de", "it"])
+
     extra, cut = _options(draw), _cut(draw, made)
     if cut or made.behind:
         # The lab's operator would upgrade waiting virtual servers, also between check mode and the run. So a tool does
@@ -318,6 +329,7 @@ def smaller(found: Case) -> Iterator[Case]:
         yield replace(found, extra={key: value for key, value in found.extra.items() if key != name})
     if found.wire:
         yield replace(found, wire=False)
+
     used = {str(fault.get("host") or fault.get("cluster")) for fault in [(found.cut or {}).get("fault", {})]}
     for name in found.written.get("clusters", {}):
         if name not in used and len(found.written["hosts"]) > 2:
@@ -326,11 +338,13 @@ def smaller(found: Case) -> Iterator[Case]:
             less["hosts"] = {key: host for key, host in less["hosts"].items() if host.get("cluster") != name}
             if less["hosts"] and not used & (set(found.written["hosts"]) - set(less["hosts"])):
                 yield replace(found, written=less)
+
     for name, host in found.written["hosts"].items():
         if "cluster" not in host and name not in used and len(found.written["hosts"]) > 1:
             less = copy.deepcopy(found.written)
             del less["hosts"][name]
             yield replace(found, written=less)
+
     for place in ("language", "directory_connector"):
         if place in found.written:
             yield replace(found, written={key: value for key, value in found.written.items() if key != place})
@@ -340,6 +354,7 @@ def smaller(found: Case) -> Iterator[Case]:
                 less = copy.deepcopy(found.written)
                 del less["hosts"][name][key]
                 yield replace(found, written=less)
+
     for name, cluster in found.written.get("clusters", {}).items():
         if "other_groups" in cluster:
             less = copy.deepcopy(found.written)

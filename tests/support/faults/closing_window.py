@@ -15,7 +15,8 @@ import pytest
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.record import Record
 
 END = "mailops_exchange_stop_after"
-OPEN, CLOSED = "2099-01-01 00:00", "2000-01-01 00:00"
+OPEN = "2099-01-01 00:00"
+CLOSED = "2000-01-01 00:00"
 CU = {
     "update": ["exchangese-rtm", "exchange-2026-10-su"],
     "speed": 0,

@@ -50,7 +50,9 @@ def check(fields: Fields, name: str, read: Callable[[Mapping[str, Any]], Answer 
     kind, whole = fields[name], good(fields)
     plain = kind.rstrip("?~")
     found = read(whole)
-    assert found is not None and found[name] == READ[plain]
+    assert found is not None
+    assert found[name] == READ[plain]
+
     without = {each: value for each, value in whole.items() if each != name}
     odd = [(without, kind.endswith("~")), (whole | {name: None}, kind[-1] in "?~")]
     odd += [(whole | {name: value}, False) for value in OTHER[plain]]
@@ -64,5 +66,6 @@ def check(fields: Fields, name: str, read: Callable[[Mapping[str, Any]], Answer 
             continue
         with pytest.raises(NotKnown) as said:
             found[name]
-        assert all(word in said.value.message for word in (name, *told)) and said.value.remedy
+        assert all(word in said.value.message for word in (name, *told))
+        assert said.value.remedy
         assert found.value(name, "nothing") == "nothing"

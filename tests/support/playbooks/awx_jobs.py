@@ -149,11 +149,13 @@ class Jobs:
         job = Job(self._number, playbook, dict(variables), limit, user, {"job_type": job_type, "diff_mode": diff_mode})
         sent = self._folder / f"job-{job.number}"
         shutil.copytree(self._project, sent / "project")
+
         # The lab's files next to its inventory belong to the site's project.
         ignored = shutil.ignore_patterns("*.jsonl", "*.log", "inventory.yml", "mailops-exchange-record")
         shutil.copytree(self._lab.out, sent / "project", dirs_exist_ok=True, ignore=ignored)
         for name in ("inventory", "env"):
             (sent / name).mkdir()
+
         (sent / "inventory/hosts").write_text(INVENTORY.format(self._inventory), encoding="utf-8")
         (sent / "inventory/hosts").chmod(0o700)
         # [V, awx/main/models/unified_jobs.py: awx_meta_vars]
@@ -163,11 +165,13 @@ class Jobs:
         options = ["--check"] if job_type == "check" else []
         if diff_mode:
             options.append("--diff")
+
         if credential:
             options.append(f"-u '{credential[0]}' --ask-pass")
             (sent / "env/passwords").write_text(json.dumps({r"SSH password:\s*?$": credential[1]}), encoding="utf-8")
         if options:
             (sent / "env/cmdline").write_text(" ".join(options), encoding="utf-8")
+
         (sent / "env/envvars").write_text(json.dumps({**self._environment, **(environment or {})}), encoding="utf-8")
         (sent / "env/settings").write_text(json.dumps({"job_timeout": timeout}), encoding="utf-8")
         self._work(job, sent, cancel)
@@ -206,7 +210,8 @@ class Jobs:
             stderr=subprocess.DEVNULL,
             start_new_session=True,
         )
-        assert worker.stdin and worker.stdout
+        assert worker.stdin
+        assert worker.stdout
         Thread(target=_give, args=(worker.stdin, packed.stdout), daemon=True).start()
 
         def took(event: dict[str, Any]) -> bool:
@@ -304,12 +309,14 @@ class Templates:
             _demand(self._awx.may(user.team, "execute", template), user, "launch the workflow")
         else:
             (schedule,) = self._awx.find("schedules", {"unified_job_template": str(template["id"])})
+
         given = answered(self._awx.survey(template), {**schedule.get("extra_data", {}), **answers})
         nodes, jobs, passed = self._awx.objects["workflow_job_template_nodes"], Workflow(), dict[str, Any]()
         reached = {
             number for each in nodes.values() for when in ("success", "always") for number in self._after(each, when)
         }
         (node,) = (each for number, each in nodes.items() if number not in reached)
+
         while True:
             name, well = node["identifier"], True
             if name == "approval":
@@ -326,6 +333,7 @@ class Templates:
                 jobs[name], well = job, job.status == "successful"
                 passed |= job.artifacts
                 jobs.notifications += self._notifications(launched, well=well)
+
             after = [*self._after(node, "always"), *self._after(node, "success" if well else "failure")]
             if not after:
                 jobs.status = "successful" if well else "failed"
@@ -363,6 +371,7 @@ class Templates:
             kind = self._awx.objects["credential_types"].get(credential.get("credential_type", 0))
             if kind:
                 injections |= injected(kind, credential["inputs"])[1]
+
         return self._jobs.run(
             template["playbook"].removesuffix(".yml"),
             variables,

@@ -94,6 +94,7 @@ class _Recorder(CallbackModule):
             ignore_unreachable=node.get("ignore_unreachable", False),
         )
         told = SimpleNamespace(host=SimpleNamespace(get_name=lambda: host), task=task, task_fields={}, result=result)
+
         if status == "unreachable" and not item:
             self.v2_runner_on_unreachable(told)
         elif status in ("failed", "ignored", "unreachable"):

@@ -71,6 +71,7 @@ class ExampleSite:
     def assert_updated(self, *hosts: str) -> dict[str, Any]:
         """Check that the run is done, and that the ended lab has seen these installations. Return its report."""
         referee = json.loads((self._lab.out / "referee.json").read_text(encoding="utf-8"))
-        assert (self.read_record()["outcome"], referee["violations"]) == ("done", [])
+        assert self.read_record()["outcome"] == "done"
+        assert referee["violations"] == []
         assert referee["installations"] == {host: hosts.count(host) for host in hosts}
         return referee

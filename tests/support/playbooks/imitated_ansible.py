@@ -121,10 +121,12 @@ class Conductor:
         self._random = random.Random(seed)
         self._failing: dict[str, Result] = {}
         self._play: Node = {}
+
         #: Roles that the play imports. Their variables are visible in the whole play.
         self.play_roles: tuple[Role, ...] = ()
         self.play_hosts_all: list[str] = []
         self.batch: list[str] = []
+
         #: ``blocks``: number of blocks with a rescue or always around the current task. Hosts in parallel have separate
         #: counts.
         self._guarded = _Guarded()
@@ -164,12 +166,14 @@ class Conductor:
         strategy = play.get("strategy", "linear").removeprefix("ansible.builtin.")
         if strategy not in ("linear", "free"):
             raise Unknown(f"the strategy {strategy}")
+
         free = strategy == "free"
         for batch in _batches(self.play_hosts_all, evaluate(play.get("serial", []), names)):
             self.batch, before = batch, self.failed | self.unreachable
             live = [host for host in batch if host not in before]
             if free:
                 self._random.shuffle(live)
+
             try:
                 if free and self._relay and len(live) > 1:
                     self._relay.run({host: partial(self._all_tasks, [host]) for host in live})
@@ -179,8 +183,10 @@ class Conductor:
             except EndPlay:
                 self._guarded.blocks = 0
                 return True
+
             if len(batch) == len((self.failed | self.unreachable) - before):
                 return False
+
         return True
 
     def _all_tasks(self, hosts: list[str]) -> None:
@@ -211,9 +217,11 @@ class Conductor:
                 live = staying
             else:
                 self._task(live, node, place)
+
             if not self._guarded.blocks:
                 # Outside of blocks with a rescue or always, a host that fails drops out at once.
                 self.failed |= set(self._failing)
+
         return self._alive([host for host in hosts if host in live or host in ended])
 
     def _block(self, hosts: list[str], node: Node, place: Place) -> list[str]:
@@ -229,6 +237,7 @@ class Conductor:
             if lost:
                 saved = self._tasks(lost, rescuing, inner)
                 live = [host for host in hosts if host in live or host in saved]
+
         if always:
             pending = {host: self._failing.pop(host) for host in hosts if host in self._failing}
             done = self._tasks([host for host in hosts if host in live or host in pending], always, inner)
@@ -245,6 +254,7 @@ class Conductor:
             self._between()
         if self._relay:
             self._relay.pass_on()
+
         action = action_of(node)
         word = action.rpartition(".")[2] if action.startswith("ansible.builtin.") else action
         if word == "meta":
@@ -255,11 +265,13 @@ class Conductor:
             inner = place.within({key: value for key, value in node.items() if key != action})
             self._include(hosts, {"name": node.get("name")}, word, node[action], inner)
             return
+
         node = place.keywords | node
         once = bool(evaluate(node.get("run_once"), Scope(self, hosts[0], place, node.get("vars"))))
         if word in ("include_tasks", "include_role"):
             self._include(hosts[:1] if once else hosts, node, word, node[action], place)
             return
+
         uid = {**node, "uuid": str(uuid.uuid4()), "action": action}
         for host in hosts[:1] if once else hosts:
             others = self._alive(hosts) if once else [host]
@@ -294,6 +306,7 @@ class Conductor:
         every = (*place.conditions, *conditions(node))
         switches = {"ignore_errors", "ignore_unreachable", "no_log"} & node.keys()
         node = node | {name: evaluate(node[name], scope) for name in switches}
+
         # The result of set_fact reaches no record, so there is nothing to hide.
         if node.get("no_log") and word != "set_fact":
             raise Unknown(f"no_log in the task {node.get('name')}")
@@ -301,6 +314,7 @@ class Conductor:
             result = self._once(scope, node, word, arguments, every, receivers)
             self._end(host, node, result)
             return result
+
         try:
             items = evaluate(node["loop"], scope)
             if not isinstance(items, list):
@@ -310,6 +324,7 @@ class Conductor:
             result = skipped or {"failed": True, "changed": False, "msg": f"{node.get('name')}: {error}"}
             self._end(host, node, result)
             return result
+
         name = (node.get("loop_control") or {}).get("loop_var", "item")
         results = []
         for item in items:
@@ -322,11 +337,13 @@ class Conductor:
                 self.facts[host][node["register"]] = each
             if holds((node.get("loop_control") or {}).get("break_when", False), scope.with_item(name, item)):
                 break
+
         result = {"changed": any(each.get("changed") for each in results), "results": results}
         if not results or all(each.get("skipped") for each in results):
             result["skipped"] = True
         if any(each.get("unreachable") for each in results):
             result |= {"unreachable": True, "msg": next(e["msg"] for e in results if e.get("unreachable"))}
+
         if any(each.get("failed") for each in results):
             result |= {"failed": True, "msg": "One or more items failed"}
         self._end(host, node, result)
@@ -349,6 +366,7 @@ class Conductor:
             delegated = None if delegated is OMIT else delegated
             if word == "assert":
                 return _assert(arguments, scope)
+
             known = (node.get("module_defaults", {}), *scope.place.usual)
             arguments = {"line": arguments} if word == "raw" else arguments
             usual = [evaluate(each[word], scope) for each in known if word in each]
@@ -358,6 +376,7 @@ class Conductor:
             }
         except BAD_TEMPLATE as error:
             return {"failed": True, "changed": False, "msg": f"{node.get('name')}: {type(error).__name__}: {error}"}
+
         if word == "set_fact":
             given = {evaluate(name, scope): value for name, value in given.items()}
             keepers = [delegated] if node.get("delegate_facts") and delegated else receivers
@@ -369,6 +388,7 @@ class Conductor:
         if word == "debug":
             self.said.append(f"{scope.host}: {given['msg']}")
             return {"changed": False, "msg": given["msg"]}
+
         if word in ("wait_for", "set_stats"):
             return {"changed": False}
         check = bool(evaluate(node.get("check_mode", self.play_check), scope))
@@ -378,11 +398,13 @@ class Conductor:
             result = {"unreachable": True, "changed": False, "msg": str(error)}
         except AnsibleError as error:
             result = {"failed": True, "changed": False, "msg": str(error), **getattr(error, "_result", {})}
+
         for key in ("changed", "failed"):
             if f"{key}_when" in node:
                 own = {node["register"]: result} if "register" in node else {}
                 after = Scope(self, scope.host, scope.place, scope.own, scope.item | own)
                 result[key] = holds(node[f"{key}_when"], after)
+
         if delegated:
             result["_ansible_delegated_vars"] = {"ansible_delegated_host": delegated}
         return result
@@ -423,6 +445,7 @@ class Conductor:
             except BAD_TEMPLATE as error:
                 msg = f"{node.get('name')}: {type(error).__name__}: {error}"
                 self._end(host, {**node, "action": word, "uuid": ""}, {"failed": True, "changed": False, "msg": msg})
+
         for what, more, members in together.values():
             live = self._alive(members)
             if not live:
@@ -453,6 +476,7 @@ class Conductor:
                     return []
                 raise
             scopes = [(scope.with_item(name, item), {name: item}) for item in items]
+
         found: list[tuple[Any, dict[str, Any]]] = []
         for each, more in scopes:
             if self._skipped(each, every):
@@ -463,6 +487,7 @@ class Conductor:
             else:
                 given = evaluate(arguments, each)
                 found.append(((given["name"], given.get("tasks_from", "main").removesuffix(".yml")), more))
+
         return found
 
 

@@ -50,8 +50,10 @@ from ansible.vars.manager import VariableManager
 from ansible_collections.mailops.exchange.tests.support.playbooks.roles import ROOT
 from ansible_collections.mailops.exchange.tests.support.playbooks.worker_internals import execute, own_run
 
-_GET_CONNECTION, _EXECUTE_MODULE = TaskExecutor._get_connection, ActionBase._execute_module
-_PROCESS_RESULTS, _QUEUE_TASK = strategy.StrategyBase._process_pending_results, strategy.StrategyBase._queue_task
+_GET_CONNECTION = TaskExecutor._get_connection
+_EXECUTE_MODULE = ActionBase._execute_module
+_PROCESS_RESULTS = strategy.StrategyBase._process_pending_results
+_QUEUE_TASK = strategy.StrategyBase._queue_task
 
 
 class Hosts(Protocol):

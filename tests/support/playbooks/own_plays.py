@@ -23,7 +23,9 @@ ESTATES = {role: estate for role, (estate, _first) in ROLES.items()} | {
     "exchange2003_frontend": topologies.ESTATES["2003 front ends"],
     "exchange2000_frontend": topologies.ESTATES["2000 front ends"],
 }
-DAG, CLUSTER, POOL = ESTATES["exchange_dag"], ESTATES["exchange2003_cluster"], ESTATES["exchange2003_frontend"]
+DAG = ESTATES["exchange_dag"]
+CLUSTER = ESTATES["exchange2003_cluster"]
+POOL = ESTATES["exchange2003_frontend"]
 SOUTH = {"members": ["s1", "s2"], "databases": {"Sales": {"copies": ["s1", "s2"]}}}
 TWO_DAGS = merge(DAG, {"hosts": {"s1": SE, "s2": SE}, "dags": {"SOUTH": SOUTH}})
 BATCHES = "{{ hostvars['localhost']['exchange_roll_batches'] | default(1) }}"
@@ -59,7 +61,9 @@ def problems(run: Ended) -> str:
 
 def assert_updated(lab: Bench, run: Ended, estate: dict[str, Any]) -> None:
     lab.settle()
-    assert (run.status, run.outcome, run.earlier) == (0, "done", []), problems(run)
+    assert run.status == 0, problems(run)
+    assert run.outcome == "done", problems(run)
+    assert run.earlier == [], problems(run)
     assert installations(lab).keys() == estate["hosts"].keys()
     # Follow-up tasks stay saved until an operator has done them.
     files = [file for file in left_behind(lab) if not file.endswith(("backup-due.json", "optimizer-by-hand.json"))]

@@ -23,7 +23,8 @@ from ansible_collections.mailops.exchange.tests.support.playbooks.bench import E
 from ansible_collections.mailops.exchange.tests.support.playbooks.user_tasks import Site
 
 HOSTS = ("ex1", "ex2")
-STORE, WEB = "MSExchangeIS", "W3SVC"
+STORE = "MSExchangeIS"
+WEB = "W3SVC"
 UPDATES = {"se": "exchange-2026-10-su", "2003": "exchange2003-sp2", "2000": "exchange2000-sp3", "5.5": "exchange55-sp4"}
 _SERVERS: dict[str, dict[str, Any]] = {
     "se": {"product": "se"},

@@ -43,6 +43,7 @@ def try_estate(case: Case, estate: dict[str, Any], folder: Path, *, imitated: bo
             check = lab.run(check=True)
             sent = [entry["call"] for entry in lab.world.journal.entries[begun:] if entry["changes"]]
             require(not sent, "check mode sent what changes a host:", *sent)
+
             # Check mode has waited until everything was finished that a killed run had started.
             open_before = _outages(lab)
             run = _run_with_fault(lab, case.cut) if case.cut and not attempt else lab.run()
@@ -54,6 +55,7 @@ def try_estate(case: Case, estate: dict[str, Any], folder: Path, *, imitated: bo
                 require(not run.steps, "steps of a run that check mode refuses:", *run.steps)
                 closed = True
                 continue
+
             if run.outcome == "refused" or check.outcome == "refused":
                 require(
                     run.outcome == check.outcome, f"check: {check.outcome}, run: {run.outcome}", *_problems(run, check)
@@ -63,6 +65,7 @@ def try_estate(case: Case, estate: dict[str, Any], folder: Path, *, imitated: bo
                 helped = bool(case.cut and ("fault" in case.cut or "do" in case.cut))
                 require(helped or closed or not attempt, "refused after a run that was killed:", *_problems(run))
                 return "refused"
+
             require(check.outcome == "planned", f"check mode ended as {check.outcome}", *_problems(check))
             if run.outcome == "done" and not run.killed:
                 # An installation that a killed run has started may end between check mode and the run.
@@ -72,8 +75,10 @@ def try_estate(case: Case, estate: dict[str, Any], folder: Path, *, imitated: bo
                 _outages_as_planned(lab, run, open_before)
                 _nothing_left(lab)
                 return first
+
             require(not attempt and case.cut is not None, f"the run ended as {run.outcome}", *_problems(run))
             _part(check, run)
+
         raise AssertionError("the last attempt either ends or raises")
 
 
@@ -138,12 +143,14 @@ def final_as_planned(lab: Bench, run: Ended) -> None:
                 then = set(value) if isinstance(value, list) else value
                 require(now == then, f"{name}: the plan predicted {key} {value}, and it is {there[key]}")
         require(there["up"] and not there["services_down"], f"{name}: {there}")
+
     names = {host.computer_name: host.name for host in lab.world.hosts.values()}
     for cluster, groups in final["clusters"].items():
         for group, then in groups.items():
             now = found[cluster][group]
             wanted = {"owner": names[then["owner"]], "state": then["state"]}
             require(now == wanted, f"{cluster}/{group}: the plan predicted {wanted}, and it is {now}")
+
     for dag, databases in run.plan["predicted"].get("dags", {}).items():
         then = {name: names[database["active"]] for name, database in databases.items()}
         now = found[dag]["databases"]

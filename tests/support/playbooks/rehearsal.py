@@ -153,6 +153,7 @@ class Serving:
             "ANSIBLE_CALLBACKS_ENABLED": "mailops.exchange.change_record",
             "MAILOPS_EXCHANGE_RECORD_DIR": str(folder),
         }
+
         done = subprocess.run(
             [str(tools / "ansible-playbook"), "-i", str(self.inventory), named, *arguments],
             cwd=ROOT,
@@ -166,6 +167,7 @@ class Serving:
         run = collect(folder, done)
         run.journal = self.calls
         assert len(run.journal) >= before
+
         return run
 
     @property

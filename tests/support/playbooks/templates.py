@@ -106,10 +106,12 @@ def _environment() -> NativeEnvironment:
     own = {name: found.filters[name] for name in _JINJA}
     for module in (CoreFilters, MathFilters):
         found.filters.update(module().filters())
+
     found.filters.update(own)
     found.filters.update({name: _listed(own[name]) for name in _LISTS})
     for name in ("boolean", "false", "float", "integer", "mapping", "none", "number", "sequence", "string", "true"):
         found.tests[name] = _of_defined(found.tests[name])
+
     for tests in (CoreTests, FileTests, MathTests):
         found.tests.update(tests().tests())
         found.tests.update({f"ansible.builtin.{name}": call for name, call in tests().tests().items()})
@@ -126,6 +128,7 @@ def _environment() -> NativeEnvironment:
         WindowFilters,
     ):
         found.filters.update({f"mailops.exchange.{name}": call for name, call in ours().filters().items()})
+
     found.globals.update(lookup=_lookup, query=_lookup, now=_now)
     return found
 

@@ -24,7 +24,8 @@ from ansible_collections.mailops.exchange.tests.support.playbooks.bench import B
 
 MODULE = "ansible.windows.win_updates"
 PSRP = {"ansible_connection": "psrp", "ansible_psrp_protocol": "http", "ansible_psrp_auth": "ntlm"}
-_SUCCEEDED, _FAILED = 2, 4
+_SUCCEEDED = 2
+_FAILED = 4
 
 
 def progress_of(result: dict[str, Any]) -> list[dict[str, Any]]:

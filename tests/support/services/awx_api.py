@@ -207,6 +207,7 @@ class Awx:
                 # AWX updates a new project at once [V, awx/main/models/projects.py: save].
                 return 201, {**made, "summary_fields": {"current_update": {"id": self.fetched(made)["id"]}}}
             return 201, made
+
         if part == "update":
             self.changes -= 1
             update = self.fetched(self.objects[kind][int(match["id"])])
@@ -219,6 +220,7 @@ class Awx:
             approval = self.add("workflow_approval_templates", **fields)
             self.objects[kind][int(match["id"])]["related"]["unified_job_template"] = approval["url"]
             return 201, approval
+
         members = self.members.setdefault(path, [])
         if data.get("disassociate"):
             members.remove(data["id"])
@@ -253,6 +255,7 @@ class Awx:
         match = PATH.match(parts.path.removeprefix(self.root))
         if not match or not parts.path.startswith(self.root):
             return 404, {"detail": f"Not found: {parts.path}"}
+
         kind, number, part = match["kind"], match["id"], match["part"]
         if method == "GET" and number is None:
             found = self.find(kind, dict(parse_qsl(parts.query)))
@@ -264,10 +267,12 @@ class Awx:
             return 200, {"count": len(found), "next": None, "results": found}
         if method == "GET":
             return 200, self.shown(self.objects[kind][int(number)])
+
         self.changes += 1
         if method == "DELETE":
             del self.objects[kind][int(number)]
             return 204, None
+
         if method == "PATCH":
             found = self.objects[kind][int(number)]
             if refused := self._refusal(kind, found | data):
@@ -281,6 +286,7 @@ class Awx:
             approval = kind == "workflow_approval_templates"
             found.update({name: value for name, value in data.items() if not approval or name in APPROVAL_FIELDS})
             return 200, found
+
         return self.post(match, parts.path, data)
 
 

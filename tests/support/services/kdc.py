@@ -65,10 +65,12 @@ def realm(folder: Path, name: str, users: Mapping[str, str], services: Iterable[
     }
     options = {"env": {**os.environ, **environment}, "text": True, "capture_output": True}
     subprocess.run([program("kdb5_util") or "", "create", "-s", "-r", name, "-P", "master"], check=True, **options)  # type: ignore[call-overload]
+
     # Active Directory also requires preauthentication, with which wrong passwords are counted.
     orders = [f'add_principal +requires_preauth -pw "{password}" {user}' for user, password in users.items()]
     for service in services:
         orders += [f"add_principal -randkey {service}", f"ktadd -k {keytab} {service}"]
+
     subprocess.run([program("kadmin.local") or ""], input="\n".join(orders) + "\n", check=True, **options)  # type: ignore[call-overload]
     kdc = subprocess.Popen([program("krb5kdc") or "", "-n"], env={**os.environ, **environment})
     try:

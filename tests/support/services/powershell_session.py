@@ -20,7 +20,9 @@ POOL = ""
 """Target of messages that belong to no pipeline."""
 NOBODY = "00000000-0000-0000-0000-000000000000"
 PACKET = re.compile(r"<(\w+)(?: Stream='\w+')? PSGuid='([^']*)'(?: />|>([^<]*)</Data>)")
-_HEAD, _FIRST, _LAST = 21, 1, 2
+_HEAD = 21
+_FIRST = 1
+_LAST = 2
 _PIPELINE_STATE = (0x41006).to_bytes(4, "little")
 #: Seconds until an acknowledgement. This is a timeout of the test, not a measurement.
 _LIMIT = 20.0

@@ -32,7 +32,8 @@ from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from .powershell_engine import LIMIT, QUIET, Engine, program
 from .powershell_exchange import RealShells
 
-_WINDOWS, _EXCHANGE = f"{RESOURCE}Microsoft.PowerShell", f"{RESOURCE}{CONFIGURATION}"
+_WINDOWS = f"{RESOURCE}Microsoft.PowerShell"
+_EXCHANGE = f"{RESOURCE}{CONFIGURATION}"
 _STARTS = re.compile(r"(?i)powershell(?:\.exe)? .*-EncodedCommand (\S+)")
 
 

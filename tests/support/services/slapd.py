@@ -138,11 +138,13 @@ def usage(*, sign: bool) -> x509.KeyUsage:
 def slapd(folder: Path, base: str, entries: list[dict[str, Any]], user: str, password: str) -> Iterator[Slapd]:
     """Run slapd with these entries while the block lasts. `user`: a distinguished name that may read everything."""
     daemon, loader = program("slapd"), program("slapadd")
-    assert daemon and loader
+    assert daemon
+    assert loader
     (folder / "data").mkdir(parents=True)
     certificates(folder)
     (folder / "root.ldif").write_text(f"dn:\nconfigurationNamingContext: CN=Configuration,{base}\n", encoding="utf-8")
     (folder / "entries.ldif").write_text(ldif(entries), encoding="ascii")
+
     configuration = [
         "include /etc/ldap/schema/core.schema",
         "include /etc/ldap/schema/cosine.schema",
@@ -169,6 +171,7 @@ def slapd(folder: Path, base: str, entries: list[dict[str, Any]], user: str, pas
         [loader, "-f", str(path), "-l", str(folder / "entries.ldif")], capture_output=True, text=True, check=False
     )
     assert load.returncode == 0, f"slapadd: {load.stderr}\nIs an attribute or class missing in {SCHEMA}?"
+
     ports = free_port(), free_port()
     found = Slapd(f"ldap://{ADDRESS}:{ports[0]}", f"ldaps://{ADDRESS}:{ports[1]}", folder / "ca.pem", user, password)
     with (folder / "slapd.log").open("w", encoding="utf-8") as log:

@@ -77,6 +77,7 @@ class LabSession(Session):
             self._about_to_change(call)
         self.lines.append(call.line)
         host = self.world.hosts[self.host]
+
         with self.world.clock.lock:
             if not host.up or host.booting:
                 self.world.clock.sleep(10)
@@ -90,6 +91,7 @@ class LabSession(Session):
             result = run_line(self.context, call.line)
             lost = received.fault == "drop" or result.interrupted or not host.up
             self.world.end_call(received, None if lost else result.exit_code, result.changing)
+
         if lost:
             raise ConnectionLost("the connection broke")
         return Output(result.exit_code, result.stdout.replace("\r\n", "\n"), result.stderr.replace("\r\n", "\n"))

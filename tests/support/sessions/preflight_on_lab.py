@@ -106,10 +106,12 @@ def judged(lab: Lab, folder: Path) -> dict[str, Any]:
     for name in lab.world.hosts:
         with session_to(lab, name) as session:
             hosts[name] = read_server(session, updates)
+
     controllers: dict[str, Any] = {}
     for name in lab.world.controller_hosts:
         with session_to(lab, name) as session:
             controllers[name] = {"facts": read_facts(session, "controller", updates=updates)}
+
     directory, problem = None, ""
     settings = given.get("mailops_exchange_directory")
     try:
@@ -125,6 +127,7 @@ def judged(lab: Lab, folder: Path) -> dict[str, Any]:
                 directory["account"] = _test_logon(read, *account)
     except HostError as error:
         problem = error.message
+
     times = sorted(found["facts"]["time"] for found in hosts.values())
     view = view_of(
         hosts=hosts,

@@ -29,6 +29,7 @@ def run(folder: Path, inventory: str, *, play: dict[str, Any] | None = None, **o
     hostvars = HostVars(inventory=found, variable_manager=manager, loader=loader)
     hosts = [host.name for host in found.get_hosts()]
     variables = {**hostvars.raw_get(hosts[0]), **(play or {}), "hostvars": hostvars}
+
     task = SimpleNamespace(
         args={"hosts": hosts, **options},
         async_val=0,

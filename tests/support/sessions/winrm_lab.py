@@ -19,7 +19,8 @@ language: {language}
 hosts:
   n1: {{os: {system}, services: {{TrendServer: running}}}}
 """
-OLD, TODAY = "server2003", "server2019"
+OLD = "server2003"
+TODAY = "server2019"
 
 
 def begin(

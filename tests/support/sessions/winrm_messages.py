@@ -60,6 +60,7 @@ class _Messages:
         except Reset:
             self._served = None
             raise requests.ConnectionError("Connection aborted: reset by the host") from None
+
         link.server = f"Microsoft-HTTPAPI/{service.generation}"
         with suppress(AttributeError):  # Other clocks than that of an estate lack this method.
             link._clock.set_time(float(int(service.date().timestamp())))  # type: ignore[attr-defined]

@@ -124,7 +124,9 @@ def test_check_mode_with_a_step_does_not_even_open_a_session() -> None:
     action = make(Move, {"node": "n2", "step": STEP}, check=True)
     result = action.run(task_vars={"inventory_hostname": "n1"})
     assert action._connection.opened == []
-    assert (result["changed"], result["before"], result["after"]) == (True, {"owner": "N1"}, {"owner": "N2"})
+    assert result["changed"] is True
+    assert result["before"] == {"owner": "N1"}
+    assert result["after"] == {"owner": "N2"}
 
 
 def test_check_mode_with_a_step_that_changes_nothing() -> None:
@@ -142,7 +144,8 @@ def test_check_mode_takes_from_the_plan_that_something_changes_which_its_words_d
 def test_check_mode_refuses_a_step_that_says_otherwise() -> None:
     result = run(Move, {"node": "N3", "step": STEP}, check=True)
     assert result["failed"] is True
-    assert "N2" in result["msg"] and "N3" in result["msg"]
+    assert "N2" in result["msg"]
+    assert "N3" in result["msg"]
 
 
 def test_step_is_recorded_without_its_states() -> None:
@@ -157,16 +160,20 @@ def test_unreachable_before_a_change_is_unreachable() -> None:
     """The result has the remedy as data, so that it can be used in a summary."""
     session = standing_on("N1", where=Unreachable("no answer", remedy="check that the host is up"))
     result = run(Move, {"node": "N2"}, session)
-    assert (result["unreachable"], result["failed"], result["changed"]) == (True, False, False)
+    assert result["unreachable"] is True
+    assert result["failed"] is False
+    assert result["changed"] is False
     assert result["msg"] == "no answer."
-    assert result["remedy"].startswith("Check that the host is up. ") and "mailops.exchange.doctor" in result["remedy"]
+    assert result["remedy"].startswith("Check that the host is up. ")
+    assert "mailops.exchange.doctor" in result["remedy"]
     assert session.closed == 1
 
 
 def test_lost_after_a_change_is_a_failure_that_says_so() -> None:
     session = standing_on("N1", move=ConnectionLost("the connection broke"))
     result = run(Move, {"node": "N2"}, session)
-    assert (result["failed"], result["changed"]) == (True, True)
+    assert result["failed"] is True
+    assert result["changed"] is True
     assert "started making changes" in result["msg"]
     assert result["remedy"]
     assert result["progress"][0] == result["progress"][2] == "n1: moving with None"
@@ -185,7 +192,8 @@ def test_lost_once_the_action_reads_again_and_goes_on(stands_on: str) -> None:
         return Output(0, stands_on if moves else "N1")
 
     result = run(Move, {"node": "N2"}, FakeSession(answer=answer))
-    assert (result["failed"], result["changed"]) == (False, True)
+    assert result["failed"] is False
+    assert result["changed"] is True
     assert result["events"] == [{"event": "offline"}]
     assert len(moves) == (2 if stands_on == "N1" else 1), "what had happened is not done again"
 
@@ -198,7 +206,9 @@ def test_a_change_whose_response_was_lost_keeps_what_was_before() -> None:
 
     session = FakeSession(answer=answer)
     result = run(Move, {"node": "N2", "step": STEP}, session)
-    assert (result["changed"], result["before"]["owner"], result["after"]["owner"]) == (True, "N1", "N2")
+    assert result["changed"] is True
+    assert result["before"]["owner"] == "N1"
+    assert result["after"]["owner"] == "N2"
     assert "had made the change" in result["msg"]
 
 
@@ -219,7 +229,8 @@ def test_unreachable_after_a_change_is_a_failure() -> None:
 
 def test_failed_command_keeps_exit_code_and_hides_secrets() -> None:
     result = run(Move, {"node": "N2"}, standing_on("N1", move=5015))
-    assert (result["failed"], result["exit_code"]) == (True, 5015)
+    assert result["failed"] is True
+    assert result["exit_code"] == 5015
     assert result["output"] == "said ********"
     assert result["remedy"] == "Try again."
     assert "rc" not in result
@@ -228,7 +239,9 @@ def test_failed_command_keeps_exit_code_and_hides_secrets() -> None:
 def test_refusal_before_any_change_is_unchanged() -> None:
     session = standing_on("N1", where=Refused("not now", group="EVS1"))
     result = run(Move, {"node": "N2"}, session)
-    assert (result["failed"], result["changed"], result["details"]) == (True, False, {"group": "EVS1"})
+    assert result["failed"] is True
+    assert result["changed"] is False
+    assert result["details"] == {"group": "EVS1"}
     assert result["msg"] == "not now."
 
 
@@ -254,7 +267,8 @@ def test_secrets_are_hidden_everywhere(capsys: pytest.CaptureFixture[str]) -> No
 def test_a_foreign_connection_is_named_with_the_one_to_write(transport: str) -> None:
     action = make(Move, {"node": "N2"}, transport=transport)
     result = action.run(task_vars={})
-    assert result["unreachable"] is True and action._connection.opened == []
+    assert result["unreachable"] is True
+    assert action._connection.opened == []
     assert f"is {transport.rpartition('.')[2] or 'unknown'}" in result["msg"]
     assert result["remedy"].startswith("Set ansible_connection to psrp, winrm or mailops.exchange.winrm")
 
@@ -283,5 +297,7 @@ class Reckon(ControlAction):
 def test_control_action_leaves_the_host_alone() -> None:
     action = make(Reckon, {"number": 21}, transport="local")
     result = action.run(task_vars={})
-    assert (result["twice"], result["changed"], result["failed"]) == (42, False, False)
+    assert result["twice"] == 42
+    assert result["changed"] is False
+    assert result["failed"] is False
     assert action._connection.opened == []

@@ -39,7 +39,8 @@ def test_the_cause_comes_first(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) 
     assert planned(world, approved_digest=first["digest"])["failed"] is False
     world.clusters["mail"]["groups"]["EVS1"]["owner"] = "N2"
     result = planned(world, approved_digest=first["digest"])
-    assert result["failed"] is True and result["scope_digest"] == first["scope_digest"]
+    assert result["failed"] is True
+    assert result["scope_digest"] == first["scope_digest"]
     assert "EVS1 of mail is on N2, and was on N1 when the plan was approved" in result["msg"].partition(".")[2]
     assert len(result["differences"]) > 1
 
@@ -89,7 +90,8 @@ def test_in_awx_a_file_counts_only_as_far_as_it_proves_itself(tmp_path: Path, mo
     (tmp_path / "plan.json").write_text(json.dumps(plan))
     assert "was on N1 when the plan was approved" in planned(world, approved_digest=approved)["msg"]
     refused = planned(world, rehearsed=True)
-    assert "another user could have written" in refused["msg"] and "Launch the workflow" in refused["remedy"]
+    assert "another user could have written" in refused["msg"]
+    assert "Launch the workflow" in refused["remedy"]
     assert planned(world, rehearsed=True, rehearsal=report)["failed"] is False
 
 
@@ -102,13 +104,15 @@ def test_a_limit_does_not_take_servers_out_of_an_approved_plan(tmp_path: Path, m
     first = planned(whole)
     approved = {"approved_digest": first["digest"], "approved_packed": [pack(first["plan"])]}
     result = planned(part, left_out=["mbx1"], **approved)
-    assert result["failed"] and "excludes servers that are in the approved plan: mbx1" in result["msg"]
+    assert result["failed"]
+    assert "excludes servers that are in the approved plan: mbx1" in result["msg"]
     assert planned(part, left_out=["mbx1"])["failed"] is False
 
     # If AWX relaunches a job on failed hosts, no operator has chosen the limit.
     monkeypatch.setattr(ACTION, "load_extra_vars", lambda loader: {"awx_job_launch_type": "relaunch"})
     result = planned(part, left_out=["mbx1"])
-    assert result["failed"] and "Relaunch on all hosts" in result["remedy"]
+    assert result["failed"]
+    assert "Relaunch on all hosts" in result["remedy"]
     assert planned(whole)["failed"] is False
     # A limit in the job template must not leave a server out of service.
     for step in result["plan"]["steps"][:2]:
@@ -129,7 +133,8 @@ def test_the_rest_of_a_plan_names_the_servers_that_an_earlier_run_has_finished()
         world.do(step)
         if step["step"] == "install_update":
             resumed = planned(world, **approved)
-            assert "mbx1" in resumed["plan"]["turns"] and resumed["due"] == []
+            assert "mbx1" in resumed["plan"]["turns"]
+            assert resumed["due"] == []
     world.hosts["mbx1"]["backup_due"] = {"update": "exchange2003-sp2", "noted": True}
     assert "has updated mbx1: send a message through it" in planned(world, **approved)["due"][-1]
     # The role passes an empty address if none is set.
@@ -147,7 +152,8 @@ def test_the_rest_of_an_update_that_was_cut_off_names_the_job_to_relaunch(
     for name in ("n1", "n2"):
         world.hosts[name]["note"] = {"owners": {"EVS1": "N1", "Cluster Group": "N1"}, "possible_owners": {}}
     result = planned(world, approved_digest=first["digest"])
-    assert result["failed"] and "Relaunch the job" in result["remedy"]
+    assert result["failed"]
+    assert "Relaunch the job" in result["remedy"]
 
 
 @pytest.mark.parametrize(("name", "refused"), [("aproved_plan", True), ("approved_by", False)])
@@ -164,25 +170,32 @@ def test_a_site_asks_for_a_dress_rehearsal_of_this_very_plan(
     monkeypatch.setattr(plan_inputs, "record_folder", lambda: tmp_path)
     world = two_nodes()
     refused = planned(world, rehearsed=True)
-    assert refused["failed"] is True and refused["msg"].startswith("There was no dress rehearsal of this plan.")
+    assert refused["failed"] is True
+    assert refused["msg"].startswith("There was no dress rehearsal of this plan.")
+
     night = {"mishap": None, "not_back": [], "violations": []}
     report = {"digest": refused["digest"], "ended": "2026-11-20T16:30:00Z", "outcome": "stopped", "nights": [night]}
     report_path(tmp_path, refused["digest"]).write_text(json.dumps(report))
     assert "was on 20 November 2026, 16:30 UTC: stopped." in planned(world, rehearsed=True)["msg"]
+
     # A file that other users can write to does not prove the outcome of a rehearsal.
     report_path(tmp_path, refused["digest"]).write_text(json.dumps({**report, "outcome": "done"}))
     report_path(tmp_path, refused["digest"]).chmod(0o666)
     assert "another user could have written" in planned(world, rehearsed=True)["msg"]
+
     report_path(tmp_path, refused["digest"]).chmod(0o600)
     with monkeypatch.context() as another_account:
         if os.geteuid() == 0:
             os.chown(report_path(tmp_path, refused["digest"]), 4711, -1)
         another_account.setattr(os, "geteuid", lambda: 4712)
         assert "another user could have written" in planned(world, rehearsed=True)["msg"]
+
     os.chown(report_path(tmp_path, refused["digest"]), os.geteuid(), -1)
     assert planned(world, rehearsed=True)["failed"] is False
     # In AWX the report comes from the previous job.
     done = planned(world, rehearsed=True, rehearsal={**report, "outcome": "done"})
-    assert done["failed"] is False and "16:30 UTC: done." in capsys.readouterr().out
+    assert done["failed"] is False
+    assert "16:30 UTC: done." in capsys.readouterr().out
+
     world.clusters["mail"]["groups"]["EVS1"]["owner"] = "N2"
     assert planned(world, rehearsed=True)["msg"].startswith("There was no dress rehearsal of this plan.")

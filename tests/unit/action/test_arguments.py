@@ -49,7 +49,9 @@ class Asks(ControlAction):
 def told(**arguments: Any) -> tuple[str, str]:
     """Return the message and the remedy for wrong arguments, next to a correct password."""
     result = run(Asks, {"servers": "ex1", "password": SECRET, **arguments})
-    assert result["failed"] and not result["changed"] and SECRET not in json.dumps(result)
+    assert result["failed"]
+    assert not result["changed"]
+    assert SECRET not in json.dumps(result)
     begin = "mailops.exchange.tested (/site/night.yml:7) cannot run as written: "
     assert result["msg"].startswith(begin)
     return result["msg"].removeprefix(begin), result["remedy"]
@@ -116,7 +118,9 @@ def test_with_nothing_like_it_all_options_are_named() -> None:
 def test_valid_arguments_reach_the_action_and_leave_its_specification_unchanged() -> None:
     before = copy.deepcopy(Asks.spec)
     options = run(Asks, {"servers": "ex1,ex2", "count": "3", "shell": {"servers": ["ex3"]}})["options"]
-    assert (options["servers"], options["count"], options["shell"]["timeout"]) == (["ex1", "ex2"], 3, 600)
+    assert options["servers"] == ["ex1", "ex2"]
+    assert options["count"] == 3
+    assert options["shell"]["timeout"] == 600
     assert Asks.spec == before
 
 

@@ -32,19 +32,23 @@ def layout(lab: Lab, *hosts: str) -> dict[str, Any]:
 
 def test_an_unreadable_dag_outside_the_run_only_warns(lab: Lab) -> None:
     result = layout(lab, "ex1", "ex2")
-    assert not result.get("failed") and [*result["dags"]["DAG1"]["databases"]] == ["DB01"]
+    assert not result.get("failed")
+    assert [*result["dags"]["DAG1"]["databases"]] == ["DB01"]
     assert "the DAG OLD could not be read" in result["warnings"][0]
 
 
 @pytest.mark.parametrize(("host", "words"), [("old2", "the DAG OLD"), ("files", "FILES is the witness server of OLD")])
 def test_it_stops_a_run_with_its_member_or_its_witness(lab: Lab, host: str, words: str) -> None:
     result = layout(lab, "ex1", host)
-    assert result["failed"] and words in result["msg"] and result["remedy"]
+    assert result["failed"]
+    assert words in result["msg"]
+    assert result["remedy"]
 
 
 def test_a_task_for_all_dags_fails_but_returns_the_others(lab: Lab) -> None:
     result = perform(lab, dag_info)
-    assert (result["failed"], [*result["dags"]]) == (True, ["DAG1"])
+    assert result["failed"] is True
+    assert [*result["dags"]] == ["DAG1"]
 
 
 def test_databases_are_read_by_server(lab: Lab) -> None:

@@ -41,7 +41,9 @@ def link(**options: Any) -> Any:
 def test_the_result_is_that_of_the_module() -> None:
     session = FakeSession()
     alone = run(ActionModule, {"module": "server_check", "options": {"web_port": 0, "servers": []}}, session)
-    assert "look" in alone and not alone["failed"] and session.sent
+    assert "look" in alone
+    assert not alone["failed"]
+    assert session.sent
 
 
 @pytest.mark.parametrize(
@@ -57,7 +59,9 @@ def test_the_result_is_that_of_the_module() -> None:
 def test_invalid_input_is_reported_without_secrets(arguments: dict[str, Any]) -> None:
     session = FakeSession()
     result = run(ActionModule, arguments, session)
-    assert result["failed"] and "cannot run as written" in result["msg"] and not session.sent
+    assert result["failed"]
+    assert "cannot run as written" in result["msg"]
+    assert not session.sent
     assert "hunter2" not in json.dumps(result)
 
 
@@ -83,8 +87,10 @@ def test_the_next_item_has_the_same_session_and_nothing_of_the_last_one() -> Non
         first.mutated = True
         first.prefetched["ver"] = []
     with connection.open_session(read_only=False) as second:
-        assert second is first and connection.connected
-        assert not second.mutated and not second.prefetched
+        assert second is first
+        assert connection.connected
+        assert not second.mutated
+        assert not second.prefetched
     assert connection.open_session(read_only=True) is not first
     connection.close()
     assert connection.open_session(read_only=False) is not first
@@ -104,8 +110,10 @@ def test_the_cmdlets_are_asked_by_the_same_shell() -> None:
     with shell_for(session, usual, print) as first:
         first.warnings.append("of the first")
     with shell_for(session, {**usual, "timeout": 60}, print) as second:
-        assert second is first and second.warnings == []
+        assert second is first
+        assert second.warnings == []
     with shell_for(session, {**usual, "user": "another"}, print) as other:
-        assert other is not first and list(session.companions.values()) == [other], "no other one is open meanwhile"
+        assert other is not first, "no other one is open meanwhile"
+        assert list(session.companions.values()) == [other], "no other one is open meanwhile"
     session.close()
     assert not session.companions

@@ -42,7 +42,8 @@ def file(tmp_path, monkeypatch):
 
 def test_only_the_months_are_requested_and_the_file_is_written_once(file):
     with service(half_year()) as (address, requests):
-        assert refresh(address, file, check_mode=True)["changed"] and not file.exists()
+        assert refresh(address, file, check_mode=True)["changed"]
+        assert not file.exists()
         assert requests == [f"/cvrf/{name}" for name in TUESDAYS]
         assert [refresh(address, file)["changed"] for _run in range(2)] == [True, False]
     assert file.read_text() == TEXT
@@ -52,7 +53,8 @@ def test_saved_documents_give_the_same_file(file, capsys):
     for name, content in half_year().items():
         (file.parent / f"{name}.xml").write_bytes(content)
     (file.parent / "notes.txt").touch()
-    assert refresh(file.parent, file)["changed"] and file.read_text() == TEXT
+    assert refresh(file.parent, file)["changed"]
+    assert file.read_text() == TEXT
     assert "notes.txt" in capsys.readouterr().out
 
 
@@ -77,7 +79,9 @@ def test_a_bad_answer_leaves_the_old_file(file, words):
     file.write_text(TEXT)
     with service(half_year() | {"2027-Jun": BAD_ANSWERS[words]}) as (address, _requests):
         result = refresh(address, file)
-    assert result["failed"] and words in result["msg"] and result["remedy"]
+    assert result["failed"]
+    assert words in result["msg"]
+    assert result["remedy"]
     assert file.read_text() == TEXT
 
 
@@ -88,7 +92,8 @@ def test_a_row_that_is_no_longer_understood_is_named_and_keeps_its_build(file, c
         results = [refresh(address, file) for _run in range(2)]
     assert [(result["changed"], bool(result["warnings"])) for result in results] == [(True, True), (False, True)]
     assert "2027-Jun lists KB5999905 (no build) for Exchange SE RTM" in capsys.readouterr().out
-    assert "15.2.2562.64" in file.read_text() and "unclear:" in file.read_text()
+    assert "15.2.2562.64" in file.read_text()
+    assert "unclear:" in file.read_text()
 
 
 def redirect(target):
@@ -129,7 +134,8 @@ def test_a_redirect_is_followed_without_reading_its_endless_body(file):
     endless = chain(redirect("moved?key=1"), repeat(bytes(65536)))
     answers = half_year() | {"2027-Jun": endless, "moved?key=1": half_year()["2027-Jun"]}
     with service(answers) as (address, _requests):
-        assert refresh(address, file)["changed"] and file.read_text() == TEXT
+        assert refresh(address, file)["changed"]
+        assert file.read_text() == TEXT
 
 
 def test_redirects_have_an_end(file):
@@ -142,7 +148,8 @@ def test_another_file_is_not_replaced(file, text):
     file.write_text(text)
     with service(half_year()) as (address, requests):
         assert refresh(address, file)["failed"]
-    assert (file.read_text(), requests) == (text, [])
+    assert file.read_text() == text
+    assert requests == []
 
 
 def test_the_proxy_of_the_environment_is_used(file, monkeypatch):
@@ -150,7 +157,8 @@ def test_the_proxy_of_the_environment_is_used(file, monkeypatch):
         monkeypatch.setenv("no_proxy", "")
         monkeypatch.setenv("http_proxy", proxy)
         assert refresh(address, file)["changed"]
-    assert (direct, passed[0]) == ([], f"{address}/cvrf/2026-Dec")
+    assert direct == []
+    assert passed[0] == f"{address}/cvrf/2026-Dec"
 
 
 def test_the_certificate_is_verified_with_the_systems_authorities(file, monkeypatch):
@@ -173,7 +181,8 @@ def test_the_certificate_is_verified_with_the_systems_authorities(file, monkeypa
 def test_an_address_with_a_password_or_without_tls_is_refused(file, monkeypatch):
     with service(half_year()) as (address, requests):
         result = refresh(address.replace("//", "//me:secret@"), file)
-        assert result["failed"] and "secret" not in str(result)
+        assert result["failed"]
+        assert "secret" not in str(result)
         monkeypatch.setattr(guide_sources, "_LOOPBACK", ())
         assert "not an https address" in refresh(address, file)["msg"]
     assert requests == []

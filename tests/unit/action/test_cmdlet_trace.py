@@ -13,4 +13,5 @@ def test_control_codes_do_not_reach_the_terminal() -> None:
     options = {"cmdlets": "remote", "servers": ["ex1"], "transport": "kerberos", "timeout": 60}
     options |= dict.fromkeys(("user", "password", "scheme", "port", "ca_file", "validate_certs"))
     exchange_shell(options, read_only=True, trace=said.append)._runner.trace("a\x1b[2Jwarning")
-    assert "warning" in said[0] and "\x1b" not in said[0]
+    assert "warning" in said[0]
+    assert "\x1b" not in said[0]

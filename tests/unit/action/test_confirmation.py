@@ -49,7 +49,8 @@ def stored():
 
 
 def test_check_mode_writes_nothing_and_a_second_time_changes_nothing(confirm, tmp_path):
-    assert confirm(check=True)["changed"] and not list(tmp_path.iterdir())
+    assert confirm(check=True)["changed"]
+    assert not list(tmp_path.iterdir())
     assert confirm()["changed"]
     before = (tmp_path / FILE).read_bytes()
     assert not confirm(update="kb5999901")["changed"]
@@ -77,7 +78,9 @@ def test_later_confirmations_are_added(confirm):
 )
 def test_bad_input_stores_nothing(confirm, tmp_path, typed, words):
     result = confirm(**typed)
-    assert result["failed"] and words in result["msg"] and not list(tmp_path.iterdir())
+    assert result["failed"]
+    assert words in result["msg"]
+    assert not list(tmp_path.iterdir())
 
 
 @pytest.mark.parametrize(
@@ -91,9 +94,11 @@ def test_bad_input_stores_nothing(confirm, tmp_path, typed, words):
 def test_a_bad_file_is_not_replaced_and_only_warns_a_run(confirm, tmp_path, text, mode, words):
     (tmp_path / FILE).write_text(text)
     (tmp_path / FILE).chmod(mode)
-    assert words in confirm()["msg"] and (tmp_path / FILE).read_text() == text
+    assert words in confirm()["msg"]
+    assert (tmp_path / FILE).read_text() == text
     warnings = []
-    assert usable_confirmations(warnings) == [] and words in warnings[0]
+    assert usable_confirmations(warnings) == []
+    assert words in warnings[0]
 
 
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16"])
@@ -101,7 +106,8 @@ def test_a_file_that_notepad_has_saved_keeps_its_names(confirm, tmp_path, encodi
     confirm(who="J. Müller")
     (tmp_path / FILE).write_text((tmp_path / FILE).read_text("utf-8"), encoding)
     warnings = []
-    assert [entry.who for entry in usable_confirmations(warnings)] == ["J. Müller"] and not warnings
+    assert [entry.who for entry in usable_confirmations(warnings)] == ["J. Müller"]
+    assert not warnings
 
 
 def test_a_file_in_a_legacy_code_page_counts_with_a_warning(confirm, tmp_path):

@@ -42,7 +42,8 @@ def site(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Site:
 def verdict(site: Site) -> str:
     result = site.plan()
     if result["failed"]:
-        assert result["msg"].startswith("Custom tasks could leave") and result["differences"] == []
+        assert result["msg"].startswith("Custom tasks could leave")
+        assert result["differences"] == []
         return "refused"
     return "warned" if any(line.startswith("In ") for line in result["plan"]["notices"]) else "accepted"
 
@@ -63,7 +64,8 @@ def test_a_refusal_names_the_included_file_and_the_alternative(site: Site, task:
     inner = site.write("hooks/more/last.yml", [SAY, {"block": [SAY], "rescue": [task]}])
     site.write("hooks/more/first.yml", [{"import_tasks": "last.yml"}])
     result = site.hook("before_turn", [{"include_tasks": {"file": "more/first.yml"}}]).plan()
-    assert result["failed"] and f"In the hook before_turn ({inner}, line 7)" in result["msg"]
+    assert result["failed"]
+    assert f"In the hook before_turn ({inner}, line 7)" in result["msg"]
     assert instead in result["msg"]
 
 
@@ -162,9 +164,11 @@ def test_a_playbook_of_the_site_has_its_own_strategy_and_handlers(site: Site) ->
 
 def test_the_settings_refuse_only_what_runs_without_a_plan(site: Site) -> None:
     result = site.hook("before_turn", [PAUSE]).hook("after_installation", [END]).check()
-    assert (result["failed"], len(result["harmful"])) == (False, 2)
+    assert result["failed"] is False
+    assert len(result["harmful"]) == 2
     site.playbook = "preflight"
-    assert not site.check()["failed"] and sum(line.startswith("In the hook") for line in site.said) == 2
+    assert not site.check()["failed"]
+    assert sum(line.startswith("In the hook") for line in site.said) == 2
     site.playbook = "maintenance"
     assert not site.check()["failed"]
     assert "meta: end_host" in site.hook("after_turn", [END]).check()["problems"][0]["what"]
@@ -172,7 +176,8 @@ def test_the_settings_refuse_only_what_runs_without_a_plan(site: Site) -> None:
     entry = {"title": "Tool", "tasks": site.write("tool.yml", [END]), "check": site.write("check.yml", [PAUSE, END])}
     site.settings |= {"update": "tool", "catalogue": [site.write("catalogue.yml", {"tool": entry})]}
     (problem,) = site.check()["problems"]
-    assert problem["what"].startswith("In tool.check") and "meta: end_host" in problem["what"]
+    assert problem["what"].startswith("In tool.check")
+    assert "meta: end_host" in problem["what"]
 
 
 @pytest.mark.parametrize(

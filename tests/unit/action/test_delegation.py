@@ -38,6 +38,7 @@ def options(folder, of_play, of_server, of_task=None, delegate="n1", *, host="ad
     HostVars(inventory, manager, loader)
     if earlier_tasks:
         earlier_tasks(manager)
+
     task = Task()
     task.vars = prefixed(of_task or {})
     variables = manager.get_vars(host=inventory.get_host(host), task=task)
@@ -149,7 +150,8 @@ def test_only_what_tasks_have_set_replaces_the_group_all(tmp_path, of_play, fact
 def test_the_play_wins_over_the_group_all_alone(tmp_path, host, module, file, winner):
     write_variables(tmp_path / file, {"catalogue": "site.yml"})
     found = options(tmp_path, {}, {}, host=host, earlier_tasks=module(host, {"catalogue": "play.yml"}))
-    assert (found["catalogue"], found["warnings"]) == ([winner], [])
+    assert found["catalogue"] == [winner]
+    assert found["warnings"] == []
 
 
 def test_the_server_keeps_what_its_own_tasks_have_set(tmp_path):
@@ -172,4 +174,5 @@ def test_a_value_of_unknown_origin_gets_a_warning_without_the_value(tmp_path, mo
     found = options(tmp_path, {}, {}, earlier_tasks=set_fact("admin", FETCHED))
     (warning,) = found["warnings"]
     assert found["password"] == "of-all"
-    assert "takes mailops_exchange_setup_password from n1" in warning and "fetched" not in warning
+    assert "takes mailops_exchange_setup_password from n1" in warning
+    assert "fetched" not in warning

@@ -96,7 +96,8 @@ def test_the_environment_chooses_too(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 def test_without_the_choice_ntlm_follows(reader: dict[str, str], protocols: list[str]) -> None:
-    assert not run(directory_info, reader)["failed"] and "ntlm" in protocols
+    assert not run(directory_info, reader)["failed"]
+    assert "ntlm" in protocols
 
 
 def test_no_action_tries_ntlm(reader: dict[str, str], protocols: list[str], tmp_path: Path) -> None:
@@ -107,7 +108,9 @@ def test_no_action_tries_ntlm(reader: dict[str, str], protocols: list[str], tmp_
         (connection_doctor, {"directory": reader, **setup}),
     ):
         result = run(module, arguments, **CHOSEN)
-        assert result["failed"] and NOT_TRIED in str(result) and "port 88" in str(result), result
+        assert result["failed"], result
+        assert NOT_TRIED in str(result), result
+        assert "port 88" in str(result), result
     assert protocols == ["kerberos"] * 4, "the doctor tries the setup account, too"
 
 
@@ -145,7 +148,8 @@ def test_begin_warns_if_the_cmdlets_lack_their_libraries(
     found = first_inventory.DirectoryData({"EX1": server("EX1")}, {}, "a@contoso.example", "ldap://192.0.2.1")
     monkeypatch.setattr(first_inventory.ActionModule, "_read", lambda *unused: found)
     arguments = {"controller": found.uri, "user": found.user, "password": "any"}
-    assert run(first_inventory, arguments, **inventory)["changed"] and len(said) == warned
+    assert run(first_inventory, arguments, **inventory)["changed"]
+    assert len(said) == warned
     assert all("The Kerberos libraries are missing" in each and "pypsrp[kerberos]" in each for each in said)
 
 
@@ -178,7 +182,8 @@ def test_the_choice_of_any_host_of_the_run_counts(
     variables = {"groups": groups, "hostvars": {"old": ntlm, "other": CHOSEN}, "ansible_play_hosts_all": playing}
     transport = "local" if host == "localhost" else "mailops.exchange.winrm"
     result = run(directory_info, reader, transport, inventory_hostname=host, **variables, **ntlm)
-    assert (NOT_TRIED in result["msg"], "ntlm" in protocols) == (counts, not counts)
+    assert (NOT_TRIED in result["msg"]) == counts
+    assert ("ntlm" in protocols) == (not counts)
 
 
 @pytest.mark.parametrize("place", ["vars", "all", "exchange_servers", "windows", "exchange_se"])

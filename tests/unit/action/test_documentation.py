@@ -109,7 +109,8 @@ def test_choices_are_those_that_the_code_knows() -> None:
     aspects = organization.ASPECTS
     known, usual = choices("organization_info", "aspects")
     on_request = {*organization._READERS, organization.RIGHTS, organization.ROUTES} - {*aspects}
-    assert (set(known), usual) == ({*aspects, *on_request}, list(aspects))
+    assert set(known) == {*aspects, *on_request}
+    assert usual == list(aspects)
     assert documented_options("preflight")["width"]["default"] == WIDTH
 
 
@@ -117,9 +118,8 @@ def test_choices_are_those_that_the_code_knows() -> None:
 def test_every_option_is_described(name: str) -> None:
     def check(options: dict[str, Any], where: str) -> None:
         for option, rules in options.items():
-            assert rules["description"] and all(isinstance(line, str) for line in rules["description"]), (
-                f"{where}.{option}"
-            )
+            assert rules["description"], f"{where}.{option}"
+            assert all(isinstance(line, str) for line in rules["description"]), f"{where}.{option}"
             check(rules.get("suboptions") or {}, f"{where}.{option}")
 
     check(documented_options(name), name)
@@ -170,7 +170,8 @@ def test_examples_use_the_full_name_and_known_options(name: str) -> None:
         assert set(arguments) <= known
     for task in tasks:
         modules = [key for key in task if "." in key]
-        assert len(modules) == 1 and modules[0].startswith(("mailops.exchange.", "ansible.builtin.")), task
+        assert len(modules) == 1, task
+        assert modules[0].startswith(("mailops.exchange.", "ansible.builtin.")), task
 
 
 @pytest.mark.parametrize("name", MODULES_OF_THE_ARTICLE)
@@ -185,7 +186,8 @@ def test_a_page_begins_with_the_options_that_most_tasks_need(name: str) -> None:
 @pytest.mark.parametrize("name", PUBLIC)
 def test_return_values_are_described_and_have_samples(name: str) -> None:
     returned = section(name, "RETURN")
-    assert "msg" in returned and not COMMON_RESULTS & set(returned)
+    assert "msg" in returned
+    assert not COMMON_RESULTS & set(returned)
     fragments = read_documentation(name)["extends_documentation_fragment"]
     notes = " ".join(note for each in fragments for note in fragment(each).get("notes", ()))
     assert set(re.findall(r"C\((\w+)\)", notes)) >= COMMON_RESULTS

@@ -49,7 +49,8 @@ def test_the_lab_has_no_password_of_the_site(tmp_path: Path, monkeypatch: pytest
     monkeypatch.setenv("MAILOPS_EXCHANGE_SETUP_PASSWORD", "Zirkel-17")
     assert played()["well"] is True
     variables = json.loads((tmp_path / "night/output.txt").read_text())["variables"]
-    assert "PATH" in variables and "Zirkel-17" not in variables.values()
+    assert "PATH" in variables
+    assert "Zirkel-17" not in variables.values()
 
 
 def test_rehearsals_run_in_a_folder_that_others_cannot_write_to(tmp_path: Path, played: Any) -> None:
@@ -77,7 +78,8 @@ def test_in_a_job_of_awx_the_output_ends_with_what_is_to_be_approved(
     monkeypatch.setattr(dress_rehearsal, "load_extra_vars", lambda loader: {"awx_job_id": 7})
     played(**given, stop_after="2099-01-11 04:00+01:00")
     request = capsys.readouterr().out.partition("TO BE APPROVED")[2]
-    assert "Start: 2026-01-10 22:00+01:00" in request and "next window" not in request
+    assert "Start: 2026-01-10 22:00+01:00" in request
+    assert "next window" not in request
     played(**given, stop_after="2099-01-11 04:00")
     end = f"End: 2099-01-11 04:00 {datetime(2099, 1, 11).astimezone().tzname()}"
     assert re.search(f"{re.escape(end)}, [0-9]+ h after the start", capsys.readouterr().out)

@@ -40,12 +40,14 @@ def test_the_same_text_in_events_that_are_short_enough(pieces: list[tuple[str, s
 
 def test_a_line_that_is_too_long_is_broken_between_words() -> None:
     found = [text for unused, text in events([("mbx1", "word " * 499 + "word")], 0)]
-    assert len(found) == 3 and all(len(text) <= LONGEST and text.endswith("word") for text in found)
+    assert len(found) == 3
+    assert all(len(text) <= LONGEST and text.endswith("word") for text in found)
 
 
 def test_a_page_reaches_the_process_that_shows_it_whole() -> None:
     page = pickle.loads(pickle.dumps(Page.of([("", "Plan"), ("mbx1", "1. Install it.")])))
-    assert (page, page.pieces) == ("Plan\n1. Install it.", (("", "Plan"), ("mbx1", "1. Install it.")))
+    assert page == "Plan\n1. Install it."
+    assert page.pieces == (("", "Plan"), ("mbx1", "1. Install it."))
 
 
 class Runner:
@@ -99,7 +101,8 @@ def test_each_piece_has_its_host(monkeypatch: pytest.MonkeyPatch) -> None:
 def test_a_long_failure_goes_on_beside_the_event_of_its_task(monkeypatch: pytest.MonkeyPatch) -> None:
     of_task = {"uuid": "7", "event": "runner_on_failed", "res": {"failed": True}, "host": "mbx1"}
     first, *others = shown(monkeypatch, "\n".join(["What to do: look."] * 100), **of_task)
-    assert first[1] == of_task and others
+    assert first[1] == of_task
+    assert others
     assert all(told == {"host": "mbx1"} for unused, told in others)
 
 

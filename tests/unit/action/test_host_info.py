@@ -60,19 +60,26 @@ def test_the_facts_say_what_the_single_readings_say(name: str) -> None:
     world = world_of(CLUSTER)
     one, many = LabSession(world, name), LabSession(world, name)
     found = facts_of(one, lookback=192, settle=60)
-    assert found["failed"] is False and found["changed"] is False
+    assert found["failed"] is False
+    assert found["changed"] is False
+
     single = on(many, exchange_info.ActionModule, {"updates": [SP2]})
     assert found["exchange"].pop("uptime") > 0
     for key in ("exchange", "packages", "installations", "note", "notices", "msg"):
         assert found[key] == single[key], key
+
     clustered = on(many, cluster_info.ActionModule, {"settle": 60})["cluster"] if name == "n1" else None
-    assert found["cluster"] == clustered and found["cluster_problem"] is None
+    assert found["cluster"] == clustered
+    assert found["cluster_problem"] is None
     assert found["connector"] == on(many, adc_info.ActionModule, {"updates": [SP2]})["connector"]
     assert found["interfering"] == read_interfering(many, [], [])
     assert found["backup_due"] == read_backup_due(many, catalogue.load())
+
     facts = on(many, preflight_facts.ActionModule, {})["facts"]
-    assert still(found["gate_facts"]) == still(facts) and abs(found["gate_facts"]["drift"]) < 5
-    assert found["exchange55"] is None and found["rotation"] is None
+    assert still(found["gate_facts"]) == still(facts)
+    assert abs(found["gate_facts"]["drift"]) < 5
+    assert found["exchange55"] is None
+    assert found["rotation"] is None
     assert len(one.lines) <= len(many.lines) - 5
 
 
@@ -113,7 +120,8 @@ def test_the_plan_gets_all_of_it_in_one_piece(said: bool | None) -> None:
     arguments = {} if said is None else {"front_end": said}
     result = facts_of(LabSession(world_of(CLUSTER), "n1"), lookback=192, **arguments)
     found = result["found"]
-    assert found.pop("under_way") is False and found.pop("front_end", None) is said
+    assert found.pop("under_way") is False
+    assert found.pop("front_end", None) is said
     assert found == {part: seen for part, seen in result.items() if part in found}
 
 
@@ -138,7 +146,8 @@ def test_an_update_begun_by_an_earlier_run_is_reported_as_in_progress(
 
 def test_a_set_without_network_load_balancing_is_refused() -> None:
     found = facts_of(LabSession(world_of(CLUSTER), "mbx1"), set="web")
-    assert found["failed"] and "mailops_exchange_rotation: hook" in found["remedy"]
+    assert found["failed"]
+    assert "mailops_exchange_rotation: hook" in found["remedy"]
 
 
 def test_an_unreadable_cluster_is_reported_with_the_other_facts(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -147,9 +156,11 @@ def test_an_unreadable_cluster_is_reported_with_the_other_facts(monkeypatch: pyt
 
     monkeypatch.setattr(cluster_read, "_parse_tables", broken)
     found = facts_of(LabSession(world_of(CLUSTER), "n1"))
-    assert found["failed"] is False and found["cluster"] is None
+    assert found["failed"] is False
+    assert found["cluster"] is None
     assert found["cluster_problem"] == "the table of nodes cannot be read."
-    assert found["exchange"]["clustered"] is True and found["interfering"]["note"] is None
+    assert found["exchange"]["clustered"] is True
+    assert found["interfering"]["note"] is None
 
 
 @pytest.mark.parametrize(
@@ -199,7 +210,8 @@ def test_a_store_of_exchange_2000_may_still_upgrade_its_databases(
     monkeypatch.setattr(cluster_read, "_read_consistently", reading)
     monkeypatch.setattr(composed, "read_exchange", lambda host: {**read(host), "product": product})
     found = facts_of(session, settle=900, database_timeout=14400)
-    assert (found["failed"], found["cluster_problem"]) == (False, problem)
+    assert found["failed"] is False
+    assert found["cluster_problem"] == problem
     if problem is None:
         assert found["cluster"]["groups"]["EVS1"]["state"] == ("unknown" if word == "unknown" else "online")
     if word == "unknown":
@@ -211,7 +223,9 @@ def test_a_store_of_exchange_2000_may_still_upgrade_its_databases(
 def test_an_unknown_update_is_reported_before_anything_is_read() -> None:
     session = LabSession(world_of(CLUSTER), "mbx1")
     found = on(session, host_info.ActionModule, {"updates": ["exchange2003-sp9"]})
-    assert found["failed"] and "exchange2003-sp9" in found["msg"] and session.lines == []
+    assert found["failed"]
+    assert "exchange2003-sp9" in found["msg"]
+    assert session.lines == []
 
 
 def test_exchange_5_5_is_read_over_its_own_channel(tmp_path: Path) -> None:
@@ -225,17 +239,22 @@ def test_exchange_5_5_is_read_over_its_own_channel(tmp_path: Path) -> None:
     with running(tmp_path, example("exchange55_single")) as lab, session_to(lab, "mbx1") as session:
         found = compose(session, wanted, lambda read: read())[0]
         services = session.all_services()
-    assert found["exchange"]["product"] == "5.5" and found["cluster"] is None
-    assert found["exchange55"]["optimizer"] is None and found["exchange55"]["note"] is None
+    assert found["exchange"]["product"] == "5.5"
+    assert found["cluster"] is None
+    assert found["exchange55"]["optimizer"] is None
+    assert found["exchange55"]["note"] is None
     assert all(services[name].state == "running" for name in found["exchange55"]["running"])
-    assert "MSExchangeSA" in found["exchange55"]["running"] and "mailbox_manager" in found["exchange55"]["addons"]
-    assert found["gate_facts"]["problems"] == {} and set(found["gate_facts"]["services"]) == set(services)
+    assert "MSExchangeSA" in found["exchange55"]["running"]
+    assert "mailbox_manager" in found["exchange55"]["addons"]
+    assert found["gate_facts"]["problems"] == {}
+    assert set(found["gate_facts"]["services"]) == set(services)
 
 
 def test_pending_hooks_count_only_for_places_that_have_task_files() -> None:
     session = LabSession(world_of(CLUSTER), "mbx1")
     saved = on(session, hook_state.ActionModule, {"pending": [f"after_installation {SP2}", "after_wave 1", "always"]})
-    assert (saved["changed"], len(saved["pending"])) == (False, 3)
+    assert saved["changed"] is False
+    assert len(saved["pending"]) == 3
     hooks = dict.fromkeys(("after_installation", "after_wave"), "own.yml")
     assert facts_of(session, hooks=hooks)["found"]["pending_hooks"] == [f"after_installation {SP2}", "after_wave 1"]
     assert (

@@ -56,7 +56,9 @@ def standing(lab: Lab, name: str) -> dict[str, Any]:
         action = make(host_status.ActionModule, {})
         action._connection = FakeConnection(session)
         found = action.run(task_vars={"inventory_hostname": name})
-    assert (found["failed"], found["changed"], found.get("unreachable")) == (False, False, None)
+    assert found["failed"] is False
+    assert found["changed"] is False
+    assert found.get("unreachable") is None
     return dict(found["standing"])
 
 
@@ -73,12 +75,14 @@ def test_the_status_of_every_server_is_read(lab: Lab) -> None:
     }
     assert {name: each["stopped"] for name, each in found.items() if each.get("stopped")} == {"mbx3": ["MSExchangeIS"]}
     assert [name for name, each in found.items() if each["problem"]] == ["mbx4"]
+
     servers = {"EVS1": {"owner": "N1", "state": "online"}, "EVS2": {"owner": "N2", "state": "offline"}}
     assert found["n1"]["cluster"] == {"name": "mail", "node": "N1", "service": "running", "virtual_servers": servers}
     record = Record(AT)
     record.plan_made(plan_with_virtual_servers("mail/EVS1", "mail/EVS2"))
     for name, each in found.items():
         record.status_read(name, each, AT)
+
     said = estate_status_lines(record.to_dict()["standing"])
     assert said[0].endswith("NO MAIL: mail/EVS2. UNKNOWN: mbx4. Mail is available elsewhere.")
     assert "mbx3: Exchange is partly running; still stopped: MSExchangeIS" in said
@@ -103,4 +107,5 @@ def test_the_status_of_a_current_server_without_databases_depends_on_its_service
         with started.world.clock.lock:
             server.service_manager.set_at_once(needed, "stopped", "command")
         found = how_it_stands(session)
-        assert (found["exchange"], found["stopped"]) == ("stopped", [needed])
+        assert found["exchange"] == "stopped"
+        assert found["stopped"] == [needed]

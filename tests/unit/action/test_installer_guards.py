@@ -19,7 +19,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors impo
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.jobs import Job
 from ansible_collections.mailops.exchange.tests.support.estates.modern import modern_lab, session_to, unchanged
 
-SECURITY, CUMULATIVE = "exchange2019-cu15-kb5128896", "exchange2019-cu15"
+SECURITY = "exchange2019-cu15-kb5128896"
+CUMULATIVE = "exchange2019-cu15"
 ACCOUNT = r"CONTOSO\exsetup"
 LINES = [r">>C:\runs.txt echo run", "ping -n 600 127.0.0.1 >nul"]
 

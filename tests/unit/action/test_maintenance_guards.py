@@ -30,7 +30,8 @@ def refused(lab: Lab, message: str, **options: Any) -> None:
     """Check that server_maintenance fails with this message, and changes nothing."""
     with unchanged(lab.world):
         result = perform(lab, server_maintenance, **options)
-    assert result["failed"] and message in result["msg"], result
+    assert result["failed"], result
+    assert message in result["msg"], result
     assert not result["changed"]
 
 
@@ -107,7 +108,8 @@ def test_the_snap_in_is_not_used_beside_another_server() -> None:
     with modern_lab(hosts={name: {"product": "se", "remote_shell": False} for name in ("ex1", "ex2")}) as lab:
         server(lab).ask("ServerWideOffline", "Functional", "Inactive")
         result = perform(lab, server_maintenance, state="left", snap_in=True)
-        assert result["failed"] and "EX1 is not the only server" in result["msg"], result
+        assert result["failed"], result
+        assert "EX1 is not the only server" in result["msg"], result
         assert server(lab).offline
 
 
@@ -144,13 +146,12 @@ def test_the_second_of_two_members_that_leave_at_once_stays(monkeypatch: pytest.
     with modern_lab(**dag(3)) as lab:
         after_the_check(monkeypatch, lab, lambda: server(lab).ask("HubTransport", "Maintenance", "Draining"))
         result = perform(lab, server_maintenance, host="ex2", state="entered")
-        assert result["failed"] and "EX2 stays in service" in result["msg"], result
+        assert result["failed"], result
+        assert "EX2 stays in service" in result["msg"], result
         second = server(lab, "ex2")
-        assert (second.state("HubTransport"), second.offline, lab.world.failover["DAG1"].paused) == (
-            "Active",
-            False,
-            [],
-        )
+        assert second.state("HubTransport") == "Active"
+        assert second.offline is False
+        assert lab.world.failover["DAG1"].paused == []
 
 
 def test_a_member_stays_if_another_one_goes_down_after_the_check(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -162,7 +163,8 @@ def test_a_member_stays_if_another_one_goes_down_after_the_check(monkeypatch: py
     with modern_lab(**dag(3)) as lab:
         after_the_check(monkeypatch, lab, crash)
         result = perform(lab, server_maintenance, state="entered")
-        assert result["failed"] and "EX3 has gone down since the check" in result["msg"], result
+        assert result["failed"], result
+        assert "EX3 has gone down since the check" in result["msg"], result
         assert (database(lab).server, server(lab).offline, lab.world.failover["DAG1"].paused) == ("EX1", False, [])
 
 
@@ -170,7 +172,8 @@ def test_a_member_whose_database_does_not_move_is_not_taken_offline(monkeypatch:
     with modern_lab(**dag()) as lab:
         after_the_check(monkeypatch, lab, lambda: setattr(database(lab).copy_on("ex2"), "lasting", "Failed"))
         result = perform(lab, server_maintenance, state="entered")
-        assert result["failed"] and "DB01 did not switch over from EX1" in result["msg"], result
+        assert result["failed"], result
+        assert "DB01 did not switch over from EX1" in result["msg"], result
         assert (database(lab).server, server(lab).offline) == ("EX1", False)
 
 
@@ -193,5 +196,6 @@ def test_a_primary_active_manager_without_a_successor_is_not_taken_offline(monke
         cluster = lab.world.failover["DAG1"]
         after_the_check(monkeypatch, lab, lambda: cluster.pause(lab.world.hosts["ex2"]))
         result = perform(lab, server_maintenance, state="entered")
-        assert result["failed"] and "no other member of DAG1 can become" in result["msg"], result
+        assert result["failed"], result
+        assert "no other member of DAG1 can become" in result["msg"], result
         assert (cluster.core_owner.name, server(lab).offline) == ("ex1", False)

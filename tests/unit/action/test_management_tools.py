@@ -62,7 +62,9 @@ def test_a_management_tools_computer_is_detected(lab: Lab, name: str, system: st
     with session_to(lab, name) as session:
         found = run(exchange_info.ActionModule, {}, session)
     exchange = found["exchange"]
-    assert (exchange["role"], exchange["services"], exchange["left_disabled"]) == ("tools", {}, {})
+    assert exchange["role"] == "tools"
+    assert exchange["services"] == {}
+    assert exchange["left_disabled"] == {}
     assert exchange["os"]["name"] == (system or "server2012r2")
     assert found["msg"].startswith(f"the management tools of Exchange {says}")
 
@@ -70,7 +72,9 @@ def test_a_management_tools_computer_is_detected(lab: Lab, name: str, system: st
 def test_there_is_nothing_to_take_out_of_service(lab: Lab) -> None:
     for state in ("entered", "left"):
         found = maintenance(lab, state)
-        assert (found["failed"], found["changed"], found["after"]) == (False, False, {"serving": True})
+        assert found["failed"] is False
+        assert found["changed"] is False
+        assert found["after"] == {"serving": True}
         assert "has only the management tools" in found["msg"]
 
 
@@ -104,12 +108,14 @@ def test_the_status_of_a_management_tools_computer_does_not_mention_mail(lab: La
     """There is no statement about mail."""
     with session_to(lab, "adm1") as session:
         found = read_host_status(session)
-    assert (found["exchange"], found["problem"]) == ("tools", "")
+    assert found["exchange"] == "tools"
+    assert found["problem"] == ""
     told = StatusCollector()
     told.add_status("adm1", found, "2026-11-22T02:41:00.000Z")
     text = "\n".join(estate_status_lines(told.to_dict(["adm1"], [], {})))
     assert "adm1: has only the management tools" in text
-    assert "Mail is available" not in text and "NO MAIL" not in text
+    assert "Mail is available" not in text
+    assert "NO MAIL" not in text
 
 
 def test_the_doctor_asks_for_no_administrator_there(lab: Lab) -> None:

@@ -16,7 +16,8 @@ from ansible_collections.mailops.exchange.tests.support.estates.modern import mo
 pytestmark = pytest.mark.ci
 
 STEP = {"step": "begin_maintenance", "host": "ex2", "object": "ex2"}
-BLOCKED, OWN_SITE = {"activation_policy": "Blocked"}, {"activation_policy": "IntrasiteOnly", "site": "Rome"}
+BLOCKED = {"activation_policy": "Blocked"}
+OWN_SITE = {"activation_policy": "IntrasiteOnly", "site": "Rome"}
 NO_SETTINGS = {"on": "answer Get-MailboxDatabaseCopyStatus AutoActivationPolicy", "do": "missing"}
 
 
@@ -58,19 +59,25 @@ def calls(lab: Lab, cmdlet: str) -> list[str]:
 def test_a_planned_step_is_refused_like_the_module_alone(given: dict[str, Any], faults: list[Any], rule: str) -> None:
     with modern_lab(*faults, **given) as lab, unchanged(lab.world):
         alone, planned = enter(lab), enter(lab, step=STEP)
-    assert planned["failed"] and planned["rule"] == rule, planned
-    assert (planned["msg"], planned["remedy"]) == (alone["msg"], alone["remedy"])
+    assert planned["failed"], planned
+    assert planned["rule"] == rule, planned
+    assert planned["msg"] == alone["msg"]
+    assert planned["remedy"] == alone["remedy"]
 
 
 @pytest.mark.parametrize("other", ["ex1", "ex5"])
 def test_a_member_that_has_only_drained_its_transport_is_found_before_anything_is_restarted(other: str) -> None:
     with modern_lab(**estate(**{other: {"components": {"HubTransport": {"Maintenance": "Draining"}}}})) as lab:
         result = enter(lab, step=STEP)
-        assert result["failed"] and result["rule"] == "one-away" and other.upper() in result["msg"], result
+        assert result["failed"], result
+        assert result["rule"] == "one-away", result
+        assert other.upper() in result["msg"], result
         (organization,) = lab.organizations.values()
         member = organization.find("ex2")
-        assert (member.state("HubTransport"), member.activation_policy) == ("Active", "Unrestricted")
-        assert not lab.world.failover["DAG1"].paused and not calls(lab, "sc")
+        assert member.state("HubTransport") == "Active"
+        assert member.activation_policy == "Unrestricted"
+        assert not lab.world.failover["DAG1"].paused
+        assert not calls(lab, "sc")
 
 
 def test_a_planned_step_reads_no_settings_of_members_in_full_service() -> None:

@@ -19,7 +19,8 @@ LISTED = {
     "contoso.example": {"dc1.contoso.example", "dc2.contoso.example"},
     "emea.contoso.example": {"dc3.emea.contoso.example"},
 }
-EX1, USER = "ex1.contoso.example", "exadmin@CONTOSO.EXAMPLE"
+EX1 = "ex1.contoso.example"
+USER = "exadmin@CONTOSO.EXAMPLE"
 
 
 def controller(monkeypatch: pytest.MonkeyPatch, told: str, server: str, user: str) -> tuple[str, FakeConnection]:

@@ -62,9 +62,11 @@ def test_a_setting_of_the_site_fits_its_option_and_is_no_update_or_failure() -> 
         for option, setting, if_option, has_value in site_defaults(module):
             name, _dot, key = setting.partition(".")
             rules = settings()[PREFIX + name].options[key] if key else settings()[PREFIX + name]
-            assert (spec[option]["type"], {*spec[option].get("choices", ())}) == (rules.type, {*rules.choices})
+            assert spec[option]["type"] == rules.type
+            assert {*spec[option].get("choices", ())} == {*rules.choices}
             assert not if_option or has_value in spec[if_option]["choices"]
-            assert name != "update" and not name.endswith("_failure")
+            assert name != "update"
+            assert not name.endswith("_failure")
 
 
 @pytest.mark.parametrize(

@@ -75,4 +75,5 @@ def test_event_7031_is_usual_for_the_frontend_transport_service_alone(language: 
 def test_the_exit_code_decides_if_the_setup_log_is_translated(code: int, result: str) -> None:
     lines = ["Der Setupvorgang ist beendet.", f"CurrentResult setupbase.maincore:396: {code}"]
     run = read_setup_log(f"[25.12.2026 21:00:00.0123] [0] {line}" for line in lines)
-    assert run is not None and run.result == result
+    assert run is not None
+    assert run.result == result

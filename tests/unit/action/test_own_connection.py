@@ -101,14 +101,17 @@ def test_the_variables_and_defaults_of_ansibles_connection_count(name: str, vari
 )
 def test_an_unsupported_option_is_refused_by_name(name: str, variable: str, value: str) -> None:
     result = run(name, {**ACCOUNT, variable: value})
-    assert result["unreachable"] and variable in result["msg"] and "Zirkel" not in str(result)
+    assert result["unreachable"]
+    assert variable in result["msg"]
+    assert "Zirkel" not in str(result)
 
 
 @pytest.mark.parametrize("name", ["psrp", "winrm", "ssh"])
 def test_the_account_of_the_command_line_or_of_awx_counts(name: str) -> None:
     run(name, {"inventory_hostname": "ex1"}, keys={"remote_user": "CONTOSO\\typed", "password": "typed-secret"})
     endpoint = Where.sessions[-1].endpoint
-    assert (endpoint.user, endpoint.password) == ("CONTOSO\\typed", "typed-secret")
+    assert endpoint.user == "CONTOSO\\typed"
+    assert endpoint.password == "typed-secret"
 
 
 def test_a_delegated_task_uses_the_variables_of_the_delegate() -> None:
@@ -126,7 +129,8 @@ def test_winrm_instead_of_ssh_is_said(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(winrm.display, "warning", said.append)
     run("psrp", {**ACCOUNT, "ansible_psrp_reconnection_retries": 3})
     run("ssh", ACCOUNT)
-    assert len(said) == 1 and "use WinRM with the same account" in said[0]
+    assert len(said) == 1
+    assert "use WinRM with the same account" in said[0]
 
 
 def test_a_key_for_ssh_is_not_enough(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -145,7 +149,8 @@ def test_no_session_outlasts_an_item_of_a_loop(monkeypatch: pytest.MonkeyPatch) 
     monkeypatch.setattr(carry_out, "_load_action", lambda module: Where)
     monkeypatch.setattr(Where, "resolve_options", lambda action, *unused: opened.append(action._connection))
     run("psrp", ACCOUNT, carry_out.ActionModule, args={"module": "server_check"})
-    assert opened[0].beside and not opened[0].connected
+    assert opened[0].beside
+    assert not opened[0].connected
 
 
 @pytest.mark.parametrize("name", ["psrp", "winrm", "ssh", "mailops.exchange.winrm"])

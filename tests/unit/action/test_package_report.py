@@ -44,17 +44,20 @@ def test_each_file_is_listed(folder, signed, capsys):
     (folder / "notes\x1b[2J.txt").touch()
     result = report(folder)
     output = " ".join(capsys.readouterr().out.split())
-    assert (result.get("failed", False), result["changed"]) == (False, False)
+    assert result.get("failed", False) is False
+    assert result["changed"] is False
     assert f"recognized: {NAME} Security update of October 2026 for Exchange SE RTM" in output
     assert "(exchangese-rtm-kb5128895, KB5128895, build 15.2.2562.56)" in output
-    assert "recognized: download.iso" in output and "exchange2019-cu15" in output
+    assert "recognized: download.iso" in output
+    assert "exchange2019-cu15" in output
     assert "not used: notes [2J.txt" in output
 
 
 def test_a_package_without_a_signature_fails(folder, capsys):
     (folder / NAME).write_bytes(program({"FileDescription": TITLE}))
     result = report(folder)
-    assert result["failed"] and f"{NAME} is not signed" in result["msg"]
+    assert result["failed"]
+    assert f"{NAME} is not signed" in result["msg"]
     assert NAME not in capsys.readouterr().out
 
 
@@ -62,7 +65,8 @@ def test_a_package_that_only_its_name_identifies_needs_its_hash(folder, signed):
     content = program({"FileDescription": "Setup"})
     (folder / NAME).write_bytes(content)
     result = report(folder)
-    assert result["failed"] and sha256(content).hexdigest() in result["remedy"]
+    assert result["failed"]
+    assert sha256(content).hexdigest() in result["remedy"]
     catalogue = Path(folder.parent, "site.yml")
     catalogue.write_text("\n".join(result["remedy"].splitlines()[1:3]))
     assert not report(folder, catalogue).get("failed")
@@ -74,12 +78,14 @@ def test_a_package_that_only_its_name_identifies_needs_its_hash(folder, signed):
 def test_a_folder_without_a_package_fails(folder, name, words):
     (folder / name).write_bytes(b"MSCF")
     result = report(folder)
-    assert result["failed"] and words in result["msg"].lower()
+    assert result["failed"]
+    assert words in result["msg"].lower()
 
 
 def test_a_missing_folder_is_named(folder):
     result = report(folder / "missing")
-    assert result["failed"] and "package_sources" in result["msg"]
+    assert result["failed"]
+    assert "package_sources" in result["msg"]
 
 
 @pytest.mark.ci
@@ -89,5 +95,7 @@ def test_the_playbook_needs_no_inventory_and_writes_no_record(folder):
     environment = {**os.environ, "ANSIBLE_CALLBACKS_ENABLED": "mailops.exchange.change_record"}
     command = ["ansible-playbook", "mailops.exchange.packages"]
     done = subprocess.run(command, cwd=folder.parent, env=environment, capture_output=True, text=True, input="")
-    assert done.returncode == 2 and f"{NAME} is not signed" in done.stdout and "not used: notes.txt" in done.stdout
+    assert done.returncode == 2
+    assert f"{NAME} is not signed" in done.stdout
+    assert "not used: notes.txt" in done.stdout
     assert not Path(os.environ["MAILOPS_EXCHANGE_RECORD_DIR"]).exists()

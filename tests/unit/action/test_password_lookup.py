@@ -72,5 +72,6 @@ def test_the_plan_has_one_notice_and_keeps_its_digest(tmp_path: Path) -> None:
     (notice,) = set(result["plan"]["notices"]) - set(usual["plan"]["notices"])
     assert "It must work until the run ends" in notice
     assert result["plan"]["notices"].count(notice) == 1
-    assert (result["failed"], result["digest"]) == (False, usual["digest"])
+    assert result["failed"] is False
+    assert result["digest"] == usual["digest"]
     assert "Token1" not in str(result)

@@ -99,14 +99,17 @@ def test_a_change_after_the_approval_is_refused_and_shown(site: Site, change: An
     first = site.plan()
     change(site)
     alone = site.plan(approved_digest=first["digest"])
-    assert (alone["failed"], alone["differences"]) == (True, [f"The {kind} are not the approved ones"])
+    assert alone["failed"] is True
+    assert alone["differences"] == [f"The {kind} are not the approved ones"]
     passed_on = site.plan(approved_digest=first["scope_digest"], approved_packed=[pack(first["plan"])])
-    assert (passed_on["failed"], passed_on["differences"]) == (True, [difference])
+    assert passed_on["failed"] is True
+    assert passed_on["differences"] == [difference]
 
 
 def test_the_digest_depends_on_no_path_or_line_end_and_shows_no_password(site: Site, tmp_path: Path) -> None:
     first = site.plan()
-    assert "Secret1" not in json.dumps(first["plan"]) and str(tmp_path) not in json.dumps(first["plan"])
+    assert "Secret1" not in json.dumps(first["plan"])
+    assert str(tmp_path) not in json.dumps(first["plan"])
     assert "The role patching in the hook after\\_turn, for mbx1, mbx2" in saved(site, first)["plan.md"]
     shutil.rmtree(tmp_path)
     other = make_site(tmp_path / "job_17")
@@ -118,11 +121,9 @@ def test_the_digest_depends_on_no_path_or_line_end_and_shows_no_password(site: S
     (other.folder / "roles/patching/itself").symlink_to(".")
     catalogue(other, path=r"\\mirror\updates\sp2.exe")
     again = other.plan(approved_digest=first["digest"])
-    assert (again["failed"], again["digest"], NOT_COVERED_NOTICE in again["plan"]["notices"]) == (
-        False,
-        first["digest"],
-        False,
-    )
+    assert again["failed"] is False
+    assert again["digest"] == first["digest"]
+    assert (NOT_COVERED_NOTICE in again["plan"]["notices"]) is False
 
 
 def test_a_package_without_a_checked_hash_is_hashed(site: Site) -> None:
@@ -138,9 +139,9 @@ def test_the_rest_of_a_plan_is_approved_with_the_same_content_only(site: Site) -
     saved(site, first)
     site.world.server("mbx1", 2)
     rest = site.plan(approved_digest=first["digest"])
-    assert (
-        not rest["failed"] and rest["digest"] != first["digest"] and NOT_COVERED_NOTICE not in rest["plan"]["notices"]
-    )
+    assert not rest["failed"]
+    assert rest["digest"] != first["digest"]
+    assert NOT_COVERED_NOTICE not in rest["plan"]["notices"]
     site.write("hooks/inner.yml", OTHER)
     changed = site.plan(approved_digest=first["digest"])
     assert changed["differences"] == ["The file inner.yml in the hook after_turn has changed"]
@@ -153,7 +154,8 @@ def test_an_edited_plan_approves_no_other_content(site: Site) -> None:
     first = site.plan()
     site.write("hooks/inner.yml", OTHER)
     edited = {**first["plan"], "content": site.plan()["plan"]["content"]}
-    assert first["digest"] in verified_digests(first["plan"]) and not verified_digests(edited)
+    assert first["digest"] in verified_digests(first["plan"])
+    assert not verified_digests(edited)
     for plan in (edited, {key: value for key, value in edited.items() if key != "content"}):
         site.write("../record/plan.json", json.dumps(plan))
         assert site.plan(approved_digest=first["digest"])["differences"] == [
@@ -164,13 +166,15 @@ def test_an_edited_plan_approves_no_other_content(site: Site) -> None:
 def test_a_digest_of_an_earlier_release_stays_valid_with_a_note(site: Site) -> None:
     old = make_plan(site.world.estate(), with_required(load(site.settings["catalogue"]), [UPDATE]))
     first = site.plan(approved_digest=old["digest"])
-    assert (first["failed"], first["plan"]["steps_digest"]) == (False, old["digest"])
+    assert first["failed"] is False
+    assert first["plan"]["steps_digest"] == old["digest"]
     assert NOT_COVERED_NOTICE in first["plan"]["notices"]
     site.write("hooks/inner.yml", OTHER)
     site.world.server("mbx1", 2)
     for plan in (old, first["plan"]):
         rest = site.plan(approved_digest=old["digest"], approved_packed=[pack(plan)])
-        assert not rest["failed"] and NOT_COVERED_NOTICE in rest["plan"]["notices"]
+        assert not rest["failed"]
+        assert NOT_COVERED_NOTICE in rest["plan"]["notices"]
     saved(site, rest, old)
     assert not site.plan(approved_digest=old["digest"])["failed"]
 
@@ -178,9 +182,9 @@ def test_a_digest_of_an_earlier_release_stays_valid_with_a_note(site: Site) -> N
 def test_a_digest_of_version_1_2_0_stays_valid_for_what_it_has_covered(site: Site) -> None:
     site.write("roles/patching/scripts/install.ps1", "Get-Date")
     first = site.plan(approved_digest=DIGEST_OF_1_2_0)
-    assert (first["failed"], first["digest"]) == (False, DIGEST_OF_1_2_0) and PARTLY_COVERED_NOTICE in first["plan"][
-        "notices"
-    ]
+    assert first["failed"] is False
+    assert first["digest"] == DIGEST_OF_1_2_0
+    assert PARTLY_COVERED_NOTICE in first["plan"]["notices"]
     saved(site, first)
     site.world.server("mbx1", 2)
     assert not site.plan(approved_digest=DIGEST_OF_1_2_0)["failed"]
@@ -216,4 +220,6 @@ def test_a_plan_says_that_its_package_is_still_missing(site: Site) -> None:
 def test_the_plan_says_where_the_cover_ends(site: Site) -> None:
     site.hook("always", [{"include_tasks": "{{ secret_file }}"}, {"include_role": {"name": "absent"}}])
     first, second = (line for line in site.plan()["plan"]["notices"] if "nor covered by the digest" in line)
-    assert "always.yml, line 1" in first and "a variable names the file" in first and "absent is not found" in second
+    assert "always.yml, line 1" in first
+    assert "a variable names the file" in first
+    assert "absent is not found" in second

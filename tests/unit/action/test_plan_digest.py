@@ -56,13 +56,17 @@ def planned(action: Any, **arguments: Any) -> Any:
 )
 def test_approved_plan(plan: Any, approved: dict[str, Any]) -> None:
     result = planned(plan, **approved)
-    assert (result["failed"], result["digest"], result["runbook"]) == (False, "d1", "text")
+    assert result["failed"] is False
+    assert result["digest"] == "d1"
+    assert result["runbook"] == "text"
     assert result["msg"] == "1 step on 1 server in 1 wave."
 
 
 def test_another_digest_is_refused_with_the_plan(plan: Any) -> None:
     result = planned(plan, approved_digest="d0")
-    assert (result["failed"], result["plan"]["digest"], result["differences"]) == (True, "d1", [])
+    assert result["failed"] is True
+    assert result["plan"]["digest"] == "d1"
+    assert result["differences"] == []
 
 
 def test_a_run_that_goes_on_finds_its_approval_among_earlier_plans(

@@ -75,8 +75,10 @@ def passed(session: FakeSession) -> float:
 def test_a_host_that_nobody_has_changed_is_given_up_in_seconds(why: str, asked: int, seconds: float) -> None:
     session = failing(10_000, Unreachable("refused", why=why))
     result = run(Look, {}, session)
-    assert result["unreachable"] is True and "mailops.exchange.doctor" in result["remedy"]
-    assert len(session.sent) == asked and passed(session) <= seconds
+    assert result["unreachable"] is True
+    assert "mailops.exchange.doctor" in result["remedy"]
+    assert len(session.sent) == asked
+    assert passed(session) <= seconds
 
 
 def test_a_moment_may_be_enough() -> None:
@@ -128,7 +130,9 @@ def test_a_permanent_error_is_not_retried_for_long(why: str, asked: int) -> None
 def test_a_missing_ticket_is_said_at_once_also_after_a_change() -> None:
     run(Change, {})
     session = failing(10_000, NoCredential("there is no ticket", why=LOGON_REFUSED))
-    assert run(Look, {}, session)["unreachable"] and len(session.sent) == 1 and not passed(session)
+    assert run(Look, {}, session)["unreachable"]
+    assert len(session.sent) == 1
+    assert not passed(session)
 
 
 @pytest.mark.parametrize(("was_down", "accepted", "waits"), [(0, False, False), (1, False, True), (0, True, True)])
@@ -179,9 +183,8 @@ def test_a_change_counts_for_some_hours(tmp_path: Path, monkeypatch: pytest.Monk
     (tmp_path / "record").mkdir()
     reachability.remember_change("fe80::1%eth0")
     reachability.remember_change("Mbx1.contoso.example")
-    assert reachability.was_changed_recently("mbx1.contoso.example") and not reachability.was_changed_recently(
-        "mbx2.contoso.example"
-    )
+    assert reachability.was_changed_recently("mbx1.contoso.example")
+    assert not reachability.was_changed_recently("mbx2.contoso.example")
     notes = [path for path in tmp_path.rglob("*") if path.is_file()]
     assert len(notes) == 4, "beside the record too: it is what a container leaves behind"
     before = time.time() - reachability.RECENT_SECONDS - 60

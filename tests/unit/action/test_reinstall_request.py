@@ -32,14 +32,16 @@ def refusal(variables: Any = TYPED, inventory: Any = (), settings: Any = (), ext
 def test_a_person_may_start_it_and_no_setting_can() -> None:
     assert refusal() == ""
     assert "has no --limit" in refusal(ON)
-    assert "is no setting" in refusal(inventory=ON) and "is no setting" in refusal(extra=ON)
+    assert "is no setting" in refusal(inventory=ON)
+    assert "is no setting" in refusal(extra=ON)
     assert "is operator" in refusal(settings=[GivenVariable("mailops_exchange_setup_method", "operator")])
 
 
 @pytest.mark.parametrize("variable", ["TRIGGER_UNIT", "MAILOPS_EXCHANGE_RUN_FOLDER"])
 def test_a_timer_starts_apply_but_not_reinstall(monkeypatch: pytest.MonkeyPatch, variable: str) -> None:
     monkeypatch.setenv(variable, "exchange.timer")
-    assert "A timer or a schedule" in refusal() and refusal({}) == ""
+    assert "A timer or a schedule" in refusal()
+    assert refusal({}) == ""
 
 
 def test_a_schedule_of_awx_does_not_start_it() -> None:

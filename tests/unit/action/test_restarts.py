@@ -16,7 +16,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors impo
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.models import Event, RegistryReading
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.wait import wait_for
 
-FIRST, SECOND = "20261122101500.500000+000", "20261122103000.500000+000"
+FIRST = "20261122101500.500000+000"
+SECOND = "20261122103000.500000+000"
 
 
 class Leaping(Clock):
@@ -84,14 +85,16 @@ def came_back(host: Host) -> bool:
 
 def test_a_host_that_no_run_has_restarted_is_not_waited_for() -> None:
     host = Host(None)
-    assert not came_back(host) and host.clock.time == 0
+    assert not came_back(host)
+    assert host.clock.time == 0
 
 
 def test_a_further_restart_is_waited_for_and_reported_once() -> None:
     restarts.remember_restart("ex1", FIRST)
     assert not came_back(Host(FIRST)), "what has failed has failed for another reason"
     host = Host(None, None, SECOND)
-    assert came_back(host) and "again on its own" in host.said[0]
+    assert came_back(host)
+    assert "again on its own" in host.said[0]
     assert restarts.has_restarted("ex1", SECOND)
     assert not came_back(Host(SECOND))
 
@@ -104,7 +107,8 @@ def test_a_server_that_is_about_to_restart_is_waited_for() -> None:
 def test_the_shutdown_of_another_node_is_not_waited_for() -> None:
     restarts.remember_restart("ex1", FIRST)
     host = Host(FIRST, going_down=2, logged_on="EX2")
-    assert not came_back(host) and host.clock.time == 0
+    assert not came_back(host)
+    assert host.clock.time == 0
 
 
 def test_a_server_that_stays_unreachable_is_waited_for_once() -> None:
@@ -112,7 +116,8 @@ def test_a_server_that_stays_unreachable_is_waited_for_once() -> None:
     with pytest.raises(Unreachable):
         came_back(Host(None))
     host = Host(None)
-    assert not came_back(host) and host.clock.time == 0
+    assert not came_back(host)
+    assert host.clock.time == 0
 
 
 def test_restarts_without_an_end_are_not_followed_for_ever() -> None:

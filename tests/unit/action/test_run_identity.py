@@ -50,7 +50,9 @@ def test_a_run_is_gone_with_its_process() -> None:
 
 def test_a_job_of_awx_is_its_users() -> None:
     run = this_run(folder(1), {"awx_job_id": 42, "awx_user_name": "rossi", "tower_job_id": 42})
-    assert (run.user, run.job, run.location) == ("rossi", "42", "in AWX job 42")
+    assert run.user == "rossi"
+    assert run.job == "42"
+    assert run.location == "in AWX job 42"
 
 
 @pytest.mark.parametrize(
@@ -85,12 +87,11 @@ def test_another_run_is_described_with_user_control_node_and_time() -> None:
     assert found is not None
     # The time is ours, although the server's clock is ahead.
     assert found["words"] == "rossi is working there in a run on ctl1, since 22:12 UTC"
-    assert (found["quiet"], found["over"]) == (60.0, False)
+    assert found["quiet"] == 60.0
+    assert found["over"] is False
     kept = other_run(ObservedLock(replace(claim, out="ex1"), 80160.0 + 86400, 0.0), own)
-    assert (
-        kept is not None
-        and kept["words"] == "rossi has ex1 in maintenance mode in a run on ctl1, since 01 Jan 22:13 UTC"
-    )
+    assert kept is not None
+    assert kept["words"] == "rossi has ex1 in maintenance mode in a run on ctl1, since 01 Jan 22:13 UTC"
     assert other_run(ObservedLock(replace(claim, run=own.run), 80160.0, 0.0), own) is other_run(None, own) is None
 
 
@@ -114,7 +115,9 @@ def test_a_later_job_takes_the_place_of_the_one_that_was_cancelled(launched: str
 
 def test_what_an_operator_copies_from_a_lock_is_harmless() -> None:
     lock = Lock.read({"run": "run-1{{x}}", "out": "@/etc/hosts,*", "silent": 1e9})
-    assert (lock.run, lock.out, lock.silent) == ("run-1--x--", "_/etc/hosts__", LONGEST_SILENCE)
+    assert lock.run == "run-1--x--"
+    assert lock.out == "_/etc/hosts__"
+    assert lock.silent == LONGEST_SILENCE
 
 
 @pytest.mark.parametrize(

@@ -69,4 +69,5 @@ def test_the_given_value_counts_whichever_server_is_first(tmp_path: Path) -> Non
     assert json.loads((tmp_path / "dc1.json").read_text(encoding="utf-8")) == ["pending-restart"]
     assert "mailops_exchange_directory of ex1 applies to the whole run, including edge1" in said
     assert "Zirkel-17" not in said
-    assert done.returncode != 0 and "mailops_exchange_update is set by this playbook" in said
+    assert done.returncode != 0
+    assert "mailops_exchange_update is set by this playbook" in said

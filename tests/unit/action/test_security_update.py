@@ -74,20 +74,26 @@ def test_one_name_brings_each_server_its_own(host: dict[str, Any], file: str, bu
         found = services(lab)
         done = install(lab, file=file)
         assert not done["failed"], done
-        assert (done["changed"], done["restart_required"], done["after"]["build"]) == (True, True, build)
+        assert done["changed"] is True
+        assert done["restart_required"] is True
+        assert done["after"]["build"] == build
         assert services(lab) == found
         again = install(lab, file=file)
-        assert (again["failed"], again["restart_required"]) == (False, True), again
+        assert again["failed"] is False, again
+        assert again["restart_required"] is True, again
         seen = perform(exchange_info, lab)
-        assert seen["exchange"]["security_update"] == RELEASE and f"build {build} ({RELEASE})" in seen["msg"]
+        assert seen["exchange"]["security_update"] == RELEASE
+        assert f"build {build} ({RELEASE})" in seen["msg"]
 
 
 def test_after_a_failure_it_serves_on_its_old_build() -> None:
     with estate([{"host": "ex1", "on": "install", "do": "services_disabled", "code": 1603}]) as lab:
         found = services(lab)
         done = install(lab)
-        assert done["failed"] and done["exit_code"] == 1603
-        assert "rolled back" in done["problems"][0]["what"] and "update.log" in done["problems"][0]["remedy"]
+        assert done["failed"]
+        assert done["exit_code"] == 1603
+        assert "rolled back" in done["problems"][0]["what"]
+        assert "update.log" in done["problems"][0]["remedy"]
         assert "Windows Installer says: Error 1921. Service 'Microsoft Exchange Search Host" in done["msg"]
         assert done["after"]["build"] == "15.2.1748.10"
         assert services(lab) == found
@@ -100,7 +106,8 @@ def test_check_mode_does_not_miss_what_a_task_before_it_would_have_copied() -> N
         source = r"\\dc1\updates\Exchange2019-KB5128896-x64-en.msp"
         account = {"account": rf"{lab.world.prefix}\exsetup", "password": lab.password("exsetup")}
         foreseen = perform(update_install, lab, check=True, update=RELEASE, source=source, **account)
-        assert (foreseen["failed"], foreseen["changed"]) == (False, True), foreseen
+        assert foreseen["failed"] is False, foreseen
+        assert foreseen["changed"] is True, foreseen
         assert perform(update_install, lab, update=RELEASE, source=source, **account)["failed"]
 
 
@@ -115,20 +122,24 @@ def test_check_mode_does_not_miss_what_a_task_before_it_would_have_copied() -> N
 def test_a_package_for_another_server_is_refused(build: str, update: str, message: str) -> None:
     with estate(build=build) as lab:
         refused = install(lab, update)
-        assert refused["failed"] and message in refused["msg"], refused
+        assert refused["failed"], refused
+        assert message in refused["msg"], refused
         assert not any(entry["changes"] for entry in lab.world.journal.entries)
 
 
 def test_a_newer_one_stays() -> None:
     with estate(build="15.2.1748.60") as lab:
         done = install(lab)
-        assert (done["failed"], done["changed"], done["after"]["build"]) == (False, False, "15.2.1748.60"), done
+        assert done["failed"] is False, done
+        assert done["changed"] is False, done
+        assert done["after"]["build"] == "15.2.1748.60", done
 
 
 def test_the_exe_stops_at_a_switch_that_it_does_not_know() -> None:
     with estate(product="se") as lab:
         done = install(lab, file=EXE, command='"{package}" /passive /norestart')
-        assert (done["failed"], done["after"]) == (True, done["before"])
+        assert done["failed"] is True
+        assert done["after"] == done["before"]
 
 
 def test_the_remedy_names_the_log_of_the_exe() -> None:
@@ -136,7 +147,8 @@ def test_the_remedy_names_the_log_of_the_exe() -> None:
     faults = [{"host": "ex1", "on": "install", "do": do} for do in ("services_disabled", "hang")]
     with estate(faults, product="se") as lab:
         path = install(lab, file=EXE)["problems"][0]["remedy"].partition("log is ")[2].removesuffix(".")
-        assert LOGS in path and lab.world.hosts["ex1"].files.exists(path)
+        assert LOGS in path
+        assert lab.world.hosts["ex1"].files.exists(path)
         assert f"%ExchangeInstallPath%{LOGS}" in install(lab, file=EXE, timeout=120)["remedy"]
 
 
@@ -145,7 +157,9 @@ def test_the_exe_may_restart_windows(lost: bool, code: int | None) -> None:
     with estate(product="se", setup={"exit_code": 1641, "exit_code_lost": lost}) as lab:
         boot = lab.world.hosts["ex1"].boot_time
         done = install(lab, file=EXE)
-        assert (done["failed"], done["exit_code"], done["restart_required"]) == (False, code, False), done
+        assert done["failed"] is False, done
+        assert done["exit_code"] == code, done
+        assert done["restart_required"] is False, done
         assert lab.world.hosts["ex1"].boot_time > boot
 
 
@@ -155,5 +169,6 @@ def test_the_new_build_alone_is_no_success(monkeypatch: pytest.MonkeyPatch) -> N
         log = host.log_event
         monkeypatch.setattr(host, "log_event", lambda *event, **more: event[1] == "MsiInstaller" or log(*event, **more))
         done = install(lab, file=EXE)
-        assert (done["failed"], done["after"]["build"]) == (True, "15.2.2562.56")
+        assert done["failed"] is True
+        assert done["after"]["build"] == "15.2.2562.56"
         assert "was interrupted by a restart" in done["msg"]

@@ -17,7 +17,10 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.server_n
 
 from ...support.sessions.action_runner import make
 
-IP, FULL, SHORT, UPN = "192.0.2.1", "ex1.contoso.example", r"CONTOSO\exadmin", "exadmin@contoso.example"
+IP = "192.0.2.1"
+FULL = "ex1.contoso.example"
+SHORT = r"CONTOSO\exadmin"
+UPN = "exadmin@contoso.example"
 LONG = "exchange-server-01.contoso.example"
 NEGOTIATE = {"transport": "negotiate"}
 
@@ -90,7 +93,8 @@ def test_the_directory_confirms_a_name() -> None:
 
 def test_a_malformed_name_is_no_fact() -> None:
     found = read("ex*.{{ 6 * 7 }}", "ex1", IP)
-    assert (found["computer_name"], found["domain"]) == ("EX1", None)
+    assert found["computer_name"] == "EX1"
+    assert found["domain"] is None
     with pytest.raises(Refused, match=r'calls itself "EX\*", which is not a valid computer name'):
         read("ex*", IP, IP)
 

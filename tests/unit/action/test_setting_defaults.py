@@ -89,9 +89,12 @@ def test_an_action_hides_what_the_site_keeps_secret_and_says_what_is_wrong() -> 
         return action.run(task_vars={"inventory_hostname": "n1", **variables})
 
     found = run(mailops_exchange_share_password="hunter22", mailops_exchange_service_timeout="77")
-    assert found["options"]["limit"] == 77 and "hunter22" not in str(found)
+    assert found["options"]["limit"] == 77
+    assert "hunter22" not in str(found)
     wrong = run(mailops_exchange_service_timeout="soon", mailops_exchange_share_password="hunter22")
-    assert wrong["failed"] and "mailops_exchange_service_timeout is 'soon'" in wrong["msg"] and wrong["remedy"]
+    assert wrong["failed"]
+    assert "mailops_exchange_service_timeout is 'soon'" in wrong["msg"]
+    assert wrong["remedy"]
     assert "hunter22" not in str(wrong)
 
 

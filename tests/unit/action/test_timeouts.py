@@ -210,4 +210,5 @@ def test_the_wait_for_cmdlets_begins_with_the_manual_commands() -> None:
     lines: list[str] = []
     session._tell = lines.append
     assert CmdletWait(session, [COMMAND]).run(Mock(side_effect=[NoAnswer("503"), NoAnswer("503"), None])) is None
-    assert "Retrying for up to 30 min" in lines[0] and lines[0].endswith(f"\n    {COMMAND}")
+    assert "Retrying for up to 30 min" in lines[0]
+    assert lines[0].endswith(f"\n    {COMMAND}")

@@ -50,13 +50,17 @@ def test_a_callback_gets_the_whole_result_without_secrets(folder: Path) -> None:
     )
     (file,) = folder.iterdir()
     assert file.stat().st_mode & 0o077 == 0
+
     seen = {**masked(given), "changed": False, "_ansible_no_log": False}
     for last in (False, True):
         found = unmasked_results.load_unmasked_result(seen, last=last)
-        assert (found["digest"], found["port"], found["changed"]) == ("3f91c", 25, False)
+        assert found["digest"] == "3f91c"
+        assert found["port"] == 25
+        assert found["changed"] is False
         assert found["msg"] == "1 server, as ******** or ********"
         assert found["_ansible_delegated_vars"] == {"ansible_delegated_host": "ex1"}
         assert unmasked_results.KEY not in found
+
     assert not [*folder.iterdir()]
     assert unmasked_results.load_unmasked_result(seen) is seen
 

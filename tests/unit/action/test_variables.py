@@ -79,13 +79,16 @@ def yaml_inventory(**variables: str) -> str:
 )
 def test_a_value_converted_by_yaml_gets_a_hint(tmp_path: Path, name: str, value: str, words: str) -> None:
     (hint,) = told(tmp_path, yaml_inventory(**{name: value}), "hosts.yml")
-    assert hint.startswith(name) and words in hint and "secret" not in hint
+    assert hint.startswith(name)
+    assert words in hint
+    assert "secret" not in hint
 
 
 def test_braces_are_named_where_they_were_evaluated_only(tmp_path: Path) -> None:
     content = yaml_inventory(ansible_password="'pa{{ 1 }}ss'")
     (hint,) = told(tmp_path, content, "hosts.yml", password="pa1ss")
-    assert "!unsafe" in hint and "{{ 1 }}" not in hint
+    assert "!unsafe" in hint
+    assert "{{ 1 }}" not in hint
     assert told(tmp_path, content.replace("'pa", "!unsafe 'pa"), "hosts.yml") == []
 
 

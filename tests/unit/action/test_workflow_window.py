@@ -8,7 +8,8 @@ import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.awx import window_of_workflow
 
-START, STOP = "mailops_exchange_start_after", "mailops_exchange_stop_after"
+START = "mailops_exchange_start_after"
+STOP = "mailops_exchange_stop_after"
 RESOLVED = {START: "2026-12-26 22:00 Europe/Berlin", STOP: "2026-12-27 04:00 Europe/Berlin"}
 HANDED = {
     "window": {"start_after": RESOLVED[START], "stop_after": RESOLVED[STOP]},

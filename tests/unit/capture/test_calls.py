@@ -138,6 +138,7 @@ def test_what_the_file_does_not_have_is_told_and_nothing_is_changed(tmp_path: Pa
         session.registry_values(WINDOWS)
         session.services(["MSExchangeIS"])
         session.file_version(STORE)
+
     recording.recorder = None
     path = tmp_path / "n1.capture"
     path.write_text(write(notebook.read(), hosts={"n1": []}).text, encoding="utf-8")
@@ -161,6 +162,7 @@ def test_what_the_file_does_not_have_is_told_and_nothing_is_changed(tmp_path: Pa
         lambda it: it.set_start_type("MSExchangeIS", "disabled"),
         lambda it: it.restart(0, "no reason"),
     ]
+
     with replayed(path) as (session, running):
         for ask in missing.values():
             with pytest.raises(HostError):
@@ -182,6 +184,7 @@ def test_values_of_every_type_and_a_refused_key_come_back(tmp_path: Path) -> Non
     ]
     path = tmp_path / "written.capture"
     path.write_text(WRITTEN % ", ".join(values), encoding="utf-8")
+
     with replayed(path) as (session, running):
         assert session.registry_values(r"HKLM\SOFTWARE\Odd") == {
             "Long": ("REG_QWORD", 8589934593),

@@ -50,7 +50,9 @@ def test_no_secret_and_no_name_is_in_the_file() -> None:
     ]
     found = write(entries, hosts={"ex1": ["10.1.2.3"]}, names=["CONTOSO\\admin"], secrets=[SECRET])
     read = yaml.safe_load(found.text)
-    assert (found.servers, found.questions, list(read["servers"])) == (1, 2, ["server1"])
+    assert found.servers == 1
+    assert found.questions == 2
+    assert list(read["servers"]) == ["server1"]
     told = yaml.safe_dump(read["answers"], allow_unicode=True, width=1000).casefold()
     assert not [word for word in ("gänse", "füß", "contoso", "ex1", "kennwort") if word in told]
     assert "transport removed" in told

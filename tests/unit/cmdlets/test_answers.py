@@ -40,4 +40,6 @@ def test_an_answer_without_any_known_object_is_no_empty_one() -> None:
 def test_a_number_may_come_as_text() -> None:
     (found,) = parse_results("Get-Queue", "ex2", [good(fields()["Get-Queue"]) | {"MessageCount": " 12"}])[0]
     assert found["MessageCount"] == 12
-    assert "MessageCount" in found and "Velocity" not in found and len(found) == len(fields()["Get-Queue"])
+    assert "MessageCount" in found
+    assert "Velocity" not in found
+    assert len(found) == len(fields()["Get-Queue"])

@@ -37,8 +37,10 @@ def test_too_many_shells_are_recognised_behind_what_is_for_a_log() -> None:
         " policy party : MaxConcurrency. "
     )
     error = told(answered(PLUGIN.replace("No such element.", BEFORE + said)))
-    assert is_shell_limit(error) and "15 minutes" in error.remedy
-    assert NUMBER not in error.message and "[FailureCategory=AuthZ-AuthorizationException] Fail to" in error.message
+    assert is_shell_limit(error)
+    assert "15 minutes" in error.remedy
+    assert NUMBER not in error.message
+    assert "[FailureCategory=AuthZ-AuthorizationException] Fail to" in error.message
 
 
 @pytest.mark.parametrize("status", [500, 503])

@@ -61,7 +61,8 @@ def test_versions_components_and_services(lab: Lab) -> None:
         databases = {each["Name"]: each["Mounted"] for each in opened.ask("Get-MailboxDatabase", Status=True)}
         assert databases == {first_database("ex1"): True, first_database("ex2"): None}
     entry = lab.world.journal.entries[-2]
-    assert (entry["channel"], entry["call"]) == ("shell", "Test-ServiceHealth -Server ex2")
+    assert entry["channel"] == "shell"
+    assert entry["call"] == "Test-ServiceHealth -Server ex2"
 
 
 def test_without_iis_nobody_answers(lab: Lab) -> None:
@@ -78,7 +79,8 @@ def test_certificates_are_those_that_windows_and_transport_use(lab: Lab) -> None
             there = {hashlib.sha1(bytes.fromhex(each["RawData"])).digest() for each in found}
             kind, bound = lab.world.hosts[name].registry.values(key)["SslCertHash"]
             (transport,) = opened.ask("Get-TransportService", Identity=name)
-            assert kind == "REG_BINARY" and bytes.fromhex(transport["InternalTransportCertificateThumbprint"]) == bound
+            assert kind == "REG_BINARY"
+            assert bytes.fromhex(transport["InternalTransportCertificateThumbprint"]) == bound
             (config,) = opened.ask("Get-AuthConfig")
             assert {bound, bytes.fromhex(config["CurrentCertificateThumbprint"])} < there, "and one that nobody uses"
         assert [each["Name"] for each in opened.ask("Get-TransportService")] == ["EX1", "EX2", "EDGE1"]

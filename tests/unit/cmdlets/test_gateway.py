@@ -68,7 +68,8 @@ def test_an_answer_of_a_gateway_is_none(site: Site, status: int, page: str) -> N
         gateway.instead = [(status, PAGES[page])]
         with pytest.raises(ConnectionLost):
             opened.change("Set-ServerComponentState", Identity="ex2", **DRAIN)
-        assert opened.mutated and site.endpoints["ex1"].shells.calls.number == 2, "it is not run again"
+        assert opened.mutated, "it is not run again"
+        assert site.endpoints["ex1"].shells.calls.number == 2, "it is not run again"
         opened.ask("Get-ExchangeServer", Identity="ex1")
         gateway.instead = [(status, PAGES[page])]
         assert len(opened.ask("Get-ExchangeServer")) == 3, "a question is asked again"

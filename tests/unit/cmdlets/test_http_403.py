@@ -16,4 +16,5 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.trans
 def test_require_ssl_is_named_only_over_http(scheme: str) -> None:
     endpoint = Endpoint("ex1.contoso.example", 80, scheme=scheme)
     error = from_connection_error(WinRMTransportError("http", 403, ""), endpoint, "ex1", may_have_run=False)
-    assert "HTTP 403" in error.message and ("Require SSL" in error.remedy) == (scheme == "http")
+    assert "HTTP 403" in error.message
+    assert ("Require SSL" in error.remedy) == (scheme == "http")

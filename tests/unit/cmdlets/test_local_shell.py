@@ -77,7 +77,9 @@ def test_the_security_page_describes_the_script(lab: Lab) -> None:
         rights_of_users = rights.granted(files.lineage(script_on(files), itself=True), files.system, NOBODY)
     page = (ROOT / "docs" / "security.md").read_text(encoding="utf-8")
     assert found == sha256(SCRIPT.read_bytes().replace(b"\n", b"\r\n")).hexdigest()
-    assert found in page and PLACE in page and SCRIPT.name in page
+    assert found in page
+    assert PLACE in page
+    assert SCRIPT.name in page
     assert rights_of_users == 0
 
 
@@ -96,7 +98,8 @@ def test_check_mode_reads_and_leaves_nothing(lab: Lab) -> None:
         opened.what_if("Set-ServerComponentState", **DRAIN)
         with pytest.raises(ReadOnlyViolation):
             opened.change("Set-ServerComponentState", **DRAIN)
-        assert len(left(lab)) == 3 and not at.mutated
+        assert len(left(lab)) == 3
+        assert not at.mutated
     assert left(lab) == []
 
 
@@ -157,5 +160,6 @@ def test_an_account_that_cannot_open_the_shell_is_reported_with_a_remedy(
     given = {} if password is None else {"password": password}
     with session(lab) as at, shell(lab, at, user, **given) as opened, pytest.raises(NoAnswer) as failed:
         opened.ask("Get-ExchangeServer")
-    assert reason in failed.value.message and failed.value.remedy
+    assert reason in failed.value.message
+    assert failed.value.remedy
     assert left(lab) == []

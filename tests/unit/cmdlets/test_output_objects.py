@@ -62,7 +62,8 @@ def test_each_form_is_decoded_as_by_the_library(text: str) -> None:
 
 def test_simple_properties_are_no_objects_of_the_library() -> None:
     thing = output_objects.decode(with_properties('<S N="Status">Healthy</S><I64 N="CopyQueueLength">3</I64>'))
-    assert (type(thing.Status), type(thing.CopyQueueLength)) == (str, int)
+    assert type(thing.Status) is str
+    assert type(thing.CopyQueueLength) is int
 
 
 def output(xml: bytes) -> bytes:
@@ -75,7 +76,8 @@ def test_an_object_may_be_split_anywhere() -> None:
         conversation = psrp.Conversation()
         assert not conversation.read(fragment(7, 0, 1, message[:at])).objects
         thing, nothing = conversation.read(fragment(7, 1, 2, message[at:]) + fragment(3, 0, 3, output(b""))).objects
-        assert (values.properties(thing), nothing) == ({"Name": "Zürich"}, None)
+        assert values.properties(thing) == {"Name": "Zürich"}
+        assert nothing is None
 
 
 @pytest.mark.parametrize("text", ['<I32 N="Count">many</I32>', "<S>no name</S>", "<S"])

@@ -56,7 +56,8 @@ def test_one_pool_serves_many_cmdlets(site: Site) -> None:
         assert site.endpoints["ex1"].shells.open_shells(ADMIN) == 1
     assert site.endpoints["ex1"].shells.open_shells(ADMIN) == 0
     assert [values.version(each["AdminDisplayVersion"]) for each in servers] == ["15.2.2562.17"] * 2 + ["15.2.1748.24"]
-    assert len(states) == 34 and states[0]["State"] == "Active"
+    assert len(states) == 34
+    assert states[0]["State"] == "Active"
 
 
 @pytest.mark.parametrize(
@@ -79,7 +80,8 @@ def test_both_levels_read_the_same(site: Site, cmdlet: str, parameters: Any) -> 
     site.organization.servers["ex3"].ask("HubTransport", "Sidelined", "Inactive")
     with shell(site) as text, shell(site, path="PowerShell/?SerializationLevel=Full") as typed:
         found = text.ask(cmdlet, **parameters)
-        assert found and found == typed.ask(cmdlet, **parameters)
+        assert found
+        assert found == typed.ask(cmdlet, **parameters)
 
 
 def test_values_are_plain(site: Site) -> None:
@@ -88,7 +90,8 @@ def test_values_are_plain(site: Site) -> None:
         role = opened.ask("Test-ServiceHealth")[0]
     assert values.size(database["DatabaseSize"]) == 54_895_443_968
     assert database["LastFullBackup"] == NOW - timedelta(hours=6)
-    assert "MSExchangeIS" in role["ServicesRunning"] and role["RequiredServicesRunning"] is True
+    assert "MSExchangeIS" in role["ServicesRunning"]
+    assert role["RequiredServicesRunning"] is True
 
 
 def test_a_change_needs_no_hand_and_check_mode_sends_none(site: Site) -> None:
@@ -100,7 +103,8 @@ def test_a_change_needs_no_hand_and_check_mode_sends_none(site: Site) -> None:
         assert opened.change("Redirect-Message", Server="ex1", Target="ex2.contoso.example") == []
         assert opened.mutated
         left = [sum(queue["MessageCount"] for queue in opened.ask("Get-Queue", Server="ex1")) for _reading in range(2)]
-    assert (waiting, left) == (12, [12, 5]), "the shadow queue stays"
+    assert waiting == 12, "the shadow queue stays"
+    assert left == [12, 5], "the shadow queue stays"
 
 
 def test_cmdlet_errors_are_classified_by_kind(site: Site) -> None:
@@ -143,12 +147,14 @@ def test_an_error_that_lacks_something_is_an_error(
         monkeypatch.setattr(Pool, "send", lacking)
         with pytest.raises((CmdletFailed, Unreachable)) as failed:
             opened.ask("Get-ServerComponentState", Identity="ex9")
-    assert told in str(failed.value) and reason == getattr(failed.value, "reason", "")
+    assert told in str(failed.value)
+    assert reason == getattr(failed.value, "reason", "")
 
 
 def test_a_failure_without_a_reason_is_reported_with_a_remedy(site: Site) -> None:
     ended = from_error_records([], "Get-Queue", "ex1")
-    assert "gives no reason" in ended.message and ended.remedy
+    assert "gives no reason" in ended.message
+    assert ended.remedy
 
 
 @pytest.mark.parametrize(("older", "knows"), [(2, True), (9, False)])
@@ -302,7 +308,8 @@ def test_another_server_answers_for_one_that_is_being_updated(state: str) -> Non
 def test_a_refused_password_is_tried_once(site: Site) -> None:
     with shell(site, "ex1", "ex2", password="wrong") as opened, pytest.raises(Unreachable) as refused:
         opened.ask("Get-ExchangeServer")
-    assert "user and password" in refused.value.remedy and "wrong" not in str(refused.value)
+    assert "user and password" in refused.value.remedy
+    assert "wrong" not in str(refused.value)
     assert opened.server == site.addresses["ex1"]
 
 
@@ -313,10 +320,12 @@ def test_logons_that_exchange_does_not_offer(tmp_path: Path) -> None:
             pytest.raises(Unreachable, match="does not offer ntlm authentication over http") as told,
         ):
             opened.ask("Get-ExchangeServer")
+
         assert "Kerberos" in told.value.remedy
         secure = {"port": site.https, "scheme": "https", "auth": "basic"}
         with shell(site, **secure, cert_validation=False) as opened:
             assert len(opened.ask("Get-ExchangeServer")) == 3
+
         for name, words in (("ex1", "does not accept user"), ("ex2", "was not tried for cmdlets after ex1 had")):
             trying = partial(
                 try_on_one_host_first, tmp_path, ADMIN, "wrong", name, max_refusing_hosts=1, where="for cmdlets"
@@ -324,6 +333,7 @@ def test_logons_that_exchange_does_not_offer(tmp_path: Path) -> None:
             mistyped = shell(site, name, **secure, cert_validation=False, password="wrong", trying=trying)
             with mistyped as opened, pytest.raises(Unreachable, match=words):
                 opened.ask("Get-ExchangeServer")
+
         with shell(site, **secure) as opened, pytest.raises(Unreachable, match="an untrusted CA") as unknown:
             opened.ask("Get-ExchangeServer")
         assert "ca_file" in unknown.value.remedy

@@ -41,7 +41,8 @@ def test_moments_are_in_utc() -> None:
 @pytest.mark.parametrize("hours", [-5, 1])
 def test_a_moment_at_the_edge_of_the_calendar(own: datetime, hours: int) -> None:
     found = values.plain(own.replace(tzinfo=timezone(timedelta(hours=hours))))
-    assert found.tzinfo == UTC and found.year == own.year
+    assert found.tzinfo == UTC
+    assert found.year == own.year
 
 
 def test_what_contains_itself_ends_there() -> None:
@@ -113,7 +114,8 @@ def test_versions_and_requesters() -> None:
     assert values.version("?") is None
     text = "Requestor:Maintenance; State:Inactive; Timestamp:9/28/2021 5:32:01 PM"
     assert values.requesters([text]) == {"Maintenance": "Inactive"}
-    assert values.requesters(None) == {} and values.requesters(["?"]) is None
+    assert values.requesters(None) == {}
+    assert values.requesters(["?"]) is None
 
 
 @pytest.mark.parametrize(
@@ -152,5 +154,6 @@ def test_answers_as_windows_writes_them() -> None:
     assert not outcome.ended
     state = '<Obj RefId="0"><MS><I32 N="PipelineState">4</I32></MS></Obj>'
     outcome = conversation.read(message(0x41006, state, target))
-    assert (outcome.ended, outcome.failed) == (True, False)
+    assert outcome.ended is True
+    assert outcome.failed is False
     assert [values.properties(each) for each in outcome.objects] == [{"value": "one"}, {"value": "two"}]

@@ -67,7 +67,8 @@ def test_standby_target(members, away, expected):
     assert standby.find_standby_target(dag(standby_copies=True, **members), "DB", away) == expected
 
 
-CU6, CU7 = "15.0.995.29", "15.0.1044"
+CU6 = "15.0.995.29"
+CU7 = "15.0.1044"
 ALL_BLOCKED = dag(EX2=BLOCKED, EX3=LOST, standby_copies=True)
 
 #: Case -> the DAG, the build, and whether clients lose their databases without EX1.

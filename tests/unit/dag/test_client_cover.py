@@ -17,7 +17,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.signed_stat
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.clients import plan_clients
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.data_format import read_plan
 
-HEALTH, CHOICE = ["HealthAPI"], ["Sidelined"]
+HEALTH = ["HealthAPI"]
+CHOICE = ["Sidelined"]
 NO_OUTLOOK = {"inactive": {"MapiProxy": HEALTH}}
 NO_IMAP = {"inactive": {"ImapProxy": HEALTH}}
 IMAP = {"optional": ["imap"]}
@@ -178,7 +179,8 @@ def test_a_protocol_that_is_off_for_maintenance_stays_off_after_the_return() -> 
 def test_the_faults_of_a_large_site_fit_on_a_screen() -> None:
     faults = client_cover.find_faults(server("a"), [server(f"ex{number}", **NO_OUTLOOK) for number in range(160)])
     for text in (client_cover.describe_faults(faults), client_cover.describe_remedy(faults)):
-        assert len(text) < 1200 and "and 154 more" in text
+        assert len(text) < 1200
+        assert "and 154 more" in text
 
 
 @pytest.mark.parametrize(

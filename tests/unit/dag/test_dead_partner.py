@@ -22,5 +22,6 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.dag.dead_partner 
 def test_the_loss_is_named_before_the_command(copy_queue: int | None, loss: str) -> None:
     remedy = stranded_remedy([StrandedDatabase("Rossi's DB", "EX1", "EX2", copy_queue, "")])
     before, _cmdlet, arguments = remedy.partition("Move-ActiveMailboxDatabase")
-    assert before.startswith("first bring EX1 back") and f"Rossi's DB: {loss}" in before
+    assert before.startswith("first bring EX1 back")
+    assert f"Rossi's DB: {loss}" in before
     assert arguments.startswith(" 'Rossi''s DB' -ActivateOnServer EX2 ")

@@ -40,15 +40,14 @@ def test_idle_databases_do_not_block_maintenance_mode(copies: str, changes: dict
     assert (dag.recovery_databases, dag.dismounted_databases) == (
         ("", ["Other"]) if why == "dismounted" else (f"Other ({why})", [])
     )
-    assert dag.active_on("EX1") == ["DB01"] and not is_at_database_limit(dag, "EX1")
+    assert dag.active_on("EX1") == ["DB01"]
+    assert not is_at_database_limit(dag, "EX1")
 
 
 def test_one_of_which_nobody_tells_whether_it_is_mounted_is_not_dismounted() -> None:
     dag = with_another("1", mounted=None)
-    assert (
-        dag.dismounted_databases == []
-        and dag.active_on("EX1") == ["DB01", "Other"]
-        and is_at_database_limit(dag, "EX1")
-    )
+    assert dag.dismounted_databases == []
+    assert dag.active_on("EX1") == ["DB01", "Other"]
+    assert is_at_database_limit(dag, "EX1")
     (what,) = [each.what for each in objections(dag, "EX1")]
     assert what.startswith("Other has its only copy on EX1")

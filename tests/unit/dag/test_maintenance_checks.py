@@ -151,7 +151,8 @@ def test_a_database_needs_room_elsewhere() -> None:
     found["members"]["EX2"]["max_active"] = 1
     assert about(found) == ["DB01 is active on EX1, and EX2 cannot take more active databases."]
     moved = group(found).change_member("EX2", max_active=2).move("DB01", "EX2")
-    assert moved.active_on("EX2") == ["DB01", "DB02"] and objections(moved, "EX1") == []
+    assert moved.active_on("EX2") == ["DB01", "DB02"]
+    assert objections(moved, "EX1") == []
 
 
 def test_a_member_that_never_comes_back_holds_nobody_up() -> None:

@@ -41,6 +41,7 @@ def test_a_name_that_is_typed_stays_on_one_line() -> None:
     text = f"Of Mailbox Database 0124068637 the servers' copies wait: resume them, that's all ({line})."
     for width in range(70, 100):
         lines = wrap_keeping_names(text, width)
-        assert " ".join(lines) == text and max(map(len, lines)) <= width
+        assert " ".join(lines) == text
+        assert max(map(len, lines)) <= width
         assert any("'Mailbox Database 0124068637\\EX2'" in each for each in lines)
         assert "\n".join(lines).count("Mailbox Database 0124068637") == 2

@@ -27,6 +27,7 @@ class Shell:
             "ReplayQueueLength": 0,
             "ContentIndexState": "Healthy",
         }
+
         group = {
             "Name": "DAG1",
             "Servers": ["EX1", "EX2"],
@@ -43,6 +44,7 @@ class Shell:
             "MaximumActiveDatabases": None,
             "MaximumPreferredActiveDatabases": None,
         }
+
         self.answers: dict[str, list[dict[str, Any]]] = {
             "Get-MailboxServer": [{"Name": "EX1", **server}, {"Name": "EX2", **server}],
             "Get-DatabaseAvailabilityGroup": [group],

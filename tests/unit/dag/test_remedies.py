@@ -89,7 +89,9 @@ def test_a_database_without_copies_is_accepted_copied_or_emptied() -> None:
     assert f"({line})" in told
     # Without another member or database, these commands are impossible, so they are not suggested.
     alone = remedy(plain(1, {"Old mail": "1"}, witness=None))
-    assert "copies_left: 0" in alone and "Add-Mailbox" not in alone and "New-MoveRequest" not in alone
+    assert "copies_left: 0" in alone
+    assert "Add-Mailbox" not in alone
+    assert "New-MoveRequest" not in alone
 
 
 def removed(told: str) -> bool:
@@ -106,7 +108,8 @@ def test_a_dead_member_is_named_where_that_is_enough_and_removed_where_it_is_not
     found = plain(4, {"DB01": "12"})
     found["members"]["EX3"] = member(**DOWN)
     told = remedy(found, "EX3 is out of service")
-    assert "(mailops_exchange_dead_members: [EX3])" in told and not removed(told)
+    assert "(mailops_exchange_dead_members: [EX3])" in told
+    assert not removed(told)
     found["members"]["EX3"]["dead"] = True
     assert objections(Dag.read("DAG1", read_as(DagFacts, found, "DAG1")), "EX1") == []
 
@@ -114,14 +117,19 @@ def test_a_dead_member_is_named_where_that_is_enough_and_removed_where_it_is_not
     found["members"]["EX3"] = member(**DOWN)
     for about in ("EX3 is out of service", "Without EX1 the cluster"):
         told = remedy(found, about)
-        assert removed(told) and "dead_members" not in told and "Start EX3" in told
+        assert removed(told)
+        assert "dead_members" not in told
+        assert "Start EX3" in told
 
 
 def test_a_copy_on_a_dead_member_is_counted_no_more_or_gets_a_substitute() -> None:
     found = plain(4, {"DB01": "123"})
     found["members"]["EX3"] = member(**DOWN, dead=True)
     told = remedy(found, "DB01 would keep 1 of the 2")
-    assert removed(told) and "(mailops_exchange_copies_left: 1)" in told and "Start EX3" not in told
+    assert removed(told)
+    assert "(mailops_exchange_copies_left: 1)" in told
+    assert "Start EX3" not in told
     found["databases"]["DB01"] = database("13")
     told = remedy(found, "DB01 would keep no copy")
-    assert "(Add-MailboxDatabaseCopy DB01 -MailboxServer EX2)" in told and not removed(told)
+    assert "(Add-MailboxDatabaseCopy DB01 -MailboxServer EX2)" in told
+    assert not removed(told)

@@ -86,7 +86,8 @@ def test_the_end_of_a_switchover(before, after, mounted):
     settled = transient_states.after_switchover(
         group, transient_states.moving_databases(transient_states.copy_states(group))
     )
-    assert (statuses(settled), settled.databases["DB"].mounted) == (after, mounted)
+    assert statuses(settled) == after
+    assert settled.databases["DB"].mounted == mounted
 
 
 def updated(state="running", start_type="auto", not_ready=None):
@@ -96,7 +97,8 @@ def updated(state="running", start_type="auto", not_ready=None):
 
 
 BEHIND = {"replay_queue": 500}
-SERVICE, COPY = "Start-Service", "DB\\EX2"
+SERVICE = "Start-Service"
+COPY = "DB\\EX2"
 
 #: Case -> the copy on EX2, the facts of EX2, and what has to be repaired.
 UNHEALTHY = {

@@ -37,5 +37,6 @@ def test_each_attribute_by_its_kind(class_: str, name: str) -> None:
             continue
         with pytest.raises(DirectoryError) as said:
             entry[name]
-        assert all(word in said.value.message for word in (name, "CN=EX1", "ldaps://dc1")) and said.value.remedy
+        assert all(word in said.value.message for word in (name, "CN=EX1", "ldaps://dc1"))
+        assert said.value.remedy
         assert entry.value(name, "nothing") == "nothing"

@@ -67,7 +67,9 @@ def install(world: Any) -> None:
 
 def test_nothing_is_saved(session: LabSession) -> None:
     result = act(session, "due")
-    assert (result["backup"], result["changed"], "due" in result) == (None, False, False)
+    assert result["backup"] is None
+    assert result["changed"] is False
+    assert ("due" in result) is False
 
 
 def test_from_the_installation_to_the_backup(world: Any, session: LabSession) -> None:
@@ -78,12 +80,16 @@ def test_from_the_installation_to_the_backup(world: Any, session: LabSession) ->
     sleep(world, 600)
     install(world)
     noted = act(session, "noted", update=SP2)
-    assert (noted["changed"], noted["before"], noted["after"]) == (True, {"backup_due": None}, {"backup_due": SP2})
+    assert noted["changed"] is True
+    assert noted["before"] == {"backup_due": None}
+    assert noted["after"] == {"backup_due": SP2}
     assert act(session, "noted", update=SP2)["changed"] is False
 
     due = act(session, "due")
-    assert due["backup"]["missing"] == [PRIV, PUB] and due["changed"] is False
-    assert "mbx1: full backup due" in due["due"][0] and "Exchange Server 2003 Service Pack 2" in due["due"][0]
+    assert due["backup"]["missing"] == [PRIV, PUB]
+    assert due["changed"] is False
+    assert "mbx1: full backup due" in due["due"][0]
+    assert "Exchange Server 2003 Service Pack 2" in due["due"][0]
     assert act(session, "seen")["changed"] is False
 
     sleep(world, 600)
@@ -94,10 +100,13 @@ def test_from_the_installation_to_the_backup(world: Any, session: LabSession) ->
     sent = len(session.changes)
     assert act(session, "due")["backup"]["due"] is False
     checked = act(session, "seen", check=True)
-    assert (checked["changed"], checked["after"]) == (True, {"backup_due": None})
+    assert checked["changed"] is True
+    assert checked["after"] == {"backup_due": None}
     assert len(session.changes) == sent, "nothing is removed by looking, or in check mode"
     seen = act(session, "seen")
-    assert (seen["changed"], seen["before"], seen["after"]) == (True, {"backup_due": SP2}, {"backup_due": None})
+    assert seen["changed"] is True
+    assert seen["before"] == {"backup_due": SP2}
+    assert seen["after"] == {"backup_due": None}
     assert act(session, "due")["backup"] is None
 
 
@@ -120,7 +129,9 @@ def test_a_run_that_was_cut_off_forgets_nothing(world: Any, session: LabSession)
     act(session, "begun", update=SP2)
     install(world)
     found = act(session, "due")["backup"]
-    assert (found["due"], found["noted"], found["update"]) == (True, False, SP2)
+    assert found["due"] is True
+    assert found["noted"] is False
+    assert found["update"] == SP2
     sleep(world, 600)
     back_up(world, PRIV)
     assert act(session, "due")["backup"]["due"] is False
@@ -132,12 +143,15 @@ def test_what_was_begun_and_did_not_come_leaves_the_earlier_one_due(world: Any, 
     act(session, "begun", update=SP2)
     act(session, "begun", update=SP2)
     found = act(session, "due")["backup"]
-    assert (found["due"], found["update"], found["noted"]) == (True, "exchange2003-sp1", True)
+    assert found["due"] is True
+    assert found["update"] == "exchange2003-sp1"
+    assert found["noted"] is True
 
 
 def test_it_is_not_saved_where_the_service_pack_did_not_come(session: LabSession) -> None:
     result = act(session, "noted", update=SP2)
-    assert (result["changed"], result["after"]) == (False, {"backup_due": None})
+    assert result["changed"] is False
+    assert result["after"] == {"backup_due": None}
     assert not session.changes
 
 
@@ -198,7 +212,9 @@ def test_a_log_that_cannot_be_read_proves_nothing(world: Any, session: LabSessio
         raise Unreadable("no such log")
 
     found = backups_due.observe(session, lambda key: True, newest_backups, broken)
-    assert found is not None and (found["due"], found["problem"]) == (True, "no such log")
+    assert found is not None
+    assert found["due"] is True
+    assert found["problem"] == "no such log"
     assert "no such log" in backups_due.describe_due_backup("mbx1", found, "SP2")
 
 
@@ -227,5 +243,6 @@ def test_check_mode_predicts_the_step(session: LabSession) -> None:
         "after": {"backup_due": SP2},
     }
     result = act(session, "noted", check=True, update=SP2, step=step)
-    assert (result["changed"], result["after"]) == (True, {"backup_due": SP2})
+    assert result["changed"] is True
+    assert result["after"] == {"backup_due": SP2}
     assert not session.lines

@@ -16,9 +16,14 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors impo
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.jobs import JobState
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.registry_fields import Key
 
-OLD, NEW, LATER = "15.2.2562.17", "15.2.2562.56", "15.2.2562.60"
-SUCCESS, FAILURE = 1022, 1023
-HALF, CUT_OFF, WHOLE = True, False, None
+OLD = "15.2.2562.17"
+NEW = "15.2.2562.56"
+LATER = "15.2.2562.60"
+SUCCESS = 1022
+FAILURE = 1023
+HALF = True
+CUT_OFF = False
+WHOLE = None
 
 
 @dataclass

@@ -83,7 +83,10 @@ def test_every_level_begins_with_its_own_build() -> None:
 def test_serial_numbers(text: str, product: str | None, build: int, revision: int, level: int) -> None:
     found = parse_serial(text)
     assert found is not None
-    assert (found.product, found.build, found.revision, found.service_pack) == (product, build, revision, level)
+    assert found.product == product
+    assert found.build == build
+    assert found.revision == revision
+    assert found.service_pack == level
 
 
 @pytest.mark.parametrize("text", ["", "6.5", "Version 6.5 (Build)", "Version (Build 7638.2)"])

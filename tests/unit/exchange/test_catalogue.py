@@ -202,7 +202,8 @@ def test_an_update_for_current_windows_is_defined_in_five_lines(tmp_path: Path) 
         "  package: {path: '\\\\files\\updates\\windows10.0-kb5066586-x64.msu', sha256: " + "0" * 64 + "}\n"
     )
     update = load([site_file(tmp_path, text)])["windows2019-2025-10"]
-    assert (update["kind"], update["result"]) == ("windows_hotfix", {"hotfix": "KB5066586"})
+    assert update["kind"] == "windows_hotfix"
+    assert update["result"] == {"hotfix": "KB5066586"}
     assert fill_command_line(update["command"], update, "C:\\x.msu", "") == 'wusa.exe "C:\\x.msu" /quiet /norestart'
     assert update["exit_codes"][3010]["restart"]
     exchange = {"product": None, "os": {"name": "server2019", "service_pack": 0}}
@@ -222,7 +223,8 @@ def test_the_catalogue_lists_prerequisite_updates() -> None:
 
 def test_only_exchange_2000_updates_upgrade_databases() -> None:
     found = {key: update["databases"] for key, update in load().items() if update["product"] == "2000"}
-    assert len(found) == 8 and all(found.values())
+    assert len(found) == 8
+    assert all(found.values())
     assert not any(update["databases"] for update in load().values() if update["product"] == "2003")
 
 

@@ -40,10 +40,14 @@ def test_keys_and_values_in_another_spelling(site: Path) -> None:
     written = package(
         site, f"Exchange2003-SP2: {{Package: {{Path: '{SHARE}', SHA-256: '{HASH.upper()}', Size: '113.246.208'}}}}"
     )
-    assert (written["path"], written["sha256"], written["size"]) == (SHARE, HASH, 113246208)
+    assert written["path"] == SHARE
+    assert written["sha256"] == HASH
+    assert written["size"] == 113246208
     site.write_text("exchange2003-sp2: {minutes: '45', kb: Q889387, product: 2003}", encoding="utf-8")
     update = load([str(site)])["exchange2003-sp2"]
-    assert (update["minutes"], update["kb"], update["product"]) == (45, "KB889387", "2003")
+    assert update["minutes"] == 45
+    assert update["kb"] == "KB889387"
+    assert update["product"] == "2003"
 
 
 @pytest.mark.parametrize(
@@ -79,7 +83,8 @@ def test_a_package_and_its_hash_beside_the_inventory(site: Path, tmp_path: Path)
     (inventory / "SHA256SUMS").write_bytes(f"{HASH[::-1]} a.exe\r\n{HASH} E3SP2ENG.EXE\r\n".encode("utf-16"))
     text = "exchange2003-sp2: {package: {path: packages/E3SP2ENG.EXE, sha256: SHA256SUMS}}"
     found = package(site, text, Folders((str(inventory),)))
-    assert (found["path"], found["sha256"]) == (str(inventory / "packages/E3SP2ENG.EXE"), HASH)
+    assert found["path"] == str(inventory / "packages/E3SP2ENG.EXE")
+    assert found["sha256"] == HASH
     with pytest.raises(CatalogueError, match=f"not in .*{tmp_path}"):
         load([str(site)], needed=["exchange2003-sp2"])
     assert load([str(site)])["exchange2003-sp2"]["package"]["path"] == "packages/E3SP2ENG.EXE", "for another night"

@@ -80,7 +80,10 @@ def test_what_a_certificate_says() -> None:
 )
 def test_subjects_are_written_as_windows_does(parts: Parts, subject: str) -> None:
     found = decode(made(parts))
-    assert found and (found.subject, found.names, found.ends) == (subject, (), ENDS)
+    assert found
+    assert found.subject == subject
+    assert found.names == ()
+    assert found.ends == ENDS
 
 
 @pytest.mark.parametrize("serial", [0, -1, -128])
@@ -89,13 +92,16 @@ def test_serial_numbers_that_nobody_should_give(serial: int) -> None:
     assert data.count(NUMBERED) == 1
     with warnings.catch_warnings(action="error"):
         found = decode(data.replace(NUMBERED, NUMBERED[:-1] + serial.to_bytes(1, signed=True)))
-    assert found and (found.subject, found.ends) == ("CN=mail.contoso.example", ENDS)
+    assert found
+    assert found.subject == "CN=mail.contoso.example"
+    assert found.ends == ENDS
 
 
 @pytest.mark.parametrize("ends", [datetime(1999, 1, 1, tzinfo=UTC), datetime(9999, 12, 31, 23, 59, 59, tzinfo=UTC)])
 def test_any_end_is_read(ends: datetime) -> None:
     found = decode(made(ends=ends))
-    assert found and found.ends == ends
+    assert found
+    assert found.ends == ends
 
 
 def lines(data: bytes) -> str:
@@ -112,7 +118,8 @@ def test_bytes_come_in_several_forms(form: Any) -> None:
 def test_what_is_no_certificate_is_counted(raw: Any) -> None:
     assert read({"RawData": raw}) is None
     rows, unread = certificate_facts([{"RawData": raw}, {"RawData": made()}, {}], "EX1", Uses())
-    assert ([each["subject"] for each in rows], unread) == (["CN=mail.contoso.example"], 2)
+    assert [each["subject"] for each in rows] == ["CN=mail.contoso.example"]
+    assert unread == 2
 
 
 @given(st.binary(max_size=300) | st.text(max_size=100))

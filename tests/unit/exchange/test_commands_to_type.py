@@ -14,7 +14,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.dag.manual_comman
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers.organization import problems_of
 
-ODD, SAFE = "x; echo 42", "'x; echo 42'"
+ODD = "x; echo 42"
+SAFE = "'x; echo 42'"
 
 
 def test_texts_of_servers_are_in_quotes() -> None:
@@ -52,4 +53,5 @@ def test_problems_of_a_server_hold_no_second_command() -> None:
         "unread_certificates": 1,
     }
     remedies = [problem["remedy"] for problem in problems_of(server, datetime.now(UTC))]
-    assert len(remedies) == 3 and not any(ODD in each.replace(SAFE, "") for each in remedies)
+    assert len(remedies) == 3
+    assert not any(ODD in each.replace(SAFE, "") for each in remedies)

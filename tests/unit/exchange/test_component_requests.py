@@ -132,7 +132,8 @@ def member(answer: Answer, *, listed: bool, node: str = "up") -> Member:
 )
 def test_an_unavailable_member_gets_no_guessed_cause(answer: Answer, listed: bool, advice: str) -> None:
     found = member(answer, listed=listed)
-    assert found.why_unavailable and "paused" not in found.why_unavailable
+    assert found.why_unavailable
+    assert "paused" not in found.why_unavailable
     assert advice in back_in_service(found)
     assert "-Requester Maintenance" not in back_in_service(found)
 

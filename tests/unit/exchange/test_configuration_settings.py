@@ -41,11 +41,14 @@ def test_settings_are_named_without_their_values() -> None:
         "system.web/httpRuntime executionTimeout",
     ]
     lost = changed_settings(OLD, "<configuration/>")
-    assert lost and "system.webServer/rewrite/rules/rule[Block]/match url" in lost
-    assert "connectionStrings/add[Sync] connectionString" in lost and "system.web/machineKey validationKey" in lost
+    assert lost
+    assert "system.webServer/rewrite/rules/rule[Block]/match url" in lost
+    assert "connectionStrings/add[Sync] connectionString" in lost
+    assert "system.web/machineKey validationKey" in lost
     assert not [name for name in lost if "secret" in name or "C0FFEE" in name]
 
 
 @pytest.mark.parametrize("broken", ["", "no XML at all", "<configuration><appSettings></configuration>"])
 def test_what_is_no_xml_is_said_to_be_none(broken: str) -> None:
-    assert changed_settings(OLD, broken) is None and changed_settings(broken, OLD) is None
+    assert changed_settings(OLD, broken) is None
+    assert changed_settings(broken, OLD) is None

@@ -86,4 +86,5 @@ def test_success_needs_all_three() -> None:
         (verdict(1, *HEAD, *REFUSED, build="15.2.1544.25"), "Setup has changed nothing"),
         (verdict(None, *HEAD, interruption="by a restart of the host"), "interrupted by a restart"),
     ):
-        assert not told[0] and words in told[1]
+        assert not told[0]
+        assert words in told[1]

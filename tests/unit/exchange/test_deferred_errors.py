@@ -18,9 +18,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors impo
 def test_a_response_that_comes_too_late_is_no_failure() -> None:
     """The task begins again, and finds out what was done. It once ended the night of an availability group."""
     deferred = DeferredErrors()
-    assert deferred.attempt(Mock()) and not deferred.attempt(
-        Mock(side_effect=CommandFailed("the service does not start"))
-    )
+    assert deferred.attempt(Mock())
+    assert not deferred.attempt(Mock(side_effect=CommandFailed("the service does not start")))
     with pytest.raises(ConnectionLost):
         deferred.attempt(Mock(side_effect=ConnectionLost("it did not finish the operation in time")))
     with pytest.raises(CommandFailed, match="ex1 serves, but: the service does not start"):

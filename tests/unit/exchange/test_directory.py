@@ -111,7 +111,8 @@ def test_organization_and_administrative_group_are_parsed_from_the_dn(
     dn: str, organization: str | None, group: str | None
 ) -> None:
     found = describe_servers([{"name": ["a"], "dn": [dn], "networkaddress": ["netbios:A", "ncacn_ip_tcp:A.X.example"]}])
-    assert (found["A"]["organization"], found["A"]["administrative_group"]) == (organization, group)
+    assert found["A"]["organization"] == organization
+    assert found["A"]["administrative_group"] == group
     assert found["A"]["fqdn"] == "a.x.example"
 
 
@@ -135,7 +136,8 @@ def test_whether_the_domain_lets_an_account_in(lab: Lab, ca_file: str) -> None:
     for name in ("CONTOSO\\exsetup", "exsetup@contoso.example"):
         assert asked.logon(name, password)[0] is None
         assert asked.logon(name, "not-the-Password1")[0] == "the password is wrong, or there is no such account"
-    assert asked.user == USER and asked.servers(), "the reader's own logon stays"
+    assert asked.user == USER, "the reader's own logon stays"
+    assert asked.servers(), "the reader's own logon stays"
     with pytest.raises(DirectoryError, match="cannot be read"):
         Directory("ldaps://127.0.0.1:9", USER, "x", ca_file=ca_file, timeout=2).logon("CONTOSO\\x", "y")
 
@@ -266,7 +268,8 @@ def test_a_step_waits_for_the_directory_as_for_its_host(lab: Lab, ca_file: str) 
 )
 def test_a_connection_that_is_closed_as_tls_begins(uri: str, port: int, error: OSError, words: str) -> None:
     told = from_ldap_error(error, uri, "dc1", port, ldaps=uri.startswith("ldaps"))
-    assert words in told.message and told.remedy
+    assert words in told.message
+    assert told.remedy
 
 
 def refusal(text: str) -> LDAPResult:
@@ -276,7 +279,8 @@ def refusal(text: str) -> LDAPResult:
 def test_a_read_only_domain_controller_without_the_password() -> None:
     text = "80090308: LdapErr: DSID-0C0903A9, comment: AcceptSecurityContext error, data 54f, v1db1"
     told = bind_refused_error("ldaps://rodc1", USER, refusal(text))
-    assert "read-only" in told.message and "a writable domain controller" in told.remedy
+    assert "read-only" in told.message
+    assert "a writable domain controller" in told.remedy
     assert told.why == "", "nothing is wrong with the account"
 
 
@@ -323,9 +327,13 @@ def test_entries() -> None:
         ]
     )
     assert set(found) == {"FE1", "OLD", "NEW"}
-    assert (found["FE1"]["front_end"], found["FE1"]["service_pack"]) == (True, 2)
-    assert (found["OLD"]["product"], found["OLD"]["front_end"]) == ("5.5", False)
-    assert (found["NEW"]["product"], found["NEW"]["build"], found["NEW"]["service_pack"]) == (None, None, None)
+    assert found["FE1"]["front_end"] is True
+    assert found["FE1"]["service_pack"] == 2
+    assert found["OLD"]["product"] == "5.5"
+    assert found["OLD"]["front_end"] is False
+    assert found["NEW"]["product"] is None
+    assert found["NEW"]["build"] is None
+    assert found["NEW"]["service_pack"] is None
 
 
 @pytest.mark.parametrize(

@@ -58,7 +58,8 @@ def calm(lab: Lab) -> dict[str, Any]:
 
 @pytest.mark.parametrize("kind", KINDS)
 def test_nothing_is_told_otherwise(lab: Lab, calm: dict[str, Any], monkeypatch: pytest.MonkeyPatch, kind: str) -> None:
-    assert calm["servers"]["EX1"]["fqdn"] and calm["groups"][0][0]
+    assert calm["servers"]["EX1"]["fqdn"]
+    assert calm["groups"][0][0]
     monkeypatch.setattr(controller, "Clock", StandingClock)
     never = dict.fromkeys(weather._BETWEEN, (10**6, 10**6))
     monkeypatch.setattr(weather, "_BETWEEN", {**never, kind: (KINDS[kind], KINDS[kind])})

@@ -39,7 +39,10 @@ def test_a_single_server_in_two_round_trips() -> None:
     # One for the registry with services and boot time, one for the file version.
     assert len(session.lines) == 2
     assert found["store_version"] == "6.5.7233.69"
-    assert (found["product"], found["version"], found["service_pack"], found["build"]) == ("2003", "6.5", 1, 7226)
+    assert found["product"] == "2003"
+    assert found["version"] == "6.5"
+    assert found["service_pack"] == 1
+    assert found["build"] == 7226
     assert found["hotfixes"] == ["KB831464", "KB912442"]
     assert found["installed"] is True
     assert found["computer_name"] == "MBX1"
@@ -82,7 +85,9 @@ def test_a_setup_key_that_survived_a_removal_is_no_exchange() -> None:
         del session.world.hosts["mbx1"].services[name]
     found = read_exchange(session)
     assert found["installed"] is False
-    assert (found["product"], found["service_pack"], found["build"]) == (None, None, None)
+    assert found["product"] is None
+    assert found["service_pack"] is None
+    assert found["build"] is None
     assert found["store_version"] is None
 
 
@@ -90,7 +95,9 @@ def test_a_host_that_does_not_tell_the_file_version() -> None:
     session = session_of({"service_pack": 1})
     session.world.hosts["mbx1"].files.delete("C:\\Program Files\\Exchsrvr\\bin\\store.exe")
     found = read_exchange(session)
-    assert (found["installed"], found["build"], found["store_version"]) == (True, 7226, None)
+    assert found["installed"] is True
+    assert found["build"] == 7226
+    assert found["store_version"] is None
 
 
 class WithoutPrograms(LabSession):
@@ -153,12 +160,16 @@ def test_a_node_on_windows_2000_is_read_without_its_programs() -> None:
             "service_pack": 1,
             "hotfixes": ["KB912442"],
         }
+
     session = WithoutPrograms(world_of(estate), "n1")
     found = read_exchange(session)
     assert session.lines == []
     assert found["os"] == {"name": "2000", "version": "5.0", "build": 2195, "service_pack": 4}
-    assert (found["product"], found["service_pack"], found["clustered"]) == ("2003", 1, True)
-    assert (found["hotfixes"], found["store_version"]) == (["KB912442"], "6.5.7233.69")
+    assert found["product"] == "2003"
+    assert found["service_pack"] == 1
+    assert found["clustered"] is True
+    assert found["hotfixes"] == ["KB912442"]
+    assert found["store_version"] == "6.5.7233.69"
     assert read_version_facts(session)["hotfixes"] == ["KB912442"]
 
 

@@ -27,12 +27,14 @@ def test_the_example_and_the_remedy_turn_reverse_dns_off() -> None:
     configuration.read(ROOT / "examples/dag" / kerberos_file.NAME)
     assert configuration.getboolean("libdefaults", "rdns") is False
     _what, remedy = cause(Exception("Minor (2529638919): Server not found"))
-    assert "reverse DNS" in remedy and "rdns = false" in remedy
+    assert "reverse DNS" in remedy
+    assert "rdns = false" in remedy
 
 
 def test_a_copy_of_the_example_sends_no_message_to_a_missing_mailbox() -> None:
     text = (ROOT / "examples/dag/inventory.yml").read_text(encoding="utf-8")
-    assert "# mailops_exchange_mail_test:" in text and "mail_test" not in str(yaml.safe_load(text))
+    assert "# mailops_exchange_mail_test:" in text
+    assert "mail_test" not in str(yaml.safe_load(text))
 
 
 @pytest.mark.parametrize(
@@ -64,4 +66,5 @@ def test_an_object_that_already_exists_is_not_only_blamed_on_permissions() -> No
     (trouble,) = explain(SetupRun(result="broken_off", errors=[error], text=error))
     assert trouble["evidence"] == error
     assert "same name" in trouble["explanation"]
-    assert "rename it" in trouble["remedy"] and "permissions" in trouble["remedy"]
+    assert "rename it" in trouble["remedy"]
+    assert "permissions" in trouble["remedy"]

@@ -59,7 +59,8 @@ def test_names_in_other_case_are_the_same(lab: Lab, forest: Forest) -> None:
     schema = entry(lab, lambda dn: dn.startswith("CN=Schema,"))
     schema["attributes"]["fSMORoleOwner"] = [schema["attributes"]["fSMORoleOwner"][0].upper()]
     master = forest.read_replication(forest.preparation(), addresses(lab))["master"]
-    assert (master["name"], master["system"]) == ("dc1.contoso.example", "Windows Server 2012 R2 Standard")
+    assert master["name"] == "dc1.contoso.example"
+    assert master["system"] == "Windows Server 2012 R2 Standard"
 
 
 def test_a_domain_controller_that_replication_has_renamed_is_none(lab: Lab, forest: Forest) -> None:
@@ -162,9 +163,12 @@ def test_a_mailbox_of_exchange_that_has_lost_its_database(
 def test_a_domain_without_the_objects_of_exchange(lab: Lab, forest: Forest) -> None:
     lab.world.directory.remove(entry(lab, lambda dn: dn.startswith("CN=Microsoft Exchange System Objects,")))
     numbers, unknown = forest.preparation_and_unreadable_parts()
-    assert (numbers["domain"], unknown) == (None, [])
+    assert numbers["domain"] is None
+    assert unknown == []
     (found,) = forest.domains(numbers, {}, unknown)
-    assert (found["exchange"], found["hardened"], found["problem"]) == (False, None, None)
+    assert found["exchange"] is False
+    assert found["hardened"] is None
+    assert found["problem"] is None
 
 
 @pytest.mark.ci
@@ -181,10 +185,12 @@ def test_a_number_that_may_not_be_read_is_not_known(
 ) -> None:
     del entry(lab, lambda dn: dn.startswith(start))["attributes"][attribute]
     numbers, unknown = forest.preparation_and_unreadable_parts()
-    assert (numbers[part], unknown) == (None, [part])
+    assert numbers[part] is None
+    assert unknown == [part]
     (own, *others) = forest.read_replication(numbers, addresses(lab), (), unknown)["controllers"]
     for each in (own, *others):
-        assert each["numbers"] is None and f"may not read {attribute}" in each["problem"]
+        assert each["numbers"] is None
+        assert f"may not read {attribute}" in each["problem"]
 
 
 def test_an_account_of_another_domain_is_not_taken_for_one_of_the_same_name(

@@ -128,7 +128,8 @@ def test_a_wrong_row_that_may_be_the_newest_update_costs_only_that_row(rows, wor
 )
 def test_swapped_builds_count_for_their_own_cu(rows, builds):
     guide = guide_of(half_year(Jun=rows))
-    assert ([each.build for each in guide.exchange if each.kb == "KB5999903"], guide.unclear) == (builds, ())
+    assert [each.build for each in guide.exchange if each.kb == "KB5999903"] == builds
+    assert guide.unclear == ()
 
 
 @pytest.mark.parametrize("month", ["2027-May", "2027-Jun"])
@@ -208,7 +209,8 @@ def test_a_large_document_takes_little_memory():
         peak = tracemalloc.get_traced_memory()[1]
     finally:
         tracemalloc.stop()
-    assert len(read.fixes) == 3 and peak < 2 * limits.MB
+    assert len(read.fixes) == 3
+    assert peak < 2 * limits.MB
 
 
 @pytest.mark.parametrize(
@@ -251,7 +253,8 @@ def test_a_maintainer_adds_the_file_to_the_collections_catalogue():
     guide = yaml.safe_load(as_text(USUAL))["security_update_guide"]
     before = "checked: 2026-12-08\nreleases:\n  exchange-2026-12-su:\n    packages: {15.2.2562.58: null}\n"
     after = with_releases(before, guide)
-    assert after.startswith("checked: 2027-06-08\n") and with_releases(after, guide) == after
+    assert after.startswith("checked: 2027-06-08\n")
+    assert with_releases(after, guide) == after
     assert yaml.safe_load(after)["releases"]["exchange-2027-02-su"] == {
         "date": date(2027, 2, 9),
         "packages": {"15.2.2562.60": "KB5999901", "15.2.2956.8": "KB5999902"},

@@ -17,7 +17,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.director
 )
 
 COMPUTER = UUID("bf967a86-0de6-11d0-a285-00aa003049e2")
-CERTIFICATE, MANAGER = UUID("bf967a7f-0de6-11d0-a285-00aa003049e2"), UUID("0296c120-40da-11d1-a9c0-0000f80367c1")
+CERTIFICATE = UUID("bf967a7f-0de6-11d0-a285-00aa003049e2")
+MANAGER = UUID("0296c120-40da-11d1-a9c0-0000f80367c1")
 
 
 def test_the_updates_since_may_2022() -> None:

@@ -27,7 +27,8 @@ def test_signs_of_life_leave_it_to_the_run_how_long_it_may_be_silent(allowed: fl
         session.clock.sleep(HEARTBEAT_INTERVAL)
         signs()
         seen = lock_file.read(session)
-        assert seen is not None and seen.seconds_since_heartbeat < HEARTBEAT_INTERVAL
+        assert seen is not None
+        assert seen.seconds_since_heartbeat < HEARTBEAT_INTERVAL
         return seen.lock.silent
 
     assert silent() == allowed

@@ -19,7 +19,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors impo
 from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import LabSession, world_of
 
 FOLDER = r"C:\Windows\mailops\exchange2019-cu15"
-SHARE, HERE = r"\\files\cu15\Setup.exe", "/srv/cu15.iso"
+SHARE = r"\\files\cu15\Setup.exe"
+HERE = "/srv/cu15.iso"
 
 
 @pytest.mark.parametrize("source", [SHARE, HERE])
@@ -35,7 +36,8 @@ def test_the_path_of_the_copy_does_not_come_from_the_state_file(source: str, sec
     files.make_dirs(rf"{FOLDER}\medium")
     files.write(rf"{FOLDER}\medium\Setup.exe", b"MZ")
     found = medium.observe(session, update, source, FOLDER)
-    assert (found["staged"], found["path"]) == (True, rf"{FOLDER}\medium\Setup.exe")
+    assert found["staged"] is True
+    assert found["path"] == rf"{FOLDER}\medium\Setup.exe"
 
 
 class Copying(LabSession):
@@ -77,19 +79,24 @@ def test_a_copy_is_recreated_and_verified_as_a_whole(session: Copying, tmp_path:
     session.spoilt, session.left = "Setup.dll", 2
     with pytest.raises(Unreachable):
         medium.stage(session, update, source, FOLDER)
+
     assert not disk.exists(rf"{FOLDER}\medium\Setup\Common\version.dll"), "what was there is no part of the medium"
     session.left, first = 99, session.sent[:2]
     with pytest.raises(CommandFailed, match=r"differs from the original: setup\\common\\setup.dll$"):
         medium.stage(session, update, source, FOLDER)
+
     assert not {name for name in first if name != "License.rtf"} & set(session.sent), "its programs are not sent again"
     session.spoilt = ""
     path = medium.stage(session, update, source, FOLDER)["after"]["path"]
-    assert (path, set(session.sent)) == (rf"{FOLDER}\medium\Setup.exe", {"Setup.dll", "License.rtf"})
+    assert path == rf"{FOLDER}\medium\Setup.exe"
+    assert set(session.sent) == {"Setup.dll", "License.rtf"}
     assert medium.stage(session, update, source, FOLDER)["changed"] is False
+
     medium.prove_again(session, update, path, FOLDER)
     disk.write(rf"{FOLDER}\medium\Setup\Common\version.dll", b"MZ")
     with pytest.raises(CommandFailed, match="have changed since the installation media for"):
         medium.prove_again(session, update, path, FOLDER)
+
     assert medium.stage(session, update, source, FOLDER)["changed"] is True
     assert not disk.exists(rf"{FOLDER}\medium\Setup\Common\version.dll")
 

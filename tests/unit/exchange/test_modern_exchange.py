@@ -40,7 +40,8 @@ def test_what_a_server_is_for(keys: list[str], role: str) -> None:
     session = SimpleNamespace(registry_keys=values, file_version=lambda path: "15.02.1748.055")
     found = read_installed(cast("Any", session))
     assert found is not None
-    assert (found.product, found.role) == ("2019", role)
+    assert found.product == "2019"
+    assert found.role == role
 
 
 @pytest.mark.parametrize("version", ["ConfiguredVersion", "UnpackedVersion"])
@@ -58,4 +59,6 @@ def test_the_old_version_is_removed_and_the_new_one_not_there(version: str) -> N
 
     found = read_installed(cast("Any", SimpleNamespace(registry_keys=values)))
     assert found is not None
-    assert (found.product, found.build, found.unfinished) == ("2019", "15.2.1544.4", "upgrade")
+    assert found.product == "2019"
+    assert found.build == "15.2.1544.4"
+    assert found.unfinished == "upgrade"

@@ -47,12 +47,14 @@ def mistakes(releases: dict[str, Any]) -> Iterator[str]:
         for each in builds.load_data("cumulative_updates.yml").values()
     }
     day, articles = "", set()
+
     for name, release in releases.items():
         day, before = str(release["date"]), day
         if not is_release(name) or day < before or (day[:7] != name[9:16] and "-v" not in name):
             yield f"{name}: expected a name such as exchange-2026-10-su, and a date in that month, after the last one"
         if set(release) - {"date", "packages", "instead", "why", "afterwards", "unsure"}:
             yield f"{name}: one of its keys is unknown"
+
         if release.get("instead", name) not in releases:
             yield f"{name}: its replacement is unknown"
         for build, article in release["packages"].items():
@@ -67,6 +69,7 @@ def mistakes(releases: dict[str, Any]) -> Iterator[str]:
                 last[update] = own[0]
             if article is not None and (article in articles or not re.fullmatch(r"KB\d{7}", str(article))):
                 yield f"{name}: {article} is no new KB article"
+
         articles |= set(release["packages"].values())
 
 
@@ -110,7 +113,8 @@ def test_the_releases_have_no_mistake() -> None:
 def test_a_mistake_in_a_release_is_found(change: dict[str, Any], found: str) -> None:
     name = "exchange-2026-11-su"
     (only,) = mistakes({**RELEASES, name: RELEASES[name] | change})
-    assert only.startswith(name) and found in only
+    assert only.startswith(name)
+    assert found in only
 
 
 @pytest.mark.usefixtures("all_releases")

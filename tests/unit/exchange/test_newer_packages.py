@@ -15,7 +15,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.files.package_ins
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.update_keys import update_keys
 
 NEWEST = "exchange-newest-su"
-NEXT, NEXT_KEY = "ExchangeSubscriptionEdition-KB5140002-x64-en", "exchangese-rtm-kb5140002"
+NEXT = "ExchangeSubscriptionEdition-KB5140002-x64-en"
+NEXT_KEY = "exchangese-rtm-kb5140002"
 TITLE = "Security Update for Exchange Server Subscription Edition (KB5140002)"
 
 
@@ -106,4 +107,5 @@ def test_other_files_do_no_harm(tmp_path: Path) -> None:
 def test_only_a_signed_kb_number_fills_a_gap_of_the_catalogue(tmp_path: Path, file: str, labels: str, kb: str) -> None:
     (tmp_path / file).write_text(labels, encoding="utf-8")
     entry = load([str(tmp_path)])["exchangese-rtm-2026-12-su"]
-    assert (entry["kb"], entry["package"]["sha256"]) == (kb, "0" * 64)
+    assert entry["kb"] == kb
+    assert entry["package"]["sha256"] == "0" * 64

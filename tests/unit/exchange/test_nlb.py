@@ -150,13 +150,11 @@ def test_no_text_breaks_the_parsers(text: str, addresses: list[str]) -> None:
 
 def test_reading() -> None:
     found = nlb.read(session(language="de"))
-    assert (found.present, found.state, found.source, found.rotation, found.state_file) == (
-        True,
-        "converged",
-        "number",
-        "in",
-        None,
-    )
+    assert found.present is True
+    assert found.state == "converged"
+    assert found.source == "number"
+    assert found.rotation == "in"
+    assert found.state_file is None
     assert found.to_dict()["clusters"] == [{"address": ADDRESS, "starts_with_windows": True}]
     assert not nlb.read(session("mbx1")).present
 
@@ -175,20 +173,25 @@ def test_leaving_and_joining_without_the_numbers(monkeypatch: pytest.MonkeyPatch
 def test_a_front_end_leaves_when_its_users_have_gone() -> None:
     host = session(drain_minutes=4)
     result = nlb.leave(host, 600)
-    assert result["changed"] and not result["forced"] and 230 <= result["seconds"] <= 330
-    assert (result["before"], result["after"]) == ({"rotation": "in"}, {"rotation": "out"})
+    assert result["changed"]
+    assert not result["forced"]
+    assert 230 <= result["seconds"] <= 330
+    assert result["before"] == {"rotation": "in"}
+    assert result["after"] == {"rotation": "out"}
     assert state(host) == "suspended"
     verbs = [line.split()[1] for line in host.changes if line.startswith("wlbs")]
     assert verbs == ["drainstop", "suspend"]
     assert nlb.read(host).state_file is not None
     again = nlb.leave(host, 600)
-    assert again["changed"] is False and again["before"] == {"rotation": "out"}
+    assert again["changed"] is False
+    assert again["before"] == {"rotation": "out"}
 
 
 def test_at_the_deadline_the_rest_is_ended() -> None:
     host = session(drain_minutes=60)
     result = nlb.leave(host, 300)
-    assert result["forced"] and 300 <= result["seconds"] < 3600
+    assert result["forced"]
+    assert 300 <= result["seconds"] < 3600
     assert state(host) == "suspended"
     assert [line.split()[1] for line in host.changes if line.startswith("wlbs")] == ["drainstop", "stop", "suspend"]
 
@@ -200,11 +203,14 @@ def test_a_restart_does_not_bring_it_back_and_joining_puts_everything_as_it_was(
     assert state(host) == "stopped"
     assert nlb.read(host).rotation == "out"
     # a later task of the turn suspends it again
-    assert nlb.leave(host, 600)["changed"] and state(host) == "suspended"
+    assert nlb.leave(host, 600)["changed"]
+    assert state(host) == "suspended"
     result = nlb.join(host, 300)
-    assert result["changed"] and state(host) == "converged"
+    assert result["changed"]
+    assert state(host) == "converged"
     found = nlb.read(host)
-    assert found.state_file is None and found.interfaces[0].mode == 1
+    assert found.state_file is None
+    assert found.interfaces[0].mode == 1
     assert nlb.join(host, 300)["changed"] is False
     restart(host)
     assert host.world.clock.wait_until(lambda: state(host) == "converged", 60)
@@ -234,7 +240,8 @@ def test_a_front_end_found_out_is_held_out_and_found_draining_is_waited_for() ->
     host = session()
     host.run("wlbs stop", changes=True)
     result = nlb.leave(host, 600)
-    assert result["changed"] and result["before"] == {"rotation": "out"}
+    assert result["changed"]
+    assert result["before"] == {"rotation": "out"}
     restart(host)
     assert nlb.read(host).rotation == "out"
     other = session("fe2")
@@ -311,7 +318,8 @@ def test_a_connection_lost_at_any_call_is_made_good_by_the_next_try(do: str) -> 
                 assert state(host) == "suspended", number
         assert state(host) == "converged", number
         found = nlb.read(host)
-        assert (found.state_file, found.interfaces[0].mode) == (None, 1), number
+        assert found.state_file is None, number
+        assert found.interfaces[0].mode == 1, number
 
 
 def test_a_host_that_was_taken_out_joins_although_its_state_is_unknown(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -320,6 +328,7 @@ def test_a_host_that_was_taken_out_joins_although_its_state_is_unknown(monkeypat
     host = session(language="de")
     with pytest.raises(WaitTimeout) as caught:
         nlb.leave(host, 600)
-    assert "wlbs query" in caught.value.remedy and nlb.read(host).rotation == "unknown"
+    assert "wlbs query" in caught.value.remedy
+    assert nlb.read(host).rotation == "unknown"
     nlb.join(host, 300)
     assert (state(host), nlb.read(host).state_file) == ("converged", None)

@@ -168,7 +168,8 @@ def test_a_manual_step_times_out_without_an_operator(session: LabSession) -> Non
     assert caught.value.remedy == CALL.remedy
     assert [again for again, unused in desk.shown] == [False, True, True, True]
     reminder = desk.shown[-1][1]
-    assert reminder.startswith("Still waiting. If this is under way, do nothing.") and "is needed" not in reminder
+    assert reminder.startswith("Still waiting. If this is under way, do nothing.")
+    assert "is needed" not in reminder
     assert all(step in reminder for step in CALL.steps)
     assert re.search(r"until .*, 1[45] min from now", desk.shown[-1][1])
     assert left(session) == []
@@ -219,7 +220,8 @@ def prompt(session: LabSession, options: OperatorOptions) -> str:
 def test_only_a_role_promises_a_rescue(session: LabSession, caller: Caller) -> None:
     session.caller = caller
     text = prompt(session, OperatorOptions(wait=False))
-    assert "undoes nothing" in text and CALL.reaction_to_failure not in text
+    assert "undoes nothing" in text
+    assert CALL.reaction_to_failure not in text
 
 
 @pytest.mark.parametrize("in_awx", [False, True])

@@ -55,14 +55,17 @@ def what(problems: list[dict[str, str]]) -> str:
 @pytest.mark.parametrize(("code", "restart"), [(0, False), (3010, True), (1641, True)])
 def test_success(code: int, restart: bool) -> None:
     outcome = evaluate_installation(SP2, code, [], OLD, host())
-    assert (outcome.success, outcome.restart_required, outcome.problems) == (True, restart, [])
+    assert outcome.success is True
+    assert outcome.restart_required == restart
+    assert outcome.problems == []
 
 
 def test_an_update_for_current_windows_is_detected_after_the_restart() -> None:
     """Before the restart only the pending restart is visible. Without a pending restart the update must be there."""
     update = {**load()["windows2003-kb831464"], "package": {"file": "windows10.0-kb831464-x64.msu"}, "restart": "asked"}
     outcome = evaluate_installation(update, 3010, [], host(), host(restart=True))
-    assert (outcome.success, outcome.restart_required) == (True, True)
+    assert outcome.success is True
+    assert outcome.restart_required is True
     assert not evaluate_installation(update, 3010, [], host(), host()).success
     assert evaluate_installation(update, 0, [], host(), host(hotfixes=("KB831464",))).success
 
@@ -72,8 +75,10 @@ def test_a_missing_checkpoint_update_is_explained(tmp_path: Path, code: int) -> 
     entry = {"title": "June", "kb": "KB5060842", "applies": {"os": ["server2025"]}, "package": {"path": "june.msu"}}
     (tmp_path / "site.yml").write_text(json.dumps({"june": entry}), encoding="utf-8")
     outcome = evaluate_installation(load([str(tmp_path / "site.yml")])["june"], code, [], host(), host())
-    assert not outcome.success and "0x800F0838" in what(outcome.problems).upper().replace("0X", "0x")
-    assert "checkpoint" in what(outcome.problems) and "KB5043080" in outcome.problems[0]["remedy"]
+    assert not outcome.success
+    assert "0x800F0838" in what(outcome.problems).upper().replace("0X", "0x")
+    assert "checkpoint" in what(outcome.problems)
+    assert "KB5043080" in outcome.problems[0]["remedy"]
 
 
 def test_a_code_of_success_without_the_version_is_no_success() -> None:
@@ -135,7 +140,8 @@ def test_after_a_command_they_count_only_for_service_packs_of_2000_and_2003(key,
     update = {**load()[key], "restart": "asked"}
     after = host(restart=True) | shown
     outcome = evaluate_installation(update, 0, [], OLD, after)
-    assert (outcome.success, outcome.restart_required) == (True, restart)
+    assert outcome.success is True
+    assert outcome.restart_required == restart
     assert not evaluate_installation(update, 0, [], host(restart=True), after).restart_required
 
 
@@ -222,7 +228,8 @@ def test_every_phrase_that_is_judged_is_looked_for() -> None:
 )
 def test_the_rule_of_the_update_says_when_a_restart_follows(rule: str, code: int, restart: bool) -> None:
     outcome = evaluate_installation({**HOTFIX, "restart": rule}, code, [], host(), host(hotfixes=("KB912442",)))
-    assert (outcome.success, outcome.restart_required) == (True, restart)
+    assert outcome.success is True
+    assert outcome.restart_required == restart
 
 
 @pytest.mark.parametrize("code", [0, 3010, None])
@@ -247,7 +254,8 @@ def test_a_hotfix_of_windows_is_seen_by_its_number() -> None:
     assert not shows_update(fix, host())
     assert shows_update(fix, host(hotfixes=("KB831464",)))
     outcome = evaluate_installation(fix, 0, [], host(), host(hotfixes=("KB831464",)))
-    assert (outcome.success, outcome.restart_required) == (True, True)
+    assert outcome.success is True
+    assert outcome.restart_required is True
 
 
 @pytest.mark.parametrize(("code", "text"), [(1603, "1603"), (-2147023838, "0x80070422"), (2149842967, "0x80240017")])
@@ -264,7 +272,8 @@ def test_the_log_of_a_failed_hotfix_is_quoted_with_the_lines_before_its_code():
     ]
     fetched = [line for line in log if any(phrase in line for phrase in relevant_phrases(HOTFIX))]
     text = what(log_problems(HOTFIX, fetched))
-    assert "Failed to install catalog files. / 9.200: KB912442" in text and "0xf01e" in text
+    assert "Failed to install catalog files. / 9.200: KB912442" in text
+    assert "0xf01e" in text
     assert "step 4" not in text
     assert log_problems(HOTFIX, fetched[:-2]) == []
 
@@ -320,7 +329,8 @@ def test_a_log_that_alone_contradicts_the_registry_is_quoted_with_a_way_on(updat
         return " ".join(text for problem in problems for text in problem.values())
 
     updated = host(hotfixes=("KB912442",))
-    assert line in said(0, updated) and way_on in said(0, updated)
+    assert line in said(0, updated)
+    assert way_on in said(0, updated)
     assert way_on not in said(1603, updated) + said(0, OLD)
 
 

@@ -61,8 +61,10 @@ def notices(update) -> str:
 )
 def test_a_name_and_a_package_are_a_whole_entry(entry, name, product, level, command, log):
     update = entry(f"{name}-kb123456", f"exchange{product}-kb123456-v2-x86-ita.EXE")
-    assert (update["product"], update["from"]) == (product, [{"service_pack": level}])
-    assert (update["result"], update["requires"]) == ({"hotfix": "KB123456"}, [])
+    assert update["product"] == product
+    assert update["from"] == [{"service_pack": level}]
+    assert update["result"] == {"hotfix": "KB123456"}
+    assert update["requires"] == []
     assert (update["command"], effective_log_path(update), update["log"]["in_use"]) == (command, log, "FileInUse::")
     assert update["databases"] is (product == "2000")
     assert update["returns_early"] is (update["restart"] == "never") is (product == "5.5")
@@ -111,7 +113,8 @@ def test_a_key_of_the_site_wins_and_is_no_assumption(entry, name, value):
     update = entry(**{name: value})
     assert update[name] == value
     assert f"({name})" in notices(entry())
-    assert f"({name})" not in notices(update) and "secret" not in notices(update)
+    assert f"({name})" not in notices(update)
+    assert "secret" not in notices(update)
 
 
 def test_the_advice_on_the_rollup_can_be_pasted(entry):
@@ -133,7 +136,9 @@ def test_the_advice_on_the_rollup_can_be_pasted(entry):
 )
 def test_a_long_entry_gains_phrases_but_no_command_and_its_gaps_are_named(entry, keys, gaps):
     update = entry(**LONG | keys)
-    assert (update["command"], update["log"]["path"], update["log"]["in_use"]) == (None, None, "FileInUse::")
+    assert update["command"] is None
+    assert update["log"]["path"] is None
+    assert update["log"]["in_use"] == "FileInUse::"
     assert update["databases"] is ("database_minutes" in keys)
     assert [notice.split()[0] for notice in describe_own_hotfix(update)] == [f"{KEY}.{gap}" for gap in gaps]
 
@@ -199,7 +204,8 @@ def test_a_hotfix_of_5_5_runs_unattended_with_the_digest_that_it_had_with_an_ope
     derived = entry("exchange55-kb326322", file)
     by_operator = entry("exchange55-kb326322", file, command=None)
     written = entry("exchange55-kb326322", file, command=derived["command"])
-    assert (derived["command"], by_operator["command"]) == ('"{package}" /s', None)
+    assert derived["command"] == '"{package}" /s'
+    assert by_operator["command"] is None
     assert list(_cover_updates([derived])) == list(_cover_updates([by_operator])) != list(_cover_updates([written]))
 
 

@@ -134,7 +134,9 @@ def test_a_local_package_is_checked_and_not_copied() -> None:
     session, update, folder = setup()
     path = bring(session, update, folder)["after"]["path"]
     found = observe(session, update, path, "C:\\mailops\\other")
-    assert (found["needed"], found["staged"], found["path"]) == (False, True, path)
+    assert found["needed"] is False
+    assert found["staged"] is True
+    assert found["path"] == path
     missing = observe(session, update, "C:\\nothing.exe", folder)
     assert "is not on mbx1" in missing["problem"]["what"]
 

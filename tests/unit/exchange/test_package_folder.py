@@ -99,7 +99,8 @@ def test_the_next_one_is_known_by_its_build() -> None:
 )
 def test_an_update_of_windows(name: str, inside: tuple[str, ...], key: str, system: str) -> None:
     found, entry = package_folder.recognise_windows(Path(name), inside, KNOWN)
-    assert (found, entry.get("applies", {"os": [""]})) == (key, {"os": [system]})
+    assert found == key
+    assert entry.get("applies", {"os": [""]}) == {"os": [system]}
 
 
 def test_an_update_of_windows_that_does_not_say_for_which() -> None:
@@ -135,10 +136,8 @@ def packages(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 def test_the_folder_is_a_catalogue(packages: Path, tmp_path: Path) -> None:
     file = next(packages.glob("*.exe"))
     update = load([str(packages)], Folders(cache_folder=str(tmp_path / "memory")))["exchangese-rtm-kb5128895"]
-    assert (update["package"]["path"], update["package"]["sha256"]) == (
-        str(file),
-        sha256(file.read_bytes()).hexdigest(),
-    )
+    assert update["package"]["path"] == str(file)
+    assert update["package"]["sha256"] == sha256(file.read_bytes()).hexdigest()
     assert update["command"] == '"{package}" /passive'
     assert update["title"] == "Security update of October 2026 for Exchange SE RTM"
 
@@ -155,11 +154,9 @@ def test_updates_of_windows_are_entries_like_others(packages: Path, monkeypatch:
         file.unlink()
     (packages / "windows11.0-kb5066835-x64.msu").write_bytes(b"MSWIM\0\0\0" + bytes(200))
     update = load([str(packages)])["windows2025-kb5066835"]
-    assert (update["kind"], update["result"], update["package"]["sha256"]) == (
-        "windows_hotfix",
-        {"hotfix": "KB5066835"},
-        None,
-    )
+    assert update["kind"] == "windows_hotfix"
+    assert update["result"] == {"hotfix": "KB5066835"}
+    assert update["package"]["sha256"] is None
 
 
 def test_the_medium_of_a_cumulative_update(packages: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -214,7 +211,9 @@ def test_a_cumulative_update_that_nobody_knew(
     monkeypatch.setattr(signatures, "signature_problem", lambda path: "")
     medium(build, packages / name)
     entry = load([str(packages), str(packages)])[key]
-    assert (entry["title"], entry["product"], entry["directory"]) == (title, "se", None)
+    assert entry["title"] == title
+    assert entry["product"] == "se"
+    assert entry["directory"] is None
     assert entry["result"] == {"build": ".".join(map(str, build))}
     assert can_upgrade(entry, "se", "15.2.2562.17")
     assert missing_choices(entry)
@@ -228,7 +227,8 @@ def test_a_cumulative_update_that_nobody_knew(
 def test_its_security_update_comes_with_its_build() -> None:
     labels = "Security Update for Exchange Server Subscription Edition CU2 (KB5150001)", "15.2.3311.5", "15.2.3311.9"
     key, entry = package_folder.recognise(Path("next.exe"), labels, KNOWN)
-    assert (key, entry["result"]) == ("exchangese-15.2.3311-kb5150001", {"build": "15.2.3311.9"})
+    assert key == "exchangese-15.2.3311-kb5150001"
+    assert entry["result"] == {"build": "15.2.3311.9"}
 
 
 def test_a_medium_that_is_older_than_the_catalogue(packages: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -245,7 +245,8 @@ def test_a_site_describes_a_new_one_by_build_and_medium(tmp_path: Path) -> None:
     medium_there = r"package: {path: '\\files\exchange\cu2\Setup.exe'}"
     site.write_text(f"exchangese-cu2: {{result: {{build: 15.2.3311.5}}, {medium_there}}}", encoding="utf-8")
     entry = load([str(site)])["exchangese-cu2"]
-    assert (entry["title"], entry["kind"]) == ("Exchange Subscription Edition CU2", "cumulative_update")
+    assert entry["title"] == "Exchange Subscription Edition CU2"
+    assert entry["kind"] == "cumulative_update"
 
 
 @pytest.mark.parametrize("order", [1, -1])

@@ -25,7 +25,9 @@ from ansible_collections.mailops.exchange.tests.support.data.defaults import com
 
 KNOWN = load()
 # August and October 2026 for Exchange 2019 CU15, and an update that no catalogue will have.
-AUGUST, OCTOBER, FUTURE = "exchange2019-cu15-kb5121574", "exchange2019-cu15-kb5128896", "exchange2019-cu15-kb9999999"
+AUGUST = "exchange2019-cu15-kb5121574"
+OCTOBER = "exchange2019-cu15-kb5128896"
+FUTURE = "exchange2019-cu15-kb9999999"
 UNRELATED = "Sysinternals Process Explorer"
 NEXT = "Security Update for Exchange Server 2019 Cumulative Update 15 (KB9999999)"
 
@@ -71,7 +73,8 @@ def loaded(folder: Path, files: dict[str, str], *before: str) -> dict[str, dict[
 def test_a_name_that_contradicts_the_catalogue_is_refused(tmp_path: Path, name: str, labels: str, said: str) -> None:
     with pytest.raises(package_folder.PackageError) as refused:
         loaded(tmp_path, {"Exchange2019-KB5128896.msp": "15.2.1748.55", name: labels})
-    assert str(refused.value).startswith(str(tmp_path / name)) and said in str(refused.value)
+    assert str(refused.value).startswith(str(tmp_path / name))
+    assert said in str(refused.value)
     assert "catalogue file" in refused.value.remedy
 
 
@@ -122,7 +125,8 @@ def test_a_new_update_by_name_alone_needs_the_two_lines_of_its_message(
     site.write_text("\n".join(refused.value.remedy.splitlines()[1:3]))
     assert yaml.safe_load(" ".join(site.read_text().split())) == yaml.safe_load(site.read_text()), "as in the terminal"
     package = load([str(tmp_path), str(site)][::order])[key]["package"]
-    assert (package["path"], package["sha256"]) == (str(tmp_path / name), sha256(labels.encode()).hexdigest())
+    assert package["path"] == str(tmp_path / name)
+    assert package["sha256"] == sha256(labels.encode()).hexdigest()
     assert "unproved" not in package
     (tmp_path / name).unlink()
     assert load([str(tmp_path), str(site)][::order])[key]["package"]["path"] is None, "the lines may stay"
@@ -183,7 +187,8 @@ def test_a_name_alone_adds_only_what_is_newer_than_the_catalogue(words: list[str
     if entry:
         build = build_numbers(entry["result"]["build"])
         others = [build_numbers(each["result"].get("build")) for each in KNOWN.values() if each["kind"] == "hotfix"]
-        assert key not in KNOWN and all(build > other for other in others if other[:3] == build[:3])
+        assert key not in KNOWN
+        assert all(build > other for other in others if other[:3] == build[:3])
 
 
 def test_a_later_cumulative_update_in_a_name_takes_no_update_from_the_servers() -> None:
@@ -200,7 +205,8 @@ def test_a_name_does_not_change_what_a_catalogue_file_says(tmp_path: Path) -> No
     entry = loaded(tmp_path, {"server2019-kb5066586.msu": "Windows10.0-KB5066586-x64.cab"}, str(site))[
         "windows2019-kb5066586"
     ]
-    assert (entry["title"], entry["applies"]["os"]) == ("Ours", ["server2016", "server2019"])
+    assert entry["title"] == "Ours"
+    assert entry["applies"]["os"] == ["server2016", "server2019"]
 
 
 def test_the_contents_say_for_which_windows_an_update_is(tmp_path: Path) -> None:

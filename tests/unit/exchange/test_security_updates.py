@@ -47,7 +47,8 @@ def test_every_package_is_one_of_a_cumulative_update_that_is_known() -> None:
         entry = updates[key]
         product, name = product_and_cu(entry["result"]["build"])
         assert key.startswith(f"exchange{product}-{str(name).lower()}-")
-        assert (entry["product"], entry["restart"]) == (product, "always")
+        assert entry["product"] == product
+        assert entry["restart"] == "always"
         assert entry["title"].startswith(("Security update of ", "Hotfix update of "))
 
 
@@ -114,7 +115,8 @@ def test_a_site_adds_next_month_in_five_lines(tmp_path: Path) -> None:
     updates = load([site(tmp_path, NEXT_MONTH)])
     entry = updates["exchangese-rtm-kb5140001"]
     assert entry["title"] == "Security update of January 2027 for Exchange SE RTM"
-    assert (entry["product"], entry["kind"]) == ("se", "hotfix")
+    assert entry["product"] == "se"
+    assert entry["kind"] == "hotfix"
     assert fill_command_line(entry["command"], entry, r"C:\a b.exe", "") == r'"C:\a b.exe" /passive'
     assert entry["id"] in update_keys("exchange-newest-su", updates)
     assert update_keys("exchange-2027-01-su", updates) == [entry["id"]]

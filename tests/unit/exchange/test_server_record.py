@@ -56,7 +56,8 @@ def begun() -> tuple[Modern, Any]:
 def test_state_files_of_an_earlier_release_are_read_as_entries() -> None:
     found = read_record(begun()[0])
     assert {*found} == {MAINTENANCE, SERVICES, OTHER_SERVICES, UNRECOVERED, DAG_LAYOUT}
-    assert found[MAINTENANCE]["offline"] and found[DAG_LAYOUT]["dag"] == "DAG1"
+    assert found[MAINTENANCE]["offline"]
+    assert found[DAG_LAYOUT]["dag"] == "DAG1"
 
 
 @pytest.mark.ci

@@ -52,9 +52,12 @@ def test_what_the_run_has_stopped_rests_until_it_is_put_back() -> None:
         interfering_services.stop(session, find_interfering([], []), is_protected, 60)
         host.service_manager.configure("pla", "disabled")
         service_snapshot.ServiceSnapshot(session).start()
-        assert (agent.state, agent.start_type, logs.start_type) == ("stopped", "disabled", "manual")
+        assert agent.state == "stopped"
+        assert agent.start_type == "disabled"
+        assert logs.start_type == "manual"
         interfering_services.restore(session, 60)
-        assert (agent.state, agent.start_type) == ("running", "auto")
+        assert agent.state == "running"
+        assert agent.start_type == "auto"
 
 
 def test_state_files_of_earlier_setups_keep_nobody_from_the_next_one(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -84,7 +84,8 @@ def test_only_the_last_run_counts() -> None:
 def test_prerequisites_that_do_not_hold() -> None:
     """Messages of setup itself come before rules that only applied."""
     run = read(HEAD, PREREQUISITES)
-    assert (run.result, run.rules) == ("prerequisites", ["ProcessNeedsToBeClosedOnUpgrade"])
+    assert run.result == "prerequisites"
+    assert run.rules == ["ProcessNeedsToBeClosedOnUpgrade"]
     assert [each["id"] for each in explain(run)] == ["open_files", "restart_pending"]
     assert "changed nothing" in next_attempt_advice(run)
 
@@ -97,7 +98,8 @@ def test_a_setup_that_runs() -> None:
 
 def test_the_graphical_setup_ends_with_0_after_an_error() -> None:
     run = read(HEAD, INSTALLING, DISABLED.replace(": 1", ": 0").replace("didn't complete", "was left"))
-    assert (run.result, run.exit_code) == ("broken_off", 0)
+    assert run.result == "broken_off"
+    assert run.exit_code == 0
 
 
 def test_an_unknown_cause_is_quoted_from_setup() -> None:
@@ -135,7 +137,8 @@ End of Setup
 def test_the_last_that_setup_said_is_the_reason(lines: str, reason: str) -> None:
     """This holds even if the line is not marked as an error."""
     (trouble,) = explain(read(HEAD, INSTALLING, lines, END))
-    assert trouble["id"] == "unknown" and trouble["explanation"].endswith(reason)
+    assert trouble["id"] == "unknown"
+    assert trouble["explanation"].endswith(reason)
     assert "Setup said: " in trouble["explanation"]
 
 
@@ -158,7 +161,8 @@ def test_the_last_that_setup_said_is_the_reason(lines: str, reason: str) -> None
 )
 def test_known_errors_of_exchange_2013_and_later_are_recognized(said: str, trouble: str) -> None:
     (found,) = explain(read(HEAD, INSTALLING, f"[ERROR] {said}", END))
-    assert found["id"] == trouble and found["evidence"] == said
+    assert found["id"] == trouble
+    assert found["evidence"] == said
 
 
 def test_an_error_behind_a_script_of_many_lines() -> None:
@@ -173,7 +177,8 @@ def test_an_error_behind_a_script_of_many_lines() -> None:
         *log(END),
     ]
     run = read_setup_log(lines)
-    assert run and explain(run)[0]["explanation"].endswith("Setup said: The pipe is clogged.")
+    assert run
+    assert explain(run)[0]["explanation"].endswith("Setup said: The pipe is clogged.")
 
 
 def test_a_log_without_any_reason_says_so() -> None:
@@ -242,7 +247,9 @@ def test_the_way_on_is_one_that_leads_on(parts: tuple[str, ...], way: str) -> No
 def test_stamps_of_other_regions(stamp: str) -> None:
     lines = [f"[{stamp}] [1] {line.partition('] [1] ')[2]}" for line in log(HEAD, INSTALLING, DISABLED)]
     run = read_setup_log(lines)
-    assert run and (run.result, run.version) == ("broken_off", "15.2.1748.10")
+    assert run
+    assert run.result == "broken_off"
+    assert run.version == "15.2.1748.10"
     assert run.last == stamp.replace(".0123", "").replace(",0123", "")
 
 
@@ -251,7 +258,9 @@ def test_stamps_of_other_regions(stamp: str) -> None:
 def test_a_log_in_another_encoding_than_it_was_read_with(written: str, seen: str) -> None:
     text = "".join(log(HEAD.strip().partition("\n")[2], INSTALLING, DISABLED))
     run = read_setup_log(text.encode(written).decode(seen, "replace").splitlines())
-    assert run and (run.product, run.result) == ("Exchange Server 2019", "broken_off")
+    assert run
+    assert run.product == "Exchange Server 2019"
+    assert run.result == "broken_off"
     assert [each["id"] for each in explain(run)] == ["services_disabled"]
 
 
@@ -270,14 +279,16 @@ HYBRID = (
 
 def test_a_hybrid_organization_is_told_the_key_for_its_file() -> None:
     (trouble,) = explain(read(HEAD, f"[REQUIRED] {HYBRID}", END))
-    assert (trouble["evidence"], "tenant_configuration" in trouble["remedy"]) == (HYBRID, True)
+    assert trouble["evidence"] == HYBRID
+    assert ("tenant_configuration" in trouble["remedy"]) is True
 
 
 def test_the_hybrid_sentence_alone_is_no_cause() -> None:
     """Setup also logs it while it evaluates its settings, and then goes on."""
     lines = [*log(HEAD), f"HybridConfigurationDetectionException: {HYBRID}\r\n", *log(PREREQUISITES)]
     run = read_setup_log(lines)
-    assert run and [each["id"] for each in explain(run)] == ["open_files", "restart_pending"]
+    assert run
+    assert [each["id"] for each in explain(run)] == ["open_files", "restart_pending"]
 
 
 def test_another_log_is_none() -> None:
@@ -306,6 +317,7 @@ def test_a_piece_of_a_log_says_the_same_with_fewer_lines(first: int, last: int, 
     wanted = [phrase.casefold() for phrase in phrases()]
     some = [line for line in lines if any(phrase in line.casefold() for phrase in wanted)]
     whole, part = read_setup_log(lines), read_setup_log(some)
+
     said = (
         "product",
         "version",

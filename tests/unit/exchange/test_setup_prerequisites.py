@@ -15,7 +15,9 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.models import Answers, Output, RegistryReading
 
 INSTALLER = r"HKEY_LOCAL_MACHINE\SOFTWARE\Microsoft\Windows\CurrentVersion\Installer\UserData\S-1-5-18"
-PRODUCT, PATCH, RUNTIME = "442189DC8B9EA5040962A6BED9EC1F1F", "0F" * 16, "1926E8D15D0BCE53481466615F760A7F"
+PRODUCT = "442189DC8B9EA5040962A6BED9EC1F1F"
+PATCH = "0F" * 16
+RUNTIME = "1926E8D15D0BCE53481466615F760A7F"
 NAMES = {
     rf"Products\{PRODUCT}\InstallProperties": "Microsoft Exchange Server",
     rf"Products\{PRODUCT}\Patches\{PATCH}": "Security Update for Exchange Server 2019 Cumulative Update 14 (KB5049233)",
@@ -68,7 +70,8 @@ def test_packages_that_windows_has_lost() -> None:
     tidied = read("other.msi\n")
     assert tidied["lost_packages"] == [r"Microsoft Exchange Server (C:\Windows\Installer\3f1a2b.msi)"]
     (patch,) = tidied["lost_patches"]
-    assert "KB5049233" in patch and r"Installer\77aa01.msp" in patch
+    assert "KB5049233" in patch
+    assert r"Installer\77aa01.msp" in patch
     # Without any output, the folder may contain every file.
     assert read("")["lost_packages"] == []
 

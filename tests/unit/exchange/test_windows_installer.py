@@ -41,7 +41,8 @@ def test_an_internal_error_is_the_cause_and_the_summary_is_none() -> None:
 def test_every_failure_of_a_security_update_has_a_remedy() -> None:
     codes = catalogue.load([])["exchangese-rtm-kb5128895"]["exit_codes"]
     assert [code for code, meaning in codes.items() if not (meaning["success"] or meaning.get("remedy"))] == []
-    assert "Return value 3" in codes[1603]["remedy"] and "ServiceControl.log" in codes[1603]["remedy"]
+    assert "Return value 3" in codes[1603]["remedy"]
+    assert "ServiceControl.log" in codes[1603]["remedy"]
 
 
 OWN = "Security Update for Exchange Server 2019 Cumulative Update 12 (KB5019758) 15.2.1118.20"

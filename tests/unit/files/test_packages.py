@@ -36,8 +36,10 @@ from ansible_collections.mailops.exchange.tests.support.data.signed_packages imp
     program,
 )
 
-OLD, OLD_FILE = "exchange2003-sp2-kb912442", "Exchange2003-KB912442-x86-ENU.exe"
-NEW, NEW_FILE = "exchangese-rtm-kb5128895", "ExchangeSubscriptionEdition-KB5128895-x64-en.exe"
+OLD = "exchange2003-sp2-kb912442"
+OLD_FILE = "Exchange2003-KB912442-x86-ENU.exe"
+NEW = "exchangese-rtm-kb5128895"
+NEW_FILE = "ExchangeSubscriptionEdition-KB5128895-x64-en.exe"
 BUILD = (15, 2, 1748, 10)
 
 
@@ -126,7 +128,9 @@ def test_an_old_package_without_proof_needs_its_hash_and_leaves_the_folder_reada
     if digest:
         trusted(folder, monkeypatch, link).sign(file, digest=digest)
     found = load([str(folder)])[OLD]["package"]
-    assert (found["path"], found["verify"], found["sha256"]) == (str(file), "sha256", None)
+    assert found["path"] == str(file)
+    assert found["verify"] == "sha256"
+    assert found["sha256"] is None
     site = folder.parent / "site.yml"
     site.write_text(f"{OLD}: {{package: {{sha256: '{hash_of(file)}'}}}}")
     assert load([str(site), str(folder)])[OLD]["package"]["sha256"] == hash_of(file)
@@ -150,7 +154,8 @@ def test_signature_hash_and_labels_are_of_the_same_content(
 
     monkeypatch.setattr(signatures, "signature_problem", check_and_exchange)
     found = examine(file)
-    assert (found.unsound, found.sha256) == ("", signed)
+    assert found.unsound == ""
+    assert found.sha256 == signed
     assert "signed" in found.labels
 
 
@@ -174,7 +179,8 @@ def test_a_patch_with_the_texts_of_a_real_one_needs_no_name(folder: Path, monkey
     title = "Security Update for Exchange Server 2019 Cumulative Update 15 (KB9999999) 15.2.1748.99"
     file = trusted(folder, monkeypatch).sign(package(folder / "update.msp", "Patch", title, **{"1": "x" * 70_000}))
     update = load([str(folder)])["exchange2019-cu15-kb9999999"]
-    assert (update["result"]["build"], update["package"]["sha256"]) == ("15.2.1748.99", hash_of(file))
+    assert update["result"]["build"] == "15.2.1748.99"
+    assert update["package"]["sha256"] == hash_of(file)
 
 
 def test_the_hash_of_media_covers_every_file(folder: Path, tmp_path: Path) -> None:
@@ -262,7 +268,8 @@ def test_any_error_of_a_parser_means_a_damaged_package(
     monkeypatch.setattr(signatures.pefile, "PE", fail)
     monkeypatch.setattr(media.pycdlib.PyCdlib, "open_fp", fail)
     found = examine(written(folder / NEW_FILE))
-    assert (found.unsound, found.labels) == ("is incomplete, or was changed after it was signed", ())
+    assert found.unsound == "is incomplete, or was changed after it was signed"
+    assert found.labels == ()
     with pytest.raises(ValueError, match="is not a readable image"):
         examine_medium(written(folder / "cu.iso"))
 

@@ -222,4 +222,5 @@ def test_a_job_of_awx_leaves_only_what_is_in_a_mounted_folder(
     ],
 )
 def test_a_file_name_has_to_mean_one_file_on_a_server(name: str, problem: str) -> None:
-    assert problem in name_problem(name) and bool(problem) == bool(name_problem(name))
+    assert problem in name_problem(name)
+    assert bool(problem) == bool(name_problem(name))

@@ -24,8 +24,11 @@ WRONG = {"exchange": {"hotfixes": "KB1"}}
 
 def test_missing_parts_are_completed():
     facts = read_host_facts({"exchange": {"product": "2019"}}, "facts")
-    assert (facts["installations"], facts["cluster"], facts["interfering"]["held"]) == ({}, None, {})
-    assert (facts["exchange"]["product"], facts["exchange"]["hotfixes"]) == ("2019", [])
+    assert facts["installations"] == {}
+    assert facts["cluster"] is None
+    assert facts["interfering"]["held"] == {}
+    assert facts["exchange"]["product"] == "2019"
+    assert facts["exchange"]["hotfixes"] == []
 
 
 @pytest.mark.parametrize("given", [None, "", {}, {"exchange": None}, {"exchange": {}}])
@@ -37,7 +40,9 @@ def test_a_host_without_facts_counts_as_not_read(given):
 def test_an_empty_part_does_not_become_unfinished_work():
     facts = read_host_facts({"note": {}, "dag_note": {}, "unwell": {}, "cluster": {}, "maintenance": {}}, "facts")
     assert not saved_progress(facts).begun_here_or_in_dag
-    assert (facts["unwell"], facts["cluster"], facts["maintenance"]) == (None, None, None)
+    assert facts["unwell"] is None
+    assert facts["cluster"] is None
+    assert facts["maintenance"] is None
 
 
 @pytest.mark.parametrize("articles", ["KB1", ["KB1", {"kb": "KB2"}], {"KB1": "a title"}])
@@ -103,5 +108,6 @@ UPDATES = {"updates": ["exchange2003-sp2"]}
 )
 def test_a_module_refuses_a_wrong_form(action, arguments, part):
     result = run(action.ActionModule, arguments)
-    assert (result["failed"], result["changed"]) == (True, False)
+    assert result["failed"] is True
+    assert result["changed"] is False
     assert result["msg"].lower().startswith(f"{part.lower()} is a single value. expected is a "), result

@@ -45,7 +45,10 @@ def test_every_way_to_write_nothing_is_an_empty_mapping(nothing):
 def test_what_is_given_stays_and_is_not_changed():
     given = {"name": 7, "later": [1], "update": ("a", "b"), "details": {"x": [None]}}
     read = read_as(Database, given, "database")
-    assert (read["name"], read["later"], read["update"], read["details"]) == (7, [1], ["a", "b"], {"x": [None]})
+    assert read["name"] == 7
+    assert read["later"] == [1]
+    assert read["update"] == ["a", "b"]
+    assert read["details"] == {"x": [None]}
     assert list(given) == ["name", "later", "update", "details"]
 
 

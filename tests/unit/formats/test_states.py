@@ -18,4 +18,5 @@ def test_the_type_has_the_steps_of_the_table() -> None:
 
 def test_a_step_of_a_later_release_is_read() -> None:
     step = read_step({"step": "defragment", "phase": "night"}, "step")
-    assert (step["step"], step["phase"]) == ("defragment", "night")
+    assert step["step"] == "defragment"
+    assert step["phase"] == "night"

@@ -12,7 +12,8 @@ from ansible_collections.mailops.exchange.tests.unit.gates.modern_estate import 
 from ansible_collections.mailops.exchange.tests.unit.gates.modern_estate import estate as of_today
 
 EVERYTHING = ["vc2012", "vc2013", "ucma", "url_rewrite", "cluster_tool"]
-NEW, OLD = 528449, 461814
+NEW = 528449
+OLD = 461814
 GATES = ("prerequisites", "installer_packages", "open_files", "coexistence", "windows_level", "system_mailboxes")
 RUNNING = {"state": "running", "start_type": "auto", "display_name": "..."}
 
@@ -36,4 +37,5 @@ def closed(given: dict[str, Any]) -> set[str]:
     return {gate for gate, unused in failing(result)} & set(GATES)
 
 
-CU15, CU23 = ("exchange2019-cu15", "15.2.1544.25"), ("exchange2016-cu23", "15.1.2308.8")
+CU15 = ("exchange2019-cu15", "15.2.1544.25")
+CU23 = ("exchange2016-cu23", "15.1.2308.8")

@@ -43,6 +43,7 @@ def estate() -> dict[str, Any]:
         "services": ["IIS", "SMTP"],
         "ends": at(2000),
     }
+
     return {
         **old,
         "hosts": {"ex1": {**host, "exchange": server, "facts": facts, "installations": {}, "packages": {}}},

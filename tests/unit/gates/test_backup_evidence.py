@@ -17,8 +17,10 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.models impo
 
 HOUR = 3600.0
 NOW = 1_795_381_200.0
-PRIV, PUB = "D:\\Exchsrvr\\mdbdata\\priv1.edb", "D:\\Exchsrvr\\mdbdata\\pub1.edb"
-KEY, PUB_KEY = PRIV.casefold(), PUB.casefold()
+PRIV = "D:\\Exchsrvr\\mdbdata\\priv1.edb"
+PUB = "D:\\Exchsrvr\\mdbdata\\pub1.edb"
+KEY = PRIV.casefold()
+PUB_KEY = PUB.casefold()
 
 
 def as_events(rows: list[dict[str, Any]]) -> list[Event]:
@@ -50,13 +52,16 @@ def test_a_full_backup_names_its_databases() -> None:
     found = databases(full(7, PRIV, PUB, PRIV.replace(".edb", ".stm")), NOW)
     assert set(found["databases"]) == {KEY, PUB_KEY}
     assert found["databases"][KEY] == {"file": PRIV, "group": "First Storage Group", "age": 6.0, "spoiled": False}
-    assert (found["running"], found["failed"]) == ([], {})
+    assert found["running"] == []
+    assert found["failed"] == {}
 
 
 def test_a_backup_that_was_cut_off_has_ended_and_spoils_no_earlier_one() -> None:
     found = databases([*full(80, PRIV), *full(7, PRIV, end=226)], NOW)
-    assert (found["databases"][KEY]["age"], found["databases"][KEY]["spoiled"]) == (79.0, False)
-    assert (found["running"], found["failed"]) == ([], {})
+    assert found["databases"][KEY]["age"] == 79.0
+    assert found["databases"][KEY]["spoiled"] is False
+    assert found["running"] == []
+    assert found["failed"] == {}
 
 
 def test_the_backups_of_two_virtual_servers_may_overlap() -> None:
@@ -67,7 +72,8 @@ def test_the_backups_of_two_virtual_servers_may_overlap() -> None:
 
 def test_the_newest_full_backup_counts() -> None:
     found = databases([*full(30, PRIV, PUB), *full(7, PRIV)], NOW)["databases"]
-    assert (found[KEY]["age"], found[PUB_KEY]["age"]) == (6.0, 29.0)
+    assert found[KEY]["age"] == 6.0
+    assert found[PUB_KEY]["age"] == 29.0
 
 
 @pytest.mark.parametrize("start", [211, 212])
@@ -80,12 +86,14 @@ def test_an_incremental_backup_or_a_shadow_copy_is_none(start: int) -> None:
 @pytest.mark.parametrize("end", [214, 215])
 def test_a_backup_that_failed_is_none(end: int) -> None:
     found = databases(full(7, PRIV, end=end), NOW)
-    assert (found["databases"], found["failed"]) == ({}, {"First Storage Group": 6.0})
+    assert found["databases"] == {}
+    assert found["failed"] == {"First Storage Group": 6.0}
 
 
 def test_a_later_failure_spoils_the_evidence() -> None:
     found = databases([*full(12, PRIV), *full(3, PRIV, end=214)], NOW)["databases"]
-    assert (found[KEY]["age"], found[KEY]["spoiled"]) == (11.0, True)
+    assert found[KEY]["age"] == 11.0
+    assert found[KEY]["spoiled"] is True
     found = databases([*full(12, PRIV), *full(3, PRIV, end=214, group="Second")], NOW)["databases"]
     assert found[KEY]["spoiled"] is False
 

@@ -29,8 +29,10 @@ from ansible_collections.mailops.exchange.tests.support.data.preflight_facts imp
 
 KNOWN = catalogue.load([])
 PACKAGE = {"path": r"\\dc1\updates\SU.msp", "file": "SU.msp", "sha256": "0" * 64, "size": 1000, "verify": "sha256"}
-OCTOBER, DECEMBER = "exchange-2026-10-su", "exchange-2026-12-su"
-OLD, UPDATED = "15.2.2562.17", "15.2.2562.56"
+OCTOBER = "exchange-2026-10-su"
+DECEMBER = "exchange-2026-12-su"
+OLD = "15.2.2562.17"
+UPDATED = "15.2.2562.56"
 BROKEN = {
     **unknown_health("ex1", ""),
     "build": UPDATED,
@@ -67,7 +69,8 @@ def check(*arguments: Any, **options: Any) -> dict[str, Any]:
 )
 def test_the_same_update_begins_on_no_further_server(options: dict[str, Any]) -> None:
     found = check(**options)
-    assert found["result"] == "failed" and found["observed"].endswith("The same update is not begun on ex2")
+    assert found["result"] == "failed"
+    assert found["observed"].endswith("The same update is not begun on ex2")
 
 
 @pytest.mark.parametrize("hosts", [{}, {"ex1": None}], ids=["in-the-run", "excluded-by-limit"])
@@ -80,7 +83,8 @@ def test_a_new_package_ends_it(hosts: dict[str, Any]) -> None:
 )
 def test_only_proof_holds_a_server(health: dict[str, str], result: str) -> None:
     found = check(health)
-    assert found["result"] == result and "holds_unless_healthy" not in found
+    assert found["result"] == result
+    assert "holds_unless_healthy" not in found
 
 
 @pytest.mark.parametrize(
@@ -90,7 +94,8 @@ def test_only_proof_holds_a_server(health: dict[str, str], result: str) -> None:
 )
 def test_a_run_that_may_start_is_still_not_ready(options: dict[str, Any], waiting: list[str]) -> None:
     found: Any = check(**options)
-    assert (found["result"], found["holds_unless_healthy"]) == ("warning", waiting)
+    assert found["result"] == "warning"
+    assert found["holds_unless_healthy"] == waiting
     readiness, _problems = assess(Findings(view_of(**given(**options)), [found]))
     assert readiness["fix"] == ["the check earlier_health fails on ex1"]
 
@@ -99,20 +104,24 @@ def test_a_begun_installation_is_finished_and_a_server_that_is_only_drained_retu
     out = {"maintenance": {"offline": True}}
     running = {"exchangese-rtm-kb5128895": {"phase": "running", "exit_code": None}}
     found = check(ex2=server("ex2", OLD, **out, installations=running), ex3=server("ex3", OLD, **out))
-    assert (found["result"], found["holds"], found["puts_back"]) == ("warning", ["ex3"], ["ex3"])
+    assert found["result"] == "warning"
+    assert found["holds"] == ["ex3"]
+    assert found["puts_back"] == ["ex3"]
 
 
 def test_a_setup_that_has_broken_off_does_not_wait() -> None:
     broken_off = server("ex3", OLD, maintenance={"offline": True})
     broken_off["exchange"]["unfinished_setup"] = "upgrade"
     found = check(ex3=broken_off)
-    assert (found["holds"], found["puts_back"]) == (["ex2"], [])
+    assert found["holds"] == ["ex2"]
+    assert found["puts_back"] == []
 
 
 def test_a_failed_mail_test_only_warns_until_apply_repeats_it() -> None:
     health = {"problem": "", "failed_mail": ["ex1"]}
     found: Any = check(health)
-    assert (found["result"], found["holds_unless_healthy"]) == ("warning", ["ex2"])
+    assert found["result"] == "warning"
+    assert found["holds_unless_healthy"] == ["ex2"]
     readiness, _problems = assess(Findings(view_of(**given(health)), [found]))
     assert readiness["fix"] == []
 
@@ -136,7 +145,8 @@ def test_older_versions_wait_too_unless_their_users_wait_for_the_update() -> Non
     nodes = [name for name, facts in servers["hosts"].items() if facts.get("cluster")]
     for name in nodes:
         servers["hosts"][name]["cluster"]["groups"]["EVS1"]["state"] = "offline"
-    assert nodes and {"mbx1", *nodes}.isdisjoint(waiting_with_2003(servers))
+    assert nodes
+    assert {"mbx1", *nodes}.isdisjoint(waiting_with_2003(servers))
 
 
 IN_POOL = {"rotation": {"set": "web", "method": "nlb", "state": "in", "held": False}}

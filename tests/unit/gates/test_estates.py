@@ -31,7 +31,8 @@ clusters:
     virtual_servers:
       Exchange: {owner: n1, possible_owners: [%s], preferred_owners: [n1]}
 """
-PACK, FIX = "exchange55-sp4", "exchange55-kb894689"
+PACK = "exchange55-sp4"
+FIX = "exchange55-kb894689"
 # Name -> estate, the gate and host of its closed row, and parts of the observation and of the remedy.
 CLOSED = {
     "databases of 5.5 too old": (
@@ -194,7 +195,8 @@ def test_each_estate_fails_exactly_one_preflight_check(tmp_path: Path, case: str
     assert failing(result) == {gate}
     shown = row(result, *gate)
     assert seen in shown["observed"]
-    assert remedy in shown["remedy"] and shown["remedy"]
+    assert remedy in shown["remedy"]
+    assert shown["remedy"]
 
 
 def test_an_account_that_is_no_administrator(tmp_path: Path) -> None:

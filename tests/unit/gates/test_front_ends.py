@@ -89,7 +89,8 @@ def test_the_directory_shows_the_front_ends_of_the_run(front_ends: str, result: 
 
 def test_the_warning_does_not_hide_a_directory_that_cannot_be_read() -> None:
     finding = finding_for(FRONT_END, FRONT_END, directory_given=True, directory_error="wrong password")
-    assert (finding.result, finding.observed) == ("failed", "wrong password")
+    assert finding.result == "failed"
+    assert finding.observed == "wrong password"
 
 
 @pytest.mark.parametrize(

@@ -25,6 +25,9 @@ def test_the_log_folders_are_named_only_where_exchange_has_them() -> None:
     modern = {**estate(), "updates": [{**catalogue.load([])[UPDATE], "id": UPDATE}]}
     modern["hosts"]["mbx1"]["exchange"] = exchange("mbx1", product="se", build="15.2.2562.17", service_pack=0)
     for advice in (remedy(modern), doctor.check_disk(FULL, 500, is_after_server_2003=True).remedy):
-        assert r"inetpub\logs\LogFiles" in advice and "UnifiedContent" in advice and "deletes nothing" in advice
+        assert r"inetpub\logs\LogFiles" in advice
+        assert "UnifiedContent" in advice
+        assert "deletes nothing" in advice
     for advice in (remedy(estate()), doctor.check_disk(FULL, 500).remedy):
-        assert advice.startswith("Free up space") and "inetpub" not in advice
+        assert advice.startswith("Free up space")
+        assert "inetpub" not in advice

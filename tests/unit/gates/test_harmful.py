@@ -46,13 +46,15 @@ def test_windows_of_october_2026(build: str | None, articles: list[str], value: 
     if found:
         ((what, remedy),) = found
         assert "databases cannot be switched over" in what
-        assert remedy.startswith("Install KB51310") and "EpmapSavedContextCap" in remedy
+        assert remedy.startswith("Install KB51310")
+        assert "EpmapSavedContextCap" in remedy
 
 
 def test_a_harmful_update_in_the_run_is_reported() -> None:
     known = load()
     ((what, remedy),) = harm_from_updates(harmful(), [known["exchangese-rtm-kb5121573"]])
-    assert "published calendar" in what and remedy == "Install KB5128895 or a later update."
+    assert "published calendar" in what
+    assert remedy == "Install KB5128895 or a later update."
     assert not list(harm_from_updates(harmful(), [known["exchangese-rtm-kb5128895"]]))
 
 

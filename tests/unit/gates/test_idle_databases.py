@@ -29,7 +29,8 @@ def rows(**databases: dict[str, Any]) -> list[tuple[str, str]]:
 def test_an_idle_database_is_reported_and_fails_no_check(changes: dict[str, Any], why: str) -> None:
     (information, passed) = rows(Other=changes)
     assert information == ("information", f"no backup is required for Other ({why})")
-    assert passed[0] == "passed" and passed[1].startswith("its database was backed up")
+    assert passed[0] == "passed"
+    assert passed[1].startswith("its database was backed up")
 
 
 def test_one_of_which_nobody_tells_whether_it_is_mounted_needs_one() -> None:

@@ -127,7 +127,8 @@ def test_every_line_of_the_table_has_its_source() -> None:
     table = interference_table()
     for entry in [*table["services"], *table["programs"]]:
         assert entry["kind"] in table["kinds"]
-        assert entry["sureness"] in ("V", "R", "I", "U") and entry["source"]
+        assert entry["sureness"] in ("V", "R", "I", "U")
+        assert entry["source"]
         assert len({"name", "display", "image"} & set(entry)) == 1
     assert services_to_stop({name: service(name) for name in EXCHANGE}, extra=["*a"]) == {}
 

@@ -161,7 +161,9 @@ def test_each_problem_fails_only_its_own_check(gate: str, host: str, change: Cha
     result = judged(given, [{**SIGNED, "gate": "release_notes"}, STATEMENTS[1]])
     assert failing(result) == {(gate, host)}
     found = row(result, gate, host)
-    assert words in found["observed"] and found["remedy"] and found["why"]
+    assert words in found["observed"]
+    assert found["remedy"]
+    assert found["why"]
 
 
 WARNINGS: list[tuple[str, Change, str, str]] = [
@@ -186,7 +188,8 @@ def test_findings_that_fail_no_check_are_reported(gate: str, change: Change, res
     change(given)
     judgement = judged(given, STATEMENTS)
     found = row(judgement, gate, "ex1")
-    assert (judgement["verdict"], found["result"]) == ("passed", result)
+    assert judgement["verdict"] == "passed"
+    assert found["result"] == result
     assert words in found["observed"]
 
 
@@ -195,7 +198,8 @@ def test_a_deleted_certificate_is_reported_if_it_broke_the_remote_shell() -> Non
     lost("0.0.0.0:444")(given)
     given.update(organization=None, organization_error="HTTP status 500")
     found = row(judged(given, STATEMENTS), "certificates", "ex1")
-    assert (found["result"], "Exchange Back End" in found["remedy"]) == ("failed", True)
+    assert found["result"] == "failed"
+    assert ("Exchange Back End" in found["remedy"]) is True
 
 
 def test_a_server_of_the_edge_tells_its_certificates_itself() -> None:
@@ -203,7 +207,8 @@ def test_a_server_of_the_edge_tells_its_certificates_itself() -> None:
     certificate = {**server(given)["certificates"][0], "services": []}
     given["hosts"]["ex1"]["exchange"]["role"] = "edge"
     unknown = row(judged(given, STATEMENTS), "certificates", "ex1")
-    assert (unknown["result"], "on ex1, in its own Exchange" in unknown["remedy"]) == ("warning", True)
+    assert unknown["result"] == "warning"
+    assert ("on ex1, in its own Exchange" in unknown["remedy"]) is True
     found = {}
     for ends in (2000, 240):
         store = {"certificates": [{**certificate, "ends": at(ends)}], "unread_certificates": 0}
@@ -222,7 +227,8 @@ def test_the_override_for_an_offline_edge_server_is_offered_only_after_setup(set
         "offline_by_setup": {"name": "EX1", "is_edge": True, "setup": setup},
     }
     found = row(judged(given, STATEMENTS), "in_service", "ex1")
-    assert (found["result"], "override the check in_service" in found["remedy"]) == ("failed", is_offered)
+    assert found["result"] == "failed"
+    assert ("override the check in_service" in found["remedy"]) == is_offered
 
 
 def test_an_open_console_disturbs_older_versions_alone() -> None:
@@ -246,7 +252,8 @@ def test_running_installers_are_detected(images: list[str], result: str, words: 
     given = estate()
     given["hosts"]["ex1"]["facts"]["processes"] += images
     found = row(judged(given), "setup_running", "ex1")
-    assert found["result"] == result and words in found["observed"], found
+    assert found["result"] == result, found
+    assert words in found["observed"], found
 
 
 @pytest.mark.parametrize(("database", "result"), [(False, "warning"), (True, "failed")])
@@ -262,7 +269,8 @@ def test_maintenance_that_an_earlier_run_has_begun_is_gone_on_with() -> None:
     asked("Maintenance")(given)
     given["hosts"]["ex1"]["maintenance"] = {"offline": True}
     found = row(judged(given, STATEMENTS), "in_service", "ex1")
-    assert (found["result"], "an earlier run" in found["observed"]) == ("information", True)
+    assert found["result"] == "information"
+    assert ("an earlier run" in found["observed"]) is True
 
 
 def test_messages_for_current_exchange_name_no_legacy_programs() -> None:
@@ -308,4 +316,5 @@ def test_a_quiet_month_names_no_release_notes_of_other_products() -> None:
     given = estate()
     leaves(build=KNOWN[OCTOBER[0]]["result"]["build"])(given)
     remedy = row(judged(given, []), "release_notes")["remedy"]
-    assert "5128895" in remedy and "5128896" not in remedy
+    assert "5128895" in remedy
+    assert "5128896" not in remedy

@@ -66,7 +66,8 @@ def test_the_method_command_cannot_give_an_answer_file_to_nodes() -> None:
 
 def test_a_package_that_nobody_has_seen_is_a_warning_with_its_path() -> None:
     check = row(judged(estate_with()), "package", "mbx1")
-    assert check["result"] == "warning" and f"{PATH} was not checked" in check["observed"]
+    assert check["result"] == "warning"
+    assert f"{PATH} was not checked" in check["observed"]
 
 
 @pytest.mark.parametrize("size", [None, 1000], ids=["missing", "without a hash"])
@@ -77,7 +78,8 @@ def test_only_an_operator_can_bring_a_cd(command: str | None, result: str, size:
     problem = {"what": f"the package {path} is not on mbx1", "remedy": "Put it there."}
     given["hosts"]["mbx1"]["packages"][KEY] = {"needed": False, "path": path, "size": size, "problem": problem}
     check = row(judged(given), "package", "mbx1")
-    assert check["result"] == result and path in check["observed"]
+    assert check["result"] == result
+    assert path in check["observed"]
 
 
 @pytest.mark.parametrize(("verify", "failures"), [("sha256", {("package", "mbx1")}), ("size", set())])
@@ -91,7 +93,10 @@ def test_a_server_without_any_way_to_a_hash(verify: str, failures: set[tuple[str
 def test_an_operator_needs_the_package_but_no_job_logon(host: str, by_job: bool) -> None:
     view = view_of(**estate_with(answer_file="/site/sp2.ini"))
     needs = view.trial_needs(host)
-    assert needs and (len(needs.updates), needs.account, needs.answer_file) == (1, by_job, by_job)
+    assert needs
+    assert len(needs.updates) == 1
+    assert needs.account == by_job
+    assert needs.answer_file == by_job
     refusal = Finding("setup_account", "Setup account", "failed", "it may not log on")
     finding = unless_operator_installs(refusal, view.updates, view.hosts[host]["exchange"])
     assert finding.result == ("failed" if by_job else "warning")

@@ -72,4 +72,5 @@ def test_a_browsers_old_file_keeps_back_cumulative_updates_alone(tmp_path: Path)
         given["hosts"]["ex1"]["exchange"] |= changes
         given["hosts"]["ex1"]["facts"] |= {name: facts[name] for name in ("pending_restart", "waiting_files")}
         found = row(judged(given), "pending_restart", "ex1")
-        assert found["result"] == result and r"Google\Chrome" in found["observed"], found
+        assert found["result"] == result, found
+        assert r"Google\Chrome" in found["observed"], found

@@ -150,23 +150,28 @@ def test_facts_are_the_same_in_every_language(tmp_path: Path, language: str) -> 
         calls = [entry for entry in lab.world.journal.entries if entry["host"] == "mbx1"]
     finally:
         lab.stop()
-    assert found["problems"] == {} and found["backup"]["problem"] is None
+
+    assert found["problems"] == {}
+    assert found["backup"]["problem"] is None
     databases = found["backup"]["engine"]["databases"]
     assert {Path(key.replace("\\", "/")).name for key in databases} == {"priv1.edb", "pub1.edb"}
     assert all(5.5 < entry["age"] < 7 and not entry["spoiled"] for entry in databases.values())
     assert 5.5 < found["backup"]["system_state"] < 7
-    assert 5.5 < controller["backup"]["system_state"] < 7 and controller["backup"]["engine"] is None
+    assert 5.5 < controller["backup"]["system_state"] < 7
+    assert controller["backup"]["engine"] is None
     assert controller["domain"] == "contoso.example"
     assert found["services"]["SNMP"]["state"] == "running"
     assert found["services"]["MSExchangeIS"]["start_type"] == "auto"
     assert {"xcopy.exe", "store.exe"} <= set(found["processes"])
     assert found["drives"]["C:"]["free"] == pytest.approx(900 * 2**20, rel=0.05)
     assert set(found["drives"]["C:"]["for"]) == {"system", "exchange", "packages"}
-    assert found["pending_restart"] and found["rights"] == "administrator"
+    assert found["pending_restart"]
+    assert found["rights"] == "administrator"
     assert any(name.lower().endswith("exsetup") for name in found["administrators"])
     assert found["language"] == {"en": "0409", "de": "0407", "it": "0410"}[language]
     assert abs(found["drift"]) < 60
-    assert len(calls) <= 10 and not [entry for entry in calls if entry["changes"]]
+    assert len(calls) <= 10
+    assert not [entry for entry in calls if entry["changes"]]
 
 
 def test_the_certificates_with_which_iis_serves_exchange(tmp_path: Path) -> None:
@@ -258,7 +263,8 @@ def test_a_host_that_tells_little_is_read_as_far_as_it_goes() -> None:
     assert facts["backup"] == {"engine": {"databases": {}, "failed": {}, "running": []}, "system_state": None} | {
         "problem": facts["backup"]["problem"]
     }
-    assert facts["backup"]["problem"] and "Unknown: " in result["msg"]
+    assert facts["backup"]["problem"]
+    assert "Unknown: " in result["msg"]
 
 
 def test_a_host_that_does_not_answer_is_unreachable() -> None:
@@ -287,20 +293,30 @@ def arguments(**changes: Any) -> dict[str, Any]:
 @pytest.mark.parametrize("check", [False, True])
 def test_the_action_passes_the_preflight_checks_or_refuses(check: bool) -> None:
     result = run(Preflight, arguments(), check=check)
-    assert (result["verdict"], result["failed"], result["changed"]) == ("passed", False, False), result["problems"]
+    assert result["verdict"] == "passed", result["problems"]
+    assert result["failed"] is False, result["problems"]
+    assert result["changed"] is False, result["problems"]
     result = run(Preflight, arguments(statements=[]), check=check)
-    assert (result["verdict"], result["failed"], result["refused"]) == ("failed", True, True)
+    assert result["verdict"] == "failed"
+    assert result["failed"] is True
+    assert result["refused"] is True
     assert result["title"] == "Exchange Server 2003 Service Pack 2"
     assert result["problems"][0]["what"].startswith("release_notes: ")
-    assert "release_notes" in result["msg"] and any("release_notes" in line for line in result["table"])
+    assert "release_notes" in result["msg"]
+    assert any("release_notes" in line for line in result["table"])
 
 
 def test_the_action_tells_the_verdict_first_and_refuses_by_it_later() -> None:
     told = run(Preflight, arguments(statements=[], refuse=False))
-    assert (told["verdict"], told["failed"], bool(told["gates"])) == ("failed", False, True)
+    assert told["verdict"] == "failed"
+    assert told["failed"] is False
+    assert bool(told["gates"]) is True
     result = run(Preflight, {"judged": told})
-    assert (result["failed"], result["refused"], result["problems"]) == (True, True, told["problems"])
-    assert "gates" not in result and "table" not in result, "short, because it is shown in full"
+    assert result["failed"] is True
+    assert result["refused"] is True
+    assert result["problems"] == told["problems"]
+    assert "gates" not in result, "short, because it is shown in full"
+    assert "table" not in result, "short, because it is shown in full"
     told = run(Preflight, arguments(refuse=False))
     assert run(Preflight, {"judged": told})["failed"] is False
     for neither_nor in ({}, arguments(judged=told)):
@@ -309,8 +325,12 @@ def test_the_action_tells_the_verdict_first_and_refuses_by_it_later() -> None:
 
 def test_the_action_refuses_what_nobody_knows() -> None:
     result = run(Preflight, arguments(updates=["exchange2003-sp9"]))
-    assert result["failed"] and "has no update exchange2003-sp9" in result["msg"]
+    assert result["failed"]
+    assert "has no update exchange2003-sp9" in result["msg"]
     result = run(Preflight, arguments(overrides=[{"gate": "everything", "reason": "hurry"}]))
-    assert result["failed"] and "there is no preflight check 'everything'" in result["msg"] and "gates" not in result
+    assert result["failed"]
+    assert "there is no preflight check 'everything'" in result["msg"]
+    assert "gates" not in result
     result = run(Preflight, arguments(interfering_services=["ClusSvc"]))
-    assert result["failed"] and "ClusSvc must not be stopped" in result["msg"]
+    assert result["failed"]
+    assert "ClusSvc must not be stopped" in result["msg"]

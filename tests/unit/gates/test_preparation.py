@@ -54,23 +54,27 @@ def test_whether_the_run_can_begin(
     given = behind(shown, groups, site)
     given["directory_preparation"] = who
     seen = row(judged(given, STATEMENTS), "directory_prepared")
-    assert (seen["result"], words in seen["observed"]) == (result, True), seen
+    assert seen["result"] == result, seen
+    assert (words in seen["observed"]) is True, seen
     if result == "failed" and shown[1] is not None:
-        assert COMMAND in seen["remedy"] and "Enterprise Admins" in seen["remedy"]
+        assert COMMAND in seen["remedy"]
+        assert "Enterprise Admins" in seen["remedy"]
 
 
 def test_a_disjoint_dns_suffix_is_named_as_the_cause() -> None:
     given = behind([OLD, OLD], [519])
     given["hosts"]["ex1"]["exchange"]["domain"] = "servers.example"
     seen = row(judged(given, STATEMENTS), "directory_prepared")
-    assert "its primary DNS suffix is servers.example" in seen["observed"] and COMMAND in seen["remedy"]
+    assert "its primary DNS suffix is servers.example" in seen["observed"]
+    assert COMMAND in seen["remedy"]
 
 
 def test_without_a_setup_account_the_run_cannot_do_it() -> None:
     given = behind([OLD, OLD])
     given["setup_account"] = None
     seen = row(judged(given, STATEMENTS), "directory_prepared")
-    assert seen["result"] == "failed" and "mailops_exchange_setup_user" in seen["remedy"]
+    assert seen["result"] == "failed"
+    assert "mailops_exchange_setup_user" in seen["remedy"]
 
 
 @pytest.mark.parametrize(
@@ -89,7 +93,8 @@ def test_a_forest_without_exchange_is_not_one_that_is_not_prepared() -> None:
     result = judged(given, STATEMENTS)
     for gate in ("directory", "directory_prepared"):
         seen = row(result, gate)
-        assert seen["result"] == "failed" and "has no Exchange organization" in seen["observed"], seen
+        assert seen["result"] == "failed", seen
+        assert "has no Exchange organization" in seen["observed"], seen
         assert "the Exchange forest" in seen["remedy"]
 
 
@@ -104,8 +109,10 @@ def test_numbers_that_may_not_be_read_are_not_known(servers: dict[str, Any]) -> 
     }
     result = judged(given, STATEMENTS)
     seen = row(result, "directory_prepared")
-    assert seen["result"] == "failed" and "it is unknown whether Active Directory is prepared" in seen["observed"]
-    assert "not prepared" not in seen["observed"] and "right to read" in seen["remedy"]
+    assert seen["result"] == "failed"
+    assert "it is unknown whether Active Directory is prepared" in seen["observed"]
+    assert "not prepared" not in seen["observed"]
+    assert "right to read" in seen["remedy"]
     assert row(result, "directory")["result"] == ("passed" if servers else "failed")
 
 
@@ -113,7 +120,9 @@ def test_a_directory_that_could_not_be_read_says_why() -> None:
     given = {**behind([OLD]), "directory": None, "directory_error": "it is silent", "directory_remedy": "Wake it."}
     for gate in ("directory", "directory_prepared"):
         seen = row(judged(given, STATEMENTS), gate)
-        assert (seen["result"], seen["remedy"]) == ("failed", "Wake it.") and "it is silent" in seen["observed"]
+        assert seen["result"] == "failed"
+        assert seen["remedy"] == "Wake it."
+        assert "it is silent" in seen["observed"]
 
 
 @pytest.mark.parametrize(
@@ -137,7 +146,8 @@ def test_domain_preparation_for_updates_since_may_2022_is_reported_as_a_manual_t
     ]
     assert [(each["result"], words in each["observed"]) for each in told] == ([(result, True)] if result else [])
     for each in told:
-        assert "/PrepareAllDomains /IAccept" in each["remedy"] and "Enterprise Admins" in each["remedy"]
+        assert "/PrepareAllDomains /IAccept" in each["remedy"]
+        assert "Enterprise Admins" in each["remedy"]
 
 
 def test_the_requirements_of_a_new_cumulative_update_are_confirmed_once() -> None:
@@ -145,7 +155,8 @@ def test_the_requirements_of_a_new_cumulative_update_are_confirmed_once() -> Non
     given = estate(*CU15)
     given["updates"][0] |= {"id": "exchange2019-cu16", "title": "Exchange 2019 CU16", "directory": None}
     seen = row(judged(given, STATEMENTS), "new_update")
-    assert (seen["result"], "Exchange 2019 CU16" in seen["observed"]) == ("failed", True)
+    assert seen["result"] == "failed"
+    assert ("Exchange 2019 CU16" in seen["observed"]) is True
     assert COMMAND in seen["remedy"]
     word = {"gate": "new_update", "who": "A. Rossi", "when": "2026-11-20", "what": "Prepared.", "update": "other-cu"}
     result = judged(given, [*STATEMENTS, word])

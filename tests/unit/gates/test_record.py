@@ -34,7 +34,8 @@ def test_a_failed_preflight_check_marks_the_record_as_refused() -> None:
     assert written["gates"] == result["gates"]
     assert all(set(row) == set(GATE_KEYS) for row in written["gates"])
     (problem,) = written["problems"]
-    assert problem["what"].startswith("clock: ") and problem["remedy"]
+    assert problem["what"].startswith("clock: ")
+    assert problem["remedy"]
     json.dumps(written)
 
 
@@ -57,8 +58,10 @@ def test_the_page_shows_what_needs_a_person_first() -> None:
     record = Record(BEGIN)
     record.preflight_checked(closed()["gates"])
     page = render(record.to_dict())
-    assert "<h2>Preflight checks</h2>" in page and "Fax &amp; printer." in page
-    assert "&lt;b&gt;somebody&lt;/b&gt;" in page and "<b>somebody</b>" not in page
+    assert "<h2>Preflight checks</h2>" in page
+    assert "Fax &amp; printer." in page
+    assert "&lt;b&gt;somebody&lt;/b&gt;" in page
+    assert "<b>somebody</b>" not in page
     assert "<h2>Preflight checks</h2>" not in render(Record(BEGIN).to_dict())
 
 

@@ -75,7 +75,8 @@ def test_services_of_windows(name: str, change: dict[str, str], words: str) -> N
     given = estate(*CU15)
     given["hosts"]["ex1"]["facts"]["services"] = {name: {**RUNNING, **change}}
     assert closed(given) == {"prerequisites"}
-    assert name.casefold() in said(given).casefold() and words in remedy(given)
+    assert name.casefold() in said(given).casefold()
+    assert words in remedy(given)
     # If an update has left them disabled, services_enabled reports them.
     given["hosts"]["ex1"]["exchange"]["left_disabled"] = {name: "auto"}
     assert closed(given) == set()
@@ -105,7 +106,8 @@ def test_an_edge_server_does_not_need_port_sharing() -> None:
 )
 def test_a_registry_value_can_fail_the_prerequisites_check(seen: dict[str, Any], words: str) -> None:
     given = estate(*CU15, **seen)
-    assert closed(given) == {"prerequisites"} and words in said(given)
+    assert closed(given) == {"prerequisites"}
+    assert words in said(given)
 
 
 def test_receive_connectors_of_two_transport_services_share_no_binding() -> None:
@@ -139,7 +141,8 @@ def test_any_update_needs_the_packages_of_what_is_installed(update: str | None, 
     assert closed(given) == set()
     given["hosts"]["ex1"]["facts"]["setup"] = {**whole, lost: [r"Exchange (C:\Windows\Installer\1.ms)"]}
     assert closed(given) == {"installer_packages"}
-    assert "1.ms" in said(given, "installer_packages") and words in remedy(given, "installer_packages")
+    assert "1.ms" in said(given, "installer_packages")
+    assert words in remedy(given, "installer_packages")
 
 
 def test_a_security_update_does_without_the_packages_of_what_it_does_not_patch() -> None:
@@ -155,14 +158,16 @@ def test_programs_that_hold_files_but_not_those_of_our_own_setup() -> None:
     given["hosts"]["ex1"]["facts"]["processes"] = ["PowerShell.exe", "mscorsvw.exe"]
     assert closed(given) == {"open_files"}
     given["hosts"]["ex1"]["installations"] = {CU15[0]: {"phase": "running"}}
-    assert closed(given) == set() and "this run resumes" in said(given, "open_files")
+    assert closed(given) == set()
+    assert "this run resumes" in said(given, "open_files")
 
 
 def test_servers_that_are_too_old_for_the_new_version() -> None:
     serial = {"OLD1": {"serial_number": "Version 15.0 (Build 31497.2)"}, "EX9": {"serial_number": "Version 15.1 (...)"}}
     given = estate(*CU15)
     given["directory"]["servers"] = serial
-    assert closed(given) == {"coexistence"} and "OLD1 (Exchange 2013)" in said(given, "coexistence", "")
+    assert closed(given) == {"coexistence"}
+    assert "OLD1 (Exchange 2013)" in said(given, "coexistence", "")
     earlier = estate("exchange2019-cu14", "15.2.1258.12")
     earlier["directory"]["servers"] = serial
     assert closed(earlier) == set()
@@ -177,7 +182,8 @@ def test_servers_of_the_run_count_also_where_the_directory_was_not_read() -> Non
     assert closed(given) == set()
     assert said(given, "version_path", "old1").startswith("stays on Exchange 2016. It cannot be upgraded in place")
     old |= {"product": "2013", "build": "15.0.1497.48"}
-    assert closed(given) == {"coexistence"} and "OLD1 (Exchange 2013)" in said(given, "coexistence", "")
+    assert closed(given) == {"coexistence"}
+    assert "OLD1 (Exchange 2013)" in said(given, "coexistence", "")
 
 
 def test_the_second_cumulative_update_of_subscription_edition_wants_nothing_older() -> None:
@@ -193,17 +199,20 @@ def test_the_second_cumulative_update_of_subscription_edition_wants_nothing_olde
 def test_a_mailbox_of_exchange_without_a_database() -> None:
     given = estate(*CU15)
     given["directory"]["lost_mailboxes"] = {"names": ["SystemMailbox{1}"], "problem": None}
-    assert closed(given) == {"system_mailboxes"} and "SystemMailbox{1}" in said(given, "system_mailboxes", "")
+    assert closed(given) == {"system_mailboxes"}
+    assert "SystemMailbox{1}" in said(given, "system_mailboxes", "")
     given["hosts"]["ex1"]["exchange"]["role"] = "edge"
     assert closed(given) == set()
     given["hosts"]["ex1"]["exchange"]["role"] = "mailbox"
     given["directory"]["lost_mailboxes"] = {"names": None, "problem": "it is silent"}
-    assert closed(given) == set() and "it is silent" in said(given, "system_mailboxes", "")
+    assert closed(given) == set()
+    assert "it is silent" in said(given, "system_mailboxes", "")
 
 
 def test_windows_that_the_product_does_not_run_on() -> None:
     given = estate(*CU23, "server2019")
-    assert closed(given) == {"windows_level"} and "server2016" in said(given, "windows_level")
+    assert closed(given) == {"windows_level"}
+    assert "server2016" in said(given, "windows_level")
 
 
 def test_unread_facts_give_a_warning() -> None:

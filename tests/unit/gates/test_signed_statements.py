@@ -96,9 +96,11 @@ def test_a_statement_on_a_backup_grows_old_as_the_backup_does(when: str, counts:
 
 def test_an_override_leaves_the_row_failed_with_its_reason() -> None:
     result = judged(unproved("mbx1", "n2"), overrides=[{"gate": "backup_system_state", "reason": "New server."}])
-    assert result["verdict"] == "passed" and result["problems"] == []
+    assert result["verdict"] == "passed"
+    assert result["problems"] == []
     found = row(result, "backup_system_state", "mbx1")
-    assert (found["result"], found["overridden"]) == ("failed", "New server.")
+    assert found["result"] == "failed"
+    assert found["overridden"] == "New server."
     assert row(result, "backup_system_state", "n1")["overridden"] is None
 
 
@@ -150,7 +152,8 @@ def test_a_statement_that_is_not_complete_is_refused(given: Any, words: str) -> 
 def test_an_override_without_gate_or_reason_is_refused(given: Any, words: str) -> None:
     with pytest.raises(Refused) as caught:
         read_overrides([given])
-    assert words in caught.value.message and caught.value.remedy
+    assert words in caught.value.message
+    assert caught.value.remedy
 
 
 @pytest.mark.parametrize("given", [{"gate": "clock", "reason": "hurry"}, "all", True, 1])
@@ -161,7 +164,8 @@ def test_a_value_that_is_not_a_list_is_refused(given: Any) -> None:
     ):
         with pytest.raises(Refused) as caught:
             read(given)
-        assert caught.value.message == f"{name} is not a list" and "gate" in caught.value.remedy
+        assert caught.value.message == f"{name} is not a list"
+        assert "gate" in caught.value.remedy
         assert read(None) == []
 
 
@@ -176,9 +180,11 @@ def test_an_override_needs_a_known_check_and_a_reason(entry: Any) -> None:
     try:
         (found,) = read_overrides([entry])
     except Refused as error:
-        assert error.message and error.remedy
+        assert error.message
+        assert error.remedy
     else:
-        assert found.gate in gates() and found.reason.strip()
+        assert found.gate in gates()
+        assert found.reason.strip()
 
 
 def test_a_date_is_its_last_second() -> None:
@@ -200,5 +206,7 @@ def test_a_standing_confirmation_of_all_release_notes_gets_a_warning(more: dict[
     last_month = {**said, "who": "B. Weber", "update": "exchange2003-sp1"}
     judgement = judged(estate(), [last_month, said])
     found = row(judgement, "release_notes")
-    assert (judgement["verdict"], found["result"], bool(found["remedy"])) == ("passed", result, result == "warning")
+    assert judgement["verdict"] == "passed"
+    assert found["result"] == result
+    assert bool(found["remedy"]) == (result == "warning")
     assert [each["who"] for each in found["statement"]] == ["A. Rossi"]

@@ -21,13 +21,19 @@ def test_the_full_table_has_failures_first_and_one_line_for_each_passed_check() 
     result = judged(given, overrides=[{"gate": "setup_running", "reason": "never used"}])
     lines = table(result["gates"], result["verdict"])
     assert lines[0].split() == ["RESULT", "CHECK", "HOST", "OBSERVED"]
-    assert lines[1].split()[:3] == ["failed", "clock", "mbx1"] and "the host's clock is 900 seconds" in lines[1]
+    assert lines[1].split()[:3] == ["failed", "clock", "mbx1"]
+    assert "the host's clock is 900 seconds" in lines[1]
     last = table(result["gates"], result["verdict"], passed_first=True)
-    assert sorted(last) == sorted(lines) and last[1].startswith("passed") and "do: Set the clock" in "".join(last[-5:])
+    assert sorted(last) == sorted(lines)
+    assert last[1].startswith("passed")
+    assert "do: Set the clock" in "".join(last[-5:])
     text = "\n".join(lines)
-    assert "why: Logons fail" in text and "do: Set the clock" in text
-    assert text.count("disk_space") == 1 and "3 hosts         mbx1, n1, n2" in text
-    assert "The preflight checks failed: 1 failed" in text and text.endswith("mailops_exchange_overrides.")
+    assert "why: Logons fail" in text
+    assert "do: Set the clock" in text
+    assert text.count("disk_space") == 1
+    assert "3 hosts         mbx1, n1, n2" in text
+    assert "The preflight checks failed: 1 failed" in text
+    assert text.endswith("mailops_exchange_overrides.")
 
 
 def shown(given: dict[str, Any], *, listed: bool = True) -> list[str]:
@@ -39,11 +45,15 @@ def test_passed_checks_are_counted_and_not_listed() -> None:
     given = estate() | {"own_packages": {SP2["package"]["path"].casefold(): {"size": 1000, "sha256": None}}}
     passed = sum(line.startswith("passed ") for line in table(judged(given)["gates"], "passed"))
     (verdict,) = shown(given)
-    assert verdict.startswith("The preflight checks passed") and f" {passed} passed" in verdict and "-v" in verdict
+    assert verdict.startswith("The preflight checks passed")
+    assert f" {passed} passed" in verdict
+    assert "-v" in verdict
     given["hosts"]["mbx1"]["facts"]["drift"] = 900.0
     lines = shown(given)
-    assert lines[0].split()[:3] == ["failed", "clock", "mbx1"] and "do: Set the clock" in " ".join(lines)
-    assert len(lines) < 10 and "disk_space" not in " ".join(lines)
+    assert lines[0].split()[:3] == ["failed", "clock", "mbx1"]
+    assert "do: Set the clock" in " ".join(lines)
+    assert len(lines) < 10
+    assert "disk_space" not in " ".join(lines)
     assert shown(given, listed=False)[0].startswith("The preflight checks failed: 1 failed")
 
 
@@ -53,17 +63,21 @@ def test_one_cause_on_several_hosts_is_one_row() -> None:
         given["hosts"][name]["facts"]["drift"] = 900.0
     result = judged(given)
     text = " ".join("\n".join(table(result["gates"], result["verdict"], 200)).split())
-    assert text.count("do: Set the clock") == 1 and "The preflight checks failed: 1 failed" in text
+    assert text.count("do: Set the clock") == 1
+    assert "The preflight checks failed: 1 failed" in text
     assert "failed clock n1,n2 the host's clock is 900 seconds" in text
 
 
 def test_a_long_text_has_the_whole_width() -> None:
     row = {"id": "clock", "host": "n1", "result": "failed", "why": "", "remedy": "Set it.", "overridden": None}
     short = table([{**row, "observed": "it is slow"}], "failed", 80)
-    assert short[1].endswith("n1              it is slow") and short[2].split() == ["do:", "Set", "it."]
+    assert short[1].endswith("n1              it is slow")
+    assert short[2].split() == ["do:", "Set", "it."]
     long = table([{**row, "observed": "it is slow " * 20}], "failed", 80)
-    assert long[1].split() == ["failed", "clock", "n1"] and len(long[2]) > 65
-    assert long[2].startswith("    it is slow") and "    do: Set it." in long
+    assert long[1].split() == ["failed", "clock", "n1"]
+    assert len(long[2]) > 65
+    assert long[2].startswith("    it is slow")
+    assert "    do: Set it." in long
     assert "it is slow" in table([{**row, "observed": "it is slow " * 10}], "failed", 110)[1]
 
 
@@ -72,7 +86,8 @@ def test_an_override_shows_its_reason() -> None:
     given["hosts"]["mbx1"]["facts"]["drift"] = 900.0
     result = judged(given, overrides=[{"gate": "clock", "reason": "It is set at eight."}])
     text = "\n".join(table(result["gates"], result["verdict"], 120))
-    assert "overridden  clock" in text and "overridden: It is set at eight." in text
+    assert "overridden  clock" in text
+    assert "overridden: It is set at eight." in text
     assert "The preflight checks passed: 1 overridden" in text
     assert "do: Set the clock" not in text
 

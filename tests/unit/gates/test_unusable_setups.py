@@ -65,7 +65,8 @@ def test_only_a_command_that_the_site_has_not_asked_for_yields_to_an_operator() 
     assert row(judged(given), "setup_account", "n1")["result"] == "failed"
     given["updates"][0]["digest_command"] = None
     finding = row(judged(given), "setup_account", "n1")
-    assert (finding["result"], finding["by_operator"]) == ("warning", [given["updates"][0]["id"]])
+    assert finding["result"] == "warning"
+    assert finding["by_operator"] == [given["updates"][0]["id"]]
     assert row(judged(given | {"setup_method": "command"}), "setup_account", "n1")["result"] == "failed"
 
 

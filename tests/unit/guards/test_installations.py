@@ -28,7 +28,8 @@ from ansible_collections.mailops.exchange.tests.support.estates.modern import mo
 
 pytestmark = pytest.mark.ci
 
-BUILD, LATER_BUILD = "15.2.1748.10", "15.2.1748.26"
+BUILD = "15.2.1748.10"
+LATER_BUILD = "15.2.1748.26"
 
 
 @contextmanager

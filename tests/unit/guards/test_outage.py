@@ -26,8 +26,11 @@ from ansible_collections.mailops.exchange.tests.unit.guards.scripted_exchange im
     exchange_server,
 )
 
-UP, DOWN, PAUSED = 0, 1, 2
-OFFLINE, ONLINE = "1:0:639000000000000000", "1:1:639000000000000000"
+UP = 0
+DOWN = 1
+PAUSED = 2
+OFFLINE = "1:0:639000000000000000"
+ONLINE = "1:1:639000000000000000"
 
 
 @dataclass
@@ -122,6 +125,7 @@ class Member(WindowsSession):
             "MaximumPreferredActiveDatabases": None,
         }
         digit = identity[-1]
+
         copy = {
             "DatabaseName": "DB1",
             "MailboxServer": identity,

@@ -20,6 +20,7 @@ def expand(line: str, variables: dict[str, str]) -> str:
             out.append(line[at])
             at += 1
             continue
+
         end = line.find("%", at + 1)
         inside = line[at + 1 : end] if end != -1 else ""
         name, colon, how = inside.partition(":")
@@ -33,6 +34,7 @@ def expand(line: str, variables: dict[str, str]) -> str:
         else:
             out.append("%")
             at += 1
+
     return "".join(out)
 
 
@@ -57,7 +59,9 @@ def parse(line: str) -> list[tuple[str, str]]:
             tokens.append((character, "op"))
         else:
             tokens.append((character, "text"))
+
         at += 1
+
     return tokens
 
 
@@ -103,6 +107,7 @@ def run_echoes(line: str, variables: dict[str, str]) -> tuple[str, bool, str]:
         assert tokens.pop(0) == (" ", "text")
         assert tokens.pop(0) == ("(", "op")
         assert tokens.pop() == (")", "op")
+
     commands, current = [], ""
     for character, kind in tokens:
         if kind == "op" and character == "&":
@@ -114,6 +119,7 @@ def run_echoes(line: str, variables: dict[str, str]) -> tuple[str, bool, str]:
         if not current and character == " ":
             continue
         current += character
+
     commands.append(current)
     return path, append, "".join(_echo(command) for command in commands)
 
@@ -138,6 +144,7 @@ def arguments(line: str, variables: dict[str, str]) -> list[str]:
                 continue
             current += "\\" * run
             continue
+
         if character == '"':
             quoted, begun = not quoted, True
         elif character in " \t" and not quoted:
@@ -146,7 +153,9 @@ def arguments(line: str, variables: dict[str, str]) -> list[str]:
             current, begun = "", False
         else:
             current, begun = current + character, True
+
         at += 1
+
     if begun:
         found.append(current)
     return found

@@ -71,7 +71,8 @@ def test_equivalent_options_are_accepted(theirs: dict[str, Any], means: dict[str
 def test_unsupported_options_are_refused_by_name(theirs: dict[str, Any], name: str, words: str) -> None:
     with pytest.raises(Refused) as refused:
         taken(**theirs)
-    assert f"{PREFIX}{name} is not supported" in refused.value.message and words in refused.value.remedy
+    assert f"{PREFIX}{name} is not supported" in refused.value.message
+    assert words in refused.value.remedy
 
 
 def test_a_setting_of_this_collection_wins() -> None:

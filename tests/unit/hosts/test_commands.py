@@ -65,7 +65,8 @@ def test_echo_writes_exactly_the_text(text: str) -> None:
 @example(["a", ""])
 def test_write_file_writes_exactly_the_lines(lines: list[str]) -> None:
     path, append, content = cmd_model.run_echoes(*write_files(r"C:\x\a b.txt", lines), ENVIRONMENT)
-    assert (path, append) == (r"C:\x\a b.txt", False)
+    assert path == r"C:\x\a b.txt"
+    assert append is False
     assert content == "".join(line + "\n" for line in lines)
 
 
@@ -83,7 +84,8 @@ def test_long_files_are_written_in_parts(lines: list[str]) -> None:
 def test_each_line_of_a_file_is_escaped_once(monkeypatch: pytest.MonkeyPatch) -> None:
     lines, escaped = [f"line {number}" for number in range(2000)], []
     monkeypatch.setattr(f"{write_files.__module__}.escape", lambda text: escaped.append(text) or text)
-    assert len(write_files(r"C:\x", lines)) > 1 and escaped == lines
+    assert len(write_files(r"C:\x", lines)) > 1
+    assert escaped == lines
 
 
 def test_a_line_that_is_too_long_is_refused() -> None:
@@ -135,7 +137,8 @@ def test_a_line_reaches_the_second_cmd_as_it_stands(line: str) -> None:
     program, switches, handed = cmd_model.delayed("".join(each for each, unused in tokens)).partition(
         " /d /v:off /s /c "
     )
-    assert (program, bool(switches)) == (environment["COMSPEC"], True)
+    assert program == environment["COMSPEC"]
+    assert bool(switches) is True
     assert handed == f'"{line}"'
 
 

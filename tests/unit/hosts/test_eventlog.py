@@ -36,10 +36,15 @@ PRINTED = (
 
 def test_printed_events() -> None:
     first, second = parse(PRINTED, "ex1")
-    assert (first.id, first.type, first.source) == (1025, "error", "MSExchangeCluster")
+    assert first.id == 1025
+    assert first.type == "error"
+    assert first.source == "MSExchangeCluster"
     assert first.strings == ("Exchange System Attendant (EVS1)", "EVS1")
     assert first.text.split("\n")[-1] == "Seconda riga."
-    assert (second.id, second.type, second.text, second.strings) == (8001, "information", "", ())
+    assert second.id == 8001
+    assert second.type == "information"
+    assert second.text == ""
+    assert second.strings == ()
     assert first.time - second.time == 1
 
 
@@ -93,7 +98,8 @@ def test_the_host_picks_the_events(session: LabSession) -> None:
     host.log_event("Application", "MSExchangeCluster", 1025, "warning", "fourth")
     found = session.events("Application", source="msexchangecluster", ids=[1025, 2065], since=began - 1)
     assert [event.text for event in found] == ["fourth", "first"]
-    assert (found[1].type, found[1].strings) == ("error", ("a", "b"))
+    assert found[1].type == "error"
+    assert found[1].strings == ("a", "b")
     assert [event.text for event in session.events("Application", since=began + 50)] == ["fourth"]
     several = session.events("Application", source=["ESE BACKUP", "ClusSvc"], since=began - 1)
     assert [event.text for event in several] == ["second\nline"]
@@ -142,11 +148,13 @@ def test_over_the_wire_in_other_languages(tmp_path: Path, language: str) -> None
             began = session.clock.now()
             with lab.world.clock.lock:
                 host.log_event("Application", "MSExchangeCluster", 1025, "error", "Büro: è fallito", ["SA", "c1037b44"])
+
             found = session.events("Application", source="MSExchangeCluster", ids=[1025], since=began - 3600)
             assert [(event.id, event.type, event.strings) for event in found] == [(1025, "error", ("SA", "c1037b44"))]
             assert found[0].text == "Büro: è fallito"
             assert session.events("Application", ids=[4711], since=began) == []
             assert session.file_version("C:\\Program Files\\Exchsrvr\\bin\\store.exe") == "6.5.7226.6"
+
             answers = session.ask(
                 ["ver"],
                 values=["HKLM\\SOFTWARE\\Microsoft\\Exchange\\Setup", "HKLM\\Nosuch"],
@@ -159,6 +167,7 @@ def test_over_the_wire_in_other_languages(tmp_path: Path, language: str) -> None
             assert answers.registry.trees["HKLM\\SOFTWARE\\Microsoft\\Exchange"].keys() >= {"Setup"}
             assert "Exchange" in (answers.registry.subkeys["HKLM\\SOFTWARE\\Microsoft"] or [])
             assert answers.registry.subkeys["HKLM\\Nosuch"] is None
-            assert (answers.services.keys(), answers.services["MSExchangeIS"].state) == ({"MSExchangeIS"}, "running")
+            assert answers.services.keys() == {"MSExchangeIS"}
+            assert answers.services["MSExchangeIS"].state == "running"
     finally:
         lab.stop()

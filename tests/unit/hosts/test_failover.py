@@ -36,7 +36,8 @@ def test_the_cluster_state_is_read_and_changed() -> None:
     with cluster_of() as (cluster, lab):
         seen = cluster.read_status()
         assert seen.nodes == {"N1": "up", "N2": "up", "N3": "up"}
-        assert (seen.owner, seen.core) == ("N1", "Clustergruppe")
+        assert seen.owner == "N1"
+        assert seen.core == "Clustergruppe"
         assert cluster.keeps_majority_without("n1")
         assert cluster.pause("n1")
         assert not cluster.pause("n1")
@@ -44,15 +45,18 @@ def test_the_cluster_state_is_read_and_changed() -> None:
         assert cluster.move_core("n3")
         assert not cluster.move_core("N3")
         assert lab.world.failover["DAG1"].core_owner.name == "n3"
+
         with pytest.raises(Refused, match="cannot move to N1, which is paused"):
             cluster.move_core("n1")
         assert cluster.resume("N1")
         assert not cluster.resume("N1")
+
         with pytest.raises(Refused, match="no node n9"):
             cluster.resume("n9")
         with lab.world.clock.lock:
             lab.world.hosts["n3"].stop_service("ClusSvc")
             lab.world.clock.sleep(30)
+
         with pytest.raises(Refused, match="N3 is not active in its cluster: it is down"):
             cluster.pause("n3")
         # if two nodes are left without a witness, only the first one has a vote
@@ -82,10 +86,8 @@ def test_until_when_a_cluster_keeps_a_node_out() -> None:
         member = Membership(cluster._session, MagicMock(ExchangeShell), "N1", "DAG1", "", 60)
         assert member.why_not_in_cluster()[1] == "Start-ClusterNode N1 -ClearQuarantine clears it"
         lab.world.hosts["n1"].events.clear()
-        assert (
-            "service is running" in member.why_not_in_cluster()[0]
-            and "-ClearQuarantine" in member.why_not_in_cluster()[1]
-        )
+        assert "service is running" in member.why_not_in_cluster()[0]
+        assert "-ClearQuarantine" in member.why_not_in_cluster()[1]
 
 
 def test_a_node_that_wmi_refuses_to_resume(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -105,7 +107,8 @@ def test_a_node_that_wmi_refuses_to_resume(monkeypatch: pytest.MonkeyPatch) -> N
 def test_an_owner_that_is_no_node_could_be_this_one() -> None:
     with cluster_of() as (cluster, _lab):
         owned = cluster.read_if_owned("n1")
-        assert owned is not None and owned.owner == "N1"
+        assert owned is not None
+        assert owned.owner == "N1"
         assert cluster.read_if_owned("n2") is None
     odd = {"host": "n1", "on": "answer MSCluster_ResourceGroup OwnerNode", "do": "other"}
     with (

@@ -40,7 +40,9 @@ class Krb5Error(Exception):
 )
 def test_a_known_number(error: Exception, what: str) -> None:
     found = kerberos_errors.cause(error)
-    assert found is not None and what in found[0] and found[1]
+    assert found is not None
+    assert what in found[0]
+    assert found[1]
 
 
 @pytest.mark.parametrize("error", [Krb5Error(7), Exception("Minor (12)"), ValueError("x")])

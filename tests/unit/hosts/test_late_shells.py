@@ -84,5 +84,6 @@ def test_a_changing_command_that_has_started_is_not_sent_again(monkeypatch):
         requests = refuse_once(monkeypatch, "/Receive", soap.profile_unloaded())
         with pytest.raises(ConnectionLost):
             session.run("echo there", changes=True)
-        assert session.mutated and session.shell is None
+        assert session.mutated
+        assert session.shell is None
     assert len(requests) == 1

@@ -174,7 +174,8 @@ def test_a_job_of_an_earlier_release_is_seen_to_its_end(lab: Lab) -> None:
         put_legacy_folder_away(found)
         assert files.exists(ROOT), "it is at work there"
         state = job.wait(3600, "the setup")
-        assert (state.phase, state.exit_code) == ("finished", 3010)
+        assert state.phase == "finished"
+        assert state.exit_code == 3010
         job.clear()
         assert job.observe().phase == "none"
         # The next task starts in a folder that other users cannot write to.

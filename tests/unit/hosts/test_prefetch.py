@@ -31,7 +31,8 @@ def test_what_is_asked_ahead_is_answered_without_a_call(session: LabSession) -> 
     assert session.boot_time() == plain.boot_time()
     asked = {"values": [KEY], "services": ["ClusSvc"]}
     assert session.ask(**asked) == plain.ask(**asked)
-    assert len(session.lines) == 1 and len(plain.lines) == 3
+    assert len(session.lines) == 1
+    assert len(plain.lines) == 3
 
 
 def test_an_answer_is_given_once(session: LabSession) -> None:
@@ -54,7 +55,8 @@ def test_what_is_wanted_twice_is_asked_once_and_answered_twice(session: LabSessi
 def test_only_the_rest_of_several_lines_is_asked(session: LabSession) -> None:
     session.ask_ahead([machine.BOOT_TIME, machine.PROCESSES])
     outputs = session.run_all(["ver", machine.BOOT_TIME, "hostname"])
-    assert "LastBootUpTime" in outputs[1].stdout and "LastBootUpTime" not in session.lines[1]
+    assert "LastBootUpTime" in outputs[1].stdout
+    assert "LastBootUpTime" not in session.lines[1]
     assert "LastBootUpTime" not in outputs[0].stdout + outputs[2].stdout
 
 
@@ -70,7 +72,8 @@ def test_answers_that_cannot_be_told_apart_are_asked_for_one_by_one() -> None:
     row = '"System","4","Console","0","28 K"\n'
     fake = FakeSession(answer=lambda line: Output(0, row if line == machine.PROCESSES else "?"))
     fake.ask_ahead([machine.PROCESSES, machine.BOOT_TIME])
-    assert fake.processes() == [("System", 4)] and fake.sent[-1] == machine.PROCESSES
+    assert fake.processes() == [("System", 4)]
+    assert fake.sent[-1] == machine.PROCESSES
 
 
 def test_a_host_that_does_not_answer_is_unreachable() -> None:
@@ -86,4 +89,5 @@ def test_all_questions_of_a_machine_are_the_lines_that_it_asks(session: LabSessi
     session.processes()
     for drive in ("C:", "C:", "C:"):
         assert session.free_space(drive)
-    assert len(session.lines) == 1 and not any(session.prefetched.values())
+    assert len(session.lines) == 1
+    assert not any(session.prefetched.values())

@@ -138,4 +138,6 @@ def test_a_redirect_target_is_sanitized_before_it_is_reported(lab: Lab, address:
             error = refused(lambda: session.run("ver", changes=False), elsewhere)
             assert f" to {told.format(**places)} (HTTP status 302)" in error.message
             seen = identify(session.endpoint, "n1")
-    assert (seen.result, seen.seen, seen.remedy) == ("failed", error.message, error.remedy)
+    assert seen.result == "failed"
+    assert seen.seen == error.message
+    assert seen.remedy == error.remedy

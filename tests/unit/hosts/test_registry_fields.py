@@ -31,7 +31,8 @@ def test_each_value_by_its_kind(key: str, name: str) -> None:
 
 def test_a_key_that_is_not_there() -> None:
     windows = Key(WINDOWS, "ex2", None)
-    assert not windows.exists and Key(WINDOWS, "ex2", {}).exists
+    assert not windows.exists
+    assert Key(WINDOWS, "ex2", {}).exists
     assert windows["CSDVersion"] is None
     with pytest.raises(NotKnown, match="which does not exist"):
         windows["CurrentVersion"]

@@ -15,10 +15,15 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.rights impo
     Rights,
 )
 
-OURS, USERS = Account(ADMINISTRATORS, r"VORDEFINIERT\Administratoren"), Account("S-1-5-32-545", r"BUILTIN\Users")
+OURS = Account(ADMINISTRATORS, r"VORDEFINIERT\Administratoren")
+USERS = Account("S-1-5-32-545", r"BUILTIN\Users")
 SCANNER = Account("S-1-5-21-1-2-3-1105", r"CONTOSO\scanner")
-FULL, READ, ADD_FILE, ADD_FOLDER = 0x1F01FF, 0x1200A9, 0x2, 0x4
-INHERIT_ONLY, DENIES = 0x8, 1
+FULL = 0x1F01FF
+READ = 0x1200A9
+ADD_FILE = 0x2
+ADD_FOLDER = 0x4
+INHERIT_ONLY = 0x8
+DENIES = 1
 
 
 def rights(*entries: Entry, owner: Account = OURS) -> Rights:

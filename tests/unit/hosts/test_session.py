@@ -301,7 +301,8 @@ def wait_for_host(*answered: Exception | None) -> tuple[Scripted, list[str], lis
 
 def test_a_host_that_does_not_respond_is_reported_after_some_minutes() -> None:
     session, said, called, error = wait_for_host(None, Unreachable("n1 does not answer"))
-    assert isinstance(error, WaitTimeout) and session.reconnected > 50
+    assert isinstance(error, WaitTimeout)
+    assert session.reconnected > 50
     assert len(called) == len(said) == 4, "at 5, 20, 35 and 50 minutes"
     assert all("no response since " in text and text.endswith("n1 does not answer") for text in said)
     # One check in each minute succeeds.
@@ -311,7 +312,8 @@ def test_a_host_that_does_not_respond_is_reported_after_some_minutes() -> None:
 def test_the_third_refused_logon_ends_a_wait() -> None:
     refused = Unreachable("n1 does not accept user anna", remedy="see ansible_password", why=LOGON_REFUSED)
     session, error = wait_for_host(refused)[::3]
-    assert error is refused and session.reconnected == 3
+    assert error is refused
+    assert session.reconnected == 3
     assert session.clock.now() >= 300, "a host that is starting refuses the right password, too"
     # What was not even tried says less than the host itself.
     assert wait_for_host(refused, NotTried("anna", "here", "n1"))[3] is refused

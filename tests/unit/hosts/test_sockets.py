@@ -19,7 +19,8 @@ import pytest
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts import diagnosis, sockets
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.sockets import connect, reachable_address
 
-DEAD, LIVE = "127.9.9.8", "127.9.9.9"
+DEAD = "127.9.9.8"
+LIVE = "127.9.9.9"
 
 
 @pytest.fixture
@@ -75,7 +76,9 @@ def test_the_address_that_responds_is_used_and_the_other_one_is_reported(
         assert reachable_address("ex1", port, 60) == LIVE
     assert answers == [(LIVE, 0)], "nobody waits for the other one"
     found = diagnosis.check_port("ex1", port, "WinRM", timeout=0.3)
-    assert (found.result, DEAD in found.seen, LIVE in found.seen) == ("warning", True, False)
+    assert found.result == "warning"
+    assert (DEAD in found.seen) is True
+    assert (LIVE in found.seen) is False
     assert diagnosis.check_port(DEAD, port, "WinRM", timeout=0.3).result == "failed"
 
 

@@ -72,7 +72,9 @@ def test_a_long_wait_polls_less_often() -> None:
 
     assert wait_for(probe, what="setup", timeout=7200, clock=clock, interval=10)
     pauses = [round(after - before) for before, after in pairwise(looks)]
-    assert pauses[0] == 10 and pauses == sorted(pauses) and pauses[-1] == 30
+    assert pauses[0] == 10
+    assert pauses == sorted(pauses)
+    assert pauses[-1] == 30
     looks.clear()
     clock.time = 1000.0
     assert wait_for(probe, what="setup", timeout=7200, clock=clock, interval=60)
@@ -89,9 +91,11 @@ def test_a_wait_that_affects_users_polls_early(lasts: float) -> None:
         return looks[-1] >= lasts or None
 
     assert wait_for(probe, what="x", timeout=600, clock=clock, interval=10, expect_soon=True)
-    assert looks[:2] == [0, 1] and looks[-1] <= max(lasts * 1.25, lasts + 1)
+    assert looks[:2] == [0, 1]
+    assert looks[-1] <= max(lasts * 1.25, lasts + 1)
     pauses = [after - before for before, after in pairwise(looks)]
-    assert pauses == sorted(pauses) and len(looks) <= 18 + lasts / 10
+    assert pauses == sorted(pauses)
+    assert len(looks) <= 18 + lasts / 10
     assert pauses[-1] == 10 or lasts < 50
 
 
@@ -167,7 +171,8 @@ def test_an_estate_with_a_frozen_clock_reports_the_duration_of_a_wait(real_pause
     clock.set_time(estate[0])
     assert clock.now() == 5000
     assert wait_for(probe, what="x", timeout=3600, clock=clock, interval=15, progress=said.append) == "there"
-    assert (clock.now(), said) == (8600, [])
+    assert clock.now() == 8600
+    assert said == []
     with pytest.raises(WaitTimeout):
         wait_for(lambda: None, what="x", timeout=60, clock=clock, interval=15, progress=said.append)
     assert clock.now() == 8660

@@ -14,7 +14,9 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.host_gene
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Refused
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.session import WindowsSession
 
-TODAY, BEFORE, UNKNOWN = "exchange-2026-10-su", "exchange2003-sp2", "our-own-fix"
+TODAY = "exchange-2026-10-su"
+BEFORE = "exchange2003-sp2"
+UNKNOWN = "our-own-fix"
 
 
 @pytest.mark.parametrize(

@@ -21,7 +21,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.winrm
     translate,
 )
 
-NOT_FOUND, DENIED = 2150858843, 5
+NOT_FOUND = 2150858843
+DENIED = 5
 
 
 def fault(code: int) -> WSManFaultError:

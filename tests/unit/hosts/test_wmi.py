@@ -60,7 +60,8 @@ def test_lists_and_embedded_objects() -> None:
         )
     )
     assert context == "uuid:7"
-    assert (rows[0]["One"], rows[0]["Many"]) == ("x", ["x", "", "z"])
+    assert rows[0]["One"] == "x"
+    assert rows[0]["Many"] == ["x", "", "z"]
     assert rows[0]["In"] == {"A": "1"}
 
 
@@ -168,11 +169,9 @@ def test_a_task_runs_elevated_without_an_end() -> None:
     task = fromstring(description(r"C:\mailops\x & y\run.cmd", r"CONTOSO\Müller"))
     found = {each.tag.rpartition("}")[2]: each.text for each in task.iter() if not len(each)}
     assert found["Command"] == r"C:\mailops\x & y\run.cmd"
-    assert (found["UserId"], found["RunLevel"], found["LogonType"]) == (
-        r"CONTOSO\Müller",
-        "HighestAvailable",
-        "Password",
-    )
+    assert found["UserId"] == r"CONTOSO\Müller"
+    assert found["RunLevel"] == "HighestAvailable"
+    assert found["LogonType"] == "Password"
     assert found["ExecutionTimeLimit"] == "PT0S"
 
 

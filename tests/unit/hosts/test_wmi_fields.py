@@ -42,7 +42,8 @@ def test_an_answer_without_any_known_instance_is_no_empty_one() -> None:
 def test_a_service_in_an_unknown_state_is_there() -> None:
     told = [{"Name": "A", "State": "Running"}, {"Name": "B", "State": "Resting"}, {"Name": "C", "State": None}]
     found, odd = services_of(rows("Win32_Service", "ex2", told))
-    assert (list(found), odd) == (["A"], ["B", "C"])
+    assert list(found) == ["A"]
+    assert odd == ["B", "C"]
 
 
 def test_events_without_a_number_are_passed_over_beside_others() -> None:

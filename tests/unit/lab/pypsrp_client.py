@@ -43,7 +43,8 @@ def properties(shell: PowerShell) -> list[dict[str, Any]]:
 
 
 def refusal(shell: PowerShell) -> str:
-    assert shell.state == PSInvocationState.FAILED and shell.output == []
+    assert shell.state == PSInvocationState.FAILED
+    assert shell.output == []
     return str(shell.streams.error[0])
 
 

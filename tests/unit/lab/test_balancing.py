@@ -51,7 +51,9 @@ def test_draining_ends_with_the_last_connection() -> None:
     one = member(world, "fe1")
     begun = world.clock.now()
     assert world.balancing.drain(one)
-    assert (one.state, one.in_rotation, one.connections) == ("draining", False, 12)
+    assert one.state == "draining"
+    assert one.in_rotation is False
+    assert one.connections == 12
     wait(world, lambda: one.connections == 5)
     assert one.state == "draining"
     wait(world, lambda: one.state == "stopped")
@@ -63,9 +65,11 @@ def test_draining_can_be_cut_short_and_taken_back() -> None:
     world = two()
     one, other = member(world, "fe1"), member(world, "fe2")
     world.balancing.drain(one)
-    assert world.balancing.stop(one) and one.state == "stopped"
+    assert world.balancing.stop(one)
+    assert one.state == "stopped"
     world.balancing.drain(other)
-    assert world.balancing.start(other) and other.in_rotation
+    assert world.balancing.start(other)
+    assert other.in_rotation
     world.clock.sleep(600)
     assert [one.state, other.state] == ["stopped", "converged"]
 
@@ -76,7 +80,8 @@ def test_a_suspended_member_takes_no_command_but_resume() -> None:
     assert world.balancing.suspend(one)
     assert not any(command(one) for command in (world.balancing.start, world.balancing.stop, world.balancing.drain))
     assert one.state == "suspended"
-    assert world.balancing.resume(one) and one.state == "stopped"
+    assert world.balancing.resume(one)
+    assert one.state == "stopped"
     assert world.balancing.start(one)
 
 
@@ -84,9 +89,11 @@ def test_remaining_members_converge_and_stay_in_service() -> None:
     world = two()
     one, other = member(world, "fe1"), member(world, "fe2")
     world.balancing.stop(one)
-    assert other.state == "converging" and other.serves
+    assert other.state == "converging"
+    assert other.serves
     wait(world, lambda: other.state == "converged", 30)
-    assert other.is_default and not one.in_rotation
+    assert other.is_default
+    assert not one.in_rotation
 
 
 @pytest.mark.parametrize(("written", "state"), [(None, "converged"), (1, "converged"), (0, "stopped")])
@@ -130,7 +137,8 @@ def test_a_set_out_and_updated_side_by_side_is_as_it_should_be() -> None:
     world.clock.sleep(60)
     assert rules(world) == []
     report = sets(world)["web"]
-    assert report["times"] == 1 and report["seconds"] > 1200
+    assert report["times"] == 1
+    assert report["seconds"] > 1200
 
 
 def test_an_installer_on_a_member_in_rotation_is_a_violation() -> None:

@@ -31,9 +31,11 @@ def where(site: Site) -> dict[str, str]:
 
 def test_what_a_group_tells(site: Site) -> None:
     (plain,) = properties(invoke(site, "Get-DatabaseAvailabilityGroup"))
-    assert listed(plain["Servers"]) == ["EX1", "EX2", "EX3"] and plain["PrimaryActiveManager"] is None
+    assert listed(plain["Servers"]) == ["EX1", "EX2", "EX3"]
+    assert plain["PrimaryActiveManager"] is None
     (live,) = properties(invoke(site, "Get-DatabaseAvailabilityGroup", Identity="dag1", Status=True))
-    assert (live["PrimaryActiveManager"], live["WitnessShareInUse"]) == ("EX1", "None")
+    assert live["PrimaryActiveManager"] == "EX1"
+    assert live["WitnessShareInUse"] == "None"
     assert listed(live["OperationalServers"]) == ["EX1", "EX2", "EX3"]
 
 
@@ -64,7 +66,8 @@ def test_a_copy_and_its_logs(site: Site) -> None:
     copy = site.organization.databases[0].copies[1]
     copy.copy_queue, copy.replay_queue = 12.0, 30.0
     (found,) = properties(invoke(site, "Get-MailboxDatabaseCopyStatus", path=FULL, Identity=r"DB01\EX2"))
-    assert (str(found["Status"]), found["ActiveDatabaseCopy"]) == ("Healthy", "ex1")
+    assert str(found["Status"]) == "Healthy"
+    assert found["ActiveDatabaseCopy"] == "ex1"
     assert found["LastLogGenerated"] - found["LastLogInspected"] == found["CopyQueueLength"] == 12
     assert found["LastLogInspected"] - found["LastLogReplayed"] == found["ReplayQueueLength"] == 30
 
@@ -72,18 +75,22 @@ def test_a_copy_and_its_logs(site: Site) -> None:
 def test_a_server_is_emptied_as_far_as_it_can_be(site: Site) -> None:
     site.organization.databases[0].copies[1].lasting = "Suspended"
     shell = invoke(site, "Move-ActiveMailboxDatabase", Server="EX1", Confirm=False)
-    assert shell.output == [] and where(site)["DB01"] == "EX1"
+    assert shell.output == []
+    assert where(site)["DB01"] == "EX1"
     (error,) = shell.streams.error
-    assert error.reason == "AmDbActionWrapperException" and "following state: 'Suspended'" in str(error)
+    assert error.reason == "AmDbActionWrapperException"
+    assert "following state: 'Suspended'" in str(error)
     assert invoke(site, "Resume-MailboxDatabaseCopy", Identity=r"DB01\EX2").output == []
     (moved,) = properties(invoke(site, "Move-ActiveMailboxDatabase", Server="EX1", Confirm=False))
-    assert (moved["ActiveServerAtStart"], moved["ActiveServerAtEnd"]) == ("ex1", "ex2")
+    assert moved["ActiveServerAtStart"] == "ex1"
+    assert moved["ActiveServerAtEnd"] == "ex2"
     assert where(site) == {"DB01": "EX2", "DB02": "EX2", "Archive": "EX3"}
 
 
 def test_nobody_can_confirm(site: Site) -> None:
     shell = invoke(site, "Move-ActiveMailboxDatabase", Identity="DB01")
-    assert "does not support user interaction" in str(shell.streams.error[0]) and where(site)["DB01"] == "EX1"
+    assert "does not support user interaction" in str(shell.streams.error[0])
+    assert where(site)["DB01"] == "EX1"
 
 
 def test_a_server_that_is_to_hold_nothing(site: Site) -> None:
@@ -91,7 +98,8 @@ def test_a_server_that_is_to_hold_nothing(site: Site) -> None:
     invoke(site, "Set-MailboxServer", Identity="EX2", DatabaseCopyAutoActivationPolicy="Blocked", **asked)
     assert where(site)["DB02"] == "EX3"
     (found,) = properties(invoke(site, "Get-MailboxServer", Identity="EX2"))
-    assert found["DatabaseCopyAutoActivationPolicy"] == "Blocked" and found["DatabaseAvailabilityGroup"] == "DAG1"
+    assert found["DatabaseCopyAutoActivationPolicy"] == "Blocked"
+    assert found["DatabaseAvailabilityGroup"] == "DAG1"
     assert found["DatabaseCopyActivationDisabledAndMoveNow"] is True
 
 
@@ -100,7 +108,9 @@ def test_a_suspended_copy(site: Site) -> None:
     assert "is the active copy" in str(shell.streams.error[0])
     invoke(site, "Suspend-MailboxDatabaseCopy", Identity=r"DB01\EX2", SuspendComment="disk", Confirm=False)
     (found,) = properties(invoke(site, "Get-MailboxDatabaseCopyStatus", Identity=r"DB01\EX2"))
-    assert (found["Status"], found["ActivationSuspended"], found["SuspendComment"]) == ("Suspended", True, "disk")
+    assert found["Status"] == "Suspended"
+    assert found["ActivationSuspended"] is True
+    assert found["SuspendComment"] == "disk"
     members = properties(invoke(site, "Get-MailboxServerRedundancy", DatabaseAvailabilityGroup="DAG1"))
     assert {str(each["Identity"]): each["SafeForMaintenance"] for each in members} == {
         "EX1": False,
@@ -114,7 +124,8 @@ def test_a_suspended_copy(site: Site) -> None:
 def test_databases_and_who_has_copies(site: Site) -> None:
     found = {each["Name"]: each for each in properties(invoke(site, "Get-MailboxDatabase", Server="EX3", Status=True))}
     assert set(found) == {"DB02", "Archive"}
-    assert (found["DB02"]["ReplicationType"], found["Archive"]["ReplicationType"]) == ("Remote", "None")
+    assert found["DB02"]["ReplicationType"] == "Remote"
+    assert found["Archive"]["ReplicationType"] == "None"
     assert listed(found["DB02"]["ActivationPreference"]) == ["[EX2, 1]", "[EX3, 2]", "[EX1, 3]"]
     assert found["DB02"]["MountedOnServer"] == "EX2.contoso.example"
 

@@ -156,13 +156,16 @@ def test_a_copy_that_was_away_catches_up(dag: Dag) -> None:
     away, services = copy(dag, "EX3"), dag.server("EX3").services
     services["MSExchangeRepl"] = False
     dag.pass_time(1800)
-    assert (away.copy_queue, away.replay_queue) == (1800, 0)
+    assert away.copy_queue == 1800
+    assert away.replay_queue == 0
     services["MSExchangeRepl"] = True
     needs = away.behind()
     dag.pass_time(60)
-    assert away.copy_queue == 0 and away.replay_queue > 50
+    assert away.copy_queue == 0
+    assert away.replay_queue > 50
     dag.pass_time(needs)
-    assert (away.copy_queue, away.replay_queue) == (0, 0)
+    assert away.copy_queue == 0
+    assert away.replay_queue == 0
 
 
 def test_after_a_server_has_died_a_copy_that_lacks_logs_is_none(dag: Dag) -> None:

@@ -31,8 +31,10 @@ def site() -> Iterator[Site]:
 
 def test_at_the_plain_level_properties_are_text(site: Site) -> None:
     first, second, third = properties(invoke(site, "Get-ExchangeServer"))
-    assert first["Fqdn"] == "ex1.contoso.example" and first["AdminDisplayVersion"] == "Version 15.2 (Build 2562.17)"
-    assert (second["Edition"], third["Edition"]) == ("Standard", "Enterprise")
+    assert first["Fqdn"] == "ex1.contoso.example"
+    assert first["AdminDisplayVersion"] == "Version 15.2 (Build 2562.17)"
+    assert second["Edition"] == "Standard"
+    assert third["Edition"] == "Enterprise"
     assert first["IsMailboxServer"] is True
 
 
@@ -59,7 +61,8 @@ def test_a_certificate_travels_as_its_bytes_alone(site: Site) -> None:
         assert certificate.not_valid_after_utc == NOW + timedelta(days=40)
         told = dict(re.findall(r"\[([\w ]+)\]\r?\n  (.*?)\r?\n", found.to_string))
         assert list(told) == ["Subject", "Issuer", "Serial Number", "Not Before", "Not After", "Thumbprint"]
-        assert (told["Subject"], told["Not After"]) == ("CN=mail.contoso.example", "01/27/2027 02:00:00")
+        assert told["Subject"] == "CN=mail.contoso.example"
+        assert told["Not After"] == "01/27/2027 02:00:00"
         assert told["Thumbprint"] == certificate.fingerprint(hashes.SHA1()).hex().upper()
         assert int(told["Serial Number"], 16) == certificate.serial_number
 
@@ -114,10 +117,12 @@ def test_each_fragment_travels_by_itself() -> None:
     client.open()
     pool.take("", client.data_to_send().data, 4096)
     assert len(list(pool.send("", 4096))) == 2, "the pool's state comes by itself"
+
     for fragment in pool.send("", 4096):
         client.receive_data(PSRPPayload(fragment, StreamType.default, None))
     while client.next_event():
         continue
+
     pipeline = ClientPowerShell(client).add_command("Get-ServerComponentState").add_parameter("Identity", "ex1")
     pipeline.start()
     target = str(pipeline.pipeline_id).upper()
@@ -125,7 +130,9 @@ def test_each_fragment_travels_by_itself() -> None:
     fragments = []
     while pool.waiting(target):
         answer = list(pool.send(target, 4096))
-        assert answer and sum(map(len, answer)) <= 4096
+        assert answer
+        assert sum(map(len, answer)) <= 4096
         fragments += answer
+
     assert all(len(each) == 21 + int.from_bytes(each[17:21], "big") for each in fragments)
     assert len(fragments) > 34

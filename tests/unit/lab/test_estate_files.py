@@ -117,7 +117,8 @@ def test_the_format_as_it_is_documented(tmp_path: Path) -> None:
     """Each key of the documented example is read."""
     estate = load(tmp_path, FROM_THE_FORMAT)
     assert estate["updates"] == ["exchange2003-sp2"]
-    assert (estate["seed"], estate["speed"]) == (7, 600)
+    assert estate["seed"] == 7
+    assert estate["speed"] == 600
     assert estate["backups"] == {"databases": 6, "system_state": 6, "controllers": None}
     front = estate["hosts"]["fe1"]
     assert front["setup"] == {"exit_code": 3010, "minutes": 12}
@@ -143,21 +144,23 @@ def test_exchange_2013_and_later_get_matching_defaults(tmp_path: Path) -> None:
     }
     assert estate["updates"] == []
     services = make_world(estate).hosts["d"].services
-    assert (services["MSExchangePop3"].state, services["MSExchangePop3"].start_type) == ("running", "auto")
-    assert (services["MSExchangeIS"].state, services["MSExchangeIS"].start_type) == ("stopped", "disabled")
+    assert services["MSExchangePop3"].state == "running"
+    assert services["MSExchangePop3"].start_type == "auto"
+    assert services["MSExchangeIS"].state == "stopped"
+    assert services["MSExchangeIS"].start_type == "disabled"
 
 
 def test_a_host_without_settings_is_complete(tmp_path: Path) -> None:
     """The name of a host is enough for an estate."""
     estate = load(tmp_path, "hosts:\n  mbx1:\n")
     host = estate["hosts"]["mbx1"]
-    assert (host["os"], host["os_service_pack"], host["product"]) == ("server2003", 2, "2003")
-    assert (host["edition"], host["service_pack"], host["channel"], host["role"]) == (
-        "standard",
-        1,
-        "winrm",
-        "back_end",
-    )
+    assert host["os"] == "server2003"
+    assert host["os_service_pack"] == 2
+    assert host["product"] == "2003"
+    assert host["edition"] == "standard"
+    assert host["service_pack"] == 1
+    assert host["channel"] == "winrm"
+    assert host["role"] == "back_end"
     assert host["setup"] == {"exit_code": 0, "minutes": 10}
     assert estate["update"] == "exchange2003-sp2"
     assert list(estate["controllers"]) == ["dc1"]
@@ -171,7 +174,9 @@ def test_a_host_without_settings_is_complete(tmp_path: Path) -> None:
         "takes_backups_after": None,
     }
     assert estate["organizations"] == {"contoso": ["mbx1"]}
-    assert (estate["domain"], estate["language"], estate["speed"]) == ("contoso.example", "en", 60)
+    assert estate["domain"] == "contoso.example"
+    assert estate["language"] == "en"
+    assert estate["speed"] == 60
 
 
 @pytest.mark.parametrize(
@@ -190,7 +195,10 @@ def test_windows_and_product_fit(
     """The product follows from Windows, and Windows from the product. Versions may be written as numbers."""
     estate = load(tmp_path, f"hosts: {{h: {written}}}")
     host = estate["hosts"]["h"]
-    assert (host["os"], host["product"], host["channel"], estate["update"]) == (os, product, channel, update)
+    assert host["os"] == os
+    assert host["product"] == product
+    assert host["channel"] == channel
+    assert estate["update"] == update
 
 
 def test_cluster_defaults(tmp_path: Path) -> None:
@@ -199,8 +207,12 @@ def test_cluster_defaults(tmp_path: Path) -> None:
     assert cluster["nodes"] == ["n1", "n2"]
     assert cluster["quorum"] == {"group": "Cluster Group", "owner": "n1", "found": True}
     server = cluster["virtual_servers"]["EVS1"]
-    assert (server["owner"], server["possible_owners"], server["preferred_owners"]) == ("n1", ["n1", "n2"], ["n1"])
-    assert (server["network_name"], server["service_pack"], server["state"]) == ("EVS1", 1, None)
+    assert server["owner"] == "n1"
+    assert server["possible_owners"] == ["n1", "n2"]
+    assert server["preferred_owners"] == ["n1"]
+    assert server["network_name"] == "EVS1"
+    assert server["service_pack"] == 1
+    assert server["state"] is None
     assert load(tmp_path, CLUSTER)["hosts"]["n1"]["edition"] == "enterprise"
 
 
@@ -397,13 +409,12 @@ hosts:
     estate = load(tmp_path, text)
     assert estate["controllers"]["dc1"]["os"] == "server2003"
     assert estate["backups"]["databases"] == {"a": 30, "sbs": None}
+
     host = estate["hosts"]["a"]
-    assert (host["pending_restart"], host["setup_rights"], host["admin_rights"], host["clock_skew"]) == (
-        False,
-        True,
-        True,
-        0,
-    )
+    assert host["pending_restart"] is False
+    assert host["setup_rights"] is True
+    assert host["admin_rights"] is True
+    assert host["clock_skew"] == 0
     assert host["services"] == {"X": {"start_type": "manual"}, "Y": "stopped"}
     assert load(tmp_path, "hosts: {a: }")["gates"] == {"overridden": []}
 
@@ -549,7 +560,8 @@ TYPED = "# Büro\nhosts:\n  mbx1:\n    free_mb: 900\n  mbx2: {processes: ['Ä ö
 def test_a_file_is_read_as_people_and_editors_write_it(tmp_path: Path, saved: bytes) -> None:
     (tmp_path / "my.yml").write_bytes(saved)
     estate = load_estate(tmp_path / "my.yml")
-    assert (estate["hosts"]["mbx1"]["free_mb"], estate["hosts"]["mbx2"]["processes"]) == (900, ["Ä ö.exe"])
+    assert estate["hosts"]["mbx1"]["free_mb"] == 900
+    assert estate["hosts"]["mbx2"]["processes"] == ["Ä ö.exe"]
 
 
 @pytest.mark.parametrize(

@@ -45,6 +45,7 @@ def test_one_after_another_down_to_the_last() -> None:
         world.hosts[name].stop_service("ClusSvc")
         world.clock.sleep(30)
         assert cluster.has_quorum()
+
     assert cluster.core_owner.name == "ex3"
     assert seen == [("ex1", "down"), ("ex2", "down")]
     assert [cluster.state(host) for host in world.hosts.values() if host.name != "other"] == ["down", "down", "up"]
@@ -53,6 +54,7 @@ def test_one_after_another_down_to_the_last() -> None:
     world.clock.sleep(30)
     assert not cluster.has_quorum(), "without the last one nobody can form the cluster"
     assert cluster.state(world.hosts["ex1"]) == "joining"
+
     world.hosts["ex3"].boot()
     world.clock.sleep(900)
     assert cluster.has_quorum()

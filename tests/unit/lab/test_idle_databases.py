@@ -45,6 +45,7 @@ def test_idle_databases_are_listed_like_other_databases(shell: Shell) -> None:
     assert rows["RDB"]["LastFullBackup"] is None
     assert rows["RDB"]["ReplicationType"].text == "None"
     assert rows["Old"]["DatabaseSize"] is None
+
     assert states(shell) == {
         "DB01\\EX1": "Mounted",
         "DB01\\EX2": "Healthy",

@@ -40,7 +40,8 @@ def test_a_service_comes_up_by_itself_later() -> None:
     for unused_try in range(2):
         host.start_service(REPLICATION)
         shell.passes(40)
-        assert (host.services[REPLICATION].state, host.services[REPLICATION].exit_code) == ("stopped", 1053)
+        assert host.services[REPLICATION].state == "stopped"
+        assert host.services[REPLICATION].exit_code == 1053
     assert [event.id for event in host.events][-2:] == [7009, 7009]
     assert shell.world.clock.wait_until(lambda: host.service_running(REPLICATION), 600)
     assert 240 <= shell.world.clock.time - began < 260

@@ -85,7 +85,8 @@ def test_a_property_about_one_server(do: str | None, more: dict[str, Any], found
 def test_an_odd_answer_affects_one_of_several_servers() -> None:
     shell = shell_with(on="answer Get-MailboxServer DatabaseCopyAutoActivationPolicy", do="other", times=9)
     told = {each["Name"]: each["DatabaseCopyAutoActivationPolicy"] for each in ask(shell, "Get-MailboxServer")}
-    assert (told["EX2"], told["EX1"].text) == (7, "Unrestricted")
+    assert told["EX2"] == 7
+    assert told["EX1"].text == "Unrestricted"
     shell = shell_with(on="answer Get-MailboxDatabaseCopyStatus", do="missing", times=9)
     told = ask(shell, "Get-MailboxDatabaseCopyStatus", Identity="DB01")
     assert [each["MailboxServer"] for each in told] == ["EX1"]

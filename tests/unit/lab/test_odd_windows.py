@@ -75,7 +75,8 @@ def test_the_same_by_wmic() -> None:
     assert [text for text in made.lines(line) if text] == ["Name=Spooler"]
     assert [text for text in made.lines(line) if text] == ["Name=Spooler", "State=Running"]
     refused = console("Win32_Service", "refused").run(line)
-    assert ("Access denied" in refused.stderr, refused.stdout) == (True, "")
+    assert ("Access denied" in refused.stderr) is True
+    assert refused.stdout == ""
     assert "No Instance" in console("Win32_Service", "missing").run(line).stderr
 
 
@@ -100,7 +101,9 @@ def test_a_key_of_the_registry() -> None:
     for do, said in (("missing", "unable to find"), ("refused", "denied")):
         made = console(KEY.replace("HKLM", "HKEY_LOCAL_MACHINE").upper(), do)
         result = made.run(f'reg query "{KEY}"')
-        assert (result.exit_code, said in result.stderr, result.stdout) == (1, True, "")
+        assert result.exit_code == 1
+        assert (said in result.stderr) is True
+        assert result.stdout == ""
         assert made.code(f'reg query "{KEY}"') == 0
 
 
@@ -123,7 +126,8 @@ def test_a_program(do: str, more: dict[str, Any], code: int, out: str, err: str)
 def test_a_program_with_another_exit_code() -> None:
     made = console("sc.exe", "exit", code=1722)
     result = made.run("sc stop Spooler")
-    assert (result.exit_code, "STOP_PENDING" in result.stdout) == (1722, True)
+    assert result.exit_code == 1722
+    assert ("STOP_PENDING" in result.stdout) is True
 
 
 def test_only_since_the_restart() -> None:

@@ -21,7 +21,8 @@ def test_a_client_access_server_has_no_roles_to_be_tested() -> None:
     assert all(row["RequiredServicesRunning"] for row in shell("Test-ServiceHealth", Server="mbx1"))
     with pytest.raises(Problem, match=r"no Microsoft Exchange 2007 server roles installed on CAS1\.contoso") as found:
         shell("Test-ServiceHealth", Server="cas1")
-    assert (found.value.kind, found.value.category) == ("NoExchangeRoleInstalledException", 5)
+    assert found.value.kind == "NoExchangeRoleInstalledException"
+    assert found.value.category == 5
     assert [row["Name"] for row in shell("Get-TransportService")] == ["MBX1"]
     with pytest.raises(Problem, match="'cas1' couldn't be found"):
         shell("Get-TransportService", Identity="cas1")

@@ -26,7 +26,8 @@ def test_a_package_is_unpacked() -> None:
         console.host.context("CONTOSO\\exsetup", "batch"),
     )
     result = console.run('C:\\mailops\\E3SP2ENG.EXE /x:"C:\\mailops\\un packed" /q')
-    assert (result.exit_code, result.changing) == (0, True)
+    assert result.exit_code == 0
+    assert result.changing is True
     assert console.host.files.exists("C:\\mailops\\un packed\\setup\\i386\\update.exe")
 
 
@@ -42,7 +43,8 @@ def test_a_network_logon_cannot_install() -> None:
     console = Console("mbx1", user="exsetup")
     path = put_setup(console.world, "mbx1")
     result = console.run(f"{path} /unattend")
-    assert (result.exit_code, result.changing) == (1603, True)
+    assert result.exit_code == 1603
+    assert result.changing is True
     assert console.host.service_pack == 1
 
 
@@ -59,7 +61,8 @@ def test_a_file_that_is_no_program_is_refused() -> None:
     console = as_setup_account()
     console.host.files.write_virtual("C:\\mailops\\other.exe", 1000)
     result = console.run("C:\\mailops\\other.exe")
-    assert (result.exit_code, result.stderr) == (1, "The system cannot execute the specified program.\r\n")
+    assert result.exit_code == 1
+    assert result.stderr == "The system cannot execute the specified program.\r\n"
 
 
 def test_an_installation_ends_with_its_host() -> None:

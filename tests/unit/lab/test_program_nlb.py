@@ -44,7 +44,8 @@ def test_what_changes_stands_in_the_journal() -> None:
 def test_what_cannot_be_done_says_so(line: str) -> None:
     name = "mbx1" if line == "wlbs query" else "fe1"
     output = session(name).run(line, changes=True)
-    assert output.exit_code == 1 and len(output.stdout.splitlines()) > 1
+    assert output.exit_code == 1
+    assert len(output.stdout.splitlines()) > 1
 
 
 @pytest.mark.parametrize(("language", "text"), [("it", "Host 1: convergenza completata"), ("de", "als STANDARD")])

@@ -66,19 +66,23 @@ def test_a_listing(today: Console) -> None:
 
 def test_a_folder_is_closed(today: Console, scanner: Console) -> None:
     result = today.run(CLOSE)
-    assert (result.exit_code, result.changing) == (0, True)
+    assert result.exit_code == 0
+    assert result.changing is True
     assert today.lines("icacls C:\\place")[:2] == [
         "C:\\place NT AUTHORITY\\SYSTEM:(OI)(CI)(F)",
         "         BUILTIN\\Administrators:(OI)(CI)(F)",
     ]
     assert scanner.code("type C:\\place\\a.txt") == 1
+
     # An owner can always change the access list, until the file belongs to another account.
     assert scanner.code("icacls C:\\place /grant scanner:(OI)(CI)F") == 0
     assert scanner.out("type C:\\place\\a.txt") == "a\n"
     result = today.run("takeown /f C:\\place /a")
-    assert (result.exit_code, result.changing) == (0, True)
+    assert result.exit_code == 0
+    assert result.changing is True
     assert 'SUCCESS: The file (or folder): "C:\\place" now owned by the administrators group.' in result.stdout
     assert owner(today, "C:\\place") == identities.ADMINISTRATORS
+
     today.run("icacls C:\\place /remove scanner")
     assert scanner.code("icacls C:\\place /grant scanner:F") == 5
     assert scanner.code("takeown /f C:\\place") == 1
@@ -127,7 +131,8 @@ def test_inheritance_is_cut_off_and_comes_back(today: Console) -> None:
 )
 def test_what_is_wrong_is_said(today: Console, line: str, code: int, said: str) -> None:
     result = today.run(line)
-    assert (result.exit_code, said in result.stderr) == (code, True)
+    assert result.exit_code == code
+    assert (said in result.stderr) is True
 
 
 def test_an_owner_is_set(today: Console, scanner: Console) -> None:
@@ -154,10 +159,13 @@ def test_links(today: Console, scanner: Console) -> None:
     assert "link" not in today.lines("dir /b /a-l C:\\")
     assert today.run("dir /b /al C:\\place").exit_code == 1
     assert today.lines("dir /b C:\\link") == ["a.txt"]
+
     told = today.lines("fsutil reparsepoint query C:\\link")
-    assert (told[0], told[-1]) == ("Reparse Tag Value : 0xa0000003", "Print Name:            C:\\place")
+    assert told[0] == "Reparse Tag Value : 0xa0000003"
+    assert told[-1] == "Print Name:            C:\\place"
     none = today.run("fsutil reparsepoint query C:\\place")
-    assert (none.exit_code, none.stdout) == (1, "Error 4390: The file or directory is not a reparse point.\r\n")
+    assert none.exit_code == 1
+    assert none.stdout == "Error 4390: The file or directory is not a reparse point.\r\n"
     assert today.code("rd C:\\link") == 0
     assert today.lines("dir /b C:\\place") == ["a.txt"]
     assert today.lines("dir /b /al C:\\") == ["Documents and Settings"]

@@ -71,7 +71,8 @@ def test_single_values(console: Console, arguments: str, rows: list[tuple[str, s
 )
 def test_what_is_missing(console: Console, line: str) -> None:
     result = console.run(line)
-    assert (result.exit_code, result.stdout) == (1, "")
+    assert result.exit_code == 1
+    assert result.stdout == ""
     assert "The system was unable to find the specified registry key or value" in result.stderr
 
 
@@ -81,7 +82,8 @@ def test_what_is_missing(console: Console, line: str) -> None:
 )
 def test_arguments_that_make_no_sense(console: Console, line: str) -> None:
     result = console.run(line)
-    assert (result.exit_code, result.stdout) == (1, "")
+    assert result.exit_code == 1
+    assert result.stdout == ""
     assert result.stderr.startswith("Error:")
 
 

@@ -29,7 +29,8 @@ def test_the_layout_of_a_query(console: Console) -> None:
         "        WAIT_HINT          : 0x0\n"
     )
     pid = console.host.services["Spooler"].pid
-    assert pid and f"        PID                : {pid}" in console.lines("sc queryex Spooler")
+    assert pid
+    assert f"        PID                : {pid}" in console.lines("sc queryex Spooler")
     assert "        START_TYPE         : 2   AUTO_START" in console.lines("sc qc Spooler")
     assert "        DEPENDENCIES       : RpcSs" in console.lines("sc qc Spooler")
 
@@ -134,10 +135,12 @@ def test_a_service_refuses_to_stop_whoever_asks(
     console.host.services["Spooler"].refuses = how
     assert console.run("sc stop Spooler").stdout.replace("\r\n", "\n").startswith(by_sc)
     result = console.run("net stop Spooler")
-    assert (result.exit_code, by_net in result.stderr) == (2, True)
+    assert result.exit_code == 2
+    assert (by_net in result.stderr) is True
     assert console.code("sc config Spooler start= disabled") == configured
     service = console.host.services["Spooler"]
-    assert (service.state, service.start_type) == ("running", "auto" if configured else "disabled")
+    assert service.state == "running"
+    assert service.start_type == ("auto" if configured else "disabled")
     assert any("(NOT_STOPPABLE" in row for row in console.lines("sc query Spooler")) == (how == "control")
 
 

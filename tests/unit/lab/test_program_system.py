@@ -32,7 +32,8 @@ def test_filters(console: Console) -> None:
     assert console.lines(line)[0].startswith(f'"clussvc.exe","{pid}",')
     assert console.lines(f'tasklist /fo csv /nh /fi "pid eq {pid}" /svc') == [f'"clussvc.exe","{pid}","ClusSvc"']
     result = console.run('tasklist /fo csv /nh /fi "imagename eq nosuch.exe"')
-    assert (result.exit_code, result.stdout) == (0, "INFO: No tasks running with the specified criteria.\r\n")
+    assert result.exit_code == 0
+    assert result.stdout == "INFO: No tasks running with the specified criteria.\r\n"
     assert console.code('tasklist /fi "nosuch eq 1"') == 1
     assert console.code("tasklist /nosuch") == 1
     assert console.lines('tasklist /fi "imagename eq clus*"')[2].startswith("=====")
@@ -108,7 +109,8 @@ def test_wmi_queries_that_fail(console: Console) -> None:
     assert console.code("wmic nosuch get x <nul") == 44135
     assert console.code("wmic os get Nosuch <nul") != 0
     result = console.run("wmic process where \"name='nosuch'\" get Name /value <nul")
-    assert (result.exit_code, result.stdout) == (0, "")
+    assert result.exit_code == 0
+    assert result.stdout == ""
     assert "No Instance(s) Available." in result.stderr
 
 

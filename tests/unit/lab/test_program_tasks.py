@@ -42,7 +42,11 @@ def test_a_start_in_the_past_is_only_warned_about(console: Console) -> None:
 def test_it_runs_on_demand_under_its_account_and_leaves_its_exit_code(console: Console) -> None:
     console.run(create(console))
     before = rows(console)[0]
-    assert (len(before), before[1], before[3], before[6], before[9]) == (28, "my task", "", "0", RUN)
+    assert len(before) == 28
+    assert before[1] == "my task"
+    assert before[3] == ""
+    assert before[6] == "0"
+    assert before[9] == RUN
     assert console.out('schtasks /run /tn "MY TASK"') == 'SUCCESS: Attempted to run the scheduled task "my task".\n'
     assert rows(console)[0][3] == "Running"
     console.pass_time(11)
@@ -98,17 +102,24 @@ def test_deleting(console: Console) -> None:
     assert console.code('schtasks /delete /tn "my task" /f') == 0
     assert console.out("schtasks /query") == "INFO: There are no scheduled tasks present in the system.\n"
     result = console.run('schtasks /delete /tn "my task" /f')
-    assert (result.exit_code, result.stdout) == (1, "")
+    assert result.exit_code == 1
+    assert result.stdout == ""
     assert "does not exist" in result.stderr
 
 
 def test_the_forms_of_a_listing(console: Console) -> None:
     console.run(create(console))
     heads = rows(console, "/v")[0]
-    assert (len(heads), heads[:7]) == (
-        28,
-        ["HostName", "TaskName", "Next Run Time", "Status", "Logon Mode", "Last Run Time", "Last Result"],
-    )
+    assert len(heads) == 28
+    assert heads[:7] == [
+        "HostName",
+        "TaskName",
+        "Next Run Time",
+        "Status",
+        "Logon Mode",
+        "Last Run Time",
+        "Last Result",
+    ]
     assert rows(console, "/nh") == [["my task", "Never", ""]]
     assert any(row.startswith("my task   ") for row in console.lines("schtasks /query"))
     assert "TaskName:                            my task" in console.lines("schtasks /query /fo list")

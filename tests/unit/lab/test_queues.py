@@ -52,7 +52,8 @@ def test_an_edge_server_counts_them_apart() -> None:
     host = world.hosts["edge1"]
     found = host.counters[COUNTERS.lower()][1](host)
     waiting = sum(number for name, number in found[0].items() if name != "Name" and "Aggregate" in name)
-    assert (found[0]["PoisonQueueLength"], waiting) == (2, 40)
+    assert found[0]["PoisonQueueLength"] == 2
+    assert waiting == 40
 
 
 def test_who_has_no_queues() -> None:

@@ -123,6 +123,7 @@ def test_a_correct_update_of_a_member_breaks_no_rule() -> None:
     site.hold("EX1")
     site.call(lambda: cluster.move_core(cluster.find("EX2")))
     assert site.final()["paused"] == ["ex1"]
+
     site.update("ex1")
     assert site.said(11, 12, 13) == []
     site.release("EX1")
@@ -133,6 +134,7 @@ def test_a_correct_update_of_a_member_breaks_no_rule() -> None:
         "paused": [],
         "core_owner": "ex2",
     }
+
     availability = site.world.referee.report()["availability"]
     assert availability["DAG1/DB01"]["times"] == 2
     assert 10 < availability["DAG1/DB01"]["seconds"] < 60
@@ -274,6 +276,7 @@ def test_lifting_a_state_set_by_others_is_a_violation() -> None:
     site.call(lambda: site.server("EX2").ask("Monitoring", "Functional", "Active"))
     site.release("EX2", "IntrasiteOnly")
     assert site.said(14) == []
+
     site.call(lambda: setattr(site.server("EX1"), "activation_policy", "IntrasiteOnly"))
     site.call(lambda: setattr(site.server("EX1"), "activation_policy", "Blocked"))
     site.call(lambda: site.server("EX1").ask("ImapProxy", "Sidelined", "Active"))
@@ -304,7 +307,8 @@ def test_several_members_leave_together_by_the_word_of_the_operator(
     for name in ("EX1", "EX4"):
         site.hold(name)
     told = site.said(12)
-    assert len(told) == len(said) and all(what in each for what, each in zip(said, told, strict=True)), told
+    assert len(told) == len(said), told
+    assert all(what in each for what, each in zip(said, told, strict=True)), told
 
 
 @pytest.mark.parametrize("in_progress", [True, False])

@@ -71,7 +71,8 @@ def test_the_referee_checks_which_servers_may_be_down_together(
     leaving: str, at_once: int | str, more: dict[str, Any], wrong: list[str]
 ) -> None:
     found = judged(leaving, at_once, **more)
-    assert len(found) == len(wrong) and all(text in said for text, said in zip(wrong, found, strict=True)), found
+    assert len(found) == len(wrong), found
+    assert all(text in said for text, said in zip(wrong, found, strict=True)), found
 
 
 def test_the_last_server_of_the_organisation_stays() -> None:

@@ -10,7 +10,8 @@ import pytest
 from ansible_collections.mailops.exchange.lab.rehearsal import replay_console
 from ansible_collections.mailops.exchange.lab.rehearsal.replay_book import Book, read
 
-BESIDE, INSIDE = "C:\\mailops", "C:\\Windows\\mailops"
+BESIDE = "C:\\mailops"
+INSIDE = "C:\\Windows\\mailops"
 READ = 'if exist "{0}\\roll\\a.json" (type "{0}\\roll\\a.json") else (echo M000000000000absent)'
 
 

@@ -39,7 +39,8 @@ def test_a_restart_leaves_all_services_as_they_were_but_for_those_of_a_user() ->
     estate = world()
     host = estate.hosts["ex1"]
     before = {each.name: each.state for each in host.services.values()}
-    assert len(before) > 240 and {before["sppsvc"], before["RemoteRegistry"]} == {"stopped"}
+    assert len(before) > 240
+    assert {before["sppsvc"], before["RemoteRegistry"]} == {"stopped"}
     first = next(filter(None, map(USER.fullmatch, before)))[1]
     restarted(host)
     assert not [name for name in host.services if USER.fullmatch(name)]
@@ -56,7 +57,8 @@ def test_delayed_services_start_after_the_others() -> None:
     host = world().hosts["ex1"]
     host.crash()
     wait(host.world, lambda: host.service_running("MSExchangeTransport"))
-    assert host.service_running("pla") and not host.service_running("MSDTC")
+    assert host.service_running("pla")
+    assert not host.service_running("MSDTC")
     wait(host.world, lambda: host.service_running("MSDTC"), 300)
 
 
@@ -81,7 +83,8 @@ def test_the_referee_names_what_an_installer_has_left_and_what_is_gone() -> None
 def test_the_referee_names_whatever_is_set_otherwise() -> None:
     estate = world()
     services = estate.hosts["ex1"].services
-    assert services["MSDTC"].delayed and services["W32Time"].state == services["MSExchangeTransport"].state == "running"
+    assert services["MSDTC"].delayed
+    assert services["W32Time"].state == services["MSExchangeTransport"].state == "running"
     services["MSDTC"].delayed = False
     services["pla"].wakes = False
     services["Spooler"].account = "CONTOSO\\print"

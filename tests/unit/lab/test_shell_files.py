@@ -46,7 +46,8 @@ def test_del(console: Console) -> None:
     assert console.out("del C:\\mailops\\a.txt") == ""
     assert not console.host.files.exists("C:\\mailops\\a.txt")
     result = console.run("del C:\\mailops\\a.txt")
-    assert (result.exit_code, result.stderr) == (0, "Could Not Find C:\\mailops\\a.txt\r\n")
+    assert result.exit_code == 0
+    assert result.stderr == "Could Not Find C:\\mailops\\a.txt\r\n"
     console.run("del C:\\mailops\\*.*", b"n\r\n")
     assert console.host.files.exists("C:\\mailops\\b.txt")
     console.run("del /q C:\\mailops\\*.txt")
@@ -85,14 +86,16 @@ def test_copy_joins_files_and_takes_patterns(console: Console) -> None:
 
 def test_a_folder_that_is_missing_is_no_target(console: Console) -> None:
     result = console.run("copy C:\\mailops\\a.txt C:\\nosuch\\")
-    assert (result.exit_code, result.stderr) == (1, "The system cannot find the path specified.\r\n")
+    assert result.exit_code == 1
+    assert result.stderr == "The system cannot find the path specified.\r\n"
     assert console.code("copy C:\\mailops\\a.txt C:\\nosuch\\a.txt") == 1
 
 
 def test_a_network_logon_needs_credentials_of_its_own_for_a_share(console: Console) -> None:
     line = f"copy /z /y {SHARE}\\{PACKAGE} C:\\mailops\\"
     result = console.run(line)
-    assert (result.exit_code, result.stderr) == (1, "Access is denied.\r\n")
+    assert result.exit_code == 1
+    assert result.stderr == "Access is denied.\r\n"
     connect(console)
     assert console.code(line) == 0
 

@@ -218,7 +218,8 @@ def test_complaints_go_to_standard_error(console: Console, line: str, message: s
 
 def test_nothing_of_a_line_runs_when_a_part_cannot_be_parsed(console: Console) -> None:
     result = console.run("echo a & (echo b")
-    assert (result.stdout, result.exit_code) == ("", 255)
+    assert result.stdout == ""
+    assert result.exit_code == 255
 
 
 def test_the_longest_line_is_taken(console: Console) -> None:

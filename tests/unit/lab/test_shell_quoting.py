@@ -83,7 +83,8 @@ def test_a_text_without_percent_signs_is_not_expanded(text: str) -> None:
 @given(value=st.text(max_size=20), start=st.integers(-25, 25), length=st.integers(-25, 25))
 def test_parts_of_variables_are_parts(value: str, start: int, length: int) -> None:
     part = apply_modifier(value, f"~{start},{length}")
-    assert part is not None and part in value
+    assert part is not None
+    assert part in value
     begin = start if start >= 0 else max(0, len(value) + start)
     if length >= 0:
         assert part == value[begin : begin + length]

@@ -53,7 +53,9 @@ def test_standard_error_joins_standard_output_in_order(console: Console) -> None
 @pytest.mark.parametrize("line", ["nosuch >nul 2>&1", "nosuch 2>nul", "type nosuch >nul 2>nul", "(nosuch) 2>NUL"])
 def test_nul_swallows(console: Console, line: str) -> None:
     result = console.run(line)
-    assert (result.stdout, result.stderr, result.changing) == ("", "", False)
+    assert result.stdout == ""
+    assert result.stderr == ""
+    assert result.changing is False
 
 
 def test_a_file_gets_the_hosts_code_page() -> None:

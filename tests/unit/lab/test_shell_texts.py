@@ -34,7 +34,8 @@ def places(text: str) -> set[str]:
 def test_every_entry_is_a_text_or_says_how_sure_it_is(language: str) -> None:
     for key, entry in table(language).items():
         if isinstance(entry, dict):
-            assert set(entry) <= {"text", "sureness", "source"} and entry["sureness"] in SURE, key
+            assert set(entry) <= {"text", "sureness", "source"}, key
+            assert entry["sureness"] in SURE, key
         else:
             assert isinstance(entry, str), key
 

@@ -39,7 +39,8 @@ Loader.add_constructor("!unsafe", lambda loader, node: Marked(node.value))
 def test_a_text_that_looks_like_a_template_is_marked(text: str) -> None:
     found = yaml.load(as_text({"a": {"b": [text]}, "c": "{plain}"}), Loader)
     assert found == {"a": {"b": [text]}, "c": "{plain}"}
-    assert isinstance(found["a"]["b"][0], Marked) and not isinstance(found["c"], Marked)
+    assert isinstance(found["a"]["b"][0], Marked)
+    assert not isinstance(found["c"], Marked)
 
 
 def capture(server: str, text: str) -> dict[str, Any]:

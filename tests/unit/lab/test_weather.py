@@ -71,7 +71,8 @@ def test_the_same_number_is_the_same_weather(lab: Lab) -> None:
         return [one.blows(weather.CLOSED) for _each in range(500)]
 
     assert drawn(3) == drawn(3) != drawn(4)
-    assert any(drawn(3)) and not any(drawn(None))
+    assert any(drawn(3))
+    assert not any(drawn(None))
 
 
 def test_an_estate_says_how_it_is() -> None:

@@ -86,7 +86,8 @@ def test_a_deleted_certificate_kills_the_back_end_with_the_next_restart(lost: bo
         assert (ask(), dead()) == (401, [])
         host.shutdown()
         lab.world.clock.sleep(1800)
-        assert ask() == 500 and "owa" in dead()
+        assert ask() == 500
+        assert "owa" in dead()
 
 
 def test_the_health_pages_of_a_server() -> None:

@@ -104,7 +104,8 @@ def hosts_of(lab: Lab) -> dict[str, Any]:
 def test_the_inventory_names_the_hooks(lab: Lab) -> None:
     hosts = hosts_of(lab)
     assert "mailops_exchange_load_balanced" not in hosts["mbx1"]
-    assert (hosts["fe1"]["mailops_exchange_rotation"], hosts["fe1"]["lab_balancer"]) == ("hook", lab.balancer)
+    assert hosts["fe1"]["mailops_exchange_rotation"] == "hook"
+    assert hosts["fe1"]["lab_balancer"] == lab.balancer
     for moment in ("state", "leave", "join"):
         assert Path(hosts["fe1"][f"mailops_exchange_rotation_{moment}_tasks"]).is_file()
 
@@ -114,5 +115,6 @@ def test_without_a_device_nobody_listens_and_there_are_no_hooks(balancer: str, r
     with Lab(estate(balancer)) as running:
         assert running.balancer == ""
         host = hosts_of(running)["fe1"]
-    assert (host["mailops_exchange_load_balanced"], host.get("mailops_exchange_rotation")) == ("web", rotation)
+    assert host["mailops_exchange_load_balanced"] == "web"
+    assert host.get("mailops_exchange_rotation") == rotation
     assert not [name for name in host if name.endswith("_tasks")]

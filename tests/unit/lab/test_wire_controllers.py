@@ -65,7 +65,8 @@ def test_the_group_of_the_controllers(tmp_path: Path) -> None:
         controllers = groups["exchange_controllers"]
         first = controllers["hosts"]["dc1"]
         port = lab.world.controller_hosts["dc1"].port
-        assert (first["ansible_host"], first["ansible_port"]) == (lab.controller_address, port)
+        assert first["ansible_host"] == lab.controller_address
+        assert first["ansible_port"] == port
         assert "ansible_connection" not in first
         assert controllers["hosts"]["dc2"]["ansible_connection"] == "mailops.exchange.rpc"
         assert controllers["vars"]["ansible_user"] == "CONTOSO\\exadmin"
@@ -128,6 +129,7 @@ def test_what_the_operator_believes(tmp_path: Path) -> None:
         assert variables["mailops_exchange_connector_maps"]["local"] == "\\\\dc1\\updates\\adc\\local.map"
         write_files(lab, tmp_path)
         assert "sha256" not in (tmp_path / "catalogue.yml").read_text()
+
     with make(accounts={"exsetup": {"not_given": True}}) as lab:
         variables = inventory(lab, tmp_path)["all"]["children"]["exchange_servers"]["vars"]
         assert not [name for name in variables if name.startswith("mailops_exchange_setup_")]
@@ -135,6 +137,9 @@ def test_what_the_operator_believes(tmp_path: Path) -> None:
         variables = inventory(lab, tmp_path)["all"]["children"]["exchange_servers"]["vars"]
         assert variables["mailops_exchange_setup_password"] == lab.password("exsetup")
         statement = variables["mailops_exchange_statements"][0]
-        assert (statement["gate"], statement["update"]) == ("release_notes", "exchange2003-sp2")
-        assert statement["who"] and statement["when"] and statement["what"]
+        assert statement["gate"] == "release_notes"
+        assert statement["update"] == "exchange2003-sp2"
+        assert statement["who"]
+        assert statement["when"]
+        assert statement["what"]
         assert "mailops_exchange_connector_maps" not in variables

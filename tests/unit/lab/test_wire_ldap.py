@@ -73,7 +73,8 @@ def test_servers_with_their_versions(bound: ldap3.Connection) -> None:
     rows = {entry["attributes"]["name"][0]: entry["attributes"] for entry in bound.response}
     assert sorted(rows) == ["EVS1", "FE1"]
     assert rows["EVS1"]["serialNumber"] == ["Version 6.5 (Build 7226.6: Service Pack 1)"]
-    assert (rows["FE1"]["serverRole"], rows["EVS1"]["serverRole"]) == (["1"], ["0"])
+    assert rows["FE1"]["serverRole"] == ["1"]
+    assert rows["EVS1"]["serverRole"] == ["0"]
 
 
 def test_the_directory_is_live(lab: Lab, bound: ldap3.Connection) -> None:
@@ -124,7 +125,8 @@ def test_attributes(bound: ldap3.Connection) -> None:
     bound.search(CONFIGURATION, "(cn=FE1)", attributes=["SERIALNUMBER", "absent"])
     values = bound.response[0]["raw_attributes"]
     assert set(values) == {"serialNumber", "absent"}
-    assert (values["serialNumber"], values["absent"]) == ([b"Version 6.5 (Build 7226.6: Service Pack 1)"], [])
+    assert values["serialNumber"] == [b"Version 6.5 (Build 7226.6: Service Pack 1)"]
+    assert values["absent"] == []
     bound.search(CONFIGURATION, "(cn=FE1)", attributes=["1.1"])
     assert bound.response[0]["attributes"] == {}
     bound.search(CONFIGURATION, "(cn=FE1)", attributes=["cn"], types_only=True)
@@ -147,7 +149,8 @@ def test_limits_and_pages(bound: ldap3.Connection) -> None:
 def test_what_is_not_there(bound: ldap3.Connection) -> None:
     """For an unknown base the error names its nearest existing parent. Unknown critical controls are refused."""
     bound.search(f"CN=Nothing,CN=Services,{CONFIGURATION}", "(objectClass=*)")
-    assert (bound.result["description"], bound.result["dn"]) == ("noSuchObject", f"CN=Services,{CONFIGURATION}")
+    assert bound.result["description"] == "noSuchObject"
+    assert bound.result["dn"] == f"CN=Services,{CONFIGURATION}"
     bound.search(CONFIGURATION, "(objectClass=*)", controls=[("1.2.3", True, None)])
     assert bound.result["description"] == "unavailableCriticalExtension"
     bound.extended("1.2.3.4")
@@ -225,7 +228,9 @@ def test_calls_are_in_the_journal_without_secrets(lab: Lab, bound: ldap3.Connect
     found(bound, "(cn=FE1)")
     rows = [entry for entry in lab.world.journal.entries if entry["channel"] == "ldap"]
     assert rows[-1]["call"] == f"search subtree {CONFIGURATION} (cn=FE1)"
-    assert (rows[-1]["host"], rows[-1]["exit_code"], rows[-1]["changes"]) == ("dc1", 0, False)
+    assert rows[-1]["host"] == "dc1"
+    assert rows[-1]["exit_code"] == 0
+    assert rows[-1]["changes"] is False
     assert all(lab.password("exadmin") not in entry["call"] for entry in rows)
 
 
@@ -294,7 +299,8 @@ def test_a_logon_does_not_wait_for_other_clients(
     """The others may be waiting for this logon: the collection lets one host at a time try a password."""
     waits: list[float] = []
     monkeypatch.setattr(lab.world.clock, "sleep", waits.append)
-    assert bound.bind(read_server_info=False) and bound.bind(read_server_info=False)
+    assert bound.bind(read_server_info=False)
+    assert bound.bind(read_server_info=False)
     assert waits == []
     assert found(bound, SERVERS) == found(bound, SERVERS)
     assert waits, "a repeated search is polling"

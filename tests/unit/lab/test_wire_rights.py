@@ -61,10 +61,14 @@ def test_a_folder_of_somebody_else(lab: Lab) -> None:
     changes = sum(entry["changes"] for entry in lab.world.journal.entries)
     output = ask(lab, "c:\\MailOps")
     assert output.findtext(f"{{{CLASS}}}ReturnValue") == "0"
+
     descriptor = output.find(f"{{{CLASS}}}Descriptor")
     assert values(descriptor, "Win32_SecurityDescriptor")["ControlFlags"] == ["33796"]
     owner = values(output.find(f".//{{{CIMV2}Win32_SecurityDescriptor}}Owner"), "Win32_Trustee")
-    assert (owner["Domain"], owner["Name"], owner["SIDString"]) == (["CONTOSO"], ["scanner"], [own])
+    assert owner["Domain"] == ["CONTOSO"]
+    assert owner["Name"] == ["scanner"]
+    assert owner["SIDString"] == [own]
+
     packed = bytes(int(byte or 0) for byte in owner["SID"])
     assert packed == identities.pack_sid(identities.parse_sid(own))
     assert owner["SidLength"] == [str(len(packed))]
@@ -74,6 +78,7 @@ def test_a_folder_of_somebody_else(lab: Lab) -> None:
         row = values(each, "Win32_ACE")
         trustee = values(each.find(f"{{{CIMV2}Win32_ACE}}Trustee"), "Win32_Trustee")
         found.append((trustee["SIDString"][0], row["AccessMask"][0], row["AceFlags"][0], row["AceType"][0]))
+
     assert found == [
         ("S-1-5-18", "2032127", "19", "0"),
         ("S-1-5-32-544", "2032127", "19", "0"),
@@ -115,5 +120,6 @@ def test_groups_have_names_in_the_hosts_language() -> None:
         lab.world.hosts["mbx1"].files.make_dir("C:\\mailops")
         owner = ask(lab, "C:\\mailops").find(f".//{{{CIMV2}Win32_SecurityDescriptor}}Owner")
         found = values(owner, "Win32_Trustee")
-        assert (found["Domain"], found["Name"]) == (["VORDEFINIERT"], ["Administratoren"])
+        assert found["Domain"] == ["VORDEFINIERT"]
+        assert found["Name"] == ["Administratoren"]
         assert found["SIDString"] == ["S-1-5-32-544"]

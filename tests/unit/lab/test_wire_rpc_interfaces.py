@@ -138,7 +138,10 @@ def test_performance_data(lab: Lab, name: str) -> None:
     dce, _unused = registry(lab, name)
     data = performance(dce, "2 230")
     total, head, count = struct.unpack_from("<III", data, 20)
-    assert data[:8] == "PERF".encode("utf-16-le") and total == len(data) and count == 2
+    assert data[:8] == "PERF".encode("utf-16-le")
+    assert total == len(data)
+    assert count == 2
+
     place, processes, up = head, {}, 0.0
     for unused_object in range(count):
         size, definition, length, number = struct.unpack_from("<IIII", data, place)
@@ -149,6 +152,7 @@ def test_performance_data(lab: Lab, name: str) -> None:
         time, frequency = struct.unpack_from("<QQ", data, place + 48)
         rows = [struct.unpack_from("<10I", data, place + length + 40 * index) for index in range(counters)]
         offsets = {row[1]: row[9] for row in rows}
+
         if number == 2:
             began = struct.unpack_from("<Q", data, place + definition + offsets[674])[0]
             up = (time - began) / frequency
@@ -161,11 +165,15 @@ def test_performance_data(lab: Lab, name: str) -> None:
                 processes[struct.unpack_from("<I", data, block + offsets[784])[0]] = text
                 at = block + struct.unpack_from("<I", data, block)[0]
             assert at == place + size
+
         place += size
+
     assert place == total
     machine = host(lab, name)
     assert up == pytest.approx(lab.world.clock.time - machine.boot_time, abs=2)
-    assert len(processes) == len(machine.processes) and "store" in processes.values()
+    assert len(processes) == len(machine.processes)
+    assert "store" in processes.values()
+
     with pytest.raises(DCERPCException):
         performance(dce, "words")
 
@@ -191,7 +199,8 @@ def read_all(dce: DCERPC_v5, handle: Any, flags: int, room: int) -> list[tuple[i
         data = b"".join(answer["Buffer"])[: answer["NumberOfBytesRead"]]
         while data:
             length, magic, _unused, _unused_time, _unused_written, event = struct.unpack_from("<6I", data)
-            assert magic == 0x654C664C and data[length - 4 : length] == data[:4]
+            assert magic == 0x654C664C
+            assert data[length - 4 : length] == data[:4]
             count, strings = struct.unpack_from("<H", data, 26)[0], struct.unpack_from("<I", data, 36)[0]
             source = data[56:].decode("utf-16-le", "replace").partition("\0")[0]
             texts = data[strings:length].decode("utf-16-le", "replace").split("\0")[:count]
@@ -282,11 +291,13 @@ def test_time_shares_and_versions(lab: Lab) -> None:
     dce = bind(connection, r"\srvsvc", srvs.MSRPC_UUID_SRVS)
     moment = srvs.hNetrRemoteTOD(dce)["BufferPtr"]
     assert moment["tod_elapsedt"] == pytest.approx(lab.world.clock.time + 400, abs=3)
-    assert (moment["tod_day"], moment["tod_month"]) == (machine.local_time.day, machine.local_time.month)
+    assert moment["tod_day"] == machine.local_time.day
+    assert moment["tod_month"] == machine.local_time.month
     shares = srvs.hNetrShareEnum(dce, 1)["InfoStruct"]["ShareInfo"]["Level1"]["Buffer"]
     assert [row["shi1_netname"] for row in shares] == ["ADMIN$\0", "IPC$\0", "C$\0"]
     info = srvs.hNetrServerGetInfo(dce, 101)["InfoStruct"]["ServerInfo101"]
-    assert (info["sv101_version_major"], info["sv101_name"]) == (4, "OLD\0")
+    assert info["sv101_version_major"] == 4
+    assert info["sv101_name"] == "OLD\0"
     dce = bind(connection, r"\wkssvc", wkst.MSRPC_UUID_WKST)
     info = wkst.hNetrWkstaGetInfo(dce, 100)["WkstaInfo"]["WkstaInfo100"]
     assert info["wki100_langroup"] == "CONTOSO\0"

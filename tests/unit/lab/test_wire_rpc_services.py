@@ -82,10 +82,12 @@ def test_a_program_that_does_not_end_is_ended(lab: Lab) -> None:
     assert error(lambda: scmr.hRStartServiceW(dce, service)) == 1053
     assert 29 < lab.world.clock.time - before < 35
     files = host(lab).files
-    assert files.exists("C:\\first.txt") and not files.exists("C:\\late.txt")
+    assert files.exists("C:\\first.txt")
+    assert not files.exists("C:\\late.txt")
     with lab.world.clock.lock:
         lab.world.clock.sleep(600)
-    assert files.exists("C:\\late.txt") and not files.exists("C:\\never.txt")
+    assert files.exists("C:\\late.txt")
+    assert not files.exists("C:\\never.txt")
     assert any(event.id == 7009 for event in host(lab).events)
 
 
@@ -164,7 +166,8 @@ def test_a_protected_service_obeys_no_administrator(lab: Lab) -> None:
     assert error(lambda: scmr.hRControlService(dce, service, 1)) == 5
     assert error(lambda: scmr.hRChangeServiceConfigW(dce, service, dwStartType=4)) == 5
     assert error(lambda: scmr.hRDeleteService(dce, service)) == 5
-    assert state(dce, service) == 4 and host(lab).services["Spooler"].start_type == "auto"
+    assert state(dce, service) == 4
+    assert host(lab).services["Spooler"].start_type == "auto"
 
 
 def test_configuration(lab: Lab) -> None:
@@ -172,7 +175,8 @@ def test_configuration(lab: Lab) -> None:
     dce, scm = manager(lab)
     service = scmr.hROpenServiceW(dce, scm, "W3SVC\0")["lpServiceHandle"]
     found = scmr.hRQueryServiceConfigW(dce, service)["lpServiceConfig"]
-    assert found["dwStartType"] == 2 and found["lpDisplayName"] == "World Wide Web Publishing Service\0"
+    assert found["dwStartType"] == 2
+    assert found["lpDisplayName"] == "World Wide Web Publishing Service\0"
     assert found["lpBinaryPathName"] == "C:\\WINNT\\system32\\svchost.exe\0"
     scmr.hRControlService(dce, service, 1)
     while state(dce, service) != 1:
@@ -235,6 +239,7 @@ def test_tools_of_a_client_are_no_change(lab: Lab) -> None:
     folder = "C:\\mailops\\run\\m1"
     for part in ("mailops", "mailops\\run", "mailops\\run\\m1"):
         connection.createDirectory("C$", part)
+
     for number, (line, changing) in enumerate([("cluster group", False), ("net stop Spooler", True)]):
         text = f"@echo off\r\nren {folder}\\go.txt started.txt || exit\r\n{line} >{folder}\\out.txt 2>&1\r\n"
         connection.putFile("C$", "mailops\\run\\m1\\run.cmd", io.BytesIO(text.encode()).read)
@@ -249,5 +254,6 @@ def test_tools_of_a_client_are_no_change(lab: Lab) -> None:
             connection.deleteFile("C$", f"mailops\\run\\m1\\{name}")
         told = [call for call in calls(lab) if call[2]]
         assert told == ([("net stop Spooler", 0, True)] if changing else [])
+
     assert any(call[0] == "cluster group" for call in calls(lab))
     assert host(lab).services["Spooler"].state == "stopped"

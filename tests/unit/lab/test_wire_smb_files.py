@@ -16,15 +16,13 @@ from impacket.smbconnection import SessionError, SMBConnection
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.tests.support.sessions.smb_clients import calls, connect, host, make
 
-ALREADY, NO_FILE, NO_PATH, NO_NAME, NOT_EMPTY, DENIED, FULL = (
-    0xC0000035,
-    0xC000000F,
-    0xC000003A,
-    0xC0000034,
-    0xC0000101,
-    0xC0000022,
-    0xC000007F,
-)
+ALREADY = 0xC0000035
+NO_FILE = 0xC000000F
+NO_PATH = 0xC000003A
+NO_NAME = 0xC0000034
+NOT_EMPTY = 0xC0000101
+DENIED = 0xC0000022
+FULL = 0xC000007F
 
 
 @pytest.fixture
@@ -121,7 +119,8 @@ def test_a_package_is_itself_after_an_upload(lab: Lab, connection: SMBConnection
     files = host(lab).files
     assert files.entry("C:\\x.exe").tag["package"] in ("exchange2003-kb912442", "exchange2003-sp2-kb912442")
     assert files.sha256("C:\\x.exe") == package["sha256"]
-    assert files.entry("C:\\y.exe").tag == {} and files.sha256("C:\\y.exe") != package["sha256"]
+    assert files.entry("C:\\y.exe").tag == {}
+    assert files.sha256("C:\\y.exe") != package["sha256"]
     back = io.BytesIO()
     connection.getFile("C$", "x.exe", back.write)
     assert back.getvalue() == data
@@ -161,7 +160,8 @@ def test_the_version_of_a_program_is_in_its_file(lab: Lab, connection: SMBConnec
     got = io.BytesIO()
     connection.getFile("C$", "Program Files\\Exchsrvr\\bin\\store.exe", got.write)
     data = got.getvalue()
-    assert data[:2] == b"MZ" and data[0x80:0x84] == b"PE\0\0"
+    assert data[:2] == b"MZ"
+    assert data[0x80:0x84] == b"PE\0\0"
     place = data.index(bytes.fromhex("bd04effe"))
     numbers = [int.from_bytes(data[place + at : place + at + 2], "little") for at in (10, 8, 14, 12)]
     assert numbers == [6, 5, 7226, 6]

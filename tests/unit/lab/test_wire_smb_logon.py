@@ -22,7 +22,8 @@ from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.tests.support.sessions.smb_clients import connect, host, make
 
 # The worked example of [MS-NLMP] 4.2: user User, domain Domain, password Password, these challenges.
-SERVER, CLIENT = bytes.fromhex("0123456789abcdef"), b"\xaa" * 8
+SERVER = bytes.fromhex("0123456789abcdef")
+CLIENT = b"\xaa" * 8
 NTLM1 = bytes.fromhex("67c43011f30298a2ad35ece64f16331c44bdbed927841f94")
 NTLM2_SESSION = bytes.fromhex("7537f803ae367128ca458204bde7caf81e97ed2683267232")
 
@@ -38,7 +39,8 @@ def lab() -> Iterator[Lab]:
 def test_answers_of_the_published_example() -> None:
     """The responses are NTLM, NTLM with extended session security, and NTLMv2. Another password is refused for each."""
     proof = check_answer("Password", "User", "Domain", SERVER, NTLM1)
-    assert proof and proof.session_key.hex() == "d87262b0cde4b1cb7499becccdf10784"
+    assert proof
+    assert proof.session_key.hex() == "d87262b0cde4b1cb7499becccdf10784"
     other = CLIENT + bytes(16)
     assert check_answer("Password", "User", "Domain", SERVER, NTLM2_SESSION, other, extended=True)
     pairs = struct.pack("<HH", 2, 12) + "Domain".encode("utf-16-le") + struct.pack("<HH", 1, 12)
@@ -46,7 +48,8 @@ def test_answers_of_the_published_example() -> None:
     blob = b"\x01\x01" + bytes(6) + bytes(8) + CLIENT + bytes(4) + pairs + bytes(4)
     answer = bytes.fromhex("68cd0ab851e51c96aabc927bebef6a1c") + blob
     proof = check_answer("Password", "User", "Domain", SERVER, answer)
-    assert proof and proof.session_key.hex() == "8de40ccadbc14a82f15cb0ad0de95ca3"
+    assert proof
+    assert proof.session_key.hex() == "8de40ccadbc14a82f15cb0ad0de95ca3"
     for wrong in (NTLM1, answer):
         assert check_answer("password", "User", "Domain", SERVER, wrong) is None
     assert check_answer("Password", "User", "Domain", SERVER, b"") is None

@@ -46,7 +46,9 @@ def test_pypsrp_encrypted(lab: Lab, auth: str, user: str) -> None:
     """NTLM works alone and in SPNEGO, with every form of the user's name."""
     with wsman(lab, user, auth=auth) as connection, WinRS(connection) as opened:
         process = run(opened, "echo one & echo two 1>&2 & exit 7")
-    assert (process.rc, process.stdout, process.stderr) == (7, b"one \r\n", b"two  \r\n")
+    assert process.rc == 7
+    assert process.stdout == b"one \r\n"
+    assert process.stderr == b"two  \r\n"
 
 
 def test_pywinrm_encrypted(lab: Lab) -> None:
@@ -60,7 +62,9 @@ def test_pywinrm_encrypted(lab: Lab) -> None:
         proxy=None,
     )
     answer = session.run_cmd("echo", ["a", "b"])
-    assert (answer.status_code, answer.std_out, answer.std_err) == (0, b"a b\r\n", b"")
+    assert answer.status_code == 0
+    assert answer.std_out == b"a b\r\n"
+    assert answer.std_err == b""
     assert session.run_cmd("exit 3").status_code == 3
 
 

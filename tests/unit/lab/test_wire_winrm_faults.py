@@ -49,17 +49,20 @@ def test_a_host_that_dies_takes_its_connections_along() -> None:
         process.begin_invoke()
         with lab.world.clock.lock:
             host.crash()
+
         with pytest.raises(requests.ConnectionError):
             run(opened, "ver")
         before = lab.world.clock.now()
         with pytest.raises(requests.ConnectionError):
             wsman(lab).get_server_config()
+
         assert lab.world.clock.now() >= before + 10
         with lab.world.clock.lock:
             assert lab.world.clock.wait_until(lambda: host.up, 3600)
         connection.transport.encryption = None
         with pytest.raises(WSManFaultError) as caught:
             run(opened, "ver")
+
         assert caught.value.code == 2150858843
         with shell(lab) as again:
             assert run(again, "hostname").rc == 0

@@ -133,7 +133,8 @@ def test_classes_by_the_names_that_all_vendors_share() -> None:
     service = f"{CIM}/Win32_Service"
     with make(hosts={"mbx1": TODAY}) as lab, wsman(lab) as connection:
         found = connection.get(service, selector_set=named).find(f"{{{service}}}Win32_Service")
-        assert found is not None and found.findtext(f"{{{service}}}State") == "Running"
+        assert found is not None
+        assert found.findtext(f"{{{service}}}State") == "Running"
         with pytest.raises(WSManFaultError):
             connection.get(service, selector_set=nobody)
         body = Element(f"{{{ENUMERATION}}}Enumerate")
@@ -148,7 +149,8 @@ def test_what_is_no_message_is_told_so(lab: Lab) -> None:
         for text in (b"nonsense", b"<html><body/></html>"):
             with pytest.raises(WinRMTransportError) as told:
                 connection.transport.send(text)
-            assert told.value.code == 500 and 'Code="2150858819"' in told.value.response_text
+            assert told.value.code == 500
+            assert 'Code="2150858819"' in told.value.response_text
 
 
 def test_a_pool_answers_for_its_runspaces(site: Site) -> None:
@@ -175,7 +177,8 @@ def test_an_idle_pool_holds_the_question(site: Site, monkeypatch: pytest.MonkeyP
         begun = time.monotonic()
         with pytest.raises(WSManFaultError) as late:
             opened.shell.receive("stdout", timeout=1)
-        assert late.value.code == 2150858793 and time.monotonic() - begun >= 1
+        assert late.value.code == 2150858793
+        assert time.monotonic() - begun >= 1
         waits.clear()
         with ThreadPoolExecutor(1) as thread:
             asked = thread.submit(opened.shell.receive, "stdout", timeout=25)

@@ -87,7 +87,8 @@ def test_long_output_comes_in_parts(lab: Lab) -> None:
         process = Process(opened, "type C:\\big.txt")
         process.begin_invoke()
         state, exit_code, first = opened.receive("stdout stderr", process.id)
-        assert (state.rpartition("/")[2], exit_code) == ("Running", None)
+        assert state.rpartition("/")[2] == "Running"
+        assert exit_code is None
         assert len(base64.b64encode(first["stdout"])) < 153600
         process.stdout = first["stdout"]
         process.end_invoke()
@@ -149,7 +150,10 @@ def test_every_command_is_a_line_of_the_journal(lab: Lab) -> None:
     with shell(lab) as opened:
         run(opened, "exit 5")
     (entry,) = lab.world.journal.entries[before:]
-    assert (entry["host"], entry["channel"], entry["call"], entry["exit_code"]) == ("mbx1", "winrm", "exit 5", 5)
+    assert entry["host"] == "mbx1"
+    assert entry["channel"] == "winrm"
+    assert entry["call"] == "exit 5"
+    assert entry["exit_code"] == 5
 
 
 def test_a_command_that_nobody_asks_about_still_runs() -> None:

@@ -71,7 +71,8 @@ def test_a_healthy_estate_lacks_nothing(name: str) -> None:
     witness = estate.witness
     for host in estate.world.hosts:
         assert (witness.state(host), witness.lacks(host), witness.unserved(host)) == ("in_service", [], set())
-    assert witness.mailboxes() and not witness.without_mail()
+    assert witness.mailboxes()
+    assert not witness.without_mail()
 
 
 @pytest.mark.parametrize(

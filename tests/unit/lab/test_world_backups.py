@@ -45,6 +45,7 @@ def test_a_plain_estate_was_saved_six_hours_ago() -> None:
     assert [event.strings[3] for event in ends] == [MAILBOX, PUBLIC]
     assert {event.strings[2] for event in ends} == {"First Storage Group: "}
     assert {(event.source, event.log, event.category) for event in ends} == {("ESE BACKUP", "Application", 3)}
+
     assert [event.id for event in host.events if event.source == "ESE BACKUP"] == [
         210,
         220,
@@ -56,6 +57,7 @@ def test_a_plain_estate_was_saved_six_hours_ago() -> None:
         213,
     ]
     assert found(host, 213)[0].time == START - 6 * HOUR
+
     state = [event for event in found(host, 8001) if event.strings[0] == "System State"]
     assert [(event.source, event.kind, event.time) for event in state] == [
         ("NTBackup", "information", START - 6 * HOUR)
@@ -67,12 +69,15 @@ def test_a_plain_estate_was_saved_six_hours_ago() -> None:
 def test_the_last_end_of_a_job_may_be_missing() -> None:
     world = single(backups={"last_end_missing": True})
     for machine in world.machines.values():
-        assert found(machine, 8001) == [] and found(machine, 8000) and found(machine, 8019)
+        assert found(machine, 8001) == []
+        assert found(machine, 8000)
+        assert found(machine, 8019)
 
 
 def test_a_job_that_left_something_out_ends_with_an_error() -> None:
     ends = [event for event in found(single(backups={"failed": 2}).hosts["mbx1"], 8019) if event.kind == "error"]
-    assert len(ends) == 1 and "errors" in ends[0].text
+    assert len(ends) == 1
+    assert "errors" in ends[0].text
 
 
 def test_the_text_of_an_entry_holds_its_strings() -> None:

@@ -42,7 +42,8 @@ def test_a_journal_line_has_the_published_fields(world: World, tmp_path: Path) -
         "exit_code": 0,
         "changes": False,
     }
-    assert (lines[1]["exit_code"], lines[1]["changes"]) == (2, True)
+    assert lines[1]["exit_code"] == 2
+    assert lines[1]["changes"] is True
 
 
 def test_no_secret_stands_in_the_journal(world: World) -> None:

@@ -97,7 +97,8 @@ def test_members_of_the_administrators() -> None:
     world = make(single(setup_rights=False))
     host = world.hosts["mbx1"]
     assert local_groups(host)["Administrators"] == ("S-1-5-32-544", ["MBX1\\Administrator", "CONTOSO\\exadmin"])
-    assert host.is_administrator("contoso\\EXADMIN") and not host.is_administrator("CONTOSO\\exsetup")
+    assert host.is_administrator("contoso\\EXADMIN")
+    assert not host.is_administrator("CONTOSO\\exsetup")
     console = Console("mbx1", **single(setup_rights=False))
     lines = console.lines("net localgroup Administrators")
     rule = next(number for number, line in enumerate(lines) if line.startswith("-----"))
@@ -133,7 +134,8 @@ def job(world: World, password: str | None = None) -> tasks.Task:
 def test_a_job_of_an_account_that_cannot_log_on(settings: dict[str, Any], refusal: int, result: int) -> None:
     plain = {"speed": 0, "operator": None, "hosts": {"mbx1": None}, **settings}
     task = job(make(complete(plain)))
-    assert (task.refusal, task.account_valid) == (refusal, refusal == 0)
+    assert task.refusal == refusal
+    assert task.account_valid == (refusal == 0)
     assert (task.status, task.last_result) == (("Could not start", result) if result else ("Running", 0))
 
 
@@ -151,9 +153,12 @@ def test_the_first_sp2_of_an_organisation_makes_an_object_there() -> None:
     accounts = {"exsetup": {"not_organization_admin": True}}
     assert there(make(single()))
     world = make(single() | {"content_filter": False})
-    assert not there(world) and install(world, "mbx1") == [0] and there(world)
+    assert not there(world)
+    assert install(world, "mbx1") == [0]
+    assert there(world)
     world = make(single() | {"content_filter": False, "accounts": accounts})
-    assert install(world, "mbx1") == [1603] and not there(world)
+    assert install(world, "mbx1") == [1603]
+    assert not there(world)
     assert install(make(single() | {"accounts": accounts}), "mbx1") == [0]
 
 
@@ -188,8 +193,11 @@ def test_services_with_their_start_type_and_name() -> None:
     trend = {"state": "running", "start_type": "manual", "display_name": "Trend ServerProtect"}
     host = make(single(services={"TrendServer": trend, "SNMP": "stopped"})).hosts["mbx1"]
     service = host.services["TrendServer"]
-    assert (service.state, service.start_type, service.display) == ("running", "manual", "Trend ServerProtect")
-    assert (host.services["SNMP"].state, host.services["SNMP"].start_type) == ("stopped", "manual")
+    assert service.state == "running"
+    assert service.start_type == "manual"
+    assert service.display == "Trend ServerProtect"
+    assert host.services["SNMP"].state == "stopped"
+    assert host.services["SNMP"].start_type == "manual"
 
 
 @pytest.mark.parametrize(
@@ -288,7 +296,8 @@ def test_the_coordinator_is_offline() -> None:
 def test_a_quorum_that_is_not_found() -> None:
     world = cluster({"quorum": {"found": False}})
     values = world.hosts["n1"].registry.values("HKLM\\Cluster\\Quorum")
-    assert "Resource" not in values and "Path" in values
+    assert "Resource" not in values
+    assert "Path" in values
     assert "Resource" in cluster().hosts["n1"].registry.values("HKLM\\Cluster\\Quorum")
 
 
@@ -298,14 +307,17 @@ def test_a_node_that_was_evicted_and_added_again() -> None:
     mail(world).move_group("EVS1", "N2")
     rest(world, group)
     event = next(event for event in world.hosts["n2"].events if event.id == 1025)
-    assert (event.source, event.kind, event.strings[1]) == ("MSExchangeCluster", "error", "EVS1")
+    assert event.source == "MSExchangeCluster"
+    assert event.kind == "error"
+    assert event.strings[1] == "EVS1"
     assert event.strings[0] in event.text
     assert group.owner != "N2"
     world.hosts["n2"].service_pack = world.hosts["n1"].service_pack = 2
     group.owner = "N2"
     offline_for_upgrade(world, "EVS1")
     code, reason = upgrade_virtual_server(setup_context(world.hosts["n2"]), "EVS1")
-    assert code and "not registered" in reason
+    assert code
+    assert "not registered" in reason
 
 
 # -- packages
@@ -325,14 +337,16 @@ def test_packages_are_in_the_estates_language() -> None:
 def test_a_package_of_another_language_is_refused_by_its_setup() -> None:
     world = make(single() | {"package": {"language": "de"}})
     share = next(iter(world.shares.values())).volume.root
-    assert "e3sp2deu.exe" in share.children and "e3sp2eng.exe" not in share.children
+    assert "e3sp2deu.exe" in share.children
+    assert "e3sp2eng.exe" not in share.children
     assert "e3sp1eng.exe" in share.children
     assert install(world, "mbx1") == [1603]
 
 
 def test_a_package_that_is_not_there() -> None:
     share = next(iter(make(single() | {"package": {"missing": True}}).shares.values())).volume.root
-    assert "e3sp2eng.exe" not in share.children and "e3sp1eng.exe" in share.children
+    assert "e3sp2eng.exe" not in share.children
+    assert "e3sp1eng.exe" in share.children
 
 
 def test_the_windows_hotfix_is_for_server_2003_without_service_pack() -> None:
@@ -366,4 +380,5 @@ def test_a_hotfix_with_a_file_in_use_ends_with_0_and_is_not_there() -> None:
     host = world.hosts["mbx1"]
     log = host.files.read("C:\\WINDOWS\\KB912442.log").decode()
     assert "FileInUse:: Added to FileList: store.exe" in log.splitlines()
-    assert (host.hotfixes, host.pending_restart) == ([], False)
+    assert host.hotfixes == []
+    assert host.pending_restart is False

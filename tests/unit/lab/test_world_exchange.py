@@ -73,7 +73,8 @@ def test_the_upgrade_is_refused_where_it_cannot_succeed(ready: World) -> None:
     cluster.offline_resource("MSDTC")
     rest(ready, cluster.quorum_group)
     code, reason = upgrade(ready)
-    assert (code, "Transaction" in reason) == (WRONG_STATE, True)
+    assert code == WRONG_STATE
+    assert ("Transaction" in reason) is True
     assert level(ready)[0] == 1
 
 
@@ -115,14 +116,19 @@ def test_faults_of_moving_and_bringing_online() -> None:
     cluster, group = mail(world), mail(world).group("EVS1")
     cluster.move_group("EVS1", "N2")
     rest(world, group)
-    assert (group.owner, group.state) == ("N1", "online")
+    assert group.owner == "N1"
+    assert group.state == "online"
+
     cluster.move_group("EVS1", "N2")
     rest(world, group)
-    assert (group.owner, group.state) == ("N2", "online")
+    assert group.owner == "N2"
+    assert group.state == "online"
+
     offline_for_upgrade(world, "EVS1")
     cluster.online_resource("Exchange System Attendant (EVS1)")
     rest(world, group)
     assert group.state == "failed"
+
     cluster.online_group("EVS1")
     rest(world, group)
     assert group.state == "online"
@@ -145,7 +151,8 @@ def test_the_fault_of_the_cluster_service_strikes_once() -> None:
     stop_cluster_service(world, "n2")
     start_cluster_service(world, "n2")
     service = world.hosts["n2"].services["ClusSvc"]
-    assert (service.state, service.exit_code) == ("stopped", 1067)
+    assert service.state == "stopped"
+    assert service.exit_code == 1067
     assert mail(world).nodes["N2"].state == "down"
     start_cluster_service(world, "n2")
     assert mail(world).nodes["N2"].state == "up"

@@ -91,8 +91,10 @@ def test_services_and_processes_of_the_estate_are_there() -> None:
         "processes": ["xcopy.exe"],
     }
     host = make(plain).hosts["mbx1"]
-    assert (state(host, "SNMP"), host.services["SNMP"].start_type) == ("running", "auto")
-    assert (state(host, "TrendServer"), host.services["TrendServer"].start_type) == ("stopped", "manual")
+    assert state(host, "SNMP") == "running"
+    assert host.services["SNMP"].start_type == "auto"
+    assert state(host, "TrendServer") == "stopped"
+    assert host.services["TrendServer"].start_type == "manual"
     assert state(host, "MSExchangeES") == "running"
     assert "xcopy.exe" in [p.image for p in host.processes]
 
@@ -209,7 +211,9 @@ def test_the_same_seed_gives_the_same_world() -> None:
 def test_small_estates_need_few_words() -> None:
     world = make_world({"hosts": {"a": {}}})
     host = world.hosts["a"]
-    assert (host.product, host.service_pack, host.computer_name) == ("2003", 1, "A")
+    assert host.product == "2003"
+    assert host.service_pack == 1
+    assert host.computer_name == "A"
     assert any(entry["dn"].startswith("CN=A,CN=Servers,") for entry in world.directory)
 
 

@@ -82,7 +82,9 @@ def test_a_service_pack_on_a_single_server(world: World, host: Host) -> None:
     wait(world, lambda: bool(codes), 1200)
     assert codes == [0]
     assert 600 <= world.clock.now() - before < 900
-    assert (host.service_pack, host.build, host.pending_restart) == (2, 7638, False)
+    assert host.service_pack == 2
+    assert host.build == 7638
+    assert host.pending_restart is False
     assert serial(world, "MBX1") == "Version 6.5 (Build 7638.2: Service Pack 2)"
     for name in ("MSExchangeSA", "MSExchangeIS", "MSExchangeMTA", "MSExchangeMGMT", "W3SVC"):
         assert host.service_running(name)
@@ -190,7 +192,9 @@ def test_an_answer_file_must_be_there(world: World, host: Host) -> None:
     host.files.write("C:\\answers.ini", b"[Version]")
     last = run_apart(world, host, path, ["/unattendfile:C:\\answers.ini"])
     wait(world, lambda: bool(last))
-    assert (codes, more, last) == ([1603], [1603], [0])
+    assert codes == [1603]
+    assert more == [1603]
+    assert last == [0]
 
 
 @pytest.mark.parametrize("image", ["xcopy.exe", "Setup.exe", "update.exe"])
@@ -282,7 +286,8 @@ def test_a_crash_while_installing_leaves_no_exit_code_and_the_old_version(world:
     wait(world, lambda: not host.up)
     assert host.installing == []
     wait(world, lambda: host.up)
-    assert (codes, host.service_pack) == ([], 1)
+    assert codes == []
+    assert host.service_pack == 1
     wait(world, lambda: host.service_running("MSExchangeIS"))
 
 

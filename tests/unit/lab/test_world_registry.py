@@ -127,7 +127,8 @@ def test_the_wanted_state_is_in_the_registry_but_not_the_current_one(world: Worl
 
 def test_windows_shows_version_code_page_and_a_pending_restart(world: World, registry: Registry) -> None:
     version = registry.values("HKLM\\SOFTWARE\\Microsoft\\Windows NT\\CurrentVersion")
-    assert (version["CurrentVersion"][1], version["CurrentBuildNumber"][1]) == ("5.2", "3790")
+    assert version["CurrentVersion"][1] == "5.2"
+    assert version["CurrentBuildNumber"][1] == "3790"
     assert version["CSDVersion"] == ("REG_SZ", "Service Pack 2")
     assert registry.value("HKLM\\SYSTEM\\CurrentControlSet\\Control\\Nls\\CodePage", "OEMCP") == ("REG_SZ", "437")
     manager = "HKLM\\SYSTEM\\CurrentControlSet\\Control\\Session Manager"

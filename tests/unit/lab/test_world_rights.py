@@ -17,7 +17,8 @@ from ansible_collections.mailops.exchange.lab.windows.host import Host
 from ansible_collections.mailops.exchange.lab.world import Account, Context, World
 from ansible_collections.mailops.exchange.tests.support.estates.world_builder import make
 
-SCANNER, ADMIN = "CONTOSO\\scanner", "CONTOSO\\exadmin"
+SCANNER = "CONTOSO\\scanner"
+ADMIN = "CONTOSO\\exadmin"
 PLACE = "C:\\mailops"
 
 
@@ -87,10 +88,12 @@ def test_users_may_make_folders_in_the_root_and_files_below(system: str) -> None
     files.write(f"{PLACE}\\theirs.txt", b"1", admin)
     files.write(f"{PLACE}\\own.txt", b"1", scanner)
     files.make_dir(f"{PLACE}\\own", scanner)
+
     # By CREATOR OWNER a user can change his own files, and only read those of others.
     files.write(f"{PLACE}\\own.txt", b"2", scanner)
     files.delete(f"{PLACE}\\own.txt", scanner)
     assert files.read(f"{PLACE}\\theirs.txt", scanner) == b"1"
+
     for action in (
         lambda: files.write(f"{PLACE}\\theirs.txt", b"2", scanner),
         lambda: files.append(f"{PLACE}\\theirs.txt", b"2", scanner),
@@ -103,6 +106,7 @@ def test_users_may_make_folders_in_the_root_and_files_below(system: str) -> None
         lambda: files.write_virtual("C:\\Program Files\\a.exe", 5, context=scanner),
     ):
         assert refused(action)
+
     assert files.listdir(PLACE) == ["theirs.txt"]  # removing the folder has deleted the user's own files
 
 
@@ -152,6 +156,7 @@ def test_what_a_folder_passes_on(host: Host, scanner: Context) -> None:
     host.files.write(f"{PLACE}\\a.txt", b"", scanner)
     own = identities.account_sid(host.world, SCANNER)
     folder = rights.access_list(host.files.lineage(PLACE), host.files.system)
+
     assert [(ace.sid, ace.mask, ace.flags) for ace in folder] == [
         (identities.SYSTEM, 0x1F01FF, 0x13),
         (identities.ADMINISTRATORS, 0x1F01FF, 0x13),
@@ -161,6 +166,7 @@ def test_what_a_folder_passes_on(host: Host, scanner: Context) -> None:
         (own, 0x1F01FF, 0x10),
         (identities.CREATOR_OWNER, 0x10000000, 0x1B),
     ]
+
     file = rights.access_list(host.files.lineage(f"{PLACE}\\a.txt"), host.files.system)
     assert [(ace.sid, ace.mask, ace.flags) for ace in file] == [
         (identities.SYSTEM, 0x1F01FF, 0x10),

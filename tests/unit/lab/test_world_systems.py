@@ -74,9 +74,13 @@ def test_programs(world: World) -> None:
 def test_services(world: World) -> None:
     """On NT 4.0 the scheduler has the start type manual; services of later versions are missing."""
     old, mid = world.hosts["old"], world.hosts["mid"]
-    assert (old.services["Schedule"].state, old.services["Schedule"].start_type) == ("stopped", "manual")
-    assert (mid.services["Schedule"].state, mid.services["Schedule"].start_type) == ("running", "auto")
-    assert "winmgmt" not in old.services and "W3SVC" in mid.services and "WinRM" not in mid.services
+    assert old.services["Schedule"].state == "stopped"
+    assert old.services["Schedule"].start_type == "manual"
+    assert mid.services["Schedule"].state == "running"
+    assert mid.services["Schedule"].start_type == "auto"
+    assert "winmgmt" not in old.services
+    assert "W3SVC" in mid.services
+    assert "WinRM" not in mid.services
 
 
 def test_exchange_2003_on_windows_2000() -> None:
@@ -87,8 +91,11 @@ def test_exchange_2003_on_windows_2000() -> None:
     world = make_world(estate)
     install(world)
     host = world.hosts["n1"]
-    assert (host.channel, host.os_service_pack) == ("rpc", 4)
+    assert host.channel == "rpc"
+    assert host.os_service_pack == 4
     answer = run(host, "cluster group EVS1")
-    assert answer.exit_code == 0 and "Online" in answer.stdout
+    assert answer.exit_code == 0
+    assert "Online" in answer.stdout
     assert run(host, "cluster node n1 /stop").exit_code == 87  # came with Server 2003 [R]
-    assert host.service_running("ClusSvc") and world.clusters["mail"].groups["EVS1"].owner == "N1"
+    assert host.service_running("ClusSvc")
+    assert world.clusters["mail"].groups["EVS1"].owner == "N1"

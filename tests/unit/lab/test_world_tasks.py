@@ -48,7 +48,8 @@ def test_a_task_runs_in_the_background_as_a_batch_logon_of_its_account(world: Wo
     task = create(world, host)
     begun = world.clock.now()
     tasks.run(host, "JOB")
-    assert (task.status, task.last_run) == ("Running", begun)
+    assert task.status == "Running"
+    assert task.last_run == begun
     assert "cmd.exe" in [process.image for process in host.processes]
     world.clock.sleep(1)
     assert world.ran == [(USER, "batch", "C:\\mailops\\x\\run.cmd", begun)]
@@ -75,7 +76,8 @@ def test_a_wrong_password_makes_a_task_that_cannot_start(world: World, host: Hos
     assert not task.account_valid
     tasks.run(host, "job")
     world.clock.sleep(300)
-    assert (task.status, world.ran) == ("Could not start", [])
+    assert task.status == "Could not start"
+    assert world.ran == []
 
 
 def test_the_system_account_needs_no_password(world: World, host: Host) -> None:
@@ -109,7 +111,8 @@ def test_ending_a_task_ends_its_program(world: World, host: Host) -> None:
     tasks.run(host, "job")
     world.clock.sleep(10)
     tasks.end(host, "job")
-    assert (task.status, task.last_result) == ("", 1)
+    assert task.status == ""
+    assert task.last_result == 1
     world.clock.sleep(300)
     assert len(world.ran) == 1
 

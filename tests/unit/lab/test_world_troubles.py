@@ -53,7 +53,8 @@ def test_exchange_2000_upgrades_itself_or_says_that_it_cannot(fails: bool) -> No
     assert move(world) == ("N1" if fails else "N2")
     assert {number for number, unused in logged(world, "n2")} == ({2146, 2065} if fails else set())
     server = mail(world).groups["EVS1"].virtual_server
-    assert server is not None and server.service_pack == (2 if fails else 3)
+    assert server is not None
+    assert server.service_pack == (2 if fails else 3)
 
 
 @pytest.mark.parametrize(

@@ -34,7 +34,8 @@ def adc_info(server: LabSession, /, *, check_mode: bool = False, **options: Any)
 def test_a_server_without_the_connector() -> None:
     result = adc_info(server_session())
 
-    assert (result["failed"], result["connector"]) == (False, None)
+    assert result["failed"] is False
+    assert result["connector"] is None
 
 
 def test_a_connector_as_shipped_is_read_alike_in_check_mode() -> None:
@@ -44,9 +45,13 @@ def test_a_connector_as_shipped_is_read_alike_in_check_mode() -> None:
 
     connector = result["connector"]
     assert any("MSADC" in line for line in server.lines)
-    assert (connector["version"], connector["due"], connector["begun"]) == ("6.5.7226.0", True, False)
-    assert (connector["custom_maps"], connector["maps_given"]) == (False, True)
-    assert not result["changed"] and "due" not in result
+    assert connector["version"] == "6.5.7226.0"
+    assert connector["due"] is True
+    assert connector["begun"] is False
+    assert connector["custom_maps"] is False
+    assert connector["maps_given"] is True
+    assert not result["changed"]
+    assert "due" not in result
     assert adc_info(server, check_mode=True)["connector"] == connector
 
 
@@ -56,14 +61,16 @@ def test_customized_maps_have_to_be_given() -> None:
     connector = adc_info(server)["connector"]
 
     assert connector["maps"] == {"local": "custom", "remote": "shipped"}
-    assert (connector["custom_maps"], connector["maps_given"]) == (True, False)
+    assert connector["custom_maps"] is True
+    assert connector["maps_given"] is False
     assert adc_info(server, maps={"local": OWN["local"]})["connector"]["maps_given"]
 
 
 def test_without_hashes_it_is_unknown_whether_they_are_customized() -> None:
     connector = adc_info(server_with(), shipped_maps=[])["connector"]
 
-    assert (connector["custom_maps"], connector["maps_given"]) == (None, False)
+    assert connector["custom_maps"] is None
+    assert connector["maps_given"] is False
 
 
 def test_a_connector_with_the_service_pack_needs_no_upgrade() -> None:
@@ -73,13 +80,15 @@ def test_a_connector_with_the_service_pack_needs_no_upgrade() -> None:
 def test_a_hotfix_needs_no_upgrade() -> None:
     connector = adc_info(server_with(), updates=["exchange2003-kb912442"])["connector"]
 
-    assert (connector["due"], connector["update"]) == (False, None)
+    assert connector["due"] is False
+    assert connector["update"] is None
 
 
 def test_a_connector_that_is_left_old_is_a_follow_up_task() -> None:
     (task,) = adc_info(server_with(), leave=True)["due"]
 
-    assert "mbx1" in task and "Connector" in task
+    assert "mbx1" in task
+    assert "Connector" in task
     assert "due" not in adc_info(server_with(service_pack=2), leave=True)
 
 
@@ -102,4 +111,5 @@ def test_a_failed_reading_is_no_server_without_the_connector() -> None:
     with failing("reg query"):
         result = adc_info(server_with())
 
-    assert result["failed"] and "connector" not in result
+    assert result["failed"]
+    assert "connector" not in result

@@ -25,7 +25,8 @@ from ansible_collections.mailops.exchange.tests.support.sessions.action_runner i
 
 pytestmark = pytest.mark.ci
 
-ONE, TWO = "msExchServer1SchemaMap", "msExchServer2SchemaMap"
+ONE = "msExchServer1SchemaMap"
+TWO = "msExchServer2SchemaMap"
 STEP = {"step": "export_schema_maps", "host": "mbx1", "object": "mbx1", "before": {}, "after": {}}
 
 
@@ -60,7 +61,8 @@ def act(options: dict[str, Any], state: str, check: bool = False, **more: Any) -
 def test_both_attributes_are_read(lab: Lab, options: dict[str, Any]) -> None:
     name, maps = schema_maps.read_maps(Directory(**options["directory"]))
     assert name.startswith("CN=Default ADC Policy,CN=Active Directory Connections,CN=Microsoft Exchange")
-    assert set(maps) == {ONE, TWO} and b"Custom-Employee" in maps[TWO][0]
+    assert set(maps) == {ONE, TWO}
+    assert b"Custom-Employee" in maps[TWO][0]
 
 
 def test_a_missing_policy_is_reported(options: dict[str, Any], monkeypatch: pytest.MonkeyPatch) -> None:
@@ -71,16 +73,23 @@ def test_a_missing_policy_is_reported(options: dict[str, Any], monkeypatch: pyte
 
 def test_exported_and_unchanged(options: dict[str, Any], policy: dict[str, Any]) -> None:
     result = act(options, "exported")
-    assert (result["failed"], result["changed"]) == (False, True)
+    assert result["failed"] is False
+    assert result["changed"] is True
     path, back = map(Path, result["files"])
     assert back.read_text() == schema_maps.ldif_text(*schema_maps.parse_export(path.read_text(), "x"))
     assert act(options, "exported")["changed"] is False
     compared = act(options, "compared")
-    assert (compared["failed"], compared["differences"], "due" in compared) == (False, [], False)
-    assert (result["before"], result["after"], "due" in result) == ({"exported": False}, {"exported": True}, False)
-    assert not compared["changed"] and act(options, "compared", step=STEP)["changed"]
+    assert compared["failed"] is False
+    assert compared["differences"] == []
+    assert ("due" in compared) is False
+    assert result["before"] == {"exported": False}
+    assert result["after"] == {"exported": True}
+    assert ("due" in result) is False
+    assert not compared["changed"]
+    assert act(options, "compared", step=STEP)["changed"]
     back.unlink()
-    assert act(options, "exported")["changed"] and back.exists()
+    assert act(options, "exported")["changed"]
+    assert back.exists()
 
 
 def test_an_export_that_notepad_has_saved_again(options: dict[str, Any], policy: dict[str, Any]) -> None:
@@ -97,7 +106,8 @@ def test_a_difference_becomes_a_follow_up_task_with_a_restore_command(
     compared = act(options, "compared")
     assert compared["failed"] is False, "whether that is wrong only a person knows"
     assert [each["attribute"] for each in compared["differences"]] == [TWO]
-    assert "ldapmodify -f" in compared["due"][0] and "connector-maps-mbx1.ldif" in compared["due"][0]
+    assert "ldapmodify -f" in compared["due"][0]
+    assert "connector-maps-mbx1.ldif" in compared["due"][0]
 
 
 def test_an_export_that_others_could_have_written_is_not_recommended(
@@ -112,7 +122,8 @@ def test_an_export_that_others_could_have_written_is_not_recommended(
         return str(due)
 
     back.write_text(kept.replace("replace: ", "delete: "))
-    assert "ldapmodify" not in way() and f"Review {back} before" in way()
+    assert "ldapmodify" not in way()
+    assert f"Review {back} before" in way()
     back.write_text(kept)
     assert "ldapmodify" in way()
     path.chmod(0o666)
@@ -149,7 +160,8 @@ def test_an_export_of_another_person_counts_once_the_setup_was_begun(
     policy[ONE] = ["another"]
     assert act(options, "exported", begun=True)["changed"] is False
     [due] = act(options, "compared")["due"]
-    assert "someone else may have written it" in due and "ldapmodify" not in due
+    assert "someone else may have written it" in due
+    assert "ldapmodify" not in due
 
 
 def test_a_late_export_is_reported(options: dict[str, Any]) -> None:
@@ -169,12 +181,14 @@ def test_a_step_says_the_same_in_a_run_that_goes_on(options: dict[str, Any]) -> 
 
 def test_a_comparison_without_an_export_fails(options: dict[str, Any]) -> None:
     result = act(options, "compared")
-    assert result["failed"] is True and "no export" in result["msg"]
+    assert result["failed"] is True
+    assert "no export" in result["msg"]
 
 
 def test_without_a_directory(options: dict[str, Any]) -> None:
     result = act({**options, "directory": {}}, "exported")
-    assert result["failed"] is True and "mailops_exchange_connector to leave" in result["remedy"]
+    assert result["failed"] is True
+    assert "mailops_exchange_connector to leave" in result["remedy"]
 
 
 def test_a_refused_logon_exports_nothing(options: dict[str, Any]) -> None:
@@ -187,4 +201,5 @@ def test_a_refused_logon_exports_nothing(options: dict[str, Any]) -> None:
 def test_a_folder_that_cannot_be_written_is_refused(options: dict[str, Any]) -> None:
     Path(options["folder"]).touch()
     result = act(options, "exported")
-    assert result["failed"] and "cannot be written" in result["msg"]
+    assert result["failed"]
+    assert "cannot be written" in result["msg"]

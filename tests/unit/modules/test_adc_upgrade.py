@@ -70,16 +70,22 @@ def test_the_command_upgrades_it(server: LabSession) -> None:
     assert any(r"ADC\I386\setup.exe" in line and "/unattend" in line for line in server.changes)
     assert setups(server.world) == 1
     assert server.world.hosts["mbx1"].service_running("MSADC")
-    assert (result["changed"], result["problems"], result["exit_code"]) == (True, [], 0)
+    assert result["changed"] is True
+    assert result["problems"] == []
+    assert result["exit_code"] == 0
     assert result["connector"]["version"] == "6.5.7638.0"
-    assert (result["before"], result["restart_required"], "due" in result) == ({"due": True}, False, False)
+    assert result["before"] == {"due": True}
+    assert result["restart_required"] is False
+    assert ("due" in result) is False
 
 
 def test_an_operator_upgrades_it(server: LabSession, capsys: pytest.CaptureFixture[str]) -> None:
     result = adc_upgrade(server, command=None)
 
     assert r"ADC\I386" in capsys.readouterr().out
-    assert (result["method"], result["exit_code"], result["after"]) == ("operator", None, {"due": False})
+    assert result["method"] == "operator"
+    assert result["exit_code"] is None
+    assert result["after"] == {"due": False}
     assert server.read_text(rf"{FOLDER}\WAITING-FOR-OPERATOR.txt") is None
 
 
@@ -87,26 +93,32 @@ def test_a_second_run_changes_nothing_and_the_files_are_cleared_once(server: Lab
     adc_upgrade(server)
 
     second = adc_upgrade(server)
-    assert (second["failed"], second["changed"]) == (False, False)
+    assert second["failed"] is False
+    assert second["changed"] is False
     assert adc_upgrade(server, state="cleared")["changed"]
     assert not adc_upgrade(server, state="cleared")["changed"]
 
     third = adc_upgrade(server)
-    assert (third["changed"], third["connector"]["due"], third["connector"]["begun"]) == (False, False, False)
+    assert third["changed"] is False
+    assert third["connector"]["due"] is False
+    assert third["connector"]["begun"] is False
     assert setups(server.world) == 1
 
 
 def test_check_mode_predicts_the_upgrade(server: LabSession) -> None:
     result = adc_upgrade(server, check_mode=True)
 
-    assert (result["changed"], result["before"], result["after"]) == (True, {"due": True}, {"due": False})
+    assert result["changed"] is True
+    assert result["before"] == {"due": True}
+    assert result["after"] == {"due": False}
     assert server.changes == []
 
 
 def test_after_a_failed_setup_the_next_run_tries_again(server: LabSession) -> None:
     result = adc_upgrade(server, command="cmd /c exit 1603")
 
-    assert (result["failed"], result["exit_code"]) == (True, 1603)
+    assert result["failed"] is True
+    assert result["exit_code"] == 1603
     assert "1603" in result["msg"]
     assert result["after"] == {"due": True}
     assert not adc_upgrade(server)["failed"]
@@ -125,7 +137,8 @@ def test_customised_maps_are_asked_for(customized: LabSession) -> None:
     result = adc_upgrade(customized)
 
     assert result["failed"]
-    assert "local.map" in result["msg"] and "mailops_exchange_connector_maps" in result["remedy"]
+    assert "local.map" in result["msg"]
+    assert "mailops_exchange_connector_maps" in result["remedy"]
     assert customized.changes == []
 
 
@@ -202,7 +215,9 @@ def test_unknown_maps_need_a_statement(server: LabSession) -> None:
 )
 def test_both_the_exit_code_and_the_version_count(server: LabSession, command: str, fails: bool, restart: bool) -> None:
     result = adc_upgrade(server, command=command)
-    assert (result["failed"], result["restart_required"], "due" in result) == (fails, restart, restart)
+    assert result["failed"] == fails
+    assert result["restart_required"] == restart
+    assert ("due" in result) == restart
 
 
 def test_setup_needs_its_source_and_no_other_installer(server: LabSession) -> None:
@@ -247,7 +262,8 @@ def test_a_missing_setup_is_unpacked_from_the_service_pack(server: LabSession, t
 def test_a_map_that_has_not_arrived_fails_the_task(customized: LabSession) -> None:
     with ignoring("copy /y /b"):
         result = adc_upgrade(customized, maps=OWN)
-    assert "not copied completely" in result["msg"] and setups(customized.world) == 0
+    assert "not copied completely" in result["msg"]
+    assert setups(customized.world) == 0
 
 
 @pytest.mark.release
@@ -273,7 +289,8 @@ def test_a_changed_map_of_the_control_node_replaces_the_staged_one(tmp_path: Pat
     with modern_lab(hosts={"mbx1": {}}) as lab:
         server = LabSession(lab.world, "mbx1")
         missing = run_task_with_smb(lab, ActionModule, task)
-        assert missing["failed"] and str(path) in missing["msg"]
+        assert missing["failed"]
+        assert str(path) in missing["msg"]
         for rule in (b"Old-Rule", b"New-Rule"):
             path.write_bytes(rule)
             assert run_task_with_smb(lab, ActionModule, task)["changed"]

@@ -166,7 +166,8 @@ def test_a_failed_command_fails_the_task(node: LabSession, options: dict[str, st
     with failing(f"cluster {switch}"):
         result = cluster_group(node, name="EVS1", **options)
 
-    assert (result["failed"], result["exit_code"]) == (True, 5)
+    assert result["failed"] is True
+    assert result["exit_code"] == 5
     assert evs1(node) == {"owner": "N1", "state": "online"}
     assert result["events"][-1]["event"] == ("online" if "node" in options else "offline")
 
@@ -182,7 +183,8 @@ def test_a_failed_command_fails_the_task(node: LabSession, options: dict[str, st
 def test_no_move_to_a_node_that_cannot_take_the_group(node: LabSession, command: str, message: str) -> None:
     node.run(command, changes=True)
     result = cluster_group(node, name="EVS1", node="N2")
-    assert result["failed"] and message in result["msg"]
+    assert result["failed"]
+    assert message in result["msg"]
     assert "/moveto" not in str(node.lines)
 
 
@@ -225,7 +227,8 @@ def test_a_group_that_stays_failed_on_its_new_node_fails_the_task(node: LabSessi
     result = cluster_group(node, name="EVS1", node="N2")
 
     assert evs1(node) == {"owner": "N2", "state": "failed"}
-    assert result["failed"] and "EVS1 is failed on N2" in result["msg"]
+    assert result["failed"]
+    assert "EVS1 is failed on N2" in result["msg"]
     assert "online" not in [event["event"] for event in result["events"]]
 
 
@@ -236,7 +239,8 @@ def test_only_a_command_that_was_lost_is_repeated(
 ) -> None:
     with losing("/moveto", times, arrives=arrives) as sent:
         result = cluster_group(node, name="EVS1", node="N2")
-    assert (result["failed"], len(sent)) == (not works, attempts), result["msg"]
+    assert result["failed"] == (not works), result["msg"]
+    assert len(sent) == attempts, result["msg"]
     assert (evs1(node) == {"owner": "N2", "state": "online"}) is works
 
 
@@ -246,7 +250,8 @@ def test_a_store_that_fails_to_start_fails_the_task(node: LabSession) -> None:
     add_fault(node.world.hosts["n1"], "start MSExchangeIS", "fail")
     node.run("cluster node N2 /pause", changes=True)
     result = cluster_group(node, name="EVS1", state="online")
-    assert result["failed"] and "does not come online on N1" in result["msg"]
+    assert result["failed"]
+    assert "does not come online on N1" in result["msg"]
 
 
 @pytest.mark.release
@@ -255,7 +260,8 @@ def test_exit_code_0_without_an_effect_fails_the_task(node: LabSession, before: 
     cluster_group(node, name="EVS1", state=before)
     with ignoring(switch):
         result = cluster_group(node, name="EVS1", state=state)
-    assert result["failed"] and "ClusSvc" in result["remedy"]
+    assert result["failed"]
+    assert "ClusSvc" in result["remedy"]
 
 
 @pytest.mark.release
@@ -263,7 +269,8 @@ def test_resources_that_the_command_for_the_group_skips_come_online_one_by_one(n
     cluster_group(node, name="EVS1", state="offline")
     with ignoring('group "EVS1" /on'):
         result = cluster_group(node, name="EVS1", state="online")
-    assert (result["failed"], node.world.clusters["mail"].groups["EVS1"].state) == (False, "online")
+    assert result["failed"] is False
+    assert node.world.clusters["mail"].groups["EVS1"].state == "online"
 
 
 @pytest.mark.release
@@ -271,11 +278,13 @@ def test_resources_that_the_command_for_the_group_skips_come_online_one_by_one(n
 def test_a_cluster_that_responds_late_is_waited_for(node: LabSession, timeout: int, in_time: bool) -> None:
     with cluster_responds_late(node.world):
         result = cluster_group(node, name="EVS1", state="offline", timeout=timeout)
-    assert (result["failed"], bool(node.changes)) == (not in_time, in_time), result["msg"]
+    assert result["failed"] == (not in_time), result["msg"]
+    assert bool(node.changes) == in_time, result["msg"]
 
 
 @pytest.mark.release
 def test_a_command_that_the_cluster_accepts_late_is_repeated(node: LabSession) -> None:
     with cluster_responds_late(node.world, "/off"):
         result = cluster_group(node, name="EVS1", state="offline", timeout=900)
-    assert not result["failed"] and not node.world.hosts["n1"].service_running("MSExchangeSA")
+    assert not result["failed"]
+    assert not node.world.hosts["n1"].service_running("MSExchangeSA")

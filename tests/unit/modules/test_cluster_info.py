@@ -27,7 +27,8 @@ def cluster_info(node: LabSession, /, *, check_mode: bool = False, **options: An
 def test_the_cluster_is_read_alike_in_check_mode(node: LabSession) -> None:
     result = cluster_info(node)
 
-    assert (result["failed"], result["changed"]) == (False, False)
+    assert result["failed"] is False
+    assert result["changed"] is False
     assert result["cluster"]["nodes"] == {"N1": {"id": 1, "state": "up"}, "N2": {"id": 2, "state": "up"}}
     owners = {name: group["owner"] for name, group in result["cluster"]["groups"].items()}
     assert owners == {"Cluster Group": "N1", "EVS1": "N1", "File Share": "N2"}
@@ -39,7 +40,8 @@ def test_the_cluster_is_read_alike_in_check_mode(node: LabSession) -> None:
 def test_a_standalone_server_is_no_failure() -> None:
     result = cluster_info(server_session())
 
-    assert (result["failed"], result["cluster"]["service"]) == (False, "absent")
+    assert result["failed"] is False
+    assert result["cluster"]["service"] == "absent"
 
 
 def test_a_group_that_is_as_expected(node: LabSession) -> None:
@@ -95,7 +97,8 @@ def test_a_failed_reading_is_no_empty_cluster(node: LabSession) -> None:
     with failing("cluster"):
         result = cluster_info(node)
 
-    assert result["failed"] and "cluster" not in result
+    assert result["failed"]
+    assert "cluster" not in result
 
 
 @pytest.mark.parametrize(("build", "is_reached"), [(7225, True), (7226, True), (7227, False)])

@@ -54,7 +54,8 @@ def test_check_mode_predicts_the_change(node: LabSession) -> None:
 
     assert node.changes == []
     assert result["changed"]
-    assert (result["before"], result["after"]) == ({"possible_owners": ["N1", "N2"]}, {"possible_owners": ["N1"]})
+    assert result["before"] == {"possible_owners": ["N1", "N2"]}
+    assert result["after"] == {"possible_owners": ["N1"]}
 
 
 def test_check_mode_compares_the_task_with_its_step(node: LabSession) -> None:
@@ -120,14 +121,16 @@ def test_check_mode_refuses_a_cluster_that_stops_between_its_readings(node: LabS
     with patch.object(ActionModule, "preview", stop_first):
         result = cluster_owners(node, nodes=["N1"], check_mode=True)
 
-    assert result["failed"] and f"no resource {ATTENDANT}" in result["msg"]
+    assert result["failed"]
+    assert f"no resource {ATTENDANT}" in result["msg"]
 
 
 @pytest.mark.ci
 def test_the_timeout_ends_the_wait_for_the_cluster(node: LabSession) -> None:
     with cluster_responds_late(node.world):
         result = cluster_owners(node, nodes=["N1"], timeout=30)
-    assert (result["failed"], node.changes) == (True, [])
+    assert result["failed"] is True
+    assert node.changes == []
 
 
 @pytest.mark.release
@@ -137,7 +140,8 @@ def test_only_a_command_that_was_lost_is_repeated(
 ) -> None:
     with losing("/removeowner", times, arrives=arrives) as sent:
         result = cluster_owners(node, nodes=["N1"])
-    assert (result["failed"], len(sent)) == (not works, attempts), result["msg"]
+    assert result["failed"] == (not works), result["msg"]
+    assert len(sent) == attempts, result["msg"]
     assert (possible_owners(node) == ["N1"]) is works
 
 
@@ -145,4 +149,5 @@ def test_only_a_command_that_was_lost_is_repeated(
 def test_exit_code_0_without_an_effect_fails_the_task(node: LabSession) -> None:
     with ignoring("/removeowner"):
         result = cluster_owners(node, nodes=["N1"])
-    assert result["failed"] and "the possible owners stay N1, N2" in result["msg"]
+    assert result["failed"]
+    assert "the possible owners stay N1, N2" in result["msg"]

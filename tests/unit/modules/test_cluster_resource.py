@@ -207,7 +207,8 @@ def test_only_a_command_that_was_lost_is_repeated(
 ) -> None:
     with losing(f'"{ATTENDANT}" /off', times, arrives=arrives) as sent:
         result = cluster_resource(node, state="offline")
-    assert (result["failed"], len(sent)) == (not works, attempts), result["msg"]
+    assert result["failed"] == (not works), result["msg"]
+    assert len(sent) == attempts, result["msg"]
     assert (online_types(node) == KEPT_TYPES) is works
 
 
@@ -217,7 +218,8 @@ def test_a_store_that_fails_to_start_fails_the_task(node: LabSession) -> None:
     add_fault(node.world.hosts["n1"], "start MSExchangeIS", "fail")
     node.run("cluster node N2 /pause", changes=True)
     result = cluster_resource(node, state="online")
-    assert result["failed"] and "does not come online on N1" in result["msg"]
+    assert result["failed"]
+    assert "does not come online on N1" in result["msg"]
 
 
 @pytest.mark.release
@@ -226,7 +228,8 @@ def test_exit_code_0_without_an_effect_fails_the_task(node: LabSession, before: 
     cluster_resource(node, state=before)
     with ignoring(switch):
         result = cluster_resource(node, state=state)
-    assert result["failed"] and "ClusSvc" in result["remedy"]
+    assert result["failed"]
+    assert "ClusSvc" in result["remedy"]
 
 
 @pytest.mark.release
@@ -234,7 +237,8 @@ def test_resources_that_the_command_for_the_group_skips_come_online_one_by_one(n
     cluster_resource(node, state="offline")
     with ignoring('group "EVS1" /on'):
         result = cluster_resource(node, state="online")
-    assert (result["failed"], node.world.clusters["mail"].groups["EVS1"].state) == (False, "online")
+    assert result["failed"] is False
+    assert node.world.clusters["mail"].groups["EVS1"].state == "online"
 
 
 @pytest.mark.release
@@ -242,14 +246,16 @@ def test_resources_that_the_command_for_the_group_skips_come_online_one_by_one(n
 def test_a_cluster_that_responds_late_is_waited_for(node: LabSession, timeout: int, in_time: bool) -> None:
     with cluster_responds_late(node.world):
         result = cluster_resource(node, state="offline", timeout=timeout)
-    assert (result["failed"], bool(node.changes)) == (not in_time, in_time), result["msg"]
+    assert result["failed"] == (not in_time), result["msg"]
+    assert bool(node.changes) == in_time, result["msg"]
 
 
 @pytest.mark.release
 def test_a_command_that_the_cluster_accepts_late_is_repeated(node: LabSession) -> None:
     with cluster_responds_late(node.world, "/off"):
         result = cluster_resource(node, state="offline", timeout=900)
-    assert not result["failed"] and not node.world.hosts["n1"].service_running("MSExchangeSA")
+    assert not result["failed"]
+    assert not node.world.hosts["n1"].service_running("MSExchangeSA")
 
 
 @pytest.mark.release

@@ -66,7 +66,8 @@ def test_stop(node: LabSession) -> None:
     assert node.changes == ['sc stop "ClusSvc"']
     assert service_state(node) == "stopped"
     assert result["changed"]
-    assert (result["before"], result["after"]) == ({"state": "running"}, {"state": "stopped"})
+    assert result["before"] == {"state": "running"}
+    assert result["after"] == {"state": "stopped"}
 
 
 def test_start(stopped_node: LabSession) -> None:
@@ -75,7 +76,8 @@ def test_start(stopped_node: LabSession) -> None:
     assert stopped_node.changes[1:] == ['sc start "ClusSvc"']
     assert service_state(stopped_node) == "running"
     assert result["changed"]
-    assert (result["before"], result["after"]) == ({"state": "stopped"}, {"state": "running"})
+    assert result["before"] == {"state": "stopped"}
+    assert result["after"] == {"state": "running"}
 
 
 @pytest.mark.parametrize("state", ["stopped", "started"])
@@ -94,7 +96,8 @@ def test_check_mode_predicts_the_stop(node: LabSession) -> None:
 
     assert node.changes == []
     assert result["changed"]
-    assert (result["before"], result["after"]) == ({"state": "running"}, {"state": "stopped"})
+    assert result["before"] == {"state": "running"}
+    assert result["after"] == {"state": "stopped"}
 
 
 def test_a_planned_start_counts_as_a_change_if_a_restart_has_made_it(node: LabSession) -> None:
@@ -103,7 +106,8 @@ def test_a_planned_start_counts_as_a_change_if_a_restart_has_made_it(node: LabSe
     result = cluster_service(node, state="started", step=step)
 
     assert node.changes == []
-    assert (result["changed"], result["before"]) == (True, {"state": "stopped"})
+    assert result["changed"] is True
+    assert result["before"] == {"state": "stopped"}
 
 
 def test_the_active_node_is_not_stopped() -> None:
@@ -136,7 +140,8 @@ def test_refused_beside_an_installer(node: LabSession, tmp_path: Path, state: st
     with unchanged(node.world):
         result = cluster_service(node, state=state, catalogue=catalogue)
 
-    assert (result["failed"], result["changed"]) == (True, False)
+    assert result["failed"] is True
+    assert result["changed"] is False
     assert program in result["msg"]
 
 
@@ -146,7 +151,8 @@ def test_no_start_beside_the_job_of_an_update(stopped_node: LabSession) -> None:
 
     result = cluster_service(stopped_node, state="started", updates=[HOTFIX])
 
-    assert (result["failed"], result["changed"]) == (True, False)
+    assert result["failed"] is True
+    assert result["changed"] is False
     assert f"the job of {HOTFIX}" in result["msg"]
     assert service_state(stopped_node) == "stopped"
 
@@ -200,7 +206,8 @@ def test_a_failed_command_fails_the_task(node: LabSession, before: str, state: s
     with failing(command):
         result = cluster_service(node, state=state)
 
-    assert (result["failed"], result["exit_code"]) == (True, 5)
+    assert result["failed"] is True
+    assert result["exit_code"] == 5
 
 
 def test_a_service_that_ends_after_its_start_fails_the_task(stopped_node: LabSession) -> None:
@@ -208,21 +215,24 @@ def test_a_service_that_ends_after_its_start_fails_the_task(stopped_node: LabSes
 
     result = cluster_service(stopped_node, state="started")
 
-    assert result["failed"] and "stopped again" in result["msg"]
+    assert result["failed"]
+    assert "stopped again" in result["msg"]
 
 
 @pytest.mark.ci
 @pytest.mark.parametrize("state", ["started", "stopped"])
 def test_a_standalone_server_is_refused(server: LabSession, state: str) -> None:
     result = cluster_service(server, state=state)
-    assert result["failed"] and "is not installed" in result["msg"]
+    assert result["failed"]
+    assert "is not installed" in result["msg"]
 
 
 @pytest.mark.ci
 def test_only_one_node_is_down_at_a_time(node: LabSession) -> None:
     node.world.clusters["mail"].node("N1").state = "joining"
     result = cluster_service(node, state="stopped")
-    assert result["failed"] and "only one node" in result["msg"]
+    assert result["failed"]
+    assert "only one node" in result["msg"]
     assert node.changes == []
 
 
@@ -230,7 +240,8 @@ def test_only_one_node_is_down_at_a_time(node: LabSession) -> None:
 def test_a_paused_node_stops_a_run_and_warns_a_users_task(node: LabSession) -> None:
     node.run("cluster node N2 /pause", changes=True)
     result = cluster_service(node, state="started")
-    assert not result["failed"] and "still paused" in result["warnings"][0]
+    assert not result["failed"]
+    assert "still paused" in result["warnings"][0]
     with in_our_role():
         assert "stays paused" in cluster_service(node, state="started")["msg"]
 
@@ -251,7 +262,8 @@ def test_a_node_that_is_joining_is_not_up_yet(node: LabSession, timeout: int, in
     member.state = "joining"
     later(node.world, lambda: setattr(member, "state", "up"))
     result = cluster_service(node, state="started", timeout=timeout)
-    assert (result["failed"], member.state == "up") == (not in_time, in_time)
+    assert result["failed"] == (not in_time)
+    assert (member.state == "up") == in_time
 
 
 @pytest.mark.release
@@ -265,7 +277,8 @@ def test_only_a_command_that_was_lost_is_repeated(
     cluster_service(node, state=before)
     with losing(command, 1, arrives=arrives) as sent:
         result = cluster_service(node, state=state)
-    assert (result["failed"], len(sent)) == (False, 1 if arrives else 2), result["msg"]
+    assert result["failed"] is False, result["msg"]
+    assert len(sent) == (1 if arrives else 2), result["msg"]
     assert service_state(node) == result["after"]["state"]
 
 
@@ -288,4 +301,5 @@ def test_a_service_that_is_still_stopping_is_started_afterwards(stopped_node: La
     set_service(machine(stopped_node), "ClusSvc", "stop_pending")
     later(stopped_node.world, lambda: set_service(machine(stopped_node), "ClusSvc", "stopped"))
     assert not cluster_service(stopped_node, state="started")["failed"]
-    assert (service_state(stopped_node), str(stopped_node.lines).count("sc start")) == ("running", 1)
+    assert service_state(stopped_node) == "running"
+    assert str(stopped_node.lines).count("sc start") == 1

@@ -103,8 +103,10 @@ def test_an_edge_server_with_a_domain_account_is_advised_to_use_a_local_one() ->
         with mock.patch.object(ActionModule, "own_account", return_value=own):
             directory = {"uri": f"ldap://{lab.controller_address}:{lab.ldap_port}"}
             logon = examine(endpoint(lab), {"directory": directory})[0]["logon"]
-    assert "local account" in logon["remedy"] and "MBX2\\Administrator" in logon["remedy"], logon
-    assert "Kerberos" not in logon["remedy"] and scrub(logon) == logon
+    assert "local account" in logon["remedy"], logon
+    assert "MBX2\\Administrator" in logon["remedy"], logon
+    assert "Kerberos" not in logon["remedy"]
+    assert scrub(logon) == logon
 
 
 def test_doctor_checks_the_requirements_of_exchange_2013_and_later(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -115,7 +117,8 @@ def test_doctor_checks_the_requirements_of_exchange_2013_and_later(monkeypatch: 
         given = {"updates": ["exchange-2026-10-su"], **setup}
         checks, result = examine(endpoint(lab, "ex1"), given, kind=WindowsSession)
         assert results(checks, "remote_shell", "setup_account", "disk") == ["ok", "ok", "ok"], result["table"]
-        assert (checks["catalogue"]["result"], result["failed"]) == ("failed", True)
+        assert checks["catalogue"]["result"] == "failed"
+        assert result["failed"] is True
         assert checks["catalogue"]["seen"] == "no package was found for exchangese-rtm-kb5128895"
         file = "ExchangeSubscriptionEdition-KB5128895-x64-en.exe, https://support.microsoft.com/help/5128895"
         msp = "the .msp from https://www.catalog.update.microsoft.com/Search.aspx?q=KB5128895"
@@ -189,14 +192,16 @@ def test_check_mode_makes_no_connection_to_the_share(lab: Lab) -> None:
     before = len([entry for entry in lab.world.journal.entries if entry["changes"]])
     arguments = {"share": "\\\\dc1\\updates", "share_user": "CONTOSO\\updshare", "share_password": "not-sent-at-all"}
     checks, result = examine(endpoint(lab), arguments, check=True)
-    assert (checks["share"]["result"], result["failed"]) == ("skipped", False)
+    assert checks["share"]["result"] == "skipped"
+    assert result["failed"] is False
     assert len([entry for entry in lab.world.journal.entries if entry["changes"]]) == before
 
 
 def test_a_share_that_cannot_be_opened(lab: Lab) -> None:
     arguments = {"share": "\\\\dc1\\updates", "share_user": "CONTOSO\\updshare", "share_password": "wrong"}
     checks, result = examine(endpoint(lab), arguments)
-    assert (checks["share"]["result"], result["failed"]) == ("failed", True)
+    assert checks["share"]["result"] == "failed"
+    assert result["failed"] is True
     assert "wrong" not in checks["share"]["seen"].replace("is wrong", "")
 
 
@@ -205,10 +210,13 @@ def test_a_wrong_password(lab: Lab) -> None:
     checks, result = examine(endpoint(lab, password="no"))
     assert results(checks, "name", "port", "dialect", "logon") == ["ok", "ok", "ok", "failed"]
     assert set(results(checks, *ON_HOST)) == {"skipped"}
-    assert result["failed"] is True and "logon" in result["msg"]
+    assert result["failed"] is True
+    assert "logon" in result["msg"]
     assert "ansible_password" in checks["logon"]["remedy"]
     again = make(ActionModule, {"judged": {**result, "failed": False}}, FakeSession()).run(task_vars={})
-    assert (again["failed"], again["msg"], again["remedy"]) == (True, result["msg"], result["remedy"])
+    assert again["failed"] is True
+    assert again["msg"] == result["msg"]
+    assert again["remedy"] == result["remedy"]
     assert "checks" not in again, "the terminal has them already"
 
 
@@ -242,7 +250,8 @@ def test_a_port_where_nobody_listens(lab: Lab) -> None:
         "skipped",
         "skipped",
     ]
-    assert "refuses" in checks["port"]["seen"] and checks["port"]["remedy"]
+    assert "refuses" in checks["port"]["seen"]
+    assert checks["port"]["remedy"]
     assert result["failed"] is True
 
 
@@ -287,13 +296,16 @@ def problems(checks: dict[str, dict[str, Any]]) -> list[str]:
 def test_tls_with_a_certificate_that_is_not_trusted(lab: Lab, monkeypatch: pytest.MonkeyPatch) -> None:
     given = own_directory(lab, monkeypatch, lab.password("exadmin"))
     checks, result = examine(endpoint(lab, scheme="https", port=lab.https_port), given)
-    assert (problems(checks), checks["directory"]["result"]) == (["dialect"], "ok")
-    assert "ca_trust_path" in checks["dialect"]["remedy"] and "NTLM" not in " ".join(result["table"])
+    assert problems(checks) == ["dialect"]
+    assert checks["directory"]["result"] == "ok"
+    assert "ca_trust_path" in checks["dialect"]["remedy"]
+    assert "NTLM" not in " ".join(result["table"])
 
 
 def test_one_wrong_password_is_one_failure(lab: Lab, monkeypatch: pytest.MonkeyPatch) -> None:
     checks, result = examine(endpoint(lab, password="no"), own_directory(lab, monkeypatch, "no"))
-    assert len(problems(checks)) == 1 and result["failed"], result["table"]
+    assert len(problems(checks)) == 1, result["table"]
+    assert result["failed"], result["table"]
     other = {**own_directory(lab, monkeypatch, "no")["directory"], "user": "exsetup@contoso.example", "password": "x"}
     assert problems(examine(endpoint(lab, password="no"), {"directory": other})[0]) == ["logon", "directory"]
 
@@ -315,7 +327,8 @@ def test_a_missing_library_of_the_channel_is_one_failure(lab: Lab, monkeypatch: 
     monkeypatch.setattr(doctor, "version_of", lambda name: None if name == "pypsrp" else known(name))
     monkeypatch.setattr(diagnosis, "require", mock.Mock(side_effect=Refused("pypsrp is missing")))
     checks = examine(endpoint(lab))[0]
-    assert problems(checks) == ["library_pypsrp"] and set(results(checks, *ON_HOST)) == {"skipped"}
+    assert problems(checks) == ["library_pypsrp"]
+    assert set(results(checks, *ON_HOST)) == {"skipped"}
 
 
 def test_tls_on_a_port_without_it(lab: Lab) -> None:
@@ -327,14 +340,16 @@ def test_tls_on_a_port_without_it(lab: Lab) -> None:
 
 def test_a_clock_that_is_wrong(lab: Lab) -> None:
     checks, result = examine(endpoint(lab, "mbx1"))
-    assert (checks["clock"]["result"], result["failed"]) == ("failed", True)
+    assert checks["clock"]["result"] == "failed"
+    assert result["failed"] is True
     assert "ahead of" in checks["clock"]["seen"]
     assert checks["exchange"]["result"] == "ok", "the steps behind it are taken all the same"
 
 
 def test_an_unsupported_connection_is_reported(lab: Lab) -> None:
     checks, result = examine(None, transport="local")
-    assert (checks["channel"]["result"], result["failed"]) == ("failed", True)
+    assert checks["channel"]["result"] == "failed"
+    assert result["failed"] is True
     assert "mailops.exchange.winrm" in checks["channel"]["remedy"]
 
 
@@ -354,16 +369,20 @@ def test_settings_that_cannot_work(error: Exception, words: str) -> None:
     action._connection.open_session = refuse
     result = action.run(task_vars={"inventory_hostname": "mbx2"})
     settings = next(check for check in result["checks"] if check["id"] == "settings")
-    assert (settings["result"], result["failed"]) == ("failed", True)
+    assert settings["result"] == "failed"
+    assert result["failed"] is True
     assert words in settings["seen"]
 
 
 def test_the_catalogue(lab: Lab, monkeypatch: pytest.MonkeyPatch) -> None:
     checks, result = examine(endpoint(lab), {"updates": ["exchange2003-sp9"]})
-    assert (checks["catalogue"]["result"], checks["logon"]["result"]) == ("failed", "ok")
-    assert "sp9" in checks["catalogue"]["seen"] and result["failed"] is True
+    assert checks["catalogue"]["result"] == "failed"
+    assert checks["logon"]["result"] == "ok"
+    assert "sp9" in checks["catalogue"]["seen"]
+    assert result["failed"] is True
     checks, result = examine(endpoint(lab), {"updates": ["exchange2003-sp2"]})
-    assert (checks["catalogue"]["result"], result["failed"]) == ("warning", False)
+    assert checks["catalogue"]["result"] == "warning"
+    assert result["failed"] is False
     entry = load()["exchange2003-sp2"]
     path = {**entry, "package": {**entry["package"], "path": "\\\\dc1\\updates\\E3SP2ENG.EXE"}}
     monkeypatch.setattr(ActionModule, "known_updates", lambda self, options, keys: {"exchange2003-sp2": path})
@@ -382,12 +401,14 @@ def test_the_directory(lab: Lab, tmp_path: Any, monkeypatch: pytest.MonkeyPatch)
         "ca_file": str(authority),
     }
     assert examine(endpoint(lab), {"directory": options})[0]["directory"]["result"] == "ok"
+
     for old, result in ((True, "ok"), (False, "failed")):
         monkeypatch.setattr(doctor.Directory, "servers", lambda self: {})
         assert doctor.check_directory(options, is_exchange_55=old).result == result, (
             "Exchange 5.5 has a directory of its own"
         )
         monkeypatch.undo()
+
     for there, words in (
         (True, "an Exchange organization without any server"),
         (False, "has no Exchange organization"),
@@ -396,18 +417,24 @@ def test_the_directory(lab: Lab, tmp_path: Any, monkeypatch: pytest.MonkeyPatch)
         monkeypatch.setattr(doctor.Directory, "has_organization", lambda self, there=there: there)
         assert words in doctor.check_directory(options).seen
         monkeypatch.undo()
+
     seen = [doctor.check_directory({**options, "password": "wrong"}).seen for unused in range(3)]
     assert ["was not tried again after" in each for each in seen] == [False, True, True], "each counts for the domain"
     (skipped,) = doctor.check_setup_logon(options, options["user"], "wrong", [])
-    assert skipped.result == "skipped" and "was not tried again after" in skipped.seen
+    assert skipped.result == "skipped"
+    assert "was not tried again after" in skipped.seen
+
     checks = examine(endpoint(lab, password="no"), {"directory": {**options, "password": "other"}})[0]
     assert checks["directory"]["result"] == "failed", "it is asked also where the host does not answer"
     given = {"directory": options, "setup_account": "CONTOSO\\exsetup", "setup_password": lab.password("exsetup")}
     assert examine(endpoint(lab), given)[0]["setup_logon"]["result"] == "ok"
+
     checks, result = examine(endpoint(lab), {**given, "setup_password": "another-Password1"})
-    assert (checks["setup_logon"]["result"], result["failed"]) == ("failed", True)
+    assert checks["setup_logon"]["result"] == "failed"
+    assert result["failed"] is True
     assert "the password is wrong" in checks["setup_logon"]["seen"]
-    assert "another-Password1" not in str(result) and checks["setup_logon"]["remedy"]
+    assert "another-Password1" not in str(result)
+    assert checks["setup_logon"]["remedy"]
 
 
 @pytest.mark.parametrize(
@@ -422,7 +449,9 @@ def test_the_right_to_the_first_sp2(
     given = ({"uri": "ldaps://dc1", "user": "x@y", "password": "z"}, "CONTOSO\\exsetup", "secret")
     known = load()
     logon, right = doctor.check_setup_logon(*given, [known["exchange2003-sp2"]])
-    assert (logon.result, right.id, right.result) == ("ok", "organisation_right", result)
+    assert logon.result == "ok"
+    assert right.id == "organisation_right"
+    assert right.result == result
     assert bool(right.remedy) is (result != "ok")
     assert len(list(doctor.check_setup_logon(*given, [known["exchange2003-sp1"], known["exchange2003-kb912442"]]))) == 1
 
@@ -430,9 +459,11 @@ def test_the_right_to_the_first_sp2(
 def test_a_library_that_is_missing(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(doctor, "version_of", lambda name: None if name in ("impacket", "sansldap") else "0.6.5")
     found = {finding.id: finding for finding in doctor.check_libraries("rpc", directory=False)}
-    assert (found["library_impacket"].result, found["library_sansldap"].result) == ("failed", "warning")
+    assert found["library_impacket"].result == "failed"
+    assert found["library_sansldap"].result == "warning"
     remedy = found["library_impacket"].remedy
-    assert remedy.startswith(f"Run `{sys.executable} -m pip install '") and "'impacket>=0.13.0'" in remedy
+    assert remedy.startswith(f"Run `{sys.executable} -m pip install '")
+    assert "'impacket>=0.13.0'" in remedy
     for lines in (doctor_report.table("ex1", [*found.values()]), doctor_report.problems({"ex1": [*found.values()]})):
         assert "".join(lines).count("do: ") == "".join(lines).count("'sansldap>=") == 1
     assert "library_impacket" not in {finding.id for finding in doctor.check_libraries("winrm", directory=False)}
@@ -452,7 +483,8 @@ def test_a_library_in_a_release_that_does_not_work(
     known = doctor.version_of
     monkeypatch.setattr(doctor, "version_of", lambda each: version if each == name else known(each))
     found = {finding.title: finding for finding in doctor.check_libraries("winrm", directory=True)}
-    assert found[f"Library {name}"].seen == words and found[f"Library {name}"].result == "failed"
+    assert found[f"Library {name}"].seen == words
+    assert found[f"Library {name}"].result == "failed"
     assert {each.result for title, each in found.items() if title != f"Library {name}"} == {"ok"}
 
 
@@ -460,7 +492,9 @@ def test_a_password_that_the_domain_takes_is_not_called_wrong() -> None:
     refused = error_finding("logon", "Logon", Unreachable("ex1 does not accept user exadmin (ntlm)", why=LOGON_REFUSED))
     read = Finding("directory", "Directory", "ok", "it shows 2 Exchange servers")
     (told, unchanged) = doctor.without_ntlm([refused, read])
-    assert "password, so they are correct" in scrub(told.seen) and "Kerberos" in told.remedy and unchanged is read
+    assert "password, so they are correct" in scrub(told.seen)
+    assert "Kerberos" in told.remedy
+    assert unchanged is read
     unread = Finding("directory", "Directory", "failed", "the password is wrong")
     assert doctor.without_ntlm([refused, unread]) == [refused, unread]
     assert told.remedy.endswith("rights).")
@@ -478,7 +512,8 @@ def test_the_verdict_is_a_sentence() -> None:
 def test_a_healthy_server_takes_one_line_and_the_report_two(lab: Lab, capsys: pytest.CaptureFixture[str]) -> None:
     result = examine(endpoint(lab), {"show_problems": False})[1]
     (line,) = capsys.readouterr().out.splitlines()
-    assert line.startswith("mbx2: ready") and "Exchange 2003" in line
+    assert line.startswith("mbx2: ready")
+    assert "Exchange 2003" in line
     action = make(ActionModule, {"report": {f"ex{number}": result for number in range(5)}}, FakeSession())
     assert not action.run(task_vars={"inventory_hostname": "ex0"})["failed"]
     assert capsys.readouterr().out.splitlines()[-1].startswith("DOCTOR  5 of 5 servers ready")
@@ -518,7 +553,8 @@ def test_the_table_is_readable() -> None:
             Finding("logon", "Logon", "failed", "words " * 40, "Do something about it. " * 6),
         ],
     )
-    assert lines[0] == "mbx1:" and max(map(len, lines)) <= doctor_report.WIDTH
+    assert lines[0] == "mbx1:"
+    assert max(map(len, lines)) <= doctor_report.WIDTH
     assert lines[1].split() == ["ok", "Libraries", "pypsrp", "0.9.1,", "sansldap", "0.1.0"]
     assert lines[2].split() == ["ok", "Port", "TCP", "port", "5985", "answers"]
     assert not any("never shown" in line for line in lines)
@@ -538,7 +574,8 @@ def test_silence_and_addresses() -> None:
         found = check_port(address[0], address[1], "WinRM", timeout=0.3)
         for each in waiting:
             each.close()
-    assert found.result == "failed" and "does not respond" in found.seen
+    assert found.result == "failed"
+    assert "does not respond" in found.seen
 
 
 def examine_with_setup_account(lab: Lab) -> dict[str, dict[str, Any]]:
@@ -582,7 +619,8 @@ def test_a_failed_cmdlet_is_named_by_its_check(cmdlet: str, check: str) -> None:
     with modern_lab(hosts={"mbx2": {"product": "se"}}) as lab, failing_cmdlet(lab.world, cmdlet):
         checks = examine(endpoint(lab), {"shell": cmdlets(lab)["mailops_exchange_shell"]}, kind=WindowsSession)[0]
 
-    assert checks[check]["result"] == "failed" and cmdlet in checks[check]["seen"], checks[check]
+    assert checks[check]["result"] == "failed", checks[check]
+    assert cmdlet in checks[check]["seen"], checks[check]
 
 
 @pytest.mark.release

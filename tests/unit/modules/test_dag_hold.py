@@ -25,21 +25,26 @@ pytestmark = pytest.mark.ci
 def test_held_and_released() -> None:
     with estate(every=60) as lab:
         predicted = perform(lab, dag_hold, dag="DAG1", check=True)
-        assert (predicted["changed"], predicted["after"]["moves_home_every"]) == (True, 3600)
+        assert predicted["changed"] is True
+        assert predicted["after"]["moves_home_every"] == 3600
         assert group(lab)["moves_home_every"] == 3600
         for host in ("ex1", "ex2"):
             # The second member gets what the first one has recorded, because automatic moves are off by now.
             noted = {} if host == "ex1" else {"moves_home_every": 3600.0, "databases": {"DB01": "EX1"}}
             held = perform(lab, dag_hold, dag="DAG1", host=host, **noted)
-            assert (held["failed"], held["changed"], held["before"]) == (False, True, {"databases": None}), held
-            assert (held["after"]["databases"]["DB01"], held["after"]["moves_home_every"]) == ("EX1", 3600.0)
+            assert held["failed"] is False, held
+            assert held["changed"] is True, held
+            assert held["before"] == {"databases": None}, held
+            assert held["after"]["databases"]["DB01"] == "EX1"
+            assert held["after"]["moves_home_every"] == 3600.0
         assert group(lab)["moves_home_every"] is None
         (command,) = (call for call in changes(lab.world) if call.startswith("Set-DatabaseAvailabilityGroup"))
         assert "-PreferenceMoveFrequency" in command
         assert not perform(lab, dag_hold, dag="DAG1")["changed"]
 
         kept = perform(lab, dag_hold, dag="DAG1", state="released", keep_note=True)
-        assert kept["after"]["dag"] == "DAG1" and group(lab)["moves_home_every"] == 3600
+        assert kept["after"]["dag"] == "DAG1"
+        assert group(lab)["moves_home_every"] == 3600
         assert kept["changed"]
         for host in ("ex1", "ex2"):
             assert perform(lab, dag_hold, dag="DAG1", host=host, state="released")["after"] == {"databases": None}
@@ -59,7 +64,8 @@ def test_a_dag_is_not_held_by_a_member_with_the_state_file_of_another_one() -> N
             write_entries(session, {DAG_LAYOUT: {"dag": "OLD", "databases": {}, "moves_home_every": 3600}})
         with unchanged(lab.world):
             result = perform(lab, dag_hold, dag="DAG1")
-    assert (result["failed"], result["changed"]) == (True, False)
+    assert result["failed"] is True
+    assert result["changed"] is False
     assert "belongs to DAG OLD" in result["msg"]
 
 
@@ -74,7 +80,8 @@ def test_a_failed_cmdlet_fails_the_task_and_the_interval_stays_saved() -> None:
         for state in ("held", "released"):
             with failing_cmdlet(lab.world, "Set-DatabaseAvailabilityGroup"):
                 result = perform(lab, dag_hold, dag="DAG1", state=state)
-            assert result["failed"] and "Set-DatabaseAvailabilityGroup" in result["msg"]
+            assert result["failed"]
+            assert "Set-DatabaseAvailabilityGroup" in result["msg"]
             assert perform(lab, dag_hold, dag="DAG1", state=state)["changed"]
         assert group(lab)["moves_home_every"] == 3600
 
@@ -87,7 +94,8 @@ def test_the_first_layout_and_interval_of_the_task_are_kept(state: str) -> None:
         assert perform(lab, dag_hold, state=state, check=True, **given)["after"] == given
         assert perform(lab, dag_hold, state=state, **given)["after"] == given
         second = perform(lab, dag_hold, state=state, dag="DAG1")
-        assert (second["changed"], second["after"]) == (False, given)
+        assert second["changed"] is False
+        assert second["after"] == given
         assert perform(lab, dag_hold, state="released", dag="DAG1", check=True)["after"]["databases"] is None
         assert [perform(lab, dag_hold, state="released", dag="DAG1")["changed"] for _run in range(2)] == [True, False]
         assert group(lab)["moves_home_every"] == 1800
@@ -106,4 +114,5 @@ def test_the_interval_of_the_dag_wins_over_a_saved_one() -> None:
 def test_a_run_goes_on_if_the_failback_cannot_be_paused() -> None:
     with estate(every=60) as lab, in_our_role(), failing_cmdlet(lab.world, "Set-DatabaseAvailabilityGroup"):
         result = perform(lab, dag_hold, dag="DAG1")
-    assert not result["failed"] and "was not paused" in result["warnings"][0]
+    assert not result["failed"]
+    assert "was not paused" in result["warnings"][0]

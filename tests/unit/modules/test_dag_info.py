@@ -30,7 +30,9 @@ def test_a_group_is_read_by_a_handful_of_cmdlets() -> None:
         found = group(lab)
         calls = [entry["call"] for entry in lab.world.journal.entries if entry["channel"] == "shell"]
     assert len(calls) == 5 + 3, calls
-    assert found["manager"] == "EX1" and found["moves_home_every"] == 3600
+    assert found["manager"] == "EX1"
+    assert found["moves_home_every"] == 3600
+
     assert found["members"]["EX2"] == {
         "up": True,
         "node": "up",
@@ -43,6 +45,7 @@ def test_a_group_is_read_by_a_handful_of_cmdlets() -> None:
         "held": {},
         "dead": False,
     }
+
     assert found["databases"]["DB04"] == {
         "active": "EX3",
         "mounted": True,
@@ -63,13 +66,15 @@ def test_each_copy_has_its_own_preference_on_exchange_2016() -> None:
 def test_a_named_dag_is_read_in_check_mode() -> None:
     with estate() as lab, unchanged(lab.world):
         result = perform(lab, dag_info, only=["DAG1"], check=True)
-    assert (result["changed"], list(result["dags"]["DAG1"]["members"])) == (False, ["EX1", "EX2", "EX3"])
+    assert result["changed"] is False
+    assert list(result["dags"]["DAG1"]["members"]) == ["EX1", "EX2", "EX3"]
 
 
 def test_an_unknown_dag_is_refused() -> None:
     with estate() as lab:
         result = perform(lab, dag_info, only=["DAG9"])
-    assert result["failed"] and "DAG9" in result["msg"]
+    assert result["failed"]
+    assert "DAG9" in result["msg"]
 
 
 @pytest.mark.parametrize(
@@ -79,7 +84,8 @@ def test_a_failed_cmdlet_is_no_empty_dag(cmdlet: str) -> None:
     with estate() as lab, failing_cmdlet(lab.world, cmdlet):
         result = perform(lab, dag_info)
 
-    assert result["failed"] and cmdlet in result["msg"]
+    assert result["failed"]
+    assert cmdlet in result["msg"]
 
 
 @pytest.mark.release
@@ -128,4 +134,5 @@ def test_an_unreadable_dag_fails_the_task_and_the_other_is_returned(monkeypatch:
         result = perform(lab, dag_info)
 
     assert list(result["dags"]) == ["DAG1"]
-    assert result["failed"] and "DAG2 could not be read" in result["msg"]
+    assert result["failed"]
+    assert "DAG2 could not be read" in result["msg"]

@@ -22,9 +22,12 @@ def test_the_databases_are_read_alike_in_check_mode() -> None:
         result = perform(lab, database_info)
         assert perform(lab, database_info, check=True)["copies"] == result["copies"]
     assert any("Get-MailboxDatabaseCopyStatus" in entry["call"] for entry in lab.world.journal.entries)
-    assert (result["changed"], result["msg"]) == (False, "4 databases.")
+    assert result["changed"] is False
+    assert result["msg"] == "4 databases."
     db04 = result["copies"]["DB04"]
-    assert (db04["active"], db04["mounted"], set(db04["healthy"])) == ("EX3", True, {"EX1", "EX3"})
+    assert db04["active"] == "EX3"
+    assert db04["mounted"] is True
+    assert set(db04["healthy"]) == {"EX1", "EX3"}
 
 
 def test_only_the_databases_with_a_copy_on_a_server() -> None:
@@ -39,18 +42,21 @@ def test_unhealthy_databases_are_named_and_fail_no_task() -> None:
     }
     with estate(databases=databases) as lab:
         result = perform(lab, database_info)
-    assert (result["failed"], result["copies"]["DB01"]["healthy"]) == (False, ["EX1"])
+    assert result["failed"] is False
+    assert result["copies"]["DB01"]["healthy"] == ["EX1"]
     assert result["msg"] == "2 databases; not mounted: OLD; down to one healthy copy: DB01."
 
 
 def test_a_refused_logon_is_no_empty_list() -> None:
     with estate() as lab:
         result = perform(lab, database_info, password="mistyped")
-    assert result["failed"] and "copies" not in result
+    assert result["failed"]
+    assert "copies" not in result
 
 
 def test_a_failed_cmdlet_is_no_empty_list() -> None:
     with estate() as lab, failing_cmdlet(lab.world, "Get-MailboxDatabaseCopyStatus"):
         result = perform(lab, database_info)
 
-    assert result["failed"] and "copies" not in result
+    assert result["failed"]
+    assert "copies" not in result

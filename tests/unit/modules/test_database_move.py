@@ -38,15 +38,21 @@ def test_databases_move_where_they_are_named() -> None:
         would = perform(lab, database_move, moves=wanted, check=True)
         assert (would["changed"], active(lab)["DB01"]) == (True, "EX1"), would
         done = perform(lab, database_move, moves=wanted)
-        assert (done["failed"], done["msg"]) == (False, "2 databases switched over."), done
+        assert done["failed"] is False, done
+        assert done["msg"] == "2 databases switched over.", done
         assert [row["changed"] for row in done["steps"]] == [True, False, True]
-        assert (done["changed"], done["before"]["DB02"], done["after"]["DB02"]) == (True, "EX1", "EX3")
+        assert done["changed"] is True
+        assert done["before"]["DB02"] == "EX1"
+        assert done["after"]["DB02"] == "EX3"
         assert would["after"] == done["after"]
         assert active(lab) == {"DB01": "EX2", "DB02": "EX3", "DB03": "EX2", "DB04": "EX3"}
         assert not perform(lab, database_move, moves=wanted)["changed"]
+
         first, second = changes(lab.world)
-        assert first.startswith("Move-ActiveMailboxDatabase") and "-ActivateOnServer EX2" in first
-        assert "DB02" in second and "-ActivateOnServer EX3" in second
+        assert first.startswith("Move-ActiveMailboxDatabase")
+        assert "-ActivateOnServer EX2" in first
+        assert "DB02" in second
+        assert "-ActivateOnServer EX3" in second
         assert "-Skip" not in first
 
 
@@ -65,8 +71,10 @@ def test_a_database_dismounted_after_planning_is_not_switched_over() -> None:
     ]
     with estate(databases={**DATABASES, old: {"mounted": False}}) as lab:
         done = perform(lab, database_move, steps=steps)
-        assert (done["failed"], [row["changed"] for row in done["steps"]]) == (False, [False, True]), done
-        assert active(lab)[old] == "EX1" and active(lab)["DB01"] == "EX2"
+        assert done["failed"] is False, done
+        assert [row["changed"] for row in done["steps"]] == [False, True], done
+        assert active(lab)[old] == "EX1"
+        assert active(lab)["DB01"] == "EX2"
 
 
 @pytest.mark.parametrize(("step", "due"), [("move_database", False), ("move_database_home", True)])
@@ -76,7 +84,8 @@ def test_only_a_database_that_does_not_fail_back_gets_a_follow_up_task(step: str
         (organization,) = lab.organizations.values()
         next(each for each in organization.databases if each.name == "DB03").copy_on("ex1").lasting = "Suspended"
         done = perform(lab, database_move, steps=[away])
-        assert not done["failed"] and bool(done["due"]) is due, done
+        assert not done["failed"], done
+        assert bool(done["due"]) is due, done
 
 
 @pytest.mark.parametrize(
@@ -87,7 +96,9 @@ def test_a_move_that_is_refused_is_explained(do: str, times: int, said: str) -> 
     moves = [{"database": name, "to": "EX2"} for name in ("DB01", "DB02")]
     with estate([{"dag": "DAG1", "on": "move DB01", "do": do, "times": times}]) as lab:
         done = perform(lab, database_move, moves=moves)
-        assert done["failed"] is bool(said) and said in done["msg"] and bool(done.get("remedy")) is bool(said), done
+        assert done["failed"] is bool(said), done
+        assert said in done["msg"], done
+        assert bool(done.get("remedy")) is bool(said), done
         assert active(lab)["DB02"] == ("EX1" if said else "EX2"), "nothing moves after a failure"
 
 
@@ -106,8 +117,10 @@ def test_a_database_moves_to_a_healthy_copy_only(database: str, to: str, message
         unchanged(lab.world),
     ):
         result = perform(lab, database_move, moves=[{"database": database, "to": to}], timeout=10)
-    assert (result["failed"], result["changed"]) == (True, False)
-    assert message in result["msg"] and result["remedy"]
+    assert result["failed"] is True
+    assert result["changed"] is False
+    assert message in result["msg"]
+    assert result["remedy"]
     assert "Move-ActiveMailboxDatabase" not in str(lab.world.journal.entries)
 
 
@@ -143,7 +156,8 @@ def test_a_switchover_in_progress_is_waited_for() -> None:
 
         result = perform(lab, database_move, moves=[{"database": "DB01", "to": "EX2"}])
 
-    assert (result["failed"], fault.left) == (False, False)
+    assert result["failed"] is False
+    assert fault.left is False
 
 
 def planned_move(**details: Any) -> list[dict[str, Any]]:
@@ -171,7 +185,9 @@ def test_only_a_suppressed_failback_is_postponed(step: str, fails: bool) -> None
     with estate([{"dag": "DAG1", "on": "move DB01", "do": "suppressed", "times": 1}]) as lab:
         perform(lab, dag_hold, dag="DAG1")
         result = perform(lab, database_move, steps=planned_move(step=step, blocks="EX1" if fails else None))
-        assert (result["failed"], bool(result["due"]), result["after"]) == (fails, not fails, {"DB01": "EX1"})
+        assert result["failed"] == fails
+        assert bool(result["due"]) == (not fails)
+        assert result["after"] == {"DB01": "EX1"}
         assert group(lab)["members"]["EX1"]["policy"] == "Unrestricted"
 
 
@@ -191,4 +207,5 @@ def test_no_switchover_to_a_copy_that_is_not_ready(field: str, value: Any, reaso
     with estate(product="2016") as lab, unchanged(lab.world):
         add_fault(lab.world.hosts["ex2"], f"answer Get-MailboxDatabaseCopyStatus {field}", "other", value=value)
         result = perform(lab, database_move, steps=planned_move(), timeout=10)
-    assert result["failed"] and reason in result["msg"]
+    assert result["failed"]
+    assert reason in result["msg"]

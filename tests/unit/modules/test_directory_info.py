@@ -52,7 +52,8 @@ def test_an_expected_version_passes_also_in_check_mode(read: Any) -> None:
 @pytest.mark.parametrize("expect", [{"mbx1": 2}, {"mbx9": 1}])
 def test_a_missing_expected_version_is_reported(read: Any, expect: dict[str, int]) -> None:
     result = read(expect=expect, expect_timeout=0)
-    assert result["failed"] and next(iter(expect)) in result["msg"]
+    assert result["failed"]
+    assert next(iter(expect)) in result["msg"]
     assert "replication" in result["remedy"]
 
 
@@ -60,7 +61,8 @@ def test_a_missing_expected_version_is_reported(read: Any, expect: dict[str, int
 def test_every_server_needs_its_expected_version(read: Any) -> None:
     result = read(expect={"mbx1": 2, "mbx2": 2}, expect_timeout=0)
     assert result["failed"]
-    assert "mbx2" in result["msg"] and "mbx1" not in result["msg"]
+    assert "mbx2" in result["msg"]
+    assert "mbx1" not in result["msg"]
 
 
 @both_timeouts
@@ -97,7 +99,8 @@ def test_directory_preparation_is_not_read_without_exchange_2013_or_later(read: 
 def test_for_what_the_directory_is_prepared(read: Any) -> None:
     expected = {"schema": 17003, "organization": 16761, "domain": 13243, "prepared_for": ["exchange2019-cu13"]}
     found = read()["directory"]
-    assert found["preparation"] == {**expected, "unknown": []} and found["exchange"] is True
+    assert found["preparation"] == {**expected, "unknown": []}
+    assert found["exchange"] is True
 
 
 TODAY = {"ex1": {"product": "2019", "build": "15.2.1258.28"}}
@@ -108,13 +111,16 @@ TODAY = {"ex1": {"product": "2019", "build": "15.2.1258.28"}}
 def test_a_cumulative_update_is_expected(read: Any, wanted: str) -> None:
     assert not read(expect={"ex1": wanted})["failed"]
     result = read(expect={"ex1": "CU15"}, expect_timeout=0)
-    assert result["failed"] and "ex1 with Version 15.2 (Build 31258.12)" in result["msg"]
+    assert result["failed"]
+    assert "ex1 with Version 15.2 (Build 31258.12)" in result["msg"]
 
 
 @pytest.mark.parametrize("read", [TODAY], indirect=True)
 def test_an_invalid_expected_version_is_refused_at_once(read: Any) -> None:
     result = read(expect={"ex1": "the newest"})
-    assert result["failed"] and "ex1" in result["msg"] and "CU15" in result["remedy"]
+    assert result["failed"]
+    assert "ex1" in result["msg"]
+    assert "CU15" in result["remedy"]
 
 
 @pytest.mark.parametrize(
@@ -158,8 +164,10 @@ def test_incomplete_directory_data_is_reported(
     monkeypatch.setattr(directory_info.Forest, "has_organization", lambda self: there)
     monkeypatch.setattr(directory_info.Forest, "preparation_and_unreadable_parts", lambda self: seen)
     result = read()
-    assert not result["failed"] and words in result["msg"]
-    assert (result["directory"]["exchange"], bool(result["directory"]["preparation"])) == (there, there)
+    assert not result["failed"]
+    assert words in result["msg"]
+    assert result["directory"]["exchange"] == there
+    assert bool(result["directory"]["preparation"]) == there
 
 
 def test_an_account_with_a_wrong_password_is_not_accepted(read: Any) -> None:
@@ -171,7 +179,8 @@ def test_an_account_with_a_wrong_password_is_not_accepted(read: Any) -> None:
 def test_a_refused_logon_is_no_empty_directory(read: Any) -> None:
     result = read(password="mistyped")
 
-    assert result["failed"] and "directory" not in result
+    assert result["failed"]
+    assert "directory" not in result
 
 
 def test_check_mode_assumes_an_update_only_of_a_server_that_exists(read: Any) -> None:
@@ -189,13 +198,16 @@ def test_no_logon_is_tried_if_it_is_turned_off_or_local(read: Any) -> None:
         "account" not in read(account=r"CONTOSO\exsetup", account_password="mistyped", try_account=False)["directory"]
     )
     logon = read(account=r".\setup", account_password="mistyped")["directory"]["account"]
-    assert (logon["accepted"], logon["problem"]) == (None, "it is a local account")
+    assert logon["accepted"] is None
+    assert logon["problem"] == "it is a local account"
 
 
 def test_stores_and_queues_are_read_and_connectors_only_for_a_service_pack(read: Any) -> None:
     found = read(updates=["exchange2003-sp2"])["directory"]
-    assert found["servers"]["MBX1"]["databases"] and found["servers"]["MBX1"]["queues"]
-    assert "connectors" in found and "connectors" not in read(updates=["exchange2003-kb912442"])["directory"]
+    assert found["servers"]["MBX1"]["databases"]
+    assert found["servers"]["MBX1"]["queues"]
+    assert "connectors" in found
+    assert "connectors" not in read(updates=["exchange2003-kb912442"])["directory"]
 
 
 @pytest.mark.release
@@ -213,7 +225,8 @@ def test_a_cumulative_update_needs_the_controllers_and_the_groups(
         }
         found = run(directory_info.ActionModule, directory_options(lab, tmp_path) | task)["directory"]
     assert len(found["preparation"]["controllers"]) == count
-    assert (found["account"]["accepted"], found["account"]["organization_management"]) == (True, True)
+    assert found["account"]["accepted"] is True
+    assert found["account"]["organization_management"] is True
     assert found["lost_mailboxes"] == {"names": [], "problem": None}
 
 

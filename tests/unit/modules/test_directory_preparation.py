@@ -68,8 +68,14 @@ def test_it_is_prepared_once(lab: Lab, tmp_path: Path, method: str) -> None:
     result = directory_preparation(lab, tmp_path, method=method)
     second = directory_preparation(lab, tmp_path, method=method)
 
-    assert (result["changed"], result["before"], result["after"], result["problems"]) == (True, BEFORE, AFTER, [])
-    assert (second["changed"], second["before"], second["after"], second["problems"]) == (False, AFTER, AFTER, [])
+    assert result["changed"] is True
+    assert result["before"] == BEFORE
+    assert result["after"] == AFTER
+    assert result["problems"] == []
+    assert second["changed"] is False
+    assert second["before"] == AFTER
+    assert second["after"] == AFTER
+    assert second["problems"] == []
     assert any("/PrepareAD" in call for call in changes(lab.world)), "in the job, or in the note for the operator"
     assert ("mailops-directory" in str(changes(lab.world))) is (method == "run")
     assert lab.world.hosts["ex1"].files.read(r"C:\ExchangeSetupLogs\ExchangeSetup.log").count(b"Name='preparead'") == 1
@@ -80,7 +86,9 @@ def test_it_is_prepared_once(lab: Lab, tmp_path: Path, method: str) -> None:
 def test_check_mode_predicts_the_numbers(lab: Lab, tmp_path: Path) -> None:
     result = directory_preparation(lab, tmp_path, check_mode=True)
 
-    assert (result["changed"], result["before"], result["after"]) == (True, BEFORE, AFTER)
+    assert result["changed"] is True
+    assert result["before"] == BEFORE
+    assert result["after"] == AFTER
     assert changes(lab.world) == []
 
 
@@ -132,7 +140,8 @@ def test_a_failed_setup_fails_the_task(lab: Lab, tmp_path: Path) -> None:
     with failing("setup /PrepareAD", 1):
         result = directory_preparation(lab, tmp_path, method="run")
 
-    assert (result["failed"], result["after"]) == (True, BEFORE)
+    assert result["failed"] is True
+    assert result["after"] == BEFORE
     assert "exit code 1" in result["msg"]
     assert result["problems"][0]["host"] == "ex1"
 
@@ -142,7 +151,9 @@ def test_a_rerun_waits_for_the_same_setup(lab: Lab, tmp_path: Path) -> None:
     take_short_steps(lab.world)
     assert directory_preparation(lab, tmp_path, method="run", timeout=30)["failed"]
     result = directory_preparation(lab, tmp_path, method="run")
-    assert (result["failed"], result["changed"], result["after"]) == (False, True, AFTER)
+    assert result["failed"] is False
+    assert result["changed"] is True
+    assert result["after"] == AFTER
     assert lab.world.hosts["ex1"].files.read(r"C:\ExchangeSetupLogs\ExchangeSetup.log").count(b"Name='preparead'") == 1
 
 
@@ -165,7 +176,8 @@ def test_only_the_named_controllers_are_waited_for(lab: Lab, tmp_path: Path) -> 
 @pytest.mark.release
 def test_setup_needs_its_source_and_no_other_setup(lab: Lab, tmp_path: Path) -> None:
     result = directory_preparation(lab, tmp_path, method="run", source=r"C:\nowhere\Setup.exe")
-    assert result["failed"] and "nowhere" in result["msg"]
+    assert result["failed"]
+    assert "nowhere" in result["msg"]
     ends_late(lab.world.hosts["ex1"], "ExSetup.exe")
     assert "ExSetup.exe is running" in directory_preparation(lab, tmp_path, method="run")["msg"]
 
@@ -175,4 +187,5 @@ def test_setup_needs_its_source_and_no_other_setup(lab: Lab, tmp_path: Path) -> 
 def test_both_the_exit_code_and_the_log_count(lab: Lab, tmp_path: Path, exit_code: int, works: bool) -> None:
     with misreporting("setup", exit_code, works=works):
         result = directory_preparation(lab, tmp_path, method="run", replication_timeout=30)
-    assert result["failed"] and result["problems"]
+    assert result["failed"]
+    assert result["problems"]

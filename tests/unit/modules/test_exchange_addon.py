@@ -44,14 +44,19 @@ def test_an_add_on_is_upgraded_once(lab55: Lab) -> None:
     package = staged(lab55)
     arguments = {"name": "interorg_replication", "updates": [SP4], "source": "C:\\sp4", **account(lab55)}
     check = run(ADDON, arguments, opened(lab55), check=True)
-    assert (check["changed"], check["before"], check["after"]) == (True, {"due": True}, {"due": False})
+    assert check["changed"] is True
+    assert check["before"] == {"due": True}
+    assert check["after"] == {"due": False}
     assert changes(lab55.world) == []
     failed = run(ADDON, arguments, opened(lab55))
-    assert failed["failed"] and "there is no C:\\sp4" in failed["msg"]
+    assert failed["failed"]
+    assert "there is no C:\\sp4" in failed["msg"]
     with opened(lab55) as session:
         session.run(f"{package} /x:C:\\sp4 /q", changes=True)
     result = run(ADDON, arguments, opened(lab55))
-    assert (result["changed"], result["after"], result["addon"]["version"]) == (True, {"due": False}, "5.5.2653.23")
+    assert result["changed"] is True
+    assert result["after"] == {"due": False}
+    assert result["addon"]["version"] == "5.5.2653.23"
     assert run(ADDON, arguments, opened(lab55))["changed"] is False
     assert (result["before"], down(lab55)) == ({"due": True}, [])
 
@@ -62,16 +67,23 @@ def test_the_setup_of_an_add_on_that_fails(lab55: Lab) -> None:
         session.run(f"{package} /x:C:\\sp4 /q", changes=True)
     arguments = {"name": "mailbox_manager", "updates": [SP4], "source": "C:\\sp4", **account(lab55)}
     result = run(ADDON, {**arguments, "command": "cmd /c exit 1603"}, opened(lab55))
-    assert result["failed"] and result["exit_code"] == 1603 and result["method"] == "command"
-    assert result["problems"][0]["host"] == "n1" and down(lab55) == []
-    assert "1603" in result["msg"] and result["after"] == {"due": True}
+    assert result["failed"]
+    assert result["exit_code"] == 1603
+    assert result["method"] == "command"
+    assert result["problems"][0]["host"] == "n1"
+    assert down(lab55) == []
+    assert "1603" in result["msg"]
+    assert result["after"] == {"due": True}
 
 
 @pytest.mark.parametrize("check", [True, False])
 def test_without_its_files_it_becomes_a_follow_up_task(lab55: Lab, check: bool) -> None:
     result = run(ADDON, {"name": "mailbox_manager", "updates": [SP4]}, opened(lab55), check=check)
-    assert (result["failed"], result["changed"], result["after"]) == (False, False, {"due": True})
-    assert result["warnings"] == result["due"] and "mailops_exchange_addon_source" in result["due"][0]
+    assert result["failed"] is False
+    assert result["changed"] is False
+    assert result["after"] == {"due": True}
+    assert result["warnings"] == result["due"]
+    assert "mailops_exchange_addon_source" in result["due"][0]
 
 
 def upgrade(lab: Lab, name: str, **options: Any) -> dict[str, Any]:
@@ -104,7 +116,8 @@ def test_after_a_failed_copy_the_service_runs_again(lab55: Lab) -> None:
     with failing("copy /b", 1):
         result = upgrade(lab55, "interorg_replication")
 
-    assert result["failed"] and down(lab55) == []
+    assert result["failed"]
+    assert down(lab55) == []
     assert result["exit_code"] == 1
 
 
@@ -135,7 +148,8 @@ def test_an_operator_is_waited_for(lab55: Lab, timeout: int, in_time: bool) -> N
 @pytest.mark.release
 def test_a_setup_that_leaves_the_old_version_fails_and_is_repeated(lab55: Lab) -> None:
     result = upgrade(lab55, "mailbox_manager", command="cmd /c exit 0")
-    assert result["failed"] and "contains a later one" in result["msg"]
+    assert result["failed"]
+    assert "contains a later one" in result["msg"]
     assert not upgrade(lab55, "mailbox_manager", command=r'"{folder}\setup.exe" /unattend')["failed"]
 
 
@@ -149,4 +163,5 @@ def test_setup_needs_a_service_pack_and_no_other_installer(lab55: Lab) -> None:
 def test_check_mode_predicts_a_step_only_with_its_files(source: str | None) -> None:
     step = {"step": "upgrade_addon", "before": {"due": True}, "after": {"due": False}}
     result = run(ADDON, {"name": "mailbox_manager", "updates": [SP4], "source": source, "step": step}, check=True)
-    assert (result["changed"], result["after"]) == (bool(source), {"due": not source})
+    assert result["changed"] == bool(source)
+    assert result["after"] == {"due": not source}

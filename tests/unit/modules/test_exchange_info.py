@@ -52,7 +52,8 @@ def test_the_version_is_read_from_the_registry_also_in_check_mode(server: LabSes
 
     assert any(r"Microsoft\Exchange\Setup" in line for line in server.lines)
     assert {key: result["exchange"][key] for key in SP1} == SP1
-    assert (result["changed"], result["msg"]) == (False, "Exchange 2003 with service pack 1, build 7226.")
+    assert result["changed"] is False
+    assert result["msg"] == "Exchange 2003 with service pack 1, build 7226."
     assert not {"packages", "installations", "note"} & set(result)
     assert exchange_info(server, check_mode=True)["exchange"] == result["exchange"]
     assert server.changes == []
@@ -108,7 +109,8 @@ def test_a_starting_service_is_waited_for(server: LabSession) -> None:
 
     result = exchange_info(server, expect=SP1)
 
-    assert (result["failed"], result["exchange"]["services"]["MSExchangeIS"]["state"]) == (False, "running")
+    assert result["failed"] is False
+    assert result["exchange"]["services"]["MSExchangeIS"]["state"] == "running"
 
 
 def test_a_service_that_stays_stopped_is_named_after_the_timeout(server: LabSession) -> None:
@@ -118,7 +120,8 @@ def test_a_service_that_stays_stopped_is_named_after_the_timeout(server: LabSess
     result = exchange_info(server, expect=SP1, timeout=10)
 
     assert result["failed"]
-    assert "MSExchangeIS" in result["msg"] and "SMTPSVC" not in result["msg"]
+    assert "MSExchangeIS" in result["msg"]
+    assert "SMTPSVC" not in result["msg"]
     assert server.clock.now() - began < 600, "600 s is the default"
 
 
@@ -229,7 +232,8 @@ def test_an_unknown_update_is_refused_with_the_known_ones(server: LabSession) ->
     result = exchange_info(server, updates=["exchange2003-sp2", "exchange2003-sp9"])
 
     assert result["failed"]
-    assert "exchange2003-sp9" in result["msg"] and "exchange2003-sp2" in result["remedy"]
+    assert "exchange2003-sp9" in result["msg"]
+    assert "exchange2003-sp2" in result["remedy"]
 
 
 @pytest.mark.parametrize(
@@ -284,7 +288,8 @@ def test_a_failed_reading_is_no_server_without_exchange(server: LabSession) -> N
     with failing("reg query"):
         result = exchange_info(server)
 
-    assert result["failed"] and "exchange" not in result
+    assert result["failed"]
+    assert "exchange" not in result
 
 
 @pytest.mark.release
@@ -297,4 +302,5 @@ def test_the_build_and_the_services_of_exchange_2019_are_expected() -> None:
         assert [fails(f"15.2.1544.{revision}") for revision in (9, 25, 26)] == [False, False, True]
         assert not fails("15.2.1544.26", check=True)
         set_service(lab.world.hosts["ex1"], "MSExchangeIS", "stopped")
-        assert fails("15.2.1544.25") and not fails("15.2.1544.25", check=True)
+        assert fails("15.2.1544.25")
+        assert not fails("15.2.1544.25", check=True)

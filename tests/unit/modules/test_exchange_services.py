@@ -39,16 +39,21 @@ SERVICES = exchange_services.ActionModule
 
 def test_services_are_stopped_and_put_back(lab55: Lab) -> None:
     result = run(SERVICES, {"state": "stopped"}, opened(lab55), diff=True)
-    assert result["changed"] and result["diff"]["before"]["services"]["MSExchangeSA"] == "running"
-    assert result["after"]["services"]["MSExchangeSA"] == "stopped" and "MSExchangeSA" in down(lab55)
+    assert result["changed"]
+    assert result["diff"]["before"]["services"]["MSExchangeSA"] == "running"
+    assert result["after"]["services"]["MSExchangeSA"] == "stopped"
+    assert "MSExchangeSA" in down(lab55)
     assert "svcctl StopService MSExchangeIMC" in changes(lab55.world)
     assert any("net stop" in call and "MSExchangeSA" in call for call in changes(lab55.world))
     assert run(SERVICES, {"state": "stopped"}, opened(lab55))["changed"] is False
     check = run(SERVICES, {"state": "restored"}, opened(lab55), check=True)
-    assert check["changed"] and check["before"]["services"]["MSExchangeSA"] == "stopped"
+    assert check["changed"]
+    assert check["before"]["services"]["MSExchangeSA"] == "stopped"
     assert check["after"]["services"]["MSExchangeSA"] == "running"
     result = run(SERVICES, {"state": "restored"}, opened(lab55))
-    assert result["changed"] and "Running again: " in result["msg"] and down(lab55) == []
+    assert result["changed"]
+    assert "Running again: " in result["msg"]
+    assert down(lab55) == []
     assert run(SERVICES, {"state": "restored"}, opened(lab55))["msg"] == "Nothing was stopped."
 
 
@@ -67,7 +72,8 @@ def test_what_runs_is_saved_before_an_installer_that_stops_it_itself(lab55: Lab)
 @pytest.mark.parametrize("state", ["stopped", "noted"])
 def test_check_mode_of_services_sends_nothing(lab55: Lab, state: str) -> None:
     result = run(SERVICES, {"state": state}, opened(lab55), check=True)
-    assert result["changed"] and result["before"]["services"]["MSExchangeKMS"] == "running"
+    assert result["changed"]
+    assert result["before"]["services"]["MSExchangeKMS"] == "running"
     assert changes(lab55.world) == []
     assert result["after"]["services"]["MSExchangeKMS"] == ("running" if state == "noted" else "stopped")
 
@@ -76,13 +82,16 @@ def test_a_planned_step_is_predicted(lab55: Lab) -> None:
     before, after = {"services": {"MSExchangeSA": "running"}}, {"services": {"MSExchangeSA": "stopped"}}
     planned = {"step": "stop_exchange", "before": before, "after": after}
     result = run(SERVICES, {"state": "stopped", "step": planned}, opened(lab55), check=True)
-    assert (result["changed"], result["before"], result["after"]) == (True, before, after)
+    assert result["changed"] is True
+    assert result["before"] == before
+    assert result["after"] == after
     assert lab55.world.journal.entries == []
 
 
 def test_an_unknown_state_is_refused(lab55: Lab) -> None:
     result = run(SERVICES, {"state": "started"}, opened(lab55))
-    assert result["failed"] and "restored" in result["remedy"]
+    assert result["failed"]
+    assert "restored" in result["remedy"]
     assert lab55.world.journal.entries == []
 
 
@@ -118,7 +127,8 @@ def test_nothing_is_started_before_the_end_of_an_installer(lab55: Lab) -> None:
     installer = ends_late(host, "update.exe")
 
     assert not run(SERVICES, {"state": "restored"}, opened(lab55))["failed"]
-    assert installer.ended and down(lab55) == []
+    assert installer.ended
+    assert down(lab55) == []
 
 
 def test_a_service_that_refuses_to_stop_fails_the_task(lab55: Lab) -> None:
@@ -126,7 +136,8 @@ def test_a_service_that_refuses_to_stop_fails_the_task(lab55: Lab) -> None:
 
     result = run(SERVICES, {"state": "stopped"}, opened(lab55))
 
-    assert result["failed"] and "MSExchangeSA" in result["msg"]
+    assert result["failed"]
+    assert "MSExchangeSA" in result["msg"]
     assert down(lab55) == []
 
 
@@ -136,7 +147,8 @@ def test_a_service_that_does_not_start_fails_the_task(lab55: Lab) -> None:
 
     result = run(SERVICES, {"state": "restored"}, opened(lab55))
 
-    assert result["failed"] and "MSExchangeIMC" in result["msg"]
+    assert result["failed"]
+    assert "MSExchangeIMC" in result["msg"]
     assert down(lab55) == ["MSExchangeIMC"]
 
 
@@ -160,7 +172,8 @@ def test_a_disabled_scanner_is_a_warning_only_if_the_run_will_not_restore_it(tmp
 @pytest.mark.parametrize("state", ["stopped", "noted"])
 def test_a_cluster_node_is_refused(node: LabSession, state: str) -> None:
     result = run_task(node, SERVICES, {"state": state})
-    assert result["failed"] and "is a cluster node" in result["msg"]
+    assert result["failed"]
+    assert "is a cluster node" in result["msg"]
     assert node.changes == []
 
 
@@ -188,7 +201,8 @@ def test_an_optional_manual_service_may_stay_stopped(lab55: Lab) -> None:
     run(SERVICES, {"state": "stopped"}, opened(lab55))
     add_fault(lab55.world.hosts["mbx1"], "start MSExchangeKMS", "fail")
     result = run(SERVICES, {"state": "restored"}, opened(lab55))
-    assert (result["failed"], result["after"]["services"]["MSExchangeKMS"]) == (False, "stopped")
+    assert result["failed"] is False
+    assert result["after"]["services"]["MSExchangeKMS"] == "stopped"
 
 
 @pytest.mark.release

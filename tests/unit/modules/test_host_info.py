@@ -38,7 +38,8 @@ def test_a_group_that_is_moving_is_waited_for(
     assert bool(result["cluster_problem"]) is not in_time
     if in_time:
         group = result["cluster"]["groups"]["EVS1"]
-        assert (group["owner"], group["state"]) == ("N2", "online")
+        assert group["owner"] == "N2"
+        assert group["state"] == "online"
 
 
 @pytest.mark.release

@@ -47,7 +47,8 @@ def test_restart(server: LabSession) -> None:
     result = host_restart(server, boot_time=boot_time, required=None)
 
     (command,) = server.changes
-    assert "shutdown -r" in command and "an update" in command
+    assert "shutdown -r" in command
+    assert "an update" in command
     assert server.world.hosts["mbx1"].service_running("MSExchangeIS")
     assert result["changed"]
     assert result["before"]["boot_time"] == boot_time
@@ -63,13 +64,16 @@ def test_a_second_run_with_the_same_boot_time_changes_nothing(server: LabSession
     with unchanged(server.world):
         result = host_restart(server, boot_time=boot_time)
 
-    assert (result["failed"], result["changed"]) == (False, False)
+    assert result["failed"] is False
+    assert result["changed"] is False
 
 
 def test_restart_that_is_not_required_sends_nothing(server: LabSession) -> None:
     result = host_restart(server, required=False)
 
-    assert (result["failed"], result["changed"], server.lines) == (False, False, [])
+    assert result["failed"] is False
+    assert result["changed"] is False
+    assert server.lines == []
 
 
 def test_a_host_that_restarts_by_itself_is_waited_for(server: LabSession) -> None:
@@ -79,7 +83,8 @@ def test_a_host_that_restarts_by_itself_is_waited_for(server: LabSession) -> Non
 
     result = host_restart(server, boot_time=boot_time)
 
-    assert (result["changed"], result["msg"]) == (False, "The host has already been restarted.")
+    assert result["changed"] is False
+    assert result["msg"] == "The host has already been restarted."
     assert server.changes == []
 
 
@@ -87,8 +92,10 @@ def test_check_mode_and_only_check_restart_nothing(server: LabSession) -> None:
     checked = host_restart(server, only_check=True)
     predicted = host_restart(server, check_mode=True)
 
-    assert (checked["failed"], checked["changed"]) == (False, False)
-    assert (predicted["failed"], predicted["changed"]) == (False, True)
+    assert checked["failed"] is False
+    assert checked["changed"] is False
+    assert predicted["failed"] is False
+    assert predicted["changed"] is True
     assert server.changes == []
 
 
@@ -97,7 +104,8 @@ def test_a_restart_that_nobody_can_predict_is_not_called_a_change(server: LabSes
 
     result = host_restart(server, step=step, check_mode=True)
 
-    assert (result["changed"], result["step"]["unpredictable"]) == (False, True)
+    assert result["changed"] is False
+    assert result["step"]["unpredictable"] is True
 
 
 def test_a_host_that_stays_down_fails_the_task(server: LabSession) -> None:
@@ -105,7 +113,8 @@ def test_a_host_that_stays_down_fails_the_task(server: LabSession) -> None:
 
     result = host_restart(server, timeout=600)
 
-    assert (result["failed"], result["changed"]) == (True, True)
+    assert result["failed"] is True
+    assert result["changed"] is True
     assert not server.world.hosts["mbx1"].up
 
 
@@ -124,8 +133,11 @@ def test_refused_before_any_change(server: LabSession, options: dict[str, Any], 
     assert server.changes == []
 
 
-NO_WITNESS, LOST, OLD = "the witness is down", "another member is down", "before Windows Server 2012"
-STOPPED, SILENT = "its Cluster service is stopped", "its cluster lists nothing"
+NO_WITNESS = "the witness is down"
+LOST = "another member is down"
+OLD = "before Windows Server 2012"
+STOPPED = "its Cluster service is stopped"
+SILENT = "its cluster lists nothing"
 
 
 @pytest.mark.parametrize(
@@ -156,14 +168,17 @@ def test_the_restart_never_costs_other_members_their_quorum(
             if STOPPED in circumstances:
                 here.stop_service("ClusSvc")
             lab.world.clock.sleep(60)
+
         if OLD in circumstances:
             monkeypatch.delitem(wmi.METHODS, (CLUSTER, "mscluster_node", "WillOfflineLoseQuorum"))
         if SILENT in circumstances:
             cluster.members["ex1"].joined = False
+
         started = here.boot_time
         session = session_to(lab)
         result = run(ActionModule, {"reason": "test", "cluster_node": "EX1", "web_port": 0}, session)
-        assert (here.boot_time != started, result.get("rule")) == (restarts, None if restarts else "quorum"), result
+        assert (here.boot_time != started) == restarts, result
+        assert result.get("rule") == (None if restarts else "quorum"), result
 
 
 def test_a_host_without_a_cluster_service_has_no_quorum_to_keep() -> None:
@@ -172,7 +187,8 @@ def test_a_host_without_a_cluster_service_has_no_quorum_to_keep() -> None:
         started = here.boot_time
         session = session_to(lab)
         result = run(ActionModule, {"reason": "test", "cluster_node": "EX1", "web_port": 0}, session)
-        assert (result["failed"], here.boot_time != started) == (False, True), result
+        assert result["failed"] is False, result
+        assert (here.boot_time != started) is True, result
 
 
 @both_timeouts
@@ -233,7 +249,8 @@ def test_a_failed_shutdown_fails_the_task(server: LabSession) -> None:
     with failing("shutdown"):
         result = host_restart(server)
 
-    assert (result["failed"], result["exit_code"]) == (True, 5)
+    assert result["failed"] is True
+    assert result["exit_code"] == 5
 
 
 @pytest.mark.parametrize(
@@ -243,7 +260,8 @@ def test_a_mark_that_outlasts_its_restart_is_a_follow_up_task(step: Any, is_task
     with modern_lab(hosts={"ex1": {"product": "2019", "restart_mark_stays": "servicing"}}) as lab:
         result = run(ActionModule, {"reason": "test", "web_port": 0, "step": step}, session_to(lab))
 
-    assert (result["failed"], "due" in result) == (False, is_task)
+    assert result["failed"] is False
+    assert ("due" in result) == is_task
 
 
 def test_a_scheduled_restart_that_cannot_be_cancelled_fails_the_task(server: LabSession) -> None:
@@ -251,14 +269,16 @@ def test_a_scheduled_restart_that_cannot_be_cancelled_fails_the_task(server: Lab
     with failing("shutdown -r", already_scheduled), failing("shutdown -a"):
         result = host_restart(server)
 
-    assert result["failed"] and "shutdown /a" in result["remedy"]
+    assert result["failed"]
+    assert "shutdown /a" in result["remedy"]
 
 
 def test_a_scheduled_restart_is_cancelled_and_reported(server: LabSession) -> None:
     exit_codes = iter([1190, None])
     with intercepted("shutdown -r", lambda call: next(exit_codes)):
         result = host_restart(server)
-    assert not result["failed"] and "was cancelled" in result["due"][0]
+    assert not result["failed"]
+    assert "was cancelled" in result["due"][0]
 
 
 @pytest.mark.parametrize("goes_down", [True, False])
@@ -268,7 +288,8 @@ def test_a_shutdown_that_is_under_way_has_to_end_in_a_restart(server: LabSession
         later(server.world, lambda: machine(server).shutdown(restart=True))
     with failing("shutdown -r", 1115):
         result = host_restart(server)
-    assert (result["failed"], "did not shut down" in result["msg"]) == (not goes_down, not goes_down)
+    assert result["failed"] == (not goes_down)
+    assert ("did not shut down" in result["msg"]) == (not goes_down)
     assert server.clock.now() - began > (LATE if goes_down else 1800)
 
 
@@ -307,4 +328,5 @@ def test_a_run_restarts_no_server_that_has_users() -> None:
     ex1 = {"product": "2019", "components": {"ServerWideOffline": {"Maintenance": "Active"}}}
     with in_our_role(), modern_lab(hosts={"ex1": ex1}) as lab:
         result = run(ActionModule, {"reason": "test", "only_check": True}, session_to(lab))
-        assert result["failed"] and "ServerWideOffline is Active" in result["msg"]
+        assert result["failed"]
+        assert "ServerWideOffline is Active" in result["msg"]

@@ -85,9 +85,11 @@ def test_check_mode_predicts_each_change_and_a_second_run_makes_none(server: Lab
         with unchanged(server.world):
             second = interfering_services(server, state=state)
 
-        assert (predicted["changed"], predicted["after"]) == (True, result["after"])
+        assert predicted["changed"] is True
+        assert predicted["after"] == result["after"]
         assert predicted["before"] == result["before"]
-        assert (second["failed"], second["changed"]) == (False, False)
+        assert second["failed"] is False
+        assert second["changed"] is False
 
 
 @pytest.mark.parametrize(
@@ -133,7 +135,8 @@ def test_nothing_is_restored_before_the_end_of_setup() -> None:
         installer = ends_late(host, "ExSetup.exe")
 
         assert not on(session_to(lab), ActionModule, {"state": "restored"})["failed"]
-        assert installer.ended and host.service_running("Faxes")
+        assert installer.ended
+        assert host.service_running("Faxes")
 
 
 @pytest.mark.parametrize("command", ["sc stop", "sc config"])
@@ -153,7 +156,8 @@ def test_after_a_failed_start_the_next_run_restores_the_service(server: LabSessi
     with failing(f"{command} SNMP"):
         result = interfering_services(server, state="restored")
 
-    assert result["failed"] and "SNMP" in result["msg"]
+    assert result["failed"]
+    assert "SNMP" in result["msg"]
     assert not interfering_services(server, state="restored")["failed"]
     assert services(server) == AT_FIRST
 
@@ -179,21 +183,24 @@ def test_a_service_that_fails_at_first_is_started_again(server: LabSession) -> N
     fault = add_fault(machine(server), "start SNMP", "fail", times=1)
 
     assert not interfering_services(server, state="restored")["failed"]
-    assert fault.struck and services(server) == AT_FIRST
+    assert fault.struck
+    assert services(server) == AT_FIRST
 
 
 def test_a_scanner_runs_until_setup(server: LabSession) -> None:
     task = {"state": "stopped", "extra": ["Faxes"], "keep": ["SNMP", "CqMgServ"], "until_setup": ["Faxes"]}
     for check_mode, changed in [(True, True), (False, True), (False, False)]:
         result = interfering_services(server, **task, check_mode=check_mode)
-        assert (result["changed"], result["after"]) == (changed, {"services": {"Faxes": "running"}})
+        assert result["changed"] == changed
+        assert result["after"] == {"services": {"Faxes": "running"}}
     assert services(server) == AT_FIRST
 
 
 def test_until_setup_is_refused_since_exchange_2013() -> None:
     with modern_lab(hosts={"ex1": {"product": "2019"}}) as lab:
         result = on(session_to(lab), ActionModule, {"state": "stopped", "until_setup": ["Faxes"]})
-    assert result["failed"] and "only for Exchange 2003" in result["msg"]
+    assert result["failed"]
+    assert "only for Exchange 2003" in result["msg"]
 
 
 @pytest.mark.parametrize(("dependent", "left"), [("Faxes", []), ("MSExchangeIS", ["SNMP", "Faxes"])])

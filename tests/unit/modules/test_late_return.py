@@ -65,7 +65,8 @@ def test_iis_is_started_again_during_the_wait(lab: Lab) -> None:
 def test_nothing_waits_before_the_snap_in(lab: Lab) -> None:
     delays.refuse_shell(lab, "ex1", lambda: True)
     _result, minutes = timed(lab, "left", snap_in=True)
-    assert (server(lab).offline, minutes < 10) == (False, True)
+    assert server(lab).offline is False
+    assert (minutes < 10) is True
 
 
 @pytest.mark.ci
@@ -87,14 +88,16 @@ def test_the_timeout_of_services_only_lengthens_that_of_transport(
 ) -> None:
     delays.slow_service(lab, "ex1", TRANSPORT, start=minutes, stop=minutes)
     result = perform(lab, "left", service_timeout=setting)
-    assert (result["failed"], "mailops_exchange_service_timeout" in result["msg"]) == (fails, fails), result
+    assert result["failed"] == fails, result
+    assert ("mailops_exchange_service_timeout" in result["msg"]) == fails, result
 
 
 @pytest.mark.release
 def test_a_stuck_message_does_not_get_the_timeout_of_services() -> None:
     with estate() as lab:
         result, minutes = timed(lab, "entered", hand_to=["ex9.contoso.example"], service_timeout=3600, timeout=60)
-    assert (result["messages_left"], minutes < 10) == (3, True)
+    assert result["messages_left"] == 3
+    assert (minutes < 10) is True
 
 
 @pytest.mark.ci

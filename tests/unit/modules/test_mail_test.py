@@ -68,7 +68,9 @@ def test_a_message_is_taken_and_leaves_the_queue(lab: Lab, name: str, monkeypatc
     monkeypatch.setattr(socket, "getfqdn", lambda *name: pytest.fail("smtplib asks DNS for this machine's name"))
     found = on(lab, name)
     row = {"server": name, "address": lab.world.hosts[name].address, "result": "through", "why": "", "waiting": 0}
-    assert (found["failed"], found["changed"], found["mail"]) == (False, False, [row])
+    assert found["failed"] is False
+    assert found["changed"] is False
+    assert found["mail"] == [row]
     assert sum(pauses) <= 15, "the wait ends when the message has left the queue"
 
 
@@ -77,10 +79,13 @@ def test_a_virtual_server_is_tested_where_it_is_online(lab: Lab) -> None:
     folders = queues(lab)
     assert folders["EVS1"] == [r"E:\Exchsrvr\Mailroot\vsi 1\Queue"]
     (row,) = on(lab, "n1", queues=folders)["mail"]
-    assert (row["server"], row["result"], row["waiting"]) == ("mail/EVS1", "through", 0)
+    assert row["server"] == "mail/EVS1"
+    assert row["result"] == "through"
+    assert row["waiting"] == 0
     assert row["address"] not in ("", lab.world.hosts["n1"].address)
     (row,) = on(lab, "n1")["mail"]
-    assert (row["result"], row["why"]) == ("taken", "its queue could not be read")
+    assert row["result"] == "taken"
+    assert row["why"] == "its queue could not be read"
     assert on(lab, "n2")["mail"] == []
 
 
@@ -116,19 +121,25 @@ def test_mail_that_does_not_flow_is_a_failure_unless_the_site_wants_to_go_on(
 ) -> None:
     lab.world.faults.load([{"host": "mbx1", "on": "mail", "do": do, "times": 999}])
     found = on(lab, "mbx1", timeout=30)
-    assert found["failed"] and found["mail"][0]["result"] == result and why in found["mail"][0]["why"]
-    assert "mbx1" in found["remedy"] and "The update itself is installed" in found["remedy"]
+    assert found["failed"]
+    assert found["mail"][0]["result"] == result
+    assert why in found["mail"][0]["why"]
+    assert "mbx1" in found["remedy"]
+    assert "The update itself is installed" in found["remedy"]
     found = on(lab, "mbx1", timeout=30, failure="continue")
-    assert not found["failed"] and why in found["warnings"][0]
+    assert not found["failed"]
+    assert why in found["warnings"][0]
 
 
 def test_a_server_that_accepted_no_mail_before_the_update_does_not_fail_afterwards(lab: Lab) -> None:
     asked = {"recipient": "somebody@elsewhere.example", "state": "asked"}
     (row,) = on(lab, "mbx1", **asked)["mail"]
     said = "it replies 550 5.7.1 Unable to relay for somebody@elsewhere.example"
-    assert (row["result"], row["why"]) == ("closed", said)
+    assert row["result"] == "closed"
+    assert row["why"] == said
     found = on(lab, "mbx1", recipient="somebody@elsewhere.example", closed=["mbx1"])
-    assert not found["failed"] and found["mail"][0]["why"].endswith("as before the update")
+    assert not found["failed"]
+    assert found["mail"][0]["why"].endswith("as before the update")
     assert on(lab, "mbx1", recipient="somebody@elsewhere.example")["failed"]
 
 
@@ -227,4 +238,5 @@ def test_a_lasting_or_known_refusal_is_not_waited_for(lab: Lab) -> None:
 
 def test_an_unreadable_queue_of_the_directory_proves_nothing_and_is_no_failure(lab: Lab) -> None:
     result = on(lab, "mbx1", queues={"MBX1": [r"C:\nowhere"]})
-    assert (result["failed"], result["mail"][0]["result"]) == (False, "taken")
+    assert result["failed"] is False
+    assert result["mail"][0]["result"] == "taken"

@@ -16,7 +16,8 @@ from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import both
 def test_a_front_end_is_read_as_the_plan_takes_it() -> None:
     result = on(pool_session(), nlb_info.ActionModule, {"set": "web"})
     assert result["rotation"] == {"set": "web", "method": "nlb", "state": "in", "held": False}
-    assert result["balancing"]["state"] == "converged" and result["changed"] is False
+    assert result["balancing"]["state"] == "converged"
+    assert result["changed"] is False
 
 
 def test_check_mode_sends_only_the_query() -> None:
@@ -28,14 +29,17 @@ def test_check_mode_sends_only_the_query() -> None:
 
 def test_without_a_set_nothing_is_said_about_one() -> None:
     result = on(pool_session("mbx1"), nlb_info.ActionModule, {})
-    assert (result["rotation"], result["balancing"], result["failed"]) == (None, None, False)
+    assert result["rotation"] is None
+    assert result["balancing"] is None
+    assert result["failed"] is False
     assert on(pool_session("mbx1"), nlb_info.ActionModule, {"method": "nlb"})["failed"]
 
 
 @pytest.mark.parametrize("method", ["auto", "nlb"])
 def test_a_set_without_network_load_balancing_is_refused(method: str) -> None:
     result = on(pool_session("mbx1"), nlb_info.ActionModule, {"set": "web", "method": method})
-    assert result["failed"] and "mailops_exchange_rotation: hook" in result["remedy"]
+    assert result["failed"]
+    assert "mailops_exchange_rotation: hook" in result["remedy"]
 
 
 @pytest.mark.parametrize(("method", "state"), [("hook", None), ("none", "in")])
@@ -74,4 +78,5 @@ def test_a_server_that_a_task_has_taken_out_is_held() -> None:
     on(session, nlb_node.ActionModule, {"state": "out"})
     result = on(session, nlb_info.ActionModule, {"set": "web"})
     assert result["rotation"] == {"set": "web", "method": "nlb", "state": "out", "held": True, "by_administrator": True}
-    assert (result["balancing"]["held"], result["balancing"]["clusters"][0]["starts_with_windows"]) == (True, False)
+    assert result["balancing"]["held"] is True
+    assert result["balancing"]["clusters"][0]["starts_with_windows"] is False

@@ -39,39 +39,44 @@ STEP = {
 def test_out_and_in_again() -> None:
     session = pool_session()
     left = on(session, nlb_node.ActionModule, {"state": "out", "step": STEP})
-    assert left["changed"] and left["after"] == {"rotation": "out"}
+    assert left["changed"]
+    assert left["after"] == {"rotation": "out"}
     assert left["step"]["step"] == "leave_rotation"
     assert left["diff"] == {"before": {"rotation": "in"}, "after": {"rotation": "out"}}
     assert not on(session, nlb_node.ActionModule, {"state": "out"})["changed"]
     joined = on(session, nlb_node.ActionModule, {"state": "in", "timeout": 300})
-    assert joined["changed"] and joined["msg"] == "The server is in the rotation."
+    assert joined["changed"]
+    assert joined["msg"] == "The server is in the rotation."
     assert [line for line in session.changes if line.startswith("wlbs")] == [
         "wlbs drainstop",
         "wlbs suspend",
         "wlbs resume",
         "wlbs start",
     ]
-    assert (joined["before"], joined["after"]) == ({"rotation": "out"}, {"rotation": "in"})
+    assert joined["before"] == {"rotation": "out"}
+    assert joined["after"] == {"rotation": "in"}
     assert not on(session, nlb_node.ActionModule, {"state": "in"})["changed"]
 
 
 def test_the_message_says_when_connections_were_ended() -> None:
     result = on(pool_session(), nlb_node.ActionModule, {"state": "out", "timeout": 30})
-    assert result["forced"] and result["msg"].endswith(
-        "The drain timed out, and the remaining connections were closed."
-    )
+    assert result["forced"]
+    assert result["msg"].endswith("The drain timed out, and the remaining connections were closed.")
 
 
 def test_check_mode_answers_from_the_plan_or_from_the_host_and_changes_nothing() -> None:
     session = pool_session()
     planned = on(session, nlb_node.ActionModule, {"state": "out", "step": STEP}, check=True)
-    assert planned["changed"] and session.lines == []
+    assert planned["changed"]
+    assert session.lines == []
     seen = on(session, nlb_node.ActionModule, {"state": "out"}, check=True)
-    assert seen["changed"] and seen["after"] == {"rotation": "out"}
+    assert seen["changed"]
+    assert seen["after"] == {"rotation": "out"}
     assert not on(session, nlb_node.ActionModule, {"state": "in"}, check=True)["changed"]
     assert session.changes == []
     wrong = on(session, nlb_node.ActionModule, {"state": "in", "step": STEP}, check=True)
-    assert wrong["failed"] and "rotation = out" in wrong["msg"]
+    assert wrong["failed"]
+    assert "rotation = out" in wrong["msg"]
 
 
 @pytest.mark.parametrize(
@@ -81,14 +86,19 @@ def test_the_operators_balancer_is_believed(state: str, found: str, changed: boo
     session = FakeSession()
     arguments = {"state": state, "method": "hook", "found": found, "said": state}
     result = run(nlb_node.ActionModule, arguments, session)
-    assert (result["changed"], result["before"], result["after"]) == (changed, {"rotation": found}, {"rotation": state})
+    assert result["changed"] == changed
+    assert result["before"] == {"rotation": found}
+    assert result["after"] == {"rotation": state}
     assert session.sent == []
 
 
 @pytest.mark.parametrize(("state", "words"), [("out", "out of its"), ("in", "in its")])
 def test_the_operators_balancer_that_did_not_do_it_is_a_failure(state: str, words: str) -> None:
     result = run(nlb_node.ActionModule, {"state": state, "method": "hook", "found": "in", "said": "draining"})
-    assert result["failed"] and words in result["msg"] and "draining" in result["msg"] and result["remedy"]
+    assert result["failed"]
+    assert words in result["msg"]
+    assert "draining" in result["msg"]
+    assert result["remedy"]
 
 
 def test_a_hook_must_report_the_pool_state_of_the_host() -> None:
@@ -99,7 +109,8 @@ def test_a_hook_must_report_the_pool_state_of_the_host() -> None:
 def test_the_last_connection_is_waited_for(timeout: int, in_time: bool) -> None:
     result = on(pool_session(), nlb_node.ActionModule, {"state": "out", "timeout": timeout})
 
-    assert (result["failed"], result["forced"]) == (False, not in_time)
+    assert result["failed"] is False
+    assert result["forced"] == (not in_time)
 
 
 @both_timeouts
@@ -141,7 +152,8 @@ def test_a_server_leaves_the_rotation_without_one_of_its_commands(command: str, 
     with failing(command):
         result = on(session, nlb_node.ActionModule, {"state": "out", "timeout": 900})
 
-    assert (result["failed"], result["forced"]) == (False, forced)
+    assert result["failed"] is False
+    assert result["forced"] == forced
     assert not session.world.balancing.nlb(session.world.hosts["fe1"]).in_rotation
 
 
@@ -158,7 +170,9 @@ def test_a_forced_stop_that_takes_effect_late_is_waited_for(monkeypatch: pytest.
     ):
         result = on(session, nlb_node.ActionModule, {"state": "out", "timeout": 10})
 
-    assert (result["failed"], result["forced"], states) == (False, True, ["stopped"])
+    assert result["failed"] is False
+    assert result["forced"] is True
+    assert states == ["stopped"]
 
 
 @pytest.mark.ci

@@ -64,7 +64,9 @@ def read(site: Site, *, check: bool = False, **options: Any) -> dict[str, Any]:
 
 def test_a_healthy_organisation(site: Site) -> None:
     result = read(site)
-    assert (result["failed"], result["changed"], result["problems"]) == (False, False, [])
+    assert result["failed"] is False
+    assert result["changed"] is False
+    assert result["problems"] == []
     assert result["msg"] == "3 Exchange servers, no problems."
     servers = result["organization"]["servers"]
     assert [(each["product"], each["cumulative_update"], each["edition"]) for each in servers.values()] == [
@@ -73,7 +75,8 @@ def test_a_healthy_organisation(site: Site) -> None:
         ("2019", "CU15", "Enterprise"),
     ]
     assert [queue["name"] for queue in servers["EX1"]["queues"]] == ["Submission", "12", r"Shadow\7"]
-    assert servers["EX3"]["components"] == {} and servers["EX3"]["site"] == "Rome"
+    assert servers["EX3"]["components"] == {}
+    assert servers["EX3"]["site"] == "Rome"
     assert result["organization"]["databases"]["DB01"]["size"] == 54_895_443_968
     assert site.endpoints["ex2"].shells.open_shells(ADMIN) == 0
     assert result["organization"]["asked"] == site.addresses["ex2"]
@@ -134,6 +137,7 @@ def test_problems_are_listed_with_remedies(site: Site) -> None:
     site.organization.databases.append(Database("Archive", "ex3", mounted=False))
     result = read(site)
     assert not result["failed"]
+
     told = [problem["what"] for problem in result["problems"]]
     # A server that does not respond to another one does not end the check.
     assert told.pop(2).startswith("queues of EX2 cannot be read: Get-Queue on ")
@@ -165,7 +169,8 @@ def test_certificates_and_what_uses_them(site: Site) -> None:
         "services": ["SMTP"],
         "ends": (NOW + timedelta(days=400)).replace(microsecond=0).isoformat(),
     }
-    assert (auth["subject"], auth["services"]) == ("CN=Auth", ["server-to-server authentication"])
+    assert auth["subject"] == "CN=Auth"
+    assert auth["services"] == ["server-to-server authentication"]
     assert servers["EX2"]["certificates"] == [auth], "every server has it"
     assert servers["EX1"]["unread_certificates"] == 0
 
@@ -176,7 +181,8 @@ def test_a_certificate_that_cannot_be_read_hides_no_other(site: Site) -> None:
     site.organization.servers["ex3"].certificates += [broken, Certificate("CN=sound", NOW + timedelta(days=400))]
     result = read(site, aspects=["certificates"])
     server = result["organization"]["servers"]["EX3"]
-    assert ([each["subject"] for each in server["certificates"]], server["unread_certificates"]) == (["CN=sound"], 1)
+    assert [each["subject"] for each in server["certificates"]] == ["CN=sound"]
+    assert server["unread_certificates"] == 1
     assert [each["what"] for each in result["problems"]] == ["EX3: 1 of its certificates cannot be read"]
 
 
@@ -204,15 +210,18 @@ def test_the_rights_of_an_account_are_tried_without_a_change(site: Site) -> None
 
 def test_check_mode_reads_the_same(site: Site) -> None:
     result = read(site, aspects=["databases"], check=True)
-    assert result["organization"]["databases"] and not result["changed"]
+    assert result["organization"]["databases"]
+    assert not result["changed"]
     assert result["organization"] == read(site, aspects=["databases"])["organization"]
 
 
 def test_one_server_and_one_aspect(site: Site) -> None:
     site.organization.add(Server("edge1", role="Edge"))
     found = read(site, only=["ex3.contoso.example", "EDGE1"], aspects=["services"])["organization"]
-    assert set(found["servers"]) == {"EX3", "EDGE1"} and found["databases"] is None
-    assert found["servers"]["EX3"]["services"] == [] and "health" not in found["servers"]["EX3"]
+    assert set(found["servers"]) == {"EX3", "EDGE1"}
+    assert found["databases"] is None
+    assert found["servers"]["EX3"]["services"] == []
+    assert "health" not in found["servers"]["EX3"]
     assert "services" not in found["servers"]["EDGE1"]
 
 
@@ -230,7 +239,9 @@ def test_one_server_and_one_aspect(site: Site) -> None:
 def test_errors_are_reported_with_a_remedy(site: Site, options: dict[str, Any], text: str, remedy: str) -> None:
     site.organization.roles[READER] = {"Get-Mailbox"}
     result = read(site, **options)
-    assert result["failed"] and text in result["msg"] and remedy.lower() in result["remedy"].lower()
+    assert result["failed"]
+    assert text in result["msg"]
+    assert remedy.lower() in result["remedy"].lower()
     assert "not-this-one" not in str(result)
 
 
@@ -277,7 +288,8 @@ def test_a_free_shell_is_waited_for(monkeypatch: pytest.MonkeyPatch, seconds: in
 
         result = action.run(task_vars={"inventory_hostname": "ex1"})
 
-    assert (result["failed"], "organization" in result) == (not in_time, in_time), result["msg"]
+    assert result["failed"] == (not in_time), result["msg"]
+    assert ("organization" in result) == in_time, result["msg"]
 
 
 @pytest.mark.release
@@ -305,4 +317,5 @@ def test_overrides_that_cannot_be_read_are_unknown(site: Site) -> None:
 
     result = read(site, user=READER, aspects=["overrides"])
 
-    assert (result["organization"]["overrides"], result["problems"]) == (None, [])
+    assert result["organization"]["overrides"] is None
+    assert result["problems"] == []

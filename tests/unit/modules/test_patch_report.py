@@ -43,7 +43,8 @@ def test_page_json_and_metrics_are_written(hosts: dict[str, Any], tmp_path: Path
 
     result = patch_report(folder, hosts=hosts, metrics=str(metrics), check_mode=check_mode)
 
-    assert (result["failed"], result["changed"]) == (False, False)
+    assert result["failed"] is False
+    assert result["changed"] is False
     assert (
         states(result)
         == states(json.loads((folder / "patches.json").read_bytes()))

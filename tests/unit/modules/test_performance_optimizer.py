@@ -46,20 +46,30 @@ def test_values_are_saved_once_beside_the_record(lab55: Lab, tmp_path: Path) -> 
     folder = tmp_path / "record"
     arguments = {"state": "saved", "folder": str(folder)}
     check = run(OPTIMIZER, arguments, opened(lab55), check=True)
-    assert (check["changed"], check["before"], check["after"]) == (True, {"saved": False}, {"saved": True})
-    assert not folder.exists() and changes(lab55.world) == []
+    assert check["changed"] is True
+    assert check["before"] == {"saved": False}
+    assert check["after"] == {"saved": True}
+    assert not folder.exists()
+    assert changes(lab55.world) == []
+
     result = run(OPTIMIZER, arguments, opened(lab55))
-    assert (result["changed"], result["after"]) == (True, {"saved": True})
+    assert result["changed"] is True
+    assert result["after"] == {"saved": True}
     told = json.loads((folder / "tuning-n1.json").read_text())
     key = r"SYSTEM\CurrentControlSet\Services\MSExchangeIS\ParametersSystem"
-    assert told["values"][key]["Background Threads"] == ["REG_DWORD", 96] and told["custom"] == "unknown"
+    assert told["values"][key]["Background Threads"] == ["REG_DWORD", 96]
+    assert told["custom"] == "unknown"
+
     text = (folder / "tuning-n1.reg").read_text()
-    assert text.startswith("REGEDIT4\n") and '"Background Threads"=dword:00000060' in text
+    assert text.startswith("REGEDIT4\n")
+    assert '"Background Threads"=dword:00000060' in text
     assert run(OPTIMIZER, arguments, opened(lab55))["changed"] is False
+
     # Other users may be able to write there, and an administrator may import the file.
     (folder / "tuning-n1.reg").write_text("REGEDIT4 of somebody else")
     assert run(OPTIMIZER, arguments, opened(lab55))["changed"] is True
     assert '"Background Threads"=dword:00000060' in (folder / "tuning-n1.reg").read_text()
+
     # On another control node or in another folder, the values saved first still count, though they have changed since.
     with lab55.world.clock.lock:
         lab55.world.hosts["mbx1"].registry.set("HKLM\\" + key, "Background Threads", "REG_DWORD", 25)
@@ -84,7 +94,9 @@ def test_files_of_an_earlier_service_pack_are_kept(lab55: Lab, tmp_path: Path) -
 def test_a_folder_that_cannot_be_written_is_told_before_anything_changes(lab55: Lab, tmp_path: Path) -> None:
     (tmp_path / "file").write_text("")
     result = run(OPTIMIZER, {"state": "saved", "folder": str(tmp_path / "file")}, opened(lab55))
-    assert result["failed"] and "cannot be written" in result["msg"] and not result["changed"]
+    assert result["failed"]
+    assert "cannot be written" in result["msg"]
+    assert not result["changed"]
     with opened(lab55) as session:
         assert read_optimizer_state(session) is None
 
@@ -102,25 +114,39 @@ def test_it_is_due_it_runs_and_tells_what_it_has_changed(lab55: Lab, tmp_path: P
     }
     if changed:
         (tmp_path / "tuning-n1.reg").write_text("REGEDIT4 of somebody else")
+
     check = run(OPTIMIZER, arguments, opened(lab55), check=True)
-    assert (check["changed"], check["before"], check["after"]) == (True, {"optimized": False}, {"optimized": True})
+    assert check["changed"] is True
+    assert check["before"] == {"optimized": False}
+    assert check["after"] == {"optimized": True}
+
     result = run(OPTIMIZER, arguments, opened(lab55))
-    assert (result["changed"], result["after"], result["exit_code"]) == (True, {"optimized": True}, 0)
-    assert len(result["due"]) == 1 and "Background Threads 96 -> 25" in result["due"][0]
+    assert result["changed"] is True
+    assert result["after"] == {"optimized": True}
+    assert result["exit_code"] == 0
+    assert len(result["due"]) == 1
+    assert "Background Threads 96 -> 25" in result["due"][0]
     assert ("Do not import" in result["due"][0]) is changed
     assert account(lab55)["password"] not in json.dumps(result)
+
     again = run(OPTIMIZER, arguments, opened(lab55))
-    assert (again["changed"], again["msg"]) == (False, "It is not due.") and "due" not in again
+    assert again["changed"] is False
+    assert again["msg"] == "It is not due."
+    assert "due" not in again
     assert down(lab55) == []
-    assert (result["before"], result["problems"]) == ({"optimized": False}, [])
-    assert result["set"] and "Background Threads" in str(result["changes"])
+    assert result["before"] == {"optimized": False}
+    assert result["problems"] == []
+    assert result["set"]
+    assert "Background Threads" in str(result["changes"])
 
 
 def test_a_mistake_in_its_settings_is_told_in_check_mode_too(lab55: Lab) -> None:
     planned = {"step": "optimize", "before": {"optimized": False}, "after": {"optimized": True}}
     arguments = {"state": "run", "settings": {"users": 9}, "step": planned}
     result = run(OPTIMIZER, arguments, opened(lab55), check=True)
-    assert result["failed"] and "users is 9" in result["msg"] and "mailops_exchange_optimizer" in result["remedy"]
+    assert result["failed"]
+    assert "users is 9" in result["msg"]
+    assert "mailops_exchange_optimizer" in result["remedy"]
 
 
 def test_what_it_has_left_stopped_is_put_back(lab55: Lab) -> None:
@@ -133,7 +159,8 @@ def test_what_it_has_left_stopped_is_put_back(lab55: Lab) -> None:
         session.stop_service("MSExchangeKMS", 300)
     assert down(lab55) == ["MSExchangeKMS"]
     result = run(OPTIMIZER, {"state": "restored"}, opened(lab55))
-    assert result["changed"] and result["before"]["services"]["MSExchangeKMS"] == "stopped"
+    assert result["changed"]
+    assert result["before"]["services"]["MSExchangeKMS"] == "stopped"
     assert down(lab55) == []
 
 
@@ -144,8 +171,11 @@ def test_without_answers_it_becomes_a_follow_up_task(lab55: Lab, tmp_path: Path)
     assert run(OPTIMIZER, arguments, opened(lab55), check=True)["after"] == left
     for changed in (True, False):
         result = run(OPTIMIZER, arguments, opened(lab55))
-        assert (result["failed"], result["changed"], result["after"]) == (False, changed, left)
-        assert result["warnings"] == result["due"] and "users and server_type" in result["due"][0]
+        assert result["failed"] is False
+        assert result["changed"] == changed
+        assert result["after"] == left
+        assert result["warnings"] == result["due"]
+        assert "users and server_type" in result["due"][0]
     assert not lab55.world.hosts["mbx1"].files.exists(r"C:\WINNT\System32\perfopt.log")
 
 
@@ -189,7 +219,9 @@ def test_an_optimizer_that_fails_leaves_no_service_stopped(lab55: Lab, tmp_path:
     with failing("perfwiz"):
         result = optimize(lab55, tmp_path)
 
-    assert (result["failed"], result["exit_code"], result["after"]) == (True, 5, {"optimized": False})
+    assert result["failed"] is True
+    assert result["exit_code"] == 5
+    assert result["after"] == {"optimized": False}
     assert down(lab55) == []
 
 
@@ -202,7 +234,8 @@ def test_an_optimizer_that_a_crash_interrupts_fails_the_task(lab55: Lab, tmp_pat
 
     result = optimize(lab55, tmp_path)
 
-    assert (result["failed"], result["after"]) == (True, {"optimized": False})
+    assert result["failed"] is True
+    assert result["after"] == {"optimized": False}
 
 
 def test_a_program_that_outlives_its_job_is_waited_for(lab55: Lab, tmp_path: Path) -> None:
@@ -242,7 +275,8 @@ def test_the_settings_become_its_answers(lab55: Lab, tmp_path: Path) -> None:
 )
 def test_a_setting_out_of_its_range_is_refused(lab55: Lab, settings: dict[str, Any]) -> None:
     result = run(OPTIMIZER, {"state": "run", "settings": settings}, opened(lab55))
-    assert result["failed"] and next(iter(settings)) in result["msg"]
+    assert result["failed"]
+    assert next(iter(settings)) in result["msg"]
 
 
 def test_it_needs_the_core_services_and_no_other_optimizer(lab55: Lab, tmp_path: Path) -> None:
@@ -268,7 +302,8 @@ def test_a_failure_in_its_log_counts_despite_exit_code_0(lab55: Lab, tmp_path: P
         intercepted("perfwiz", lambda call: call.host.files.write(r"C:\WINNT\System32\perfopt.log", line)),
     ):
         result = optimize(lab55, tmp_path)
-    assert result["failed"] and "its log says" in result["msg"]
+    assert result["failed"]
+    assert "its log says" in result["msg"]
 
 
 @pytest.mark.release

@@ -74,7 +74,8 @@ def test_a_service_of_a_front_end_that_starts_late_is_waited_for(seconds: int, i
     set_service(machine(server), "W3SVC", "stopped")
     later(server.world, lambda: set_service(machine(server), "W3SVC", "running"), seconds)
     result = run_task(server, pool_check.ActionModule, {"members": {"fe2": "in"}, "web_port": 0})
-    assert (result["failed"], result["kept_out"]) == (not in_time, not in_time)
+    assert result["failed"] == (not in_time)
+    assert result["kept_out"] == (not in_time)
 
 
 @pytest.mark.release
@@ -104,5 +105,6 @@ def test_one_failed_page_keeps_a_server_out_unless_an_option_lets_it_in(
         take_short_steps(lab.world, 5)
         with pauses() as seconds:
             result = check_pool(lab, **options)
-        assert (result["kept_out"], result["failed"]) == (kept_out, fails), result["msg"]
+        assert result["kept_out"] == kept_out, result["msg"]
+        assert result["failed"] == fails, result["msg"]
         assert bool(seconds) is kept_out, "a page that works does not end the wait"

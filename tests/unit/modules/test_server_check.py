@@ -86,6 +86,7 @@ def test_health_regressions_since_the_update_fail_the_check(lab: Lab) -> None:
         "health": {"OWA": "Unhealthy"},
         "events": {"MSExchangeTransport 1000": "MSExchangeTransport has met a problem"},
     }
+
     # Some of these errors come with every start, but the server has not been started for days. So the update is not to
     # blame. Others occur on every server all day long.
     errors = {
@@ -99,17 +100,24 @@ def test_health_regressions_since_the_update_fail_the_check(lab: Lab) -> None:
     }
     assert worse["look"]["before"] == {"databases": {"OLD": "not mounted"}, "events": errors}
     assert "mailops_exchange_web_failure: continue" in worse["remedy"]
+
     told = on(lab, before=before["look"], stop_on=["databases"])
-    assert (told["failed"], told["warnings"]) == (False, [worse["msg"].removesuffix(".")])
+    assert told["failed"] is False
+    assert told["warnings"] == [worse["msg"].removesuffix(".")]
     assert told["due"][0].startswith(worse["msg"])
+
     predicted = on(lab, before=before["look"], check=True)
-    assert not predicted["failed"] and "server_maintenance" in predicted["expects"][0]
+    assert not predicted["failed"]
+    assert "server_maintenance" in predicted["expects"][0]
     # After an interrupted run, the state before the update is unknown.
     cut_off = on(lab, before={})
-    assert not cut_off["failed"] and "it is unknown whether this is new" in cut_off["due"][0]
+    assert not cut_off["failed"]
+    assert "it is unknown whether this is new" in cut_off["due"][0]
+
     other, still_broken = on(lab, before={**worse["look"], "certificate": "AB" * 20})["due"]
     assert "clients get a different certificate than before, CN=" in other
-    assert still_broken.startswith("ex1, as before its update: ") and "owa/healthcheck.htm" in still_broken
+    assert still_broken.startswith("ex1, as before its update: ")
+    assert "owa/healthcheck.htm" in still_broken
 
 
 def test_an_older_server_has_its_event_logs(lab: Lab) -> None:
@@ -130,7 +138,8 @@ def test_the_server_keeps_how_it_was_until_it_is_so_again(lab: Lab) -> None:
     change = {"updates": [], "excused": {}, "reinstallable": False}
     assert kept == {"at": before["at"], "found": found, "ran": before["ran"], **change}
     assert {*kept["found"]} == {*before["found"]} - {"events"}
-    assert not on(lab, before=kept, remember=True)["failed"] and not files.exists(path)
+    assert not on(lab, before=kept, remember=True)["failed"]
+    assert not files.exists(path)
 
 
 def test_damage_from_an_earlier_update_does_not_become_the_baseline(lab: Lab) -> None:
@@ -141,7 +150,8 @@ def test_damage_from_an_earlier_update_does_not_become_the_baseline(lab: Lab) ->
     before = {"at": 0.0, "found": {"web": {"owa": ""}}}
     files.write(path, json.dumps({"format": 2, "missing": {"before": before}}).encode())
     look = on(lab, remember=True)["look"]
-    assert look["found"]["web"]["owa"] == "" and look["found"]["databases"]["OLD"]
+    assert look["found"]["web"]["owa"] == ""
+    assert look["found"]["databases"]["OLD"]
     assert json.loads(files.read(path))["missing"]["before"]["found"]["web"] == look["found"]["web"]
     assert "Outlook on the web" in on(lab, before=look, remember=True)["msg"]
     files.delete(path)
@@ -159,7 +169,9 @@ def test_a_run_that_installed_nothing_saves_no_baseline(lab: Lab) -> None:
             assert (incomplete_recovery.observe(session) or {}).get("before") == noted
             incomplete_recovery.reset_health_baseline(session)
             found = incomplete_recovery.observe(session)
-        assert found and found["before"]["found"]["databases"] and "idle" not in found["before"]
+        assert found
+        assert found["before"]["found"]["databases"]
+        assert "idle" not in found["before"]
         files.delete(path)
 
 
@@ -171,6 +183,7 @@ def test_a_health_problem_between_two_updates_is_reported(lab: Lab) -> None:
     updated(lab, "ex1")
     usual = {**on(lab)["look"]["found"], "web": {"owa": ""}}
     assert on(lab, before={"at": 0.0, "found": usual}, remember=True)["failed"]
+
     mail.mounted, mail.dismounted = False, True
     # Checks in the meantime do not make this state the normal one.
     noted = json.loads(files.read(path))["missing"]["before"]
@@ -181,7 +194,10 @@ def test_a_health_problem_between_two_updates_is_reported(lab: Lab) -> None:
     assert due.startswith(
         "ex1 became unhealthy between its last update and this one: the database DB01 is not mounted. On EX1"
     )
-    assert "Mount-Database DB01" in due and "OLD" not in due and "Outlook" not in due
+    assert "Mount-Database DB01" in due
+    assert "OLD" not in due
+    assert "Outlook" not in due
+
     # No update has caused it, so it stops none.
     assert look["look"]["found"]["databases"]["DB01"] == "not mounted"
     files.delete(path)
@@ -194,7 +210,8 @@ def test_an_older_server_keeps_its_services_until_they_run_again(lab: Lab) -> No
     rerun = on(lab, "old", remember=True, own_installer=True)["look"]
     assert json.loads(host.files.read(path))["before"]["ran"]["MSExchangeMTA"] == "auto"
     on(lab, "old", before=rerun, remember=True)
-    assert host.service_running("MSExchangeMTA") and not host.files.exists(path)
+    assert host.service_running("MSExchangeMTA")
+    assert not host.files.exists(path)
 
 
 def test_a_state_file_of_release_1_7_holds_its_services_and_a_damaged_one_is_named(lab: Lab) -> None:
@@ -208,19 +225,22 @@ def test_a_state_file_of_release_1_7_holds_its_services_and_a_damaged_one_is_nam
     host.files.write(path, frozen)
     host.service_manager.set_at_once("MSExchangeMTA", "stopped", "boot")
     on(lab, "old", before={}, remember=True)
-    assert host.service_running("MSExchangeMTA") and not host.files.exists(path)
+    assert host.service_running("MSExchangeMTA")
+    assert not host.files.exists(path)
 
 
 def test_silence_is_trouble_where_the_web_was_reached_before(lab: Lab) -> None:
     silent = {"web_port": lab.web_port + 1, "servers": [lab.world.hosts["ex1"].address]}
     assert on(lab, before={"at": 0, "found": {"web": {"owa": ""}}}, **silent)["failed"]
     closed = on(lab, before={"at": 0, "found": {"web": None}}, **silent)
-    assert not closed["failed"] and "does not respond" in closed["look"]["unknown"]["web"]
+    assert not closed["failed"]
+    assert "does not respond" in closed["look"]["unknown"]["web"]
 
 
 def test_unknown_health_data_does_not_fail_the_check(lab: Lab) -> None:
     silent = on(lab, port=lab.exchange_port + 7, before={"at": 0, "found": {"web": {}, "health": {}}}, web_port=0)
-    assert (silent["failed"], {*silent["look"]["unknown"]}) == (False, {"databases", "copies", "components", "health"})
+    assert silent["failed"] is False
+    assert {*silent["look"]["unknown"]} == {"databases", "copies", "components", "health"}
 
 
 def test_components_that_are_inactive_since_the_update(tmp_path: Path) -> None:
@@ -247,13 +267,15 @@ hosts:
 def test_check_mode_reads_the_health(lab: Lab) -> None:
     with unchanged(lab.world):
         result = on(lab, "old", check=True)
-    assert (result["failed"], result["changed"]) == (False, False)
+    assert result["failed"] is False
+    assert result["changed"] is False
     assert result["look"]["found"]["services"]["MSExchangeIS"] == ""
 
 
 def test_a_baseline_in_a_wrong_form_is_refused(lab: Lab) -> None:
     result = on(lab, "old", before={"found": {"web": ["owa"]}})
-    assert result["failed"] and not result["changed"]
+    assert result["failed"]
+    assert not result["changed"]
     assert "before.found.web is a list" in result["msg"]
 
 
@@ -287,7 +309,8 @@ def test_a_failed_cmdlet_leaves_its_aspect_unknown(lab: Lab) -> None:
     with failing_cmdlet(lab.world, "Get-ServerComponentState"):
         result = on(lab, web_port=0)
 
-    assert (result["failed"], [*result["look"]["unknown"]]) == (False, ["components"])
+    assert result["failed"] is False
+    assert [*result["look"]["unknown"]] == ["components"]
 
 
 def test_a_service_that_does_not_start_again_fails_the_check(tmp_path: Path) -> None:
@@ -297,7 +320,8 @@ def test_a_service_that_does_not_start_again_fails_the_check(tmp_path: Path) -> 
         with failing("sc start"):
             result = on(own, "old", before=before, remember=True, stop_on=["services"], settle_timeout=1)
 
-    assert result["failed"] and [*result["look"]["since"]["services"]] == ["SMTPSVC"]
+    assert result["failed"]
+    assert [*result["look"]["since"]["services"]] == ["SMTPSVC"]
 
 
 @pytest.mark.release
@@ -330,7 +354,8 @@ def test_only_what_stops_the_run_is_waited_for_beyond_five_minutes(
 
         result = on(own, before=before, settle_timeout=900, stop_on=[stop_on])
 
-    assert (result["failed"], [*result["look"]["since"]]) == (False, still_worse)
+    assert result["failed"] is False
+    assert [*result["look"]["since"]] == still_worse
 
 
 @pytest.mark.release
@@ -340,7 +365,8 @@ def test_another_service_that_stays_stopped_is_a_follow_up_task(tmp_path: Path) 
         set_service(own.world.hosts["old"], "MSExchangeMGMT", "stopped")
         with unchanged(own.world):
             result = on(own, "old", before=before)
-    assert not result["failed"] and "MSExchangeMGMT ran before the update" in result["due"][0]
+    assert not result["failed"]
+    assert "MSExchangeMGMT ran before the update" in result["due"][0]
 
 
 @pytest.mark.release
@@ -368,7 +394,8 @@ def test_a_page_that_only_warns_is_waited_for_and_a_reinstallation_has_to_cure_i
         before = {"at": 0, "found": {"web": {"owa": "" if recovers else "500 Internal Server Error"}}}
         steps = [{"step": "install_update", "object": "exchange2019-cu15-kb5128896", "again": True}]
         result = on(own, before=before, settle_timeout=900, stop_on=["databases"], steps=steps)
-    assert (result["look"]["since"], "has got its update again" in str(result["due"])) == ({}, not recovers)
+    assert result["look"]["since"] == {}
+    assert ("has got its update again" in str(result["due"])) == (not recovers)
 
 
 @pytest.mark.release
@@ -400,5 +427,7 @@ def test_a_group_whose_store_fails_again_is_to_move_back(last: str, level: dict[
                 session,
             )
             result = action.run(task_vars=variables)
-    assert result["failed"] and name in result["msg"], result["msg"]
+
+    assert result["failed"], result["msg"]
+    assert name in result["msg"], result["msg"]
     assert result["look"].get("move_back") == moves

@@ -60,11 +60,14 @@ EDGE = {"ex1": {"product": "se", "role": "edge"}}
 def test_out_of_service_and_back() -> None:
     with estate() as lab:
         would = perform(lab, "entered", check=True)
-        assert (would["changed"], would["after"]) == (True, {"serving": False})
+        assert would["changed"] is True
+        assert would["after"] == {"serving": False}
         assert not any(entry["changes"] for entry in lab.world.journal.entries)
 
         gone = perform(lab, "entered", hand_to=["ex2.contoso.example"])
-        assert (gone["failed"], gone["changed"], gone["messages_left"]) == (False, True, 0), gone
+        assert gone["failed"] is False, gone
+        assert gone["changed"] is True, gone
+        assert gone["messages_left"] == 0, gone
         assert asked(lab) == {
             "HubTransport": {"Sidelined": "Inactive", "Maintenance": "Draining"},
             "ServerWideOffline": {"Maintenance": "Inactive"},
@@ -78,7 +81,9 @@ def test_out_of_service_and_back() -> None:
         # A setup that failed halfway leaves this state.
         server(lab).ask("Monitoring", "Functional", "Inactive")
         back = perform(lab, "left")
-        assert (back["failed"], back["changed"], back["lifted"]) == (False, True, ["Monitoring"]), back
+        assert back["failed"] is False, back
+        assert back["changed"] is True, back
+        assert back["lifted"] == ["Monitoring"], back
         assert asked(lab) == {"HubTransport": {"Sidelined": "Inactive"}}
         assert not perform(lab, "left")["changed"]
         assert (
@@ -86,7 +91,8 @@ def test_out_of_service_and_back() -> None:
             == (back["after"], back["before"])
             == ({"serving": True}, {"serving": False})
         )
-        assert gone["switched"] < back["switched"] and "-State Active" in str(gone["by_hand"])
+        assert gone["switched"] < back["switched"]
+        assert "-State Active" in str(gone["by_hand"])
         transport = [
             call.split()[1] for call in changes(lab.world) if call.startswith("sc ") and '"MSExchangeTransport"' in call
         ]
@@ -130,7 +136,8 @@ def test_maintenance_mode_survives_the_loss_of_any_call(undisturbed: list[str], 
     number = next(index for index, call in enumerate(undisturbed, 1) if struck in call)
     with estate([{"host": "ex2", "on": f"shell call {number}", "do": do}]) as lab:
         gone = perform(lab, "entered", hand_to=["ex2.contoso.example"])
-        assert not gone["failed"] and server(lab).offline, gone
+        assert not gone["failed"], gone
+        assert server(lab).offline, gone
         assert not perform(lab, "left")["failed"]
         assert asked(lab) == {"HubTransport": {"Sidelined": "Inactive"}}
         assert lab.world.hosts["ex1"].service_running("MSExchangeTransport")
@@ -141,8 +148,10 @@ def test_a_run_that_was_cut_off_is_gone_on_with() -> None:
     """The connection is lost when the server is drained, but not offline yet."""
     faults = [{"host": "ex2", "on": f"shell call {number}", "do": "refuse"} for number in (10, 11, 12)]
     with estate(faults) as lab:
-        assert perform(lab, "entered")["failed"] and not server(lab).offline
-        assert not perform(lab, "entered")["failed"] and server(lab).offline
+        assert perform(lab, "entered")["failed"]
+        assert not server(lab).offline
+        assert not perform(lab, "entered")["failed"]
+        assert server(lab).offline
         assert not perform(lab, "left")["failed"]
         assert asked(lab) == {"HubTransport": {"Sidelined": "Inactive"}}
 
@@ -154,7 +163,8 @@ def test_a_rerun_saves_the_state_that_a_killed_run_did_not_save() -> None:
         last = lab.world.journal.count("ex1")
     faults = [{"host": "ex1", "on": f"call {number}", "do": "refuse"} for number in range(last, last + 7)]
     with estate(faults) as lab:
-        assert perform(lab, "entered")["failed"] and server(lab).offline
+        assert perform(lab, "entered")["failed"]
+        assert server(lab).offline
         assert [perform(lab, "entered")["changed"] for unused in range(2)] == [True, False]
         assert not perform(lab, "left")["failed"]
 
@@ -163,7 +173,8 @@ def test_maintenance_mode_set_by_an_administrator_is_left_alone() -> None:
     with estate(components={"HubTransport": {"Maintenance": "Draining"}}) as lab:
         for state in ("entered", "left"):
             result = perform(lab, state)
-            assert result["failed"] and "this collection did not put it there" in result["msg"]
+            assert result["failed"]
+            assert "this collection did not put it there" in result["msg"]
             assert "-Requester Maintenance -State Active" in result["remedy"]
         assert not any(entry["changes"] for entry in lab.world.journal.entries)
 
@@ -188,7 +199,9 @@ def test_without_redirecting_the_messages_wait_on_the_server(monkeypatch: pytest
         # More queues than Get-Queue returns precede the one with the messages.
         server(lab).queues[:0] = [Queue(str(number)) for number in range(5)]
         gone = perform(lab, "entered", hand_to=["ex2.contoso.example"], timeout=60)
-        assert (gone["failed"], gone["messages_left"]) == (False, 3) and server(lab).offline
+        assert gone["failed"] is False
+        assert gone["messages_left"] == 3
+        assert server(lab).offline
         assert "3 messages are still queued" in gone["msg"]
 
 
@@ -196,13 +209,17 @@ def test_without_redirecting_the_messages_wait_on_the_server(monkeypatch: pytest
 def test_a_server_that_does_not_take_the_messages_stops_nobody(more: list[str], left: int) -> None:
     with estate() as lab:
         gone = perform(lab, "entered", hand_to=["ex9.contoso.example", *more], timeout=60)
-        assert (gone["failed"], gone["messages_left"]) == (False, left) and server(lab).offline, gone
+        assert gone["failed"] is False, gone
+        assert gone["messages_left"] == left, gone
+        assert server(lab).offline, gone
 
 
 def test_servers_that_do_not_answer_are_no_unreachable_host() -> None:
     with estate() as lab:
         result = perform(lab, "entered", port=1)
-        assert result["failed"] and "unreachable" not in result and "another Exchange server" in result["remedy"]
+        assert result["failed"]
+        assert "unreachable" not in result
+        assert "another Exchange server" in result["remedy"]
 
 
 @pytest.mark.parametrize("others", [[], ["ex2"]])
@@ -226,7 +243,8 @@ def test_queues_that_drain_late_are_waited_for(timeout: int, in_time: bool) -> N
 
         result = perform(lab, "entered", hand_to=["ex2.contoso.example"], timeout=timeout)
 
-    assert (result["failed"], result["messages_left"] == 0) == (False, in_time)
+    assert result["failed"] is False
+    assert (result["messages_left"] == 0) == in_time
 
 
 @both_timeouts
@@ -234,7 +252,8 @@ def test_the_queues_of_an_edge_server_are_waited_for(timeout: int, in_time: bool
     with modern_lab(hosts={"ex1": {"product": "se", "role": "edge", "queue_minutes": LATE / 60}}) as lab:
         result = modern.perform(lab, server_maintenance, state="entered", queue_timeout=timeout)
 
-    assert (result["failed"], result["messages_left"] == 0) == (False, in_time)
+    assert result["failed"] is False
+    assert (result["messages_left"] == 0) == in_time
 
 
 def test_a_service_that_starts_late_is_waited_for() -> None:
@@ -255,7 +274,8 @@ def test_the_end_of_setup_is_waited_for() -> None:
         installer = ends_late(lab.world.hosts["ex1"], "ExSetup.exe")
 
         assert not perform(lab, "left")["failed"]
-        assert installer.ended and not server(lab).offline
+        assert installer.ended
+        assert not server(lab).offline
 
 
 @pytest.mark.release
@@ -266,7 +286,8 @@ def test_cmdlets_that_respond_late_are_waited_for() -> None:
 
         result = perform(lab, "left")
 
-        assert not result["failed"] and not server(lab).offline
+        assert not result["failed"]
+        assert not server(lab).offline
 
 
 @pytest.mark.release
@@ -307,7 +328,8 @@ def test_a_member_that_joins_its_cluster_late_is_waited_for() -> None:
 
         result = modern.perform(lab, server_maintenance, state="left")
 
-        assert not result["failed"] and lab.world.failover["DAG1"].state(lab.world.hosts["ex1"]) == "up"
+        assert not result["failed"]
+        assert lab.world.failover["DAG1"].state(lab.world.hosts["ex1"]) == "up"
 
 
 @pytest.mark.parametrize("cmdlet", ["Set-ServerComponentState", "Set-MailboxServer", "Move-ActiveMailboxDatabase"])
@@ -315,7 +337,8 @@ def test_a_member_does_not_go_offline_after_a_failed_cmdlet(cmdlet: str) -> None
     with modern_lab(**dag()) as lab, failing_cmdlet(lab.world, cmdlet):
         result = modern.perform(lab, server_maintenance, state="entered")
 
-        assert result["failed"] and cmdlet in result["msg"]
+        assert result["failed"]
+        assert cmdlet in result["msg"]
         assert not server(lab).offline
 
 
@@ -326,8 +349,10 @@ def test_a_transport_service_that_does_not_start_is_told_to_the_record() -> None
         with failing("sc start MSExchangeTransport"):
             result = perform(lab, "left", timeout=30)
 
-    assert result["failed"] and "MSExchangeTransport" in result["msg"]
-    assert result["details"]["serving"] and result["details"]["lacks_mail_service"]
+    assert result["failed"]
+    assert "MSExchangeTransport" in result["msg"]
+    assert result["details"]["serving"]
+    assert result["details"]["lacks_mail_service"]
 
 
 @pytest.mark.release
@@ -365,7 +390,8 @@ def test_a_database_on_its_way_to_a_partner_is_waited_for() -> None:
 
         result = modern.perform(lab, server_maintenance, state="entered")
 
-    assert (result["failed"], fault.left) == (False, False), result["msg"]
+    assert result["failed"] is False, result["msg"]
+    assert fault.left is False, result["msg"]
 
 
 @both_timeouts
@@ -390,7 +416,8 @@ def test_an_edge_server_that_continues_late_is_waited_for() -> None:
         with takes_effect_late(lab.world, host.service_manager, "resume"):
             result = modern.perform(lab, server_maintenance, state="left")
 
-        assert (result["failed"], host.services["MSExchangeTransport"].state) == (False, "running")
+        assert result["failed"] is False
+        assert host.services["MSExchangeTransport"].state == "running"
 
 
 @pytest.mark.release
@@ -402,7 +429,8 @@ def test_a_failed_command_on_an_edge_server_fails_the_task(before: str, state: s
         with failing(f"sc {verb}"):
             result = modern.perform(lab, server_maintenance, state=state)
 
-    assert result["failed"] and f"did not {verb}: error 5" in result["msg"]
+    assert result["failed"]
+    assert f"did not {verb}: error 5" in result["msg"]
 
 
 @both_timeouts
@@ -457,7 +485,9 @@ def test_a_local_shell_gets_some_time_to_end_by_itself(seconds: int, in_time: bo
         with patch.object(tasks, "delete", delete_slowly), patch.object(tasks, "end", wraps=tasks.end) as end:
             result = perform(lab, "entered", cmdlets="local", check=True)
 
-        assert (result["failed"], end.called, host.tasks) == (False, not in_time, {}), result["msg"]
+        assert result["failed"] is False, result["msg"]
+        assert end.called == (not in_time), result["msg"]
+        assert host.tasks == {}, result["msg"]
 
 
 @pytest.mark.release
@@ -466,7 +496,8 @@ def test_a_member_does_not_go_offline_if_its_cluster_refuses(method: str) -> Non
     with modern_lab(**dag()) as lab, denied(lab.world.failover["DAG1"], method):
         result = modern.perform(lab, server_maintenance, state="entered")
 
-        assert result["failed"] and not server(lab).offline, result["msg"]
+        assert result["failed"], result["msg"]
+        assert not server(lab).offline, result["msg"]
 
 
 @pytest.mark.release
@@ -478,7 +509,8 @@ def test_a_node_that_stays_paused_fails_the_task_but_transports_mail() -> None:
             result = modern.perform(lab, server_maintenance, state="left")
 
         assert (lab.world.hosts["ex1"].service_running("MSExchangeTransport"), asked(lab)) == (True, {})
-        assert result["failed"] and "cluster" in result["msg"]
+        assert result["failed"]
+        assert "cluster" in result["msg"]
         assert not modern.perform(lab, server_maintenance, state="left")["failed"]
         assert lab.world.failover["DAG1"].paused == []
 
@@ -524,7 +556,8 @@ def test_of_two_members_that_begin_together_the_first_waits_until_the_other_has_
 
         with patch.object(Membership, "members_in_maintenance", autospec=True, side_effect=collide_once) as readings:
             result = maintain(lab, "entered", host=host)
-        assert (server(lab, host).offline, result.get("rule")) == (goes_first, None if goes_first else "one-away")
+        assert server(lab, host).offline == goes_first
+        assert result.get("rule") == (None if goes_first else "one-away")
         assert (server(lab, host).state("HubTransport") == "Active") is not goes_first
 
 
@@ -536,10 +569,12 @@ def test_a_member_hands_over_its_duties_and_gets_them_back(databases: bool, acti
         assert not maintain(lab, "entered")["changed"]
         assert asked(lab)["HighAvailability"] == {"Maintenance": "Inactive"}
         member = three_members.group(lab)["members"]["EX1"]
-        assert (member["policy"], len(lab.world.failover["DAG1"].paused)) == ("Blocked", 1)
+        assert member["policy"] == "Blocked"
+        assert len(lab.world.failover["DAG1"].paused) == 1
         assert not maintain(lab, "left", databases=databases)["failed"]
         found = three_members.group(lab)
-        assert (found["members"]["EX1"]["policy"], found["databases"]["DB01"]["active"]) == ("Unrestricted", active)
+        assert found["members"]["EX1"]["policy"] == "Unrestricted"
+        assert found["databases"]["DB01"]["active"] == active
 
 
 @pytest.mark.release
@@ -580,8 +615,10 @@ def test_copies_that_stay_behind_need_not_fail_the_task(options: dict[str, Any])
         maintain(lab, "entered")
         add_fault(lab.world.hosts["ex1"], "answer Get-MailboxDatabaseCopyStatus CopyQueueLength", "other", value=500)
         result = maintain(lab, "left", copies_timeout=30, **options)
-        assert (result["failed"], "copy queue" in str(result.get("due"))) == (False, "tell_only" in options)
-        assert not server(lab).offline and "-ActivateOnServer EX1" not in str(shell_calls(lab))
+        assert result["failed"] is False
+        assert ("copy queue" in str(result.get("due"))) == ("tell_only" in options)
+        assert not server(lab).offline
+        assert "-ActivateOnServer EX1" not in str(shell_calls(lab))
 
 
 @pytest.mark.release
@@ -591,7 +628,8 @@ def test_a_replication_check_that_passes_late_is_waited_for() -> None:
         fault = passing_fault(
             lab.world.hosts["ex1"], "answer Test-ReplicationHealth Result", "other", 600, value="Failed"
         )
-        assert (maintain(lab, "left")["failed"], fault.left) == (False, False)
+        assert maintain(lab, "left")["failed"] is False
+        assert fault.left is False
 
 
 @pytest.mark.release
@@ -612,7 +650,9 @@ def test_a_service_that_stays_stopped_fails_the_task_and_is_retried_on_request(
         set_service(host, service, "stopped")
         fault = add_fault(host, f"start {service}", "fail")
         result = maintain(lab, "left", timeout=120)
-        assert result["failed"] and service in result["msg"] and message in result["msg"]
+        assert result["failed"]
+        assert service in result["msg"]
+        assert message in result["msg"]
         assert not maintain(lab, "left", timeout=120, retry=False)["failed"]
         fault.times = 0
         assert not maintain(lab, "left")["failed"]
@@ -655,14 +695,16 @@ def test_an_edge_server_that_setup_has_left_offline_fails_the_task() -> None:
         hosts={"ex1": {**EDGE["ex1"], "components": {"ServerWideOffline": {"Functional": "Inactive"}}}}
     ) as lab:
         result = maintain(lab, "left")
-    assert (result["failed"], result["after"]) == (True, {"serving": False})
+    assert result["failed"] is True
+    assert result["after"] == {"serving": False}
 
 
 @pytest.mark.release
 def test_the_cmdlets_get_the_name_of_the_task() -> None:
     with modern_lab(**dag()) as lab, unchanged(lab.world):
         result = maintain(lab, "entered", name="EX9")
-    assert result["failed"] and "EX9" in result["msg"]
+    assert result["failed"]
+    assert "EX9" in result["msg"]
 
 
 @pytest.mark.release
@@ -674,7 +716,8 @@ def test_a_member_in_quarantine_fails_the_task() -> None:
             lab.world.hosts["ex1"].shutdown(restart=True)
             lab.world.clock.sleep(1800)
         result = maintain(lab, "left", timeout=60)
-    assert result["failed"] and "in quarantine until" in result["msg"]
+    assert result["failed"]
+    assert "in quarantine until" in result["msg"]
     assert "-ClearQuarantine" in result["remedy"]
 
 
@@ -691,7 +734,8 @@ def test_a_failed_index_gets_a_quarter_of_an_hour(seconds: int, recovers: bool) 
             value="Failed",
         )
         result = maintain(lab, "left", copies_timeout=3600, databases=False)
-        assert (result["failed"], fault.left) == (not recovers, not recovers), result["msg"]
+        assert result["failed"] == (not recovers), result["msg"]
+        assert fault.left == (not recovers), result["msg"]
 
 
 @pytest.mark.release

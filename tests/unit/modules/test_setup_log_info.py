@@ -25,7 +25,8 @@ def ask(lab: Lab, name: str, **options: Any) -> dict[str, Any]:
         action = make(ActionModule, options, check=True)
         action._connection = FakeConnection(session)
         found = action.run(task_vars={"inventory_hostname": name})
-    assert (found["failed"], found["changed"]) == (False, False), found["msg"]
+    assert found["failed"] is False, found["msg"]
+    assert found["changed"] is False, found["msg"]
     return dict(found)
 
 
@@ -40,7 +41,8 @@ def test_the_cause_of_a_failed_setup_is_reported(lab: Lab, encoding: str) -> Non
     calls = lab.world.journal.entries[earlier_calls:]
     assert any(LOG_PATH in entry["call"] for entry in calls)
     assert not any(entry["changes"] for entry in calls)
-    assert (found["setup"]["result"], found["setup"]["version"]) == ("broken_off", "15.2.1748.10")
+    assert found["setup"]["result"] == "broken_off"
+    assert found["setup"]["version"] == "15.2.1748.10"
     assert [each["id"] for each in found["troubles"]] == ["services_disabled"]
     assert found["msg"].startswith("Setup for Exchange Server 2019 15.2.1748.10 (upgrade, started 12/13/2026 22:00:0")
     assert "resumes where it failed" in found["msg"]
@@ -53,13 +55,16 @@ def test_a_setup_that_has_warned_and_not_ended(lab: Lab) -> None:
         lab.world.hosts["ex2"].files.make_dirs(path.rpartition("\\")[0])
         lab.world.hosts["ex2"].files.write(path, "".join(log(HEAD, INSTALLING, "[WARNING] It drips.")).encode())
     found = ask(lab, "ex2", path=path)
-    assert found["troubles"] == [] and "Its last warning: It drips. If ExSetup.exe" in found["msg"]
+    assert found["troubles"] == []
+    assert "Its last warning: It drips. If ExSetup.exe" in found["msg"]
     assert "Current step: " in found["msg"]
 
 
 def test_a_server_without_such_a_log(lab: Lab) -> None:
     found = ask(lab, "ex2")
-    assert (found["setup"], found["troubles"], found["msg"]) == (None, [], f"{LOG_PATH} does not exist.")
+    assert found["setup"] is None
+    assert found["troubles"] == []
+    assert found["msg"] == f"{LOG_PATH} does not exist."
 
 
 def test_a_failed_search_is_no_log_without_a_setup(lab: Lab) -> None:

@@ -104,8 +104,13 @@ def test_a_hotfix_is_installed_by_a_scheduled_task(server: LabSession) -> None:
     assert r'\Exchange2003-KB912442-x86-ENU.exe" /quiet /norestart' in commands(server)
     assert "schtasks /run" in commands(server)
     assert has_hotfix(server)
-    assert (result["failed"], result["changed"], result["before"], result["after"]) == (False, True, SP2, FIXED)
-    assert (result["method"], result["exit_code"], result["restart_required"]) == ("command", 0, False)
+    assert result["failed"] is False
+    assert result["changed"] is True
+    assert result["before"] == SP2
+    assert result["after"] == FIXED
+    assert result["method"] == "command"
+    assert result["exit_code"] == 0
+    assert result["restart_required"] is False
     assert setup_account(server.world)["password"] not in json.dumps(result)
 
 
@@ -117,7 +122,10 @@ def test_a_service_pack_is_installed_by_an_operator() -> None:
     assert "E3SP2ENG.EXE" in commands(server), "the note on the server names the package"
     assert "schtasks" not in commands(server)
     assert server.world.hosts["mbx1"].service_pack == result["exchange"]["service_pack"] == 2
-    assert (result["method"], result["changed"], result["before"], result["after"]) == ("operator", True, SP1, SP2)
+    assert result["method"] == "operator"
+    assert result["changed"] is True
+    assert result["before"] == SP1
+    assert result["after"] == SP2
     assert backups_due.read_state_file(server)["installed_at"], "verify asks for a new backup"
 
 
@@ -148,7 +156,9 @@ def test_the_command_of_the_task_wins(server: LabSession) -> None:
     result = install_hotfix(server, command="cmd /c exit 1603")
 
     assert not has_hotfix(server)
-    assert (result["failed"], result["exit_code"], result["after"]) == (True, 1603, SP2)
+    assert result["failed"] is True
+    assert result["exit_code"] == 1603
+    assert result["after"] == SP2
 
 
 def test_a_restart_is_reported_and_left_to_the_next_task(server: LabSession) -> None:
@@ -157,7 +167,9 @@ def test_a_restart_is_reported_and_left_to_the_next_task(server: LabSession) -> 
 
     result = install_hotfix(server)
 
-    assert (result["failed"], result["exit_code"], result["restart_required"]) == (False, 3010, True)
+    assert result["failed"] is False
+    assert result["exit_code"] == 3010
+    assert result["restart_required"] is True
     assert result["boot_time"] == server.boot_time() == boot_time
 
 
@@ -166,7 +178,8 @@ def test_a_second_run_changes_nothing_and_the_job_is_cleared_once(server: LabSes
 
     for check_mode in (True, False):
         result = install_hotfix(server, check_mode=check_mode)
-        assert (result["failed"], result["changed"]) == (False, False)
+        assert result["failed"] is False
+        assert result["changed"] is False
     assert commands(server).count("schtasks /run") == 1
 
     assert install_hotfix(server, state="cleared")["before"] == {"phase": "finished"}
@@ -188,7 +201,8 @@ def test_a_hotfix_that_has_met_a_file_in_use_does_not_count(server: LabSession) 
 
     result = install_hotfix(server)
 
-    assert (result["failed"], result["changed"]) == (True, True)
+    assert result["failed"] is True
+    assert result["changed"] is True
     problem = next(problem for problem in result["problems"] if "store.exe" in problem["what"])
     assert problem["host"] == "mbx1"
     assert problem["remedy"] in result["remedy"]
@@ -196,13 +210,16 @@ def test_a_hotfix_that_has_met_a_file_in_use_does_not_count(server: LabSession) 
     # The installer may have written its registry key all the same.
     server.world.hosts["mbx1"].hotfixes.append("KB912442")
     exchange = run_task(server, exchange_info.ActionModule, {"updates": [HOTFIX]})["exchange"]
-    assert (exchange["hotfixes"], exchange["unproven_hotfixes"]) == (["KB831464"], ["KB912442"])
+    assert exchange["hotfixes"] == ["KB831464"]
+    assert exchange["unproven_hotfixes"] == ["KB912442"]
 
 
 def test_check_mode_predicts_a_hotfix(server: LabSession) -> None:
     result = install_hotfix(server, check_mode=True)
 
-    assert (result["changed"], result["before"], result["after"]) == (True, SP2, FIXED)
+    assert result["changed"] is True
+    assert result["before"] == SP2
+    assert result["after"] == FIXED
     assert server.changes == []
 
 
@@ -211,7 +228,9 @@ def test_check_mode_predicts_a_service_pack() -> None:
 
     result = update_install(server, update=SERVICE_PACK, check_mode=True)
 
-    assert (result["changed"], result["before"], result["after"]) == (True, SP1, SP2)
+    assert result["changed"] is True
+    assert result["before"] == SP1
+    assert result["after"] == SP2
     assert result["restart_required"] is None
     assert server.changes == []
 
@@ -225,7 +244,8 @@ def test_check_mode_knows_a_restart_only_from_the_catalogue(
 
     result = update_install(server, update=SERVICE_PACK, catalogue=catalogue, step=step, check_mode=True)
 
-    assert (result["changed"], result["restart_required"]) == (True, predicted)
+    assert result["changed"] is True
+    assert result["restart_required"] == predicted
 
 
 @pytest.mark.ci
@@ -234,7 +254,8 @@ def test_the_level_of_small_business_server_includes_windows_and_the_suite() -> 
     with modern_lab(update="sbs2000-sp1", hosts={"mbx1": mbx1}) as lab:
         result = on(opened(lab), ActionModule, {"update": "sbs2000-sp1"}, check=True)
 
-    assert (result["before"]["windows_service_pack"], result["before"]["suite_service_pack"]) == (2, 0)
+    assert result["before"]["windows_service_pack"] == 2
+    assert result["before"]["suite_service_pack"] == 0
     assert result["after"] == {
         "service_pack": 3,
         "build": 6249,
@@ -334,7 +355,8 @@ def test_a_failed_task_scheduler_fails_the_task(server: LabSession, command: str
     with failing(command):
         result = install_hotfix(server)
 
-    assert result["failed"] and not has_hotfix(server)
+    assert result["failed"]
+    assert not has_hotfix(server)
 
 
 @pytest.mark.ci
@@ -369,7 +391,8 @@ def test_a_restart_by_the_installer_is_waited_for() -> None:
 
         result = on(session_to(lab), ActionModule, task)
 
-        assert (result["failed"], result["restart_required"]) == (False, False)
+        assert result["failed"] is False
+        assert result["restart_required"] is False
         assert host.boot_time != boot_time
 
 
@@ -382,7 +405,8 @@ def test_a_cluster_with_exchange_55_is_waited_for_before_and_after_setup() -> No
         with cluster_responds_late(lab.world):
             result = on(opened(lab, "n1"), ActionModule, {"update": "exchange55-sp4", "peers": [peer]})
 
-        assert (result["failed"], lab.world.clusters["mail"].groups["Exchange"].state) == (False, "online")
+        assert result["failed"] is False
+        assert lab.world.clusters["mail"].groups["Exchange"].state == "online"
 
 
 @pytest.mark.ci
@@ -399,7 +423,8 @@ def test_a_restart_right_after_the_installer_is_waited_for(server: LabSession) -
     with intercepted("schtasks /delete", restart_once):
         result = install_hotfix(server)
 
-    assert (result["failed"], result.get("after")) == (False, FIXED), result["msg"]
+    assert result["failed"] is False, result["msg"]
+    assert result.get("after") == FIXED, result["msg"]
     assert host.boot_time != boot_time
     assert "mailops" not in server.run("schtasks /query", changes=False).stdout, "the task has a password"
 
@@ -409,7 +434,8 @@ def test_a_job_that_starts_late_is_started_only_once(server: LabSession) -> None
     with takes_effect_late(server.world, tasks, "run", seconds=40):
         result = install_hotfix(server)
 
-    assert not result["failed"] and has_hotfix(server)
+    assert not result["failed"]
+    assert has_hotfix(server)
 
 
 @pytest.mark.ci
@@ -420,7 +446,8 @@ def test_check_mode_expects_a_package_only_for_a_missing_update(server: LabSessi
 
     result = install_hotfix(server, source=r"\\dc1\updates\Exchange2003-KB912442-x86-ENU.exe", check_mode=True)
 
-    assert (result["failed"], result["changed"]) == (False, not is_installed), result["msg"]
+    assert result["failed"] is False, result["msg"]
+    assert result["changed"] == (not is_installed), result["msg"]
     assert ("update_package" in str(result.get("expects"))) is not is_installed
 
 
@@ -439,7 +466,8 @@ def test_a_host_that_restarts_before_the_verdict_is_waited_for(server: LabSessio
     with intercepted("reg query exchange", restart_once):
         result = install_hotfix(server)
 
-    assert (result["failed"], result.get("after")) == (False, FIXED), result["msg"]
+    assert result["failed"] is False, result["msg"]
+    assert result.get("after") == FIXED, result["msg"]
     assert host.boot_time != boot_time
 
 
@@ -460,12 +488,14 @@ def test_a_rerun_waits_for_the_installer_that_has_stopped_wmi() -> None:
         host = lab.world.hosts["ex1"]
         take_short_steps(lab.world)
         assert on(session_to(lab), ActionModule, {**task, "timeout": LATE})["failed"]
-        assert host.installing and not host.service_running("Winmgmt")
+        assert host.installing
+        assert not host.service_running("Winmgmt")
 
         result = on(session_to(lab), ActionModule, task)
 
         assert not result["failed"], result["msg"]
-        assert not host.installing and host.service_running("Winmgmt")
+        assert not host.installing
+        assert host.service_running("Winmgmt")
 
 
 @pytest.mark.release
@@ -476,7 +506,8 @@ def test_an_installer_that_another_one_has_blocked_is_started_again() -> None:
         with pauses() as seconds:
             result = on(session_to(lab), ActionModule, task)
 
-    assert fault.struck and not result["failed"], result["msg"]
+    assert fault.struck, result["msg"]
+    assert not result["failed"], result["msg"]
     assert seconds.count(60) == 1
 
 
@@ -495,7 +526,8 @@ def test_a_group_of_exchange_55_that_is_online_late_after_setup_is_waited_for() 
 
         result = on(opened(lab, "n1"), ActionModule, {"update": "exchange55-sp4", "peers": [peer]})
 
-        assert (result["failed"], group.state) == (False, "online"), result["msg"]
+        assert result["failed"] is False, result["msg"]
+        assert group.state == "online", result["msg"]
         assert [event["event"] for event in result["events"]] == ["offline", "online"]
 
 
@@ -509,7 +541,8 @@ def test_a_cumulative_update_does_not_begin_without_a_copy_of_the_configuration(
         with failing("xcopy"):
             result = on(session_to(lab), ActionModule, {"update": update, "catalogue": catalogue, "method": "operator"})
 
-        assert result["failed"] and "cannot be backed up" in result["msg"]
+        assert result["failed"]
+        assert "cannot be backed up" in result["msg"]
         assert lab.world.hosts["ex1"].exchange_build == "15.2.1544.25"
 
 
@@ -522,9 +555,11 @@ def test_wmi_stays_stopped_under_an_installer_that_hangs() -> None:
 
         result = on(session_to(lab), ActionModule, task)
 
-        assert result["failed"] and result["details"]["goes_on"]
+        assert result["failed"]
+        assert result["details"]["goes_on"]
         assert "waiting for the installation of" in result["msg"]
-        assert host.installing and not host.service_running("Winmgmt")
+        assert host.installing
+        assert not host.service_running("Winmgmt")
 
 
 @pytest.mark.release
@@ -539,14 +574,18 @@ def test_both_the_exit_code_and_the_version_count(server: LabSession, exit_code:
 def test_nothing_begins_beside_another_installer(server: LabSession) -> None:
     ends_late(machine(server), "setup.exe")
     result = install_hotfix(server)
-    assert result["failed"] and "setup.exe" in result["msg"] and not has_hotfix(server)
+    assert result["failed"]
+    assert "setup.exe" in result["msg"]
+    assert not has_hotfix(server)
 
 
 @pytest.mark.ci
 @pytest.mark.parametrize("options", [{"state": "proved"}, {"state": "evaluated"}, {"call": "only"}], ids=str)
 def test_a_task_that_only_prepares_or_judges_installs_nothing(server: LabSession, options: dict[str, str]) -> None:
     result = install_hotfix(server, **options)
-    assert (result["failed"], result["changed"], server.changes) == (False, False, [])
+    assert result["failed"] is False
+    assert result["changed"] is False
+    assert server.changes == []
 
 
 @pytest.mark.release
@@ -555,7 +594,8 @@ def test_an_operator_is_called_by_one_task_and_waited_for_by_the_next(server: La
     assert install_hotfix(server, method="operator", call="only")["call"]
     assert not has_hotfix(server)
     result = install_hotfix(server, method="operator", call="made")
-    assert (result["method"], result["after"]) == ("operator", FIXED)
+    assert result["method"] == "operator"
+    assert result["after"] == FIXED
 
 
 @pytest.mark.release
@@ -570,7 +610,8 @@ def test_a_rerun_reports_the_same_restart(
     assert install_hotfix(server, catalogue=catalogue)["restart_required"] is restart
     for check_mode in (True, False):
         result = install_hotfix(server, catalogue=catalogue, check_mode=check_mode)
-        assert (result["changed"], result["restart_required"]) == (restart, restart)
+        assert result["changed"] == restart
+        assert result["restart_required"] == restart
     assert install_hotfix(server, state="cleared", check_mode=True)["after"] == {"phase": "none"}
     assert install_hotfix(server, state="cleared")["changed"]
 
@@ -580,7 +621,8 @@ def test_the_timeout_ends_the_wait_for_a_program_that_outlives_the_installer(ser
     after_installer(server.world, lambda: machine(server).spawn("update.exe", "SYSTEM", duration=3000))
     take_short_steps(server.world)
     result = install_hotfix(server, timeout=600)
-    assert result["failed"] and "update.exe is still running" in result["remedy"]
+    assert result["failed"]
+    assert "update.exe is still running" in result["remedy"]
 
 
 @pytest.mark.release
@@ -589,7 +631,8 @@ def test_a_run_installs_nothing_on_a_server_in_service() -> None:
         modern.perform(lab, server_maintenance, state="left")
         with in_our_role():
             result = on(session_to(lab), ActionModule, task)
-        assert result["failed"] and "ServerWideOffline is Active" in result["msg"]
+        assert result["failed"]
+        assert "ServerWideOffline is Active" in result["msg"]
         assert "has no installer" in on(session_to(lab), ActionModule, {"update": "windows-updates"})["msg"]
 
 
@@ -599,7 +642,9 @@ def test_the_services_run_again_after_a_failed_security_update() -> None:
         host = lab.world.hosts["ex1"]
         add_fault(host, "install", "exit", code=1603)
         result = on(session_to(lab), ActionModule, task)
-        assert (result["failed"], result["exit_code"], result["after"]) == (True, 1603, result["before"])
+        assert result["failed"] is True
+        assert result["exit_code"] == 1603
+        assert result["after"] == result["before"]
         assert host.service_running("MSExchangeIS")
 
 
@@ -623,7 +668,9 @@ def test_a_cumulative_update_is_installed_by_its_setup(tmp_path: Path) -> None:
         result = on(
             session_to(lab), ActionModule, {"update": update, "catalogue": catalogue, **setup_account(lab.world)}
         )
-        assert (result["failed"], result["changed"], result["restart_required"]) == (False, True, True)
+        assert result["failed"] is False
+        assert result["changed"] is True
+        assert result["restart_required"] is True
         assert result["after"]["build"] == lab.world.hosts["ex1"].exchange_build == "15.2.1748.10"
 
 
@@ -636,7 +683,8 @@ def test_a_security_update_is_installed_again_only_for_such_a_step() -> None:
         for again, count in [(False, 0), (True, 1), (True, 1)]:
             step = {"step": "install_update", "before": level, "after": level, "again": again}
             result = on(session_to(lab), ActionModule, {**task, "step": step})
-            assert (result["failed"], len(ended)) == (False, count), result["msg"]
+            assert result["failed"] is False, result["msg"]
+            assert len(ended) == count, result["msg"]
 
 
 @pytest.mark.release
@@ -646,7 +694,8 @@ def test_a_half_installed_security_update_fails_every_run_and_keeps_its_job() ->
         assert on(session_to(lab), ActionModule, task)["failed"]
         for options in ({}, {"state": "cleared"}):
             result = on(session_to(lab), ActionModule, task | options)
-            assert result["failed"] and "has broken off" in result["msg"], result["msg"]
+            assert result["failed"], result["msg"]
+            assert "has broken off" in result["msg"], result["msg"]
 
 
 @pytest.mark.release
@@ -664,10 +713,8 @@ def test_a_windows_update_that_is_superseded_is_a_follow_up_task(tmp_path: Path,
         }
         result = on(session_to(lab), ActionModule, task | setup_account(lab.world))
     assert not result["failed"], result["msg"]
-    assert ("Windows declined it" in str(result.get("due")), result["restart_required"]) == (
-        is_superseded,
-        not is_superseded,
-    )
+    assert ("Windows declined it" in str(result.get("due"))) == is_superseded
+    assert result["restart_required"] == (not is_superseded)
 
 
 @pytest.mark.release
@@ -683,4 +730,5 @@ def test_only_a_current_proof_saves_the_second_hash(tmp_path: Path, is_current: 
         # Only a second hash can show that the catalogue now expects another file.
         catalogue = site_catalogue(tmp_path, HOTFIX, package={"sha256": "ab" * 32})
         result = on(opened(lab), ActionModule, {**task, "catalogue": catalogue, "proof": proof})
-        assert (result["failed"], "ab" * 32 in result["msg"]) == (not is_current, not is_current), result["msg"]
+        assert result["failed"] == (not is_current), result["msg"]
+        assert ("ab" * 32 in result["msg"]) == (not is_current), result["msg"]

@@ -60,21 +60,26 @@ def test_the_server_copies_it_from_the_share_once(server: LabSession, task: dict
 
     assert any("copy " in line and ON_SHARE in line for line in server.changes)
     assert has_package(server)
-    assert (result["changed"], result["before"], result["after"]) == (True, {"staged": False}, {"staged": True})
+    assert result["changed"] is True
+    assert result["before"] == {"staged": False}
+    assert result["after"] == {"staged": True}
     assert result["package"]["path"] == ON_SERVER
     assert task["share_password"] not in json.dumps(result)
 
     with unchanged(server.world):
         second = update_package(server, **task)
-    assert (second["failed"], second["changed"]) == (False, False)
+    assert second["failed"] is False
+    assert second["changed"] is False
 
 
 def test_check_mode_predicts_the_copy(server: LabSession, task: dict[str, Any]) -> None:
     result = update_package(server, **task, check_mode=True)
 
-    assert (result["changed"], result["package"]["path"]) == (True, ON_SERVER)
+    assert result["changed"] is True
+    assert result["package"]["path"] == ON_SERVER
     assert server.changes == []
-    assert (result["before"], result["after"]) == ({"staged": False}, {"staged": True})
+    assert result["before"] == {"staged": False}
+    assert result["after"] == {"staged": True}
 
 
 def test_a_package_with_another_hash_is_not_kept(server: LabSession, task: dict[str, Any], tmp_path: Path) -> None:
@@ -99,7 +104,8 @@ def test_a_package_of_the_control_node_goes_over_smb(tmp_path: Path) -> None:
 
         result = run_task_with_smb(lab, ActionModule, {"update": UPDATE, "catalogue": catalogue})
 
-        assert (result["failed"], result["changed"]) == (False, True)
+        assert result["failed"] is False
+        assert result["changed"] is True
         assert host.files.read(ON_SERVER) == content
 
 
@@ -125,7 +131,8 @@ def test_a_failed_command_leaves_no_package(server: LabSession, task: dict[str, 
     with failing(command):
         result = update_package(server, **task)
 
-    assert result["failed"] and not has_package(server)
+    assert result["failed"]
+    assert not has_package(server)
 
 
 @both_timeouts
@@ -153,7 +160,8 @@ def test_a_package_that_does_not_unpack_for_its_answer_file_fails_the_task(
     with failing("E3SP2ENG", 1):
         result = update_package(server, **task)
 
-    assert result["failed"] and "unpack" in result["msg"]
+    assert result["failed"]
+    assert "unpack" in result["msg"]
 
 
 def test_a_failed_copy_is_reported_with_its_exit_code(server: LabSession, task: dict[str, Any]) -> None:
@@ -161,7 +169,8 @@ def test_a_failed_copy_is_reported_with_its_exit_code(server: LabSession, task: 
     with failing("copy E3SP2ENG", disk_full):
         result = update_package(server, **task)
 
-    assert (result["failed"], result.get("exit_code")) == (True, disk_full)
+    assert result["failed"] is True
+    assert result.get("exit_code") == disk_full
     assert ON_SHARE in result["msg"]
 
 
@@ -177,7 +186,8 @@ def test_a_wrong_file_on_the_share_is_not_copied(
 ) -> None:
     task["catalogue"] = site_catalogue(tmp_path, UPDATE, package=package)
     result = update_package(server, **task, verify="size")
-    assert result["failed"] and message in result["msg"]
+    assert result["failed"]
+    assert message in result["msg"]
 
 
 @pytest.mark.parametrize("verify", ["hash", "size"])
@@ -200,7 +210,9 @@ def test_an_incomplete_copy_is_not_kept(
         LabSession, "file_size", lambda session, path: 5 if path.endswith(".part") else size(session, path)
     )
     result = update_package(server, **task, verify="size")
-    assert result["failed"] and "5 bytes instead of" in result["msg"] and not has_package(server)
+    assert result["failed"]
+    assert "5 bytes instead of" in result["msg"]
+    assert not has_package(server)
 
 
 @pytest.mark.release
@@ -256,13 +268,15 @@ def test_an_answer_file_is_supplied_once_if_setup_has_yet_to_run(
         for changed in (is_needed, False):
             result = on(opened(lab), ActionModule, task)
             assert not result["failed"], result["msg"]
-            assert (result["changed"], result["before"]) == (changed, {"staged": not changed})
+            assert result["changed"] == changed
+            assert result["before"] == {"staged": not changed}
 
 
 @pytest.mark.release
 def test_check_mode_refuses_a_share_that_the_server_cannot_read(server: LabSession, task: dict[str, Any]) -> None:
     result = update_package(server, catalogue=task["catalogue"], check_mode=True)
 
-    assert result["failed"] and "cannot be read from mbx1" in result["msg"]
+    assert result["failed"]
+    assert "cannot be read from mbx1" in result["msg"]
     assert "share account" in result["remedy"]
     assert server.changes == []

@@ -92,7 +92,9 @@ def test_an_operator_upgrades_it(node: LabSession, task: dict[str, Any]) -> None
     assert "Upgrade Exchange Virtual Server" in " ".join(result["instructions"])
     assert "N1" in " ".join(result["instructions"])
     assert service_pack_in_directory(node) == 2
-    assert (result["changed"], result["before"], result["after"]) == (True, OLD, NEW)
+    assert result["changed"] is True
+    assert result["before"] == OLD
+    assert result["after"] == NEW
     assert "7638.2" in result["version_shown"]
 
 
@@ -100,12 +102,15 @@ def test_the_command_of_the_task_upgrades_it_once(node: LabSession, task: dict[s
     result = virtual_server(node, task, command=TOOL)
 
     assert any('UpgradeVirtualServer.exe ^"EVS1^"' in line for line in node.changes)
-    assert (result["changed"], result["exit_code"], result["after"]) == (True, 0, NEW)
+    assert result["changed"] is True
+    assert result["exit_code"] == 0
+    assert result["after"] == NEW
     assert node.world.referee.violations == []
 
     with unchanged(node.world):
         second = virtual_server(node, task, command=TOOL)
-    assert (second["changed"], second["after"]) == (False, NEW)
+    assert second["changed"] is False
+    assert second["after"] == NEW
 
 
 @pytest.mark.ci
@@ -121,7 +126,8 @@ def test_an_upgrade_since_the_plan_counts_as_a_change(node: LabSession, task: di
 def test_check_mode_predicts_the_upgrade(node: LabSession, task: dict[str, Any]) -> None:
     result = virtual_server(node, task, check_mode=True)
 
-    assert (result["changed"], result["after"]["version"]) == (True, NEW["version"])
+    assert result["changed"] is True
+    assert result["after"]["version"] == NEW["version"]
     assert node.changes == []
 
 
@@ -146,7 +152,8 @@ def test_without_its_upgrade_it_goes_online_on_the_fallback_node(node: LabSessio
     assert (evs1(node).owner, evs1(node).state) == ("N2", "online")
     assert virtual_server(node, task, state="verified", timeout=10)["failed"], "the directory still shows SP1"
     assert [event["event"] for event in result["events"]] == ["moved", "online"]
-    assert (result["before"]["owner"], result["after"]) == ("N1", {"owner": "N2", "state": "online"})
+    assert result["before"]["owner"] == "N1"
+    assert result["after"] == {"owner": "N2", "state": "online"}
     assert not virtual_server(node, task, state="serving")["changed"]
     assert not virtual_server(node, task, state="verified", update="exchange2003-kb912442")["failed"]
 
@@ -159,10 +166,12 @@ def test_after_its_upgrade_it_goes_online_and_is_verified(node: LabSession, task
         result = virtual_server(node, task, state="verified", owner="N1")
         elsewhere = virtual_server(node, task, state="verified", owner="N2", timeout=10)
 
-    assert (result["failed"], result["changed"]) == (False, False)
+    assert result["failed"] is False
+    assert result["changed"] is False
     assert result["before"] == result["after"] == {"owner": "N1", "state": "online", **NEW}
     assert "the directory shows Exchange Server 2003 Service Pack 2" in result["msg"]
-    assert elsewhere["failed"] and elsewhere["remedy"]
+    assert elsewhere["failed"]
+    assert elsewhere["remedy"]
 
 
 @pytest.mark.parametrize(("owner", "fails"), [("N2", False), ("n2", False), ("N1", True)])
@@ -173,7 +182,8 @@ def test_check_mode_believes_the_plan_and_compares_the_owner(owner: str, fails: 
 
     result = run(ActionModule, options, check=True)
 
-    assert (result["changed"], result["failed"]) == (False, fails)
+    assert result["changed"] is False
+    assert result["failed"] == fails
 
 
 @pytest.mark.parametrize(
@@ -280,7 +290,8 @@ def test_a_failed_command_fails_the_task(
     with failing(command):
         result = virtual_server(node, task, **options)
 
-    assert (result["failed"], result["exit_code"]) == (True, 5)
+    assert result["failed"] is True
+    assert result["exit_code"] == 5
 
 
 @pytest.mark.ci
@@ -290,7 +301,9 @@ def test_each_unmet_precondition_is_named(task: dict[str, Any]) -> None:
         if resource.type == "Distributed Transaction Coordinator":
             resource.state = "offline"
     message = virtual_server(node, task)["msg"]
-    assert "N1 is not updated" in message and "must be offline" in message and "no Distributed" in message
+    assert "N1 is not updated" in message
+    assert "must be offline" in message
+    assert "no Distributed" in message
     assert node.changes == []
 
 
@@ -333,7 +346,8 @@ def test_a_store_that_fails_to_start_fails_the_task(node: LabSession, task: dict
     add_fault(node.world.hosts["n2"], "start MSExchangeIS", "fail")
     node.run("cluster node N1 /pause", changes=True)
     result = virtual_server(node, task, state="serving", fallback_node="N2")
-    assert result["failed"] and "does not come online on N2" in result["msg"]
+    assert result["failed"]
+    assert "does not come online on N2" in result["msg"]
 
 
 @pytest.mark.release
@@ -343,7 +357,8 @@ def test_exit_code_0_without_an_effect_fails_the_task(
 ) -> None:
     with ignoring(switch):
         result = virtual_server(node, task, state="serving", fallback_node="N2")
-    assert result["failed"] and message in result["msg"]
+    assert result["failed"]
+    assert message in result["msg"]
 
 
 @pytest.mark.release
@@ -383,7 +398,9 @@ def test_a_slow_move_back_of_exchange_55_is_waited_for(offline55: Cluster55) -> 
     with slow("cluster /moveto"):
         result = bring_online55(offline55)
 
-    assert (result["failed"], offline55.group.owner, offline55.group.state) == (False, "N1", "online")
+    assert result["failed"] is False
+    assert offline55.group.owner == "N1"
+    assert offline55.group.state == "online"
     assert [event["event"] for event in result["events"]] == ["moved", "online"]
 
 
@@ -392,5 +409,7 @@ def test_exchange_55_comes_online_where_it_is_if_the_move_back_fails(offline55: 
     with failing("cluster /moveto"):
         result = bring_online55(offline55)
 
-    assert (result["failed"], offline55.group.owner, offline55.group.state) == (False, "N2", "online")
+    assert result["failed"] is False
+    assert offline55.group.owner == "N2"
+    assert offline55.group.state == "online"
     assert result["msg"] == "Exchange is online on N2."

@@ -45,19 +45,23 @@ def test_a_protocol_that_was_healthy_before_must_be_healthy_again(lab: Lab) -> N
     assert missed["msg"].startswith("clients cannot reach Outlook on the web on ex1 since the update: 500")
     assert "https://ex1/owa/healthcheck.htm" in missed["remedy"]
     told = on(lab, before=WELL, failure="continue")
-    assert (told["failed"], len(told["warnings"])) == (False, 1)
+    assert told["failed"] is False
+    assert len(told["warnings"]) == 1
     # In check mode, no earlier task has returned the server to service.
     predicted = on(lab, before=WELL, check=True)
-    assert (predicted["failed"], predicted["pages"]) == (False, missed["pages"])
+    assert predicted["failed"] is False
+    assert predicted["pages"] == missed["pages"]
     assert "server_maintenance" in predicted["expects"][0]
     # It was so before the update, which is therefore not to blame.
     good = on(lab, before={**WELL, "owa": "500 Internal Server Error"})
-    assert (good["failed"], "owa" in good["pages"]) == (False, False)
+    assert good["failed"] is False
+    assert ("owa" in good["pages"]) is False
 
 
 def test_a_port_that_is_not_reached_stops_nothing(lab: Lab) -> None:
     silent = on(lab, port=lab.web_port + 1)
-    assert not silent["failed"] and all(why.startswith("no answer") for why in silent["pages"].values())
+    assert not silent["failed"]
+    assert all(why.startswith("no answer") for why in silent["pages"].values())
     assert not on(lab, before=silent["pages"])["failed"]
 
 

@@ -93,6 +93,8 @@ def test_the_sizes_fail_on_counts(objects: int, cmdlets: int, words: list[str]) 
 
 def test_a_member_of_a_large_dag_has_ten_databases_and_forty_copies() -> None:
     first, rest = large_dags.large_dags(17)["dags"].values()
-    assert (len(first["members"]), rest["members"], len(first["databases"])) == (16, ["ex17"], 160)
+    assert len(first["members"]) == 16
+    assert rest["members"] == ["ex17"]
+    assert len(first["databases"]) == 160
     copies = [each["copies"] for each in first["databases"].values()]
     assert {sum(name in each for each in copies) for name in first["members"]} == {40}

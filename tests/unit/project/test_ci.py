@@ -42,7 +42,8 @@ def test_a_workflow_only_reads_and_pins_its_actions(name: str) -> None:
     assert workflow(name)["permissions"] == {"contents": "read"}
     assert not [job for job in workflow(name)["jobs"].values() if "permissions" in job]
     used = re.findall(r"uses: (\S+)", text(f".github/workflows/{name}"))
-    assert used and [each for each in used if not re.fullmatch(r"\./\S+|\S+@[0-9a-f]{40}", each)] == []
+    assert used
+    assert [each for each in used if not re.fullmatch(r"\./\S+|\S+@[0-9a-f]{40}", each)] == []
 
 
 def test_the_oldest_tested_ansible_core_is_the_oldest_supported_one() -> None:
@@ -71,4 +72,5 @@ def test_an_interrupted_check_ends_its_targets(tmp_path: Path) -> None:
     with subprocess.Popen([str(ROOT / ".ci/targets"), "long"], cwd=tmp_path, env={"PATH": os.environ["PATH"]}) as check:
         assert appears("begun")
         check.send_signal(signal.SIGTERM)
-    assert check.returncode == 130 and appears("ended")
+    assert check.returncode == 130
+    assert appears("ended")

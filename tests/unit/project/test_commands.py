@@ -87,7 +87,8 @@ def test_no_table_drops_out_of_the_release_check(tmp_path: Path, rows: str, erro
         f"from pytest import mark\n@mark.explore({rows})\n@mark.parametrize('row', ['a', 'b'])\ndef test_it(row): ..."
     )
     done = run_tests(tmp_path, text)
-    assert (done.returncode, error in done.stdout) == (2, True), done.stdout
+    assert done.returncode == 2, done.stdout
+    assert (error in done.stdout) is True, done.stdout
 
 
 def test_the_seed_gives_the_order_and_a_large_table_does_not_crowd_out_a_small_one() -> None:

@@ -39,6 +39,7 @@ def modules_here(
         local = here or "localhost" in str(task.get("delegate_to")) or task.get("connection") == "local"
         for part in ("block", "rescue", "always"):
             yield from modules_here(task.get(part), folder, own, here=local)
+
         action = next((key for key in task if "." in key), "mailops.exchange.")
         short, given = action.removeprefix("ansible.builtin."), task.get(action)
         if short.endswith(("_tasks", "_role")):
@@ -54,6 +55,7 @@ def modules_here(
                 file = folder / (given if isinstance(given, str) else given["file"])
             else:
                 continue
+
             yield from modules_here(load(file), file.parent, own, here=True)
         elif local and short not in WITHOUT_MODULE and not action.startswith("mailops.exchange."):
             yield task["name"], set(WINDOWS) - set(own)
@@ -89,10 +91,12 @@ def test_the_wait_and_the_awx_export_work_with_them(tmp_path: Path) -> None:
     if not ansible_version.startswith("2.18."):
         # The export only refers to the accounts, so their vault need not be there.
         given["awx_setup_accounts"] = {"setup_user": "{{ vault_user }}"}
+
     command = [sys.executable, "-m", "ansible", "playbook", "-i", "hosts.json", "site.yml", "-e", json.dumps(given)]
     done = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, check=False)
     assert done.returncode == 0, done.stdout + done.stderr
     assert {path.name for path in tmp_path.iterdir()} == {"hosts.json", "site.yml", "objects.yml"}
+
     objects = yaml.load((tmp_path / "objects.yml").read_text(encoding="utf-8"), yaml.BaseLoader)
     assert objects["controller_templates"][0]["credentials"][0] == "Windows"
     assert objects["controller_workflows"][0]["survey_spec"]["spec"][0]["default"] == ", ".join(
@@ -107,4 +111,5 @@ def test_a_long_wait_ends_by_the_clock_and_not_after_its_pieces(tmp_path: Path) 
     given = {"exchange_roll_pause": 7 * 86400, "exchange_roll_pause_end": time.time()}
     command = [sys.executable, "-m", "ansible", "playbook", "site.yml", "-e", json.dumps(given)]
     done = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, check=False, timeout=120)
-    assert (done.returncode, done.stdout.count("(item=")) == (0, 1), done.stdout + done.stderr
+    assert done.returncode == 0, done.stdout + done.stderr
+    assert done.stdout.count("(item=") == 1, done.stdout + done.stderr

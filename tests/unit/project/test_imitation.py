@@ -21,8 +21,10 @@ from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal impo
 from ansible_collections.mailops.exchange.tests.support.playbooks.stand_ins import run_plays
 
 INVENTORY = {"all": {"children": {"both": {"hosts": {"n1": {}, "n2": {}}}}}}
-FIRST, SECOND = "inventory_hostname == 'n1'", "inventory_hostname == 'n2'"
-INCLUDE, IMPORT = "ansible.builtin.include_tasks", "ansible.builtin.import_tasks"
+FIRST = "inventory_hostname == 'n1'"
+SECOND = "inventory_hostname == 'n2'"
+INCLUDE = "ansible.builtin.include_tasks"
+IMPORT = "ansible.builtin.import_tasks"
 
 
 def say(text: str, **more: Any) -> dict[str, Any]:
@@ -138,7 +140,8 @@ def test_it_does_what_ansible_does(tmp_path: Path, name: str) -> None:
     play = {"hosts": "both", "tasks": [say("before"), *located(PLAYS[name], tmp_path), say("after")]}
     ansible, imitation = run_plays([play], INVENTORY, Echo()), imitate(play)
     assert ansible.said[:2] == ["n1: before", "n2: before"]
-    assert (imitation.said, imitation.unreachable) == (ansible.said, ansible.unreachable)
+    assert imitation.said == ansible.said
+    assert imitation.unreachable == ansible.unreachable
 
 
 @pytest.mark.parametrize(

@@ -63,8 +63,10 @@ def test_a_wrong_hash_stops_it(tmp_path: Path) -> None:
     node = Node(tmp_path)
     digest = sha256(node.publish("1.0", "0" * 64).read_bytes()).hexdigest()
     status, said, installed = node.install()
-    assert (status, installed) == (1, [])
-    assert digest in said and "could not be downloaded" not in said
+    assert status == 1
+    assert installed == []
+    assert digest in said
+    assert "could not be downloaded" not in said
 
 
 def test_it_follows_the_pinned_version_if_that_can_be_downloaded(tmp_path: Path) -> None:
@@ -73,7 +75,10 @@ def test_it_follows_the_pinned_version_if_that_can_be_downloaded(tmp_path: Path)
     assert node.install() == (0, "", ["1.0"])
     node.publish("2.0").unlink()
     status, said, installed = node.install()
-    assert (status, installed) == (0, ["1.0"]) and "ansible==2.0" in said and "could not be downloaded" in said
+    assert status == 0
+    assert installed == ["1.0"]
+    assert "ansible==2.0" in said
+    assert "could not be downloaded" in said
     wheel = node.publish("2.0")
     assert node.install() == (0, "", ["2.0"])
     wheel.unlink()

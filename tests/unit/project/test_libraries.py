@@ -45,7 +45,8 @@ def test_each_library_of_a_control_node_has_a_hash_and_only_the_legacy_list_has_
     for name in ("run", "kerberos", "legacy", "conformance", "collections", "uv"):
         text = (ROOT / f"requirements/{name}.txt").read_text(encoding="utf-8").replace("\\\n", "")
         pins = re.findall(r"^\w.*", text, re.MULTILINE)
-        assert pins and [pin for pin in pins if "--hash=sha256:" not in pin] == [], name
+        assert pins, name
+        assert [pin for pin in pins if "--hash=sha256:" not in pin] == [], name
         assert any(pin.startswith("impacket==") for pin in pins) == (name == "legacy")
 
 
@@ -74,4 +75,6 @@ def test_a_session_needs_its_library(monkeypatch: pytest.MonkeyPatch, module: ob
 def test_a_job_of_awx_needs_a_new_image_instead_of_pip():
     with advising(in_awx=True):
         remedy = libraries.install_remedy("impacket")
-    assert "'impacket>=" in remedy and "rebuild its image" in remedy and "pip" not in remedy
+    assert "'impacket>=" in remedy
+    assert "rebuild its image" in remedy
+    assert "pip" not in remedy

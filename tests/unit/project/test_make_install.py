@@ -40,13 +40,16 @@ def install(folder: Path, python: str) -> tuple[int, str]:
 
 def test_an_old_python_is_not_taken(tmp_path: Path) -> None:
     status, said = install(tmp_path, "/bin/false")
-    assert status == 1 and "sudo dnf install python3.12 " in said and "sudo apt install python3.11-venv" in said
+    assert status == 1
+    assert "sudo dnf install python3.12 " in said
+    assert "sudo apt install python3.11-venv" in said
     assert not (tmp_path / "exchange").exists()
 
 
 def test_without_a_compiler_there_is_a_choice(tmp_path: Path) -> None:
     status, said = install(tmp_path, sys.executable)
-    assert status == 1 and all(each in said for each in ("install gcc", "Install micromamba", "KERBEROS=no"))
+    assert status == 1
+    assert all(each in said for each in ("install gcc", "Install micromamba", "KERBEROS=no"))
     assert not (tmp_path / "exchange").exists()
 
 
@@ -109,7 +112,8 @@ def test_the_folder_of_an_earlier_release_is_found_or_asked_for(tmp_path: Path) 
     folders, said = find_folders(tmp_path)
     if folders or "several" in said:
         pytest.skip("this machine has a real installation")
-    assert "its folder was not found" in said and "FOLDER=" in said
+    assert "its folder was not found" in said
+    assert "FOLDER=" in said
     first = earlier_installation(tmp_path / "mail/first site", tmp_path / "unpacked")
     assert find_folders(tmp_path)[0] == [first]
     second = earlier_installation(tmp_path / "second", tmp_path / "unpacked")
@@ -141,7 +145,8 @@ def test_a_saved_folder_of_another_account_is_named_and_left_alone(tmp_path: Pat
         (foreign / "venv").symlink_to((foreign / "venv").rename(tmp_path / "elsewhere"))
     folders, said = find_folders(tmp_path)
     assert folders == [own]
-    assert f"{foreign} is not upgraded" in said and "FOLDER=" in said
+    assert f"{foreign} is not upgraded" in said
+    assert "FOLDER=" in said
 
 
 @pytest.mark.parametrize("known_as", ["saved", "searched", "default"])
@@ -174,4 +179,5 @@ def test_it_refuses_while_a_playbook_of_the_installation_runs(tmp_path: Path) ->
     (programs / "ansible-playbook").write_text("read line\n")
     with subprocess.Popen([programs / "sh", programs / "ansible-playbook"], stdin=subprocess.PIPE) as playbook:
         status, said = install(tmp_path, sys.executable)
-    assert status == 1 and f"is running (process {playbook.pid})" in said
+    assert status == 1
+    assert f"is running (process {playbook.pid})" in said

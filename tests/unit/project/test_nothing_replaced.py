@@ -77,4 +77,5 @@ def test_importing_the_collection_replaces_nothing_outside() -> None:
     environment = {**os.environ, "ANSIBLE_COLLECTIONS_PATH": str(ROOT / ".cache" / "tree")}
     command = [sys.executable, "-c", COMPARE, str(ROOT)]
     done = subprocess.run(command, capture_output=True, text=True, env=environment)
-    assert (done.returncode, done.stdout) == (0, ""), done.stderr
+    assert done.returncode == 0, done.stderr
+    assert done.stdout == "", done.stderr

@@ -49,18 +49,22 @@ def test_an_old_python_reads_what_comes_first(first: str) -> None:
 def test_a_playbook_says_it(tmp_path: Path, playbook: str) -> None:
     status, text = said(tmp_path, PLAYBOOK.format(OLD_PYTHON), f"mailops.exchange.{playbook}")
     assert (status, text.splitlines()[0]) == (1, f"This needs Python 3.11 or newer; this is 3.9 ({sys.executable}).")
-    assert "python3.12 -m venv" in text and len(text.splitlines()) == 3
+    assert "python3.12 -m venv" in text
+    assert len(text.splitlines()) == 3
 
 
 def test_an_inventory_says_it(tmp_path: Path) -> None:
     (tmp_path / "exchange.yml").write_text("plugin: mailops.exchange.exchange_directory\n", encoding="utf-8")
     status, text = said(tmp_path, INVENTORY.format(OLD_PYTHON), "-i", "exchange.yml", "--list")
-    assert status == 1 and text.startswith("This needs Python 3.11 or newer")
+    assert status == 1
+    assert text.startswith("This needs Python 3.11 or newer")
 
 
 def test_the_lab_says_it(tmp_path: Path) -> None:
     status, text = said(tmp_path, LAB.format(OLD_PYTHON), str(ROOT / "lab"), "check")
-    assert status == 1 and text.startswith("This needs Python 3.11 or newer") and len(text.splitlines()) == 1
+    assert status == 1
+    assert text.startswith("This needs Python 3.11 or newer")
+    assert len(text.splitlines()) == 1
 
 
 def test_an_old_ansible_changes_nothing(tmp_path: Path) -> None:

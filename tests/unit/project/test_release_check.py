@@ -54,7 +54,8 @@ def results(output: str) -> dict[str, str]:
 
 def test_each_part_is_a_target_and_each_file_of_lab_tests_has_a_part() -> None:
     parts = re.findall(r"[\w-]+", " ".join(re.findall(r"parts\+?=\(([\w -]+)\)", (ROOT / ".ci/release").read_text())))
-    assert parts and set(parts) <= make_targets()
+    assert parts
+    assert set(parts) <= make_targets()
     assert list(ROOT.glob("tests/lab/test_*.py")) == []
 
 
@@ -75,7 +76,8 @@ def test_after_a_late_repair_ci_has_to_pass_again(clone: Path) -> None:
     done = check(clone, "ci")
     commits = dict(re.findall(r"^(\S+) +passed on (\w+)$", done.stdout, re.MULTILINE))
     assert commits["year"] == first != commits["ci"] == commits["lab-dags"]
-    assert (check(clone, "--status").returncode, WHOLE in done.stdout) == (0, False)
+    assert check(clone, "--status").returncode == 0
+    assert (WHOLE in done.stdout) is False
     git(clone, "checkout", "--quiet", first)
     assert check(clone, "--status").stdout.endswith('PARTS="ci lab-dags"\n')
 
@@ -114,9 +116,11 @@ def test_clones_share_the_answers_of_the_last_release_while_the_lab_is_the_same(
 
 def test_files_that_differ_from_the_commit_do_not_count(clone: Path) -> None:
     changed_meanwhile = check(clone, EDITS="year")
-    assert (changed_meanwhile.returncode, WHOLE in changed_meanwhile.stdout) == (1, False)
+    assert changed_meanwhile.returncode == 1
+    assert (WHOLE in changed_meanwhile.stdout) is False
     changed_before = check(clone)
-    assert (changed_before.returncode, changed_before.stdout) == (2, "")
+    assert changed_before.returncode == 2
+    assert changed_before.stdout == ""
 
 
 def test_an_unknown_part_and_a_shorter_year_are_refused(clone: Path) -> None:

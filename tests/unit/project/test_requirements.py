@@ -62,6 +62,10 @@ def test_a_row_is_complete_and_names_what_there_is(row: Row) -> None:
     assert [path for path in paths(row.code) if not (ROOT / path).exists()] == []
     for test in paths(row.test):
         path, found, function = test.partition("::")
-        assert found and (ROOT / path).is_file(), test
-        assert path.startswith("tests/") and function.startswith("test_") and function in functions(path), test
-    assert paths(row.code) and paths(row.test)
+        assert found, test
+        assert (ROOT / path).is_file(), test
+        assert path.startswith("tests/"), test
+        assert function.startswith("test_"), test
+        assert function in functions(path), test
+    assert paths(row.code)
+    assert paths(row.test)

@@ -67,10 +67,12 @@ def differences(kind: Any, schema: dict[str, Any], whole: dict[str, Any], place:
     if "anyOf" in schema:
         yield from min((list(differences(kind, each, whole, place)) for each in schema["anyOf"]), key=len)
         return
+
     if "$ref" in schema:
         schema = whole["$defs"][schema["$ref"].rpartition("/")[2]]
     if kind is Any or "type" not in schema or (kind is NoneType and place in ONLY_IN_MEMORY):
         return
+
     plain = dict if is_typeddict(kind) else str if get_origin(kind) is Literal else get_origin(kind) or kind
     allowed = schema["type"] if isinstance(schema["type"], list) else [schema["type"]]
     if JSON_TYPES[plain].isdisjoint(allowed):
@@ -145,4 +147,5 @@ def read(step: Step, facts: HostFacts, update: Update) -> None:
         [sys.executable, "-m", "mypy", *options, "own/reader.py"], cwd=tmp_path, capture_output=True, text=True
     )
     refused = [line.split('"')[-2] for line in done.stdout.splitlines() if ": error: " in line]
-    assert (done.returncode, refused) == (1, ["host", "hots", "noed", "exchnage", "biuld", "titel", "kbb"])
+    assert done.returncode == 1
+    assert refused == ["host", "hots", "noed", "exchnage", "biuld", "titel", "kbb"]

@@ -50,7 +50,8 @@ def test_each_call_has_valid_arguments(state: str) -> None:
     keys = ("type", "elements", "choices", "required")
     spec = {name: {key: each[key] for key in keys if key in each} for name, each in options.items()}
     assert ArgumentSpecValidator(spec).validate(given).error_messages == []
-    assert (given["state"], given["reboot"]) == (state, False)
+    assert given["state"] == state
+    assert given["reboot"] is False
 
 
 def test_the_lab_returns_what_the_module_documents() -> None:
@@ -61,6 +62,7 @@ def test_the_lab_returns_what_the_module_documents() -> None:
     world.faults.load([{"host": "ex1", "on": "install", "do": "exit", "code": 1603, "times": 1}])
     client = world.hosts["ex1"].more.update_client
     assert client is not None
+
     states = ("searched", "downloaded", *["installed"] * 3)
     try:
         with world.clock.lock:
@@ -68,6 +70,7 @@ def test_the_lab_returns_what_the_module_documents() -> None:
     finally:
         with world.clock.lock:
             world.close()
+
     counts = [(each["installed_update_count"], each["failed_update_count"], "failed" in each) for each in results]
     assert counts == [(0, 0, False), (0, 0, False), (0, 3, True), (3, 0, False), (0, 0, True)]
     for result in results:

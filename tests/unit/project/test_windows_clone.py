@@ -48,7 +48,8 @@ def clone(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 def test_the_scripts_start(clone: Path) -> None:
     done = run(clone, "make", "help")
-    assert (done.returncode, done.stderr) == (0, "")
+    assert done.returncode == 0
+    assert done.stderr == ""
     assert done.stdout.startswith("First steps\n  rehearse ")
 
 
@@ -56,8 +57,10 @@ def test_the_scripts_start(clone: Path) -> None:
 def test_make_names_the_lost_links_in_one_message(clone: Path, target: str) -> None:
     done = run(clone, "make", "--dry-run", target)
     (message,) = done.stderr.splitlines()
-    assert (done.returncode, done.stdout) == (2, "")
-    assert "symbolic links" in message and "git clone . " in message
+    assert done.returncode == 2
+    assert done.stdout == ""
+    assert "symbolic links" in message
+    assert "git clone . " in message
 
 
 def test_the_plugins_name_the_lost_links(clone: Path, monkeypatch: pytest.MonkeyPatch) -> None:

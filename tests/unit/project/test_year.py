@@ -33,8 +33,11 @@ def test_a_year_has_many_kinds_of_mishaps_and_ends_calmly(night):
     months = draw(night)
     kinds = {each.kind for month in months for each in month.mishaps}
     assert months == draw(night) != draw(night + 1)
-    assert len(months) == 12 and months[-1].calm and not months[-1].away
-    assert len(kinds) >= len(WORDS) / 2 and {len(month.mishaps) for month in months} == {0, 1, 2}
+    assert len(months) == 12
+    assert months[-1].calm
+    assert not months[-1].away
+    assert len(kinds) >= len(WORDS) / 2
+    assert {len(month.mishaps) for month in months} == {0, 1, 2}
 
 
 @pytest.mark.parametrize(

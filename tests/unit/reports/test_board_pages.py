@@ -50,8 +50,10 @@ def test_the_plan_lists_a_package_only_with_the_servers_that_get_it() -> None:
         f"The package of {SP2['id']}, for n1, n2",
     ]
     assert "exchange2013" not in made["plan.md"]
+
     saved = json.loads(made["plan.json"])
-    assert len(saved["content"]) == len(items) and plan["digest"] in digest.verified_digests(saved)
+    assert len(saved["content"]) == len(items)
+    assert plan["digest"] in digest.verified_digests(saved)
 
 
 def test_the_plan_has_one_row_for_a_check_that_fails_alike_on_several_servers() -> None:
@@ -59,7 +61,8 @@ def test_the_plan_has_one_row_for_a_check_that_fails_alike_on_several_servers() 
     checks = summarise_gates([gate(host, "failed", observed="too slow") for host in ("n1", "n2")], BEGIN)
     made = render_plan_files(plan, make_schedule(plan, {}), [], gates=checks)
     for page in (made["plan.html"], made["plan.md"]):
-        assert page.count("too slow") == 1 and "FAILED (0 OK, 1 failed)" in page
+        assert page.count("too slow") == 1
+        assert "FAILED (0 OK, 1 failed)" in page
     assert "| failed | Reached | n1, n2 | too slow |" in made["plan.md"]
 
 
@@ -110,7 +113,8 @@ def test_short_outages_add_up_to_their_total() -> None:
 
 def test_the_record_repeats_the_plan_only_while_steps_are_left_and_never_in_print() -> None:
     done, stopped = (render(ended(rolled(two_nodes(), steps=steps))) for steps in (None, 4))
-    assert "<pre" not in done and "User impact (h:mm" in stopped.partition("<details>")[2]
+    assert "<pre" not in done
+    assert "User impact (h:mm" in stopped.partition("<details>")[2]
     assert "details { display: none; }" in stopped.partition("@media print")[2]
 
 
@@ -120,7 +124,8 @@ def test_passed_checks_without_a_plan_are_not_called_planned(with_plan: bool, re
     record.host_seen("n1", two_nodes().hosts["n1"]["exchange"])
     record.preflight_checked([gate("n1")], BEGIN)
     made = ended(record)
-    assert made["outcome"] == "planned" and summary(made, "checked.html")[1].endswith(result)
+    assert made["outcome"] == "planned"
+    assert summary(made, "checked.html")[1].endswith(result)
     assert ("This is what the update would do" in render(made)) is with_plan
     assert ("Predicted" in render(made)) is with_plan
 
@@ -133,4 +138,5 @@ def test_a_plan_without_steps_names_no_package_of_a_release() -> None:
     record.plan_made(plan)
     made = render_plan_files(plan, make_schedule(plan, {}), [])
     for page in (made["plan.html"], made["plan.md"], render(ended(record))):
-        assert SP2["title"] in page and "another-package" not in page
+        assert SP2["title"] in page
+        assert "another-package" not in page

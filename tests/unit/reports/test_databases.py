@@ -101,9 +101,11 @@ def test_people_read_it_everywhere(plan: dict[str, Any]) -> None:
     assert "  DAG1/DB01: offline for 30 s, 30 s" in lines
     assert "  DAG1: DB01, DB02 are active on EX1 again" in lines
     page = render(record)
-    assert "Finishing DAG1" in page and "failover test" not in page
+    assert "Finishing DAG1" in page
+    assert "failover test" not in page
     made = render_plan_files(plan, make_schedule(plan, {}), [])
-    assert "Finishing DAG1" in made["plan.md"] and "DAG1/Archive" in made["plan.html"]
+    assert "Finishing DAG1" in made["plan.md"]
+    assert "DAG1/Archive" in made["plan.html"]
 
 
 def test_a_switchover_without_the_run_is_in_no_total(plan: dict[str, Any]) -> None:
@@ -114,15 +116,18 @@ def test_a_switchover_without_the_run_is_in_no_total(plan: dict[str, Any]) -> No
     assert "  DAG1/DB01: offline for 30 s; 1 switchover not measured" in lines
     assert "  DAG1/DB02: 2 switchovers not measured" in lines
     page = render(record)
-    assert 'data-head="Total">at least 30 s<' in page and 'data-head="Total">unknown<' in page
-    assert "always available" not in page and "at least" not in render(recorded(plan))
+    assert 'data-head="Total">at least 30 s<' in page
+    assert 'data-head="Total">unknown<' in page
+    assert "always available" not in page
+    assert "at least" not in render(recorded(plan))
 
 
 def test_the_short_plan_of_one_update_has_a_line_for_each_wave(plan: dict[str, Any]) -> None:
     text = "\n".join(text for unused, text in runbook_sections(plan, width=200, steps=False))
     assert not [step for step in plan["steps"] if step["words"] in text]
     assert all(f"Wave {number} of 3: {host} " in text for number, (host,) in enumerate(plan["waves"], 1))
-    assert "User impact" in text and "plan.html" in text
+    assert "User impact" in text
+    assert "plan.html" in text
 
 
 def test_many_databases_are_shown_together() -> None:

@@ -36,7 +36,8 @@ def test_the_outage_is_from_the_resources_offline_to_online(plan: dict[str, Any]
     schedule = make_schedule(plan, {SP2["id"]: 30})
     where, outages = next(iter(schedule["outages"].items()))
     steps = {step["step"]: schedule["steps"][step["index"]] for step in plan["steps"] if step.get("group")}
-    assert (outages[0]["from"], outages[0]["to"]) == (steps["take_offline"]["from"], steps["bring_online"]["to"])
+    assert outages[0]["from"] == steps["take_offline"]["from"]
+    assert outages[0]["to"] == steps["bring_online"]["to"]
     assert len(outages) == plan["outages"][where]["times"]
     assert [part["from"] for part in schedule["waves"]] == sorted(part["from"] for part in schedule["waves"])
     assert schedule["seconds"] >= max(time["to"] for time in schedule["steps"])
@@ -71,7 +72,9 @@ def test_the_documents_say_the_same_and_names_stay_names(plan: dict[str, Any]) -
     assert set(made) == {"plan.md", "plan.html", "plan.json"}
     assert json.loads(made["plan.json"])["digest"] == plan["digest"]
     for text in (made["plan.md"], made["plan.html"]):
-        assert plan["digest"] in text and "no way back" in text and "<b>" not in text
+        assert plan["digest"] in text
+        assert "no way back" in text
+        assert "<b>" not in text
     assert r"Post\_\*\<b\>\&amp;\|EVS" in made["plan.md"]
     rows = [line for line in made["plan.md"].splitlines() if line.startswith("| ")]
     assert sum(line.split("|")[1].strip().isdigit() for line in rows) == len(plan["steps"])
@@ -81,7 +84,8 @@ def test_the_documents_say_the_same_and_names_stay_names(plan: dict[str, Any]) -
 
 def test_of_a_release_the_packages_are_named_that_servers_get(plan: dict[str, Any]) -> None:
     made = render_plan_files({**plan, "update": [SP2["id"], OTHER]}, make_schedule(plan, {}), [])
-    assert f"| Update | {SP2['id']} |" in made["plan.md"] and OTHER not in made["plan.html"]
+    assert f"| Update | {SP2['id']} |" in made["plan.md"]
+    assert OTHER not in made["plan.html"]
 
 
 def test_what_is_left_of_a_roll_keeps_its_approval(plan: dict[str, Any]) -> None:

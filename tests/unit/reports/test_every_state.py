@@ -145,7 +145,9 @@ def test_a_run_waits_for_its_window_unless_it_may_have_to_return_the_server(stat
     answers = summarise(Server(state).facts, host="ex2")
     is_left_alone = state in ("held", "manual_maintenance", "offline_by_setup", "disabled", "stopped", "out_of_pool")
     waits = is_left_alone or state in ("in_service", "retired")
-    assert (answers["state"], not answers["cannot_wait"], bool(answers["left_alone"])) == (state, waits, is_left_alone)
+    assert answers["state"] == state
+    assert (not answers["cannot_wait"]) == waits
+    assert bool(answers["left_alone"]) == is_left_alone
 
 
 def test_the_maintenance_of_another_server_does_not_hold_an_interrupted_one() -> None:
@@ -164,25 +166,30 @@ def test_the_advice_brings_the_server_back(state: str, place: str, typed: str) -
         last_lines = "\n".join(summary(record, "record.html"))
         assert record["server_states"]["ex2"] == server.state
         assert ("ex2" in last_lines) == (server.state != "in_service")
+
         may_have_mail = ("in_service", "partly_returned", "activation_blocked", "out_of_pool", "unreachable")
         assert ("NO MAIL: ex2" in last_lines) == (server.state not in may_have_mail and place != "member")
         assert ("This is the cause." in last_lines) == bool(record["problems"])
         assert "mailops.exchange." not in last_lines
+
         if server.state == "in_service":
             return
         step = next_step(run.situation(record))
         if step.heading.startswith("Bring ex1 up"):
             # The partner comes before what no run has stopped.
             server.partner, place = "up", "member"
+
         for words, (ended, following) in HANDWORK.items():
             if step.heading.startswith(words):
                 assert server.state == ended
                 server.state = following
+
         advised = command_for(step, shlex.split(f"ansible-playbook mailops.exchange.{typed}")).partition(".exchange.")[
             2
         ]
         assert advised == typed or not step.heading.endswith("rerun")
         typed = advised
+
     pytest.fail(f"ex2 is still {server.state}")
 
 
@@ -211,7 +218,8 @@ def test_a_job_of_awx_names_what_to_launch(
 ) -> None:
     situation = Situation(playbook, cause, {"ex2": ServerState(state)}, check_mode=playbook == "verify", in_awx=True)
     sentence = describe_for_awx(next_step(situation), situation, has_begun=has_begun)
-    assert words in sentence and " -e " not in sentence
+    assert words in sentence
+    assert " -e " not in sentence
 
 
 @pytest.mark.parametrize("playbook", ["ready", "preflight", "plan", "apply", "reinstall", "verify", "maintenance"])
@@ -223,4 +231,5 @@ def test_every_step_can_be_launched_in_awx(playbook: str) -> None:
         step = next_step(situation)
         if step and not step.is_routine:
             sentence = describe_for_awx(step, situation, has_begun=False)
-            assert "launch th" in sentence and " -" not in sentence, situation
+            assert "launch th" in sentence, situation
+            assert " -" not in sentence, situation

@@ -46,6 +46,7 @@ def test_a_run_that_stopped_says_who_is_out_what_lacks_and_which_database_has_on
     )
     for name in (first, third):
         record.status_read(name, {"exchange": "running", "today": {"service": "in"}}, BEGIN.isoformat())
+
     record.status_read(second, {"exchange": "running", "today": {"service": "out"}}, BEGIN.isoformat())
     record.task_failed(second, "The installer ended with 1603.")
     record.run_finished(BEGIN.isoformat())
@@ -53,14 +54,17 @@ def test_a_run_that_stopped_says_who_is_out_what_lacks_and_which_database_has_on
     servers, key = found["closing"]["servers"], "exchange2019-cu15-kb5128896"
     assert [servers[name]["in_service"] for name in (first, second, third)] == [True, False, True]
     assert [servers[name]["lacks"] for name in (first, second, third)] == [[], [key], [key]]
-    assert servers[first]["away"] >= 240 and servers[third]["away"] == 0
+    assert servers[first]["away"] >= 240
+    assert servers[third]["away"] == 0
     assert found["standing"]["one_copy"] == ["DB01"], "one that never had a second copy is no news"
     assert any("DOWN TO ONE HEALTHY COPY: DB01" in line for line in summary(found, "x"))
+
     page = " ".join(re.sub(r"<[^>]+>", " ", render(found)).split())
     assert 0 < page.find(f"OUT OF SERVICE: {second} since") < page.index("Started"), "before all else"
     assert f"{first} build 15.2.1748.55 yes not owa 5 min nothing" in page
     assert f"{second} unknown NO not tested 2 min exchange2019" in page
-    assert "DB01 EX1 yes 1 of 2" in page and "Archive EX3 NO 0 of 1" in page
+    assert "DB01 EX1 yes 1 of 2" in page
+    assert "Archive EX3 NO 0 of 1" in page
 
 
 def test_nothing_is_claimed_of_a_server_that_no_longer_responds() -> None:

@@ -175,7 +175,8 @@ def test_the_record_of_a_run_keeps_its_name(tmp_path: Path) -> None:
         "checked-T.json": "verify",
         "checked.json": "verify",
     }
-    assert folder.describe_location() == str(tmp_path / "record.html") and (tmp_path / "record.html").exists()
+    assert folder.describe_location() == str(tmp_path / "record.html")
+    assert (tmp_path / "record.html").exists()
 
 
 def test_a_run_that_finds_everything_done_completes_one_that_was_stopped(tmp_path: Path) -> None:
@@ -216,7 +217,8 @@ def test_a_locked_folder_does_not_stop_a_run(tmp_path: Path, monkeypatch: pytest
         folder.write(FILES)
         waited = len(pauses)
         folder.write({"plan.md": "plan"})
-    assert folder.complete and 0 < waited == len(pauses), "once, and not with each file"
+    assert folder.complete, "once, and not with each file"
+    assert 0 < waited == len(pauses), "once, and not with each file"
 
 
 # The child takes no lock of another thread: it only waits for its end.

@@ -19,7 +19,8 @@ def test_the_name_of_a_service_is_one_line(line_end):
 
 def test_an_unknown_answer_is_repeated_without_control_characters():
     problem = unknown_server_problem({"awx_job_id": 1, "reinstall_server": "ex9\x1b[2J"}, ["ex1"])
-    assert "ex9" in problem and problem.isprintable()
+    assert "ex9" in problem
+    assert problem.isprintable()
 
 
 @pytest.mark.parametrize("start", ["Origin: x", "Origin: x\n", "Origin: x\n\n", "with", "undefined"])

@@ -24,8 +24,10 @@ def test_when_each_is_done_and_what_is_to_be_seen_to() -> None:
     text = " ".join(runbook(plan, schedule).split())
     made = render_plan_files(plan, schedule, [])
     for page in (text, made["plan.html"]):
-        assert "DAG1" in page.partition("Expected completion")[2].partition("To arrange")[0] and "site Milan" in page
-        assert "custom tasks in before_run" in page and "custom tasks in after_turn" in page
+        assert "DAG1" in page.partition("Expected completion")[2].partition("To arrange")[0]
+        assert "site Milan" in page
+        assert "custom tasks in before_run" in page
+        assert "custom tasks in after_turn" in page
     assert "Pause them on" in made["plan.md"]
 
 
@@ -34,7 +36,9 @@ def test_the_short_plan_names_no_rule_and_no_unused_hook() -> None:
     world.dag("DAG1", plain(2, {"DB01": "12"}))
     plan = world.plan(copies_left=0)
     short = " ".join(text for unused_host, text in runbook_sections(plan, steps=False))
-    assert "after its partners are back" in short and "one-away" not in short and "before_turn" not in short
+    assert "after its partners are back" in short
+    assert "one-away" not in short
+    assert "before_turn" not in short
     assert "(rule one-away)" in runbook(plan)
 
 

@@ -31,7 +31,9 @@ def first(name: str) -> Any:
 
 def test_a_plan_of_the_first_format_gets_the_later_keys_and_keeps_its_own() -> None:
     saved, plan = first("plan.json"), load_plan(FIRST_FORMAT / "plan.json")[0]
-    assert plan and plan["begun"] == [] and plan["clusters"] == {}
+    assert plan
+    assert plan["begun"] == []
+    assert plan["clusters"] == {}
     assert {key: plan[key] for key in saved} == saved
     assert plan.keys().isdisjoint({"proof", "planner", "content"})
 
@@ -40,7 +42,8 @@ def test_a_plan_of_a_wrong_form_is_no_plan_or_is_refused(tmp_path: Path) -> None
     wrong = {**first("plan.json"), "turns": ["n1"]}
     (tmp_path / "plan.json").write_text(json.dumps(wrong), encoding="utf-8")
     assert RecordFolder(str(tmp_path)).plan() is None
-    assert unpack(pack(wrong)) is None and unpack(pack(first("plan.json")))
+    assert unpack(pack(wrong)) is None
+    assert unpack(pack(first("plan.json")))
     with pytest.raises(Refused, match=r"approved_plan\.turns is a list\. Expected is a mapping"):
         find_approved_plan({"approved_plan": wrong, "approved_digest": "", "approved_file": ""}, shared=False)
     with pytest.raises(WrongForm, match=r"plan\.turns is a list"):
@@ -52,7 +55,9 @@ def test_a_damaged_record_still_names_the_servers_that_are_out_of_service(tmp_pa
     file.write_text(json.dumps(first("record.json")), encoding="utf-8")
     file.chmod(0o600)
     (record,) = folder.saved_records()
-    assert record and record["restarts"] == [] and record["outcome"] == first("record.json")["outcome"]
+    assert record
+    assert record["restarts"] == []
+    assert record["outcome"] == first("record.json")["outcome"]
     file.write_text(json.dumps({**record, "hosts": ["n1"], "out_of_service": {"n1": ""}}), encoding="utf-8")
     assert not list(folder.saved_records())
     assert list(folder.out_of_service_since()) == ["n1"]

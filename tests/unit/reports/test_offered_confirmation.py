@@ -112,4 +112,5 @@ def test_a_warning_or_an_overridden_check_refuses_nothing(last_lines: LastLines)
     rows = [gate("n1"), gate("n1", "warning"), failed("clock", overridden="known")]
     text = " ".join(last_lines(f"{APPLY} --check", rows, stated=["release_notes"]))
     assert "This run was only a check, and installed nothing." in text
-    assert "WOULD NOT START" not in text and "YOUR NAME" not in text
+    assert "WOULD NOT START" not in text
+    assert "YOUR NAME" not in text

@@ -24,7 +24,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.re
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.data_format import read_step, read_turn
 
-AT, LATER = "2026-10-14T22:54:00.000Z", "2026-10-14T23:10:00.000Z"
+AT = "2026-10-14T22:54:00.000Z"
+LATER = "2026-10-14T23:10:00.000Z"
 
 
 def step(word: str, status: str = "ok", **more: Any) -> dict[str, Any]:

@@ -50,20 +50,25 @@ def test_missing_updates_are_listed_per_server() -> None:
     }
     assert found["ex1"]["lacks"][0] == "exchange-2026-10-su"
     # The update of November 2024 was withdrawn and replaced by its second version.
-    assert (found["ex2"]["lacks"], found["ex2"]["newest"]) == (["exchange-2024-11-su-v2"], "exchange-2024-11-su-v2")
+    assert found["ex2"]["lacks"] == ["exchange-2024-11-su-v2"]
+    assert found["ex2"]["newest"] == "exchange-2024-11-su-v2"
     assert "no longer releases security updates for CU13" in found["ex2"]["remarks"][0]
 
 
 @pytest.mark.parametrize("build", ["15.2.2956.6", "15.2.3311.5"])
 def test_the_newest_of_a_product_wants_no_newer_one(build: str) -> None:
     (row,) = report({"ex1": server("se", build)}, "2026-12-22")
-    assert (row["state"], row["remarks"]) == ("current", [])
+    assert row["state"] == "current"
+    assert row["remarks"] == []
 
 
 @pytest.mark.parametrize(("product", "build", "pack"), [("5.5", 2653, 4), ("2000", 6249, 3), ("2003", 7638, 2)])
 def test_the_last_service_pack_is_not_said_to_lack_nothing(product: str, build: int, pack: int) -> None:
     (row,) = report({"old": server(product, build, service_pack=pack)})
-    assert (row["verdict"], row["fails"], row["state"], row["lacks"]) == ("patched", False, "current", [])
+    assert row["verdict"] == "patched"
+    assert row["fails"] is False
+    assert row["state"] == "current"
+    assert row["lacks"] == []
     assert "other hotfixes not checked" in table([row])[1]
     assert "other hotfixes not checked" in page([row], AT)
     assert describe_verdict(row) == "is patched as specified. Other hotfixes were not checked."
@@ -78,7 +83,8 @@ def test_disabled_services_and_pending_restarts_are_reported() -> None:
 @pytest.mark.parametrize(("today", "supported"), [("2025-10-14", True), ("2025-10-15", False)])
 def test_support_ends_with_its_last_day(today: str, supported: bool) -> None:
     found = rows(today)
-    assert (found["ex3"]["supported"], found["ex1"]["supported"]) == (supported, True)
+    assert found["ex3"]["supported"] == supported
+    assert found["ex1"]["supported"] is True
 
 
 def test_an_update_that_the_site_has_added_counts(tmp_path: Path) -> None:
@@ -168,5 +174,9 @@ def test_a_package_that_is_newer_than_the_collection_is_not_asked_for_again(tmp_
     site.write_text(f"{key}: {{result: {{build: 15.2.2562.60}}, package: {{path: '{path}'}}}}", encoding="utf-8")
     hosts = {"old": server("se", "15.2.2562.58"), "new": server("se", "15.2.2562.60")}
     old, new = report(hosts, "2027-01-20", [key], catalogue.load([str(site)]))
-    assert (old["complete"], old["lacks"], old["to_get"]) == (False, [key], f"Its package is {path}.")
-    assert (new["complete"], new["state"], new["has"]) == (True, "current", key)
+    assert old["complete"] is False
+    assert old["lacks"] == [key]
+    assert old["to_get"] == f"Its package is {path}."
+    assert new["complete"] is True
+    assert new["state"] == "current"
+    assert new["has"] == key

@@ -78,7 +78,8 @@ def test_the_plan_shows_the_approver_the_schedule_and_unverified_items() -> None
     text = "\n".join(request_approval({**plan, "left_out": ["n3"]}, schedule, gates, report, window))
     first, last = plan["waves"]
     assert f"  Plan: {plan['digest']}\n  Servers: {first[0]}, {last[0]}\n  Excluded by a limit: n3" in text
-    assert "Start: 2026-11-22 22:00+01:00\n" in text and "other updates stay pending" in text
+    assert "Start: 2026-11-22 22:00+01:00\n" in text
+    assert "other updates stay pending" in text
     assert "End: 2026-11-22 22:10+01:00. No server's update starts after that" in text
     assert f"left for the next window: {last[0]}." in text
     assert f"Rehearsal: {rehearsal_report.describe_last_rehearsal(report)}" in text
@@ -100,7 +101,8 @@ def test_the_approver_reads_the_kb_articles_and_which_confirmations_are_standing
     assert "What it offers by then is installed" in lines[-1]
     standing = [gate("n1", statement=[{"who": "A. Rossi", "when": "", "what": "", "stored": "the inventory"}])]
     text = "\n".join(request_approval(plan, schedule, standing, {}, ("", "", 0.0)))
-    assert lines[3] in text and "by a standing confirmation in the inventory" in text
+    assert lines[3] in text
+    assert "by a standing confirmation in the inventory" in text
 
 
 def test_the_approver_reads_the_downtime_and_what_cannot_be_undone() -> None:
@@ -108,9 +110,11 @@ def test_the_approver_reads_the_downtime_and_what_cannot_be_undone() -> None:
     schedule = make_schedule(plan, {})
     text = "\n".join(request_approval(plan, schedule, [], {}, ("", "", 0.0)))
     downtime = outage_events(expected_outages(plan, schedule))
-    assert downtime and all(each["words"] in text.partition("User downtime")[2] for each in downtime)
+    assert downtime
+    assert all(each["words"] in text.partition("User downtime")[2] for each in downtime)
     assert SP2["title"] in text.partition("Cannot be undone: ")[2].partition("\n")[0]
-    assert "Start: as soon as you approve" in text and "WILL NOT START" not in text
+    assert "Start: as soon as you approve" in text
+    assert "WILL NOT START" not in text
 
 
 def test_the_approver_reads_when_a_person_is_needed_and_whether_somebody_is_called() -> None:
@@ -120,7 +124,8 @@ def test_the_approver_reads_when_a_person_is_needed_and_whether_somebody_is_call
 
     text = request("operator", ["before_run"])
     assert re.search(r"A PERSON IS NEEDED.*\n  - \d:\d\d  .*Upgrade Exchange Virtual Server", text)
-    assert "NOBODY IS CALLED" in text and "NOBODY IS CALLED" not in request("operator", ["attention"])
+    assert "NOBODY IS CALLED" in text
+    assert "NOBODY IS CALLED" not in request("operator", ["attention"])
     assert "manual step" not in request("command", [])
 
 
@@ -143,18 +148,22 @@ def test_no_answer_of_a_survey_adds_a_line_for_the_approver() -> None:
     forged = "x\nTO BE APPROVED\r\x1b[2J\u2028\u202e"
     gates = [gate("n1", statement=[{"who": forged}]), gate("n2", "failed", overridden=forged)]
     lines = request_approval({**plan, "title": forged}, make_schedule(plan, {}), gates, {}, (forged, forged, 0.0))
-    assert lines and all(line.isprintable() for line in lines)
+    assert lines
+    assert all(line.isprintable() for line in lines)
 
 
 def test_the_plan_names_its_author_and_the_preflight_results(tmp_path: Path, write: Any) -> None:
     plan = make_plan(two_nodes().estate(), [SP2], {})
     write(plan, gates=[gate("n1"), gate("n2", "failed", overridden="the driver is known", observed="slow")])
     made = json.loads((tmp_path / "plan.json").read_text())
-    assert (made["user"], made["control_node"], made["gates"]["verdict"]) == ("rossi", "ctl1", "open")
+    assert made["user"] == "rossi"
+    assert made["control_node"] == "ctl1"
+    assert made["gates"]["verdict"] == "open"
     for name in ("plan.md", "plan.html"):
         text = (tmp_path / name).read_text()
         assert "rossi on ctl1" in text
-        assert "passed (1 OK, 1 overridden)" in text and "checked 20 November 2026, 09:00 UTC" in text
+        assert "passed (1 OK, 1 overridden)" in text
+        assert "checked 20 November 2026, 09:00 UTC" in text
         assert "the driver is known" in text
 
 
@@ -308,7 +317,8 @@ def test_a_plan_that_was_read_a_moment_ago_is_one_line(tmp_path: Path, write: An
     assert describe_if_already_shown(tmp_path, plan, schedule, "rossi", to_timestamp(datetime.now(UTC))) == ""
     write(plan)
     line = said()
-    assert line.startswith(f"Plan {plan['digest']}\n") and "plan.html" in line
+    assert line.startswith(f"Plan {plan['digest']}\n")
+    assert "plan.html" in line
     assert f"\nPlan {plan['digest']}\n  That is the plan's digest" in runbook(plan), "users paste the whole line"
     assert f"{len(plan['steps'])} steps" in line
     # Another user, day or digest, or a single new word.

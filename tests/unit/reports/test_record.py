@@ -31,7 +31,9 @@ from ansible_collections.mailops.exchange.tests.support.data.records import BEGI
 
 def test_done() -> None:
     found = ended(rolled(two_nodes()))
-    assert (found["outcome"], found["update"], found["problems"]) == ("done", "exchange2003-sp2", [])
+    assert found["outcome"] == "done"
+    assert found["update"] == "exchange2003-sp2"
+    assert found["problems"] == []
     assert {"index", "host", "cluster", "step", "object", "changed", "started", "ended", "phase", "status"} <= set(
         found["steps"][0]
     )
@@ -63,14 +65,16 @@ def test_the_record_shows_the_results_of_test_messages() -> None:
     assert "not tested: mail/EVS1 (it has no Internet Mail Service)" in record.to_dict()["due"][-1]
     record.mail_tested([{**row, "result": "stuck", "why": "it stays"}], BEGIN)
     said = "MAIL DOES NOT FLOW through mail/EVS1: the test message is stuck in the queue (it stays)."
-    assert record.to_dict()["due"][-1] == said and f"  - {said}" in summary(record.to_dict(), "x")
+    assert record.to_dict()["due"][-1] == said
+    assert f"  - {said}" in summary(record.to_dict(), "x")
     record.mail_tested([{**row, "result": "through", "why": "", "waiting": 0, "secret": "x"}], at(3))
     found = ended(record)
     assert found["mail"] == {
         "mail/EVS1": {"address": "192.0.2.9", "result": "through", "why": "", "waiting": 0, "at": at(3)}
     }
     said = "Mail: a test message was accepted and has left the queue: mail/EVS1"
-    assert f"  {said}" in summary(found, "x") and f"<li>{said}.</li>" in render(found)
+    assert f"  {said}" in summary(found, "x")
+    assert f"<li>{said}.</li>" in render(found)
     assert not any("Mail flow" in text for text in found["due"])
 
 
@@ -244,7 +248,8 @@ def test_a_roll_under_way_that_a_run_does_not_take_further(refusal: bool, outcom
 
 def test_while_it_runs_the_record_says_stopped() -> None:
     found = rolled(two_nodes(), steps=3).to_dict()
-    assert (found["outcome"], found["ended"]) == ("stopped", None)
+    assert found["outcome"] == "stopped"
+    assert found["ended"] is None
     assert found["problems"][0]["what"] == "The run was interrupted before it was complete."
     failing = rolled(two_nodes(), steps=0)
     failing.task_failed("n1", "x")
@@ -321,11 +326,9 @@ def test_forgotten_problems() -> None:
 def test_check_mode_predicts_and_changes_nothing() -> None:
     found = ended(rolled(two_nodes(), check_mode=True))
     host = found["hosts"]["n1"]
-    assert (host["before"]["service_pack"], host["after"]["service_pack"], host["predicted"]["service_pack"]) == (
-        1,
-        1,
-        2,
-    )
+    assert host["before"]["service_pack"] == 1
+    assert host["after"]["service_pack"] == 1
+    assert host["predicted"]["service_pack"] == 2
     assert found["virtual_servers"] == {"mail/EVS1": {"outages": [], "moves": 0}}
     assert [step["step"] for step in found["steps"] if step.get("unpredictable")] == ["restart_host", "restart_host"]
 
@@ -385,7 +388,8 @@ def page_of(record: dict[str, Any]) -> str:
     page = render(record)
     outline = Outline()
     outline.feed(page)
-    assert (outline.open, outline.links) == ([], [])
+    assert outline.open == []
+    assert outline.links == []
     assert "<script" not in page
     assert "url(" not in page
     drawn = re.search(r"<svg.*?</svg>", page, re.DOTALL)
@@ -406,7 +410,8 @@ def test_page_names_only_the_packages_that_servers_get() -> None:
     for more in ({}, {"steps": 4}, {"steps": 0, "check_mode": True}):
         found = ended(rolled(two_nodes(), **more))
         page = page_of({**found, "update": [found["update"], "another-package"]})
-        assert f'<dd class="mono">{found["update"]}</dd>' in page and "another-package" not in page
+        assert f'<dd class="mono">{found["update"]}</dd>' in page
+        assert "another-package" not in page
 
 
 def test_page_tells_the_change_of_a_group_in_short() -> None:
@@ -441,7 +446,8 @@ def test_a_record_without_a_plan_names_the_updates() -> None:
     record.updates_specified(["exchange2003-sp1", "exchange2003-sp2"])
     record.task_failed("n1", "It broke.")
     found = ended(record)
-    assert (found["update"], found["title"]) == (["exchange2003-sp1", "exchange2003-sp2"], None)
+    assert found["update"] == ["exchange2003-sp1", "exchange2003-sp2"]
+    assert found["title"] is None
     assert "exchange2003-sp1, exchange2003-sp2: refused" in "\n".join(summary(found, "x"))
     assert "<h1>exchange2003-sp1, exchange2003-sp2</h1>" in page_of(found)
     record.updates_specified(["exchange2003-sp2"], "Exchange Server 2003 Service Pack 2")
@@ -514,7 +520,8 @@ def test_the_summary_names_virtual_server_versions_and_failbacks() -> None:
         "  mail/EVS1 is on N1. That is one of its preferred owners.",
     ]
     page = render(found)
-    assert f"<td><b>{shown}</b></td>" in page and "one of its preferred owners" in page
+    assert f"<td><b>{shown}</b></td>" in page
+    assert "one of its preferred owners" in page
 
 
 def test_the_version_of_a_virtual_server_that_an_earlier_run_has_upgraded() -> None:

@@ -41,20 +41,24 @@ def test_a_service_pack_cannot_be_uninstalled() -> None:
 def test_a_hotfix_alone_says_nothing_of_restoring() -> None:
     text = " ".join(describe_rollback([FIX], {FIX["id"]: ["mbx1"]}))
     assert "KB912442 can be removed in Control Panel" in text
-    assert "restore" not in text and "no uninstall" not in text
+    assert "restore" not in text
+    assert "no uninstall" not in text
 
 
 def test_a_cumulative_update_is_exchange_itself() -> None:
     """Removing it removes the server itself."""
     update = {"id": "exchange2019-cu15", "kind": "cumulative_update", "title": "Exchange 2019 CU15", "product": "2019"}
     text = " ".join(describe_rollback([update, FIX]))
-    assert "Exchange 2019 CU15 cannot be removed" in text and "Active Directory changes of its Setup remain" in text
-    assert "KB912442 can be removed in Control Panel" in text and "not checked yet" in text
+    assert "Exchange 2019 CU15 cannot be removed" in text
+    assert "Active Directory changes of its Setup remain" in text
+    assert "KB912442 can be removed in Control Panel" in text
+    assert "not checked yet" in text
 
 
 def test_both() -> None:
     text = " ".join(describe_rollback([SP2, FIX]))
-    assert "no uninstall: Exchange Server 2003 Service Pack 2 cannot" in text and "KB912442 can be removed" in text
+    assert "no uninstall: Exchange Server 2003 Service Pack 2 cannot" in text
+    assert "KB912442 can be removed" in text
 
 
 def test_each_service_pack_is_named_with_its_own_servers() -> None:
@@ -188,7 +192,8 @@ def test_the_backups_of_what_was_not_upgraded_are_the_way_back(
     found = cluster_run(product, *ends, back=back)
     assert found["outcome"] == "stopped"
     assert found["due"] == []
-    assert "unchanged databases: mail/EVS1." in found["rollback"][0] and "for a rollback" in found["rollback"][0]
+    assert "unchanged databases: mail/EVS1." in found["rollback"][0]
+    assert "for a rollback" in found["rollback"][0]
     assert "cannot be removed from n2." in found["rollback"][1]
 
 
@@ -214,11 +219,9 @@ def test_a_new_backup_is_due_when_the_databases_are_upgraded_or_may_be(
 
 def test_a_cluster_that_is_done() -> None:
     found = cluster_run("2003")
-    assert (
-        found["outcome"] == "done"
-        and sum("backup" in text for text in found["due"]) == 1
-        and "unchanged databases" not in found["rollback"][0]
-    )
+    assert found["outcome"] == "done"
+    assert sum("backup" in text for text in found["due"]) == 1
+    assert "unchanged databases" not in found["rollback"][0]
 
 
 @pytest.mark.parametrize("product", ["2000", "2003"])
@@ -237,7 +240,9 @@ def test_the_record_counts_the_upgrade_of_a_virtual_server_alone(product: str) -
         return record.to_dict()
 
     stopped, done = record_of(plan["steps"]), record_of([upgrade])
-    assert (stopped["outcome"], done["outcome"]) == ("stopped", "done")
+    assert stopped["outcome"] == "stopped"
+    assert done["outcome"] == "done"
     assert f"cannot be removed from {upgrade['host']}." in " ".join(stopped["rollback"])
-    assert pack["id"] in render(done) and "unused-hotfix" not in render(done)
+    assert pack["id"] in render(done)
+    assert "unused-hotfix" not in render(done)
     assert estimate_seconds(upgrade, {}, median_durations([done])) == 600

@@ -59,6 +59,7 @@ def test_a_pool_is_down_from_the_last_member_leaving_to_the_first_joining() -> N
     assert gap["from"] == schedule["waves"][0]["from"], "a draining pool takes no new clients"
     assert gap["to"] - gap["from"] > 20 * 60
     assert "web (web1, web2), for" in runbook(plan, schedule)
+
     made = render_plan_files(plan, schedule, [])
     assert all("no Outlook Web Access and no mobile access" in made[name] for name in ("plan.md", "plan.html"))
     assert "web (web1, web2) was unavailable" in made["plan.html"], "the picture has it"
@@ -66,6 +67,7 @@ def test_a_pool_is_down_from_the_last_member_leaving_to_the_first_joining() -> N
     for step, time in zip(plan["steps"], schedule["steps"], strict=True):
         times = {"started": at(time["from"] / 60), "ended": at(time["to"] / 60)}
         record.step_done(step["host"], result_of(step, 0, **times), BEGIN)
+
     found = ended(record)
     left = max(taken(record, "leave_rotation", name)["started"] for name in ("web1", "web2"))
     joined = min(taken(record, "join_rotation", name)["ended"] for name in ("web1", "web2"))
@@ -173,6 +175,7 @@ def test_the_next_outage_is_announced_when_it_begins() -> None:
     for part in plan_parts(plan, schedule):
         told.append("\n".join(describe_next_steps(plan, schedule, done, BEGIN)))
         done |= set(part.steps[:1])
+
     assert [text.partition("  ")[2].partition(":")[0].partition(",")[0] for text in told] == [
         "Preparation",
         "Wave 1 of 3",
@@ -180,9 +183,12 @@ def test_the_next_outage_is_announced_when_it_begins() -> None:
         "Wave 3 of 3",
         "The cluster mail is updated",
     ]
-    assert "Next outage, at about" in told[0] and "web (web1, web2)" in told[0]
+    assert "Next outage, at about" in told[0]
+    assert "web (web1, web2)" in told[0]
     assert "User impact" in told[1]
-    assert "failover test of its virtual servers" in told[-1] and "(failover test, failback)" in told[-1]
+    assert "failover test of its virtual servers" in told[-1]
+    assert "(failover test, failback)" in told[-1]
+
     last = len(plan["steps"])
     assert f"to {last} of {last}, until about" in told[-1]
     assert describe_next_steps(plan, schedule, done, BEGIN) == []
@@ -206,8 +212,12 @@ def headings(batches: list[list[str]], left_out: tuple[str, ...] = ()) -> list[s
 def test_a_batch_of_one_server_is_announced_with_its_own_outage() -> None:
     before, mbx1, between, n2, n1, end = headings([[], ["mbx1"], [], ["n2"], ["n1"], []])
     assert before == between == ""
-    assert "Wave 1 of 2: mbx1." in mbx1 and "mbx1, for" in mbx1 and "EVS1" not in mbx1
-    assert "Wave 1 of 2: n2." in n2 and "mail/EVS1, for" in n2 and "mbx1" not in n2
+    assert "Wave 1 of 2: mbx1." in mbx1
+    assert "mbx1, for" in mbx1
+    assert "EVS1" not in mbx1
+    assert "Wave 1 of 2: n2." in n2
+    assert "mail/EVS1, for" in n2
+    assert "mbx1" not in n2
     assert "whole run ends" not in mbx1 + n2
     assert "Wave 2 of 2: n1." in n1
     assert "failover test" in end
@@ -221,7 +231,9 @@ def test_a_batch_of_a_whole_wave_is_announced_as_in_apply() -> None:
 def test_a_skipped_server_holds_back_no_heading() -> None:
     mbx1, n2, n1, end = headings([["mbx1"], ["n2"], ["n1"], []], left_out=("mbx1",))
     assert mbx1 == ""
-    assert "Wave 1 of 2: n2." in n2 and "Wave 2 of 2: n1." in n1 and "failover test" in end
+    assert "Wave 1 of 2: n2." in n2
+    assert "Wave 2 of 2: n1." in n1
+    assert "failover test" in end
 
 
 def test_a_step_has_its_time_its_server_and_its_number() -> None:

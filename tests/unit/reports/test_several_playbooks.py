@@ -30,7 +30,8 @@ def test_imported_playbooks_have_a_record_and_a_summary_each(command: Command) -
     records = command.end()
     assert command.headings == ["check: planned", "first: done", "second: done", "later: planned"]
     assert [len(records[name]["steps"]) for name in ("first", "second")] == [len(PLAN["steps"])] * 2
-    assert (records["second"]["page"].name, records["later"]["page"].name) == ("record.html", "checked.html")
+    assert records["second"]["page"].name == "record.html"
+    assert records["later"]["page"].name == "checked.html"
     named = [line.split()[-1] for line in command.said if line.lstrip().startswith("Record:")]
     assert named == [str(records[name]["page"]) for name in ("check", "first", "second", "later")]
 
@@ -62,7 +63,9 @@ def test_the_record_includes_the_plays_between_the_start_and_the_finish(command:
     command.play(tmp_path / "site.yml", 9)
     command.task("n1", failed=True, msg="The web server is down")
     record = command.end("n1")["own"]
-    assert (record["outcome"], len(record["steps"]), record["problems"]) == ("done", len(PLAN["steps"]), [])
+    assert record["outcome"] == "done"
+    assert len(record["steps"]) == len(PLAN["steps"])
+    assert record["problems"] == []
 
 
 @pytest.mark.ci
@@ -74,7 +77,8 @@ def test_a_failure_in_the_last_play_counts_unless_it_was_rescued(
     command.task("n1", failed=True, msg="It broke")
     command.playbook("apply", "second")
     records = command.end(*failed)
-    assert (records["first"]["outcome"], records["second"]["outcome"]) == (outcome, "done")
+    assert records["first"]["outcome"] == outcome
+    assert records["second"]["outcome"] == "done"
 
 
 @pytest.mark.parametrize(("at_work", "continues"), [(set(), False), ({"n2"}, True), (None, True)])
@@ -92,7 +96,8 @@ def test_a_result_that_only_resembles_facts_does_not_disturb_the_record(tmp_path
     command.task("n1", "host_info", maintenance="tonight", exchange={"product": "2003", "hotfixes": "KB1"})
     command.task("n2", "host_info", maintenance={"offline": True}, exchange={"product": "2003"})
     record = command.callback._record.to_dict()
-    assert (list(record["hosts"]), list(record["out_of_service"])) == (["n2"], ["n2"])
+    assert list(record["hosts"]) == ["n2"]
+    assert list(record["out_of_service"]) == ["n2"]
 
 
 def test_a_run_that_is_stopped_while_it_reads_the_servers_says_how_to_continue(

@@ -46,7 +46,8 @@ def test_what_takes_long_is_written_later_with_all_that_came_since(monkeypatch: 
     takes = record_writer.AT_ONCE / 2
     for changes in (1, 2, 3):
         pace.request_write()
-    assert (written, timers) == ([1, 2, 3], [])
+    assert written == [1, 2, 3]
+    assert timers == []
     takes = 2 * record_writer.AT_ONCE
     for changes in (4, 5, 6):
         pace.request_write()

@@ -66,7 +66,8 @@ def test_a_restart_in_service_is_reported_and_its_databases_get_no_figure(plan: 
     assert made["due"][0].startswith(f"{second}: Windows restarted")
     assert [each["unmeasured"] for each in made["databases"].values()] == [[second], [second]]
     text = "\n".join(summary(made, "record.html"))
-    assert f"DAG1/DB01, DAG1/DB02: downtime unknown, because {second} restarted" in text and "offline for" not in text
+    assert f"DAG1/DB01, DAG1/DB02: downtime unknown, because {second} restarted" in text
+    assert "offline for" not in text
     assert render(made).count("downtime unknown") == 2
 
 
@@ -77,7 +78,8 @@ def test_other_readings_are_no_restart_in_service(plan: dict[str, Any], reading:
     minute = {"in maintenance": minute_of(plan, second, "verify_host"), "own": 1, "jitter": -600, "earlier": -900}
     record.start_seen(second, epoch(minute[reading]) + 2, caused_by_run=reading == "own")
     made = record.to_dict()
-    assert made["restarts"] == [] and "offline for" in "\n".join(summary(made, "record.html"))
+    assert made["restarts"] == []
+    assert "offline for" in "\n".join(summary(made, "record.html"))
 
 
 def saved(record: Record) -> dict[str, Any]:
@@ -124,7 +126,8 @@ def test_the_record_of_a_relaunch_includes_the_first_job(plan: dict[str, Any]) -
         assert each["outages"] == earlier["databases"][name]["outages"] + alone["databases"][name]["outages"]
     page = render(made)
     assert all(text in page for text in (APPROVED, "job 7", "Monthly", "2026-12-26 21:00 Europe/Berlin"))
-    assert "Steps of run 1" in page and "unknown, last seen" in page
+    assert "Steps of run 1" in page
+    assert "unknown, last seen" in page
 
 
 @pytest.mark.parametrize(
@@ -150,12 +153,15 @@ def test_which_run_continues_a_change(
 
 def test_the_next_month_has_a_complete_record_of_its_own(plan: dict[str, Any]) -> None:
     made = rerun(plan, stopped_after_first_server(plan) | {"update": "last-month"}, start=21 * DAY).to_dict()
-    assert made["missing_before"] is None and "not_known" not in json.dumps(made)
+    assert made["missing_before"] is None
+    assert "not_known" not in json.dumps(made)
 
 
 def test_runs_on_several_days_have_dates_and_a_timeline_each(plan: dict[str, Any]) -> None:
     page = render(rerun(plan, stopped_after_first_server(plan), start=7 * DAY).to_dict())
-    assert page.count("<svg") == 2 and "26 Dec 20:" in page and "02 Jan 20:" in page
+    assert page.count("<svg") == 2
+    assert "26 Dec 20:" in page
+    assert "02 Jan 20:" in page
 
 
 @pytest.mark.parametrize(
@@ -172,7 +178,8 @@ def test_runs_on_several_days_have_dates_and_a_timeline_each(plan: dict[str, Any
 def test_a_missing_or_damaged_record_is_named_and_nothing_is_claimed(plan: dict[str, Any], damage: Any) -> None:
     earlier = [stopped_after_first_server(plan) | damage] if damage else []
     made = rerun(plan, *earlier).to_dict()
-    assert made["earlier_runs"] == [] and made["missing_before"] == at(60)
+    assert made["earlier_runs"] == []
+    assert made["missing_before"] == at(60)
     for text in (render(made), "\n".join(summary(made, "record.html"))):
         assert "lacks the part of the change before 26 December 2026, 21:00" in text
         assert not any(claim in text for claim in (">never<", ">unchanged<", "always available", "never offline"))
@@ -185,10 +192,12 @@ def test_a_missing_part_stays_missing_in_later_runs(plan: dict[str, Any]) -> Non
 
 def test_the_approved_plan_shows_that_a_part_is_missing(plan: dict[str, Any]) -> None:
     record = rerun(plan, resumes=False, title="The rest")
-    assert is_partly_installed(plan, record.plan) and not is_partly_installed(plan, plan)
+    assert is_partly_installed(plan, record.plan)
+    assert not is_partly_installed(plan, plan)
     record.history.approved_title = plan["title"]
     made = record.to_dict()
-    assert (made["title"], made["missing_before"]) == (plan["title"], at(60))
+    assert made["title"] == plan["title"]
+    assert made["missing_before"] == at(60)
 
 
 def test_what_has_happened_between_two_runs_gets_no_figure(plan: dict[str, Any]) -> None:
@@ -198,12 +207,14 @@ def test_what_has_happened_between_two_runs_gets_no_figure(plan: dict[str, Any])
     assert "moved" in rerun(plan, earlier).to_dict()["databases"]["DAG1/DB01"]["not_known"]
     earlier["observed"]["servers"][first]["starts"] = [epoch(-9000)]
     servers = rerun(plan, earlier).to_dict()["closing"]["servers"]
-    assert "restarted" in servers[first]["not_known"] and "not_known" not in servers[second]
+    assert "restarted" in servers[first]["not_known"]
+    assert "not_known" not in servers[second]
 
 
 def test_a_rerun_with_a_limit_does_not_complete_the_change(plan: dict[str, Any]) -> None:
     limited = saved(rerun(plan, stopped_after_first_server(plan), steps=[], changes=False, left_out=plan["waves"][1]))
-    assert limited["outcome"] == "done" and "partly done" in render(limited)
+    assert limited["outcome"] == "done"
+    assert "partly done" in render(limited)
     assert len(rerun(plan, limited | {"run_id": "limited"}, start=200).to_dict()["earlier_runs"]) == 2
 
 
@@ -232,7 +243,8 @@ def test_a_change_that_an_earlier_release_has_begun(plan: dict[str, Any], runs: 
     (first,) = plan["waves"][0]
     old = json.loads(Path(__file__).with_name("records_of_1.3.0.json").read_text(encoding="utf-8"))[runs - 1]
     made = rerun(plan, old).to_dict()
-    assert len(made["earlier_runs"]) == runs and old.keys() <= made.keys()
+    assert len(made["earlier_runs"]) == runs
+    assert old.keys() <= made.keys()
     assert made["hosts"][first]["before"]["build"] == "1"
     final = made["closing"]["servers"][first]
     if runs == 1:

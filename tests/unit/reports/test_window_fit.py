@@ -44,7 +44,8 @@ def test_every_page_has_the_window_and_clock_times_and_the_digest_stays():
     for text in texts(result):
         assert f"{START} to 2099-01-11 06:00 Asia/Tokyo (8 h)" in text
         assert f"The run fits: from 22:00 to about {end:%H:%M}." in text
-        assert "(clock time, Asia/Tokyo)" in text and "h:mm" not in text
+        assert "(clock time, Asia/Tokyo)" in text
+        assert "h:mm" not in text
         assert not re.search(r" (from|to) \d:\d\d", text)
 
 
@@ -56,7 +57,8 @@ def test_the_timeline_has_the_clock_of_the_tables():
     assert {"00:30", "01:00", "h:mm after the start"} <= {*axis()}
     # Clocks are put forward at 02:00.
     changed = axis(start_after="2099-03-29 01:30 Europe/Berlin")
-    assert "03:00" in changed and not any(text.startswith("02:") for text in changed)
+    assert "03:00" in changed
+    assert not any(text.startswith("02:") for text in changed)
 
 
 def test_servers_that_do_not_fit_are_named():
@@ -69,7 +71,8 @@ def test_servers_that_do_not_fit_are_named():
             f"does not fit.*after its end, until about [0-9:]+: {first}\\. .*next window: {second}\\.", text
         )
     result = planned(start_after=START, stop_after=f"+{minutes[1]}min")
-    assert (result["schedule"]["window"]["late"], [*result["schedule"]["window"]["overrun"]]) == ([], [second])
+    assert result["schedule"]["window"]["late"] == []
+    assert [*result["schedule"]["window"]["overrun"]] == [second]
     assert "The failback is probably left" in texts(result)[0]
 
 
@@ -103,14 +106,17 @@ def test_inside_a_recurring_window_the_plan_begins_now_and_is_not_shown_twice(tm
     reminder = saved_plans.describe_if_already_shown(
         tmp_path, result["plan"], result["schedule"], "anna", to_timestamp(now)
     )
-    assert "Unchanged since" in reminder and result["schedule"]["window"]["end"] in reminder
+    assert "Unchanged since" in reminder
+    assert result["schedule"]["window"]["end"] in reminder
 
     other = {**result["plan"], "digest": "0" * 64, "notices": ["n1: a known note.", "n1: a new note."]}
     checked, started = (
         saved_plans.describe_if_already_shown(tmp_path, other, result["schedule"], "anna", to_timestamp(now), starts)
         for starts in (False, True)
     )
-    assert not checked and f"Plan {other['digest']}" in started and "Wave 1" not in started
+    assert not checked
+    assert f"Plan {other['digest']}" in started
+    assert "Wave 1" not in started
     assert started.endswith("Notes\n- n1: a new note.\n")
 
 

@@ -51,6 +51,7 @@ def fewest(group: Group, homes: tuple[int, ...] | None) -> int | None:
             updated, active = state
             if updated == everything and active == (homes or active):
                 return moves
+
             ring += [
                 (updated | 1 << n, active) for n in range(group.members) if not updated >> n & 1 and n not in active
             ]
@@ -59,5 +60,7 @@ def fewest(group: Group, homes: tuple[int, ...] | None) -> int | None:
                     most = group.most[goal]
                     if goal != active[number] and (most is None or active.count(goal) < most):
                         following.append((updated, (*active[:number], goal, *active[number + 1 :])))
+
         ring, moves = following, moves + 1
+
     return None

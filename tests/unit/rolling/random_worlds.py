@@ -43,21 +43,25 @@ def worlds(draw: st.DrawFn, product: str, updates: list[dict[str, Any]]) -> Worl
         others = draw(st.lists(st.sampled_from([n for n in names if n != owner]), min_size=1, unique=True))
         preferred = draw(st.lists(st.sampled_from(names), max_size=2, unique=True))
         world.evs("mail", f"EVS{number}", owner, [owner, *others], preferred)
+
     if draw(st.booleans()):
         world.group("mail", "File Share", draw(st.sampled_from(names)))
     for number in range(draw(st.integers(0, 2))):
         world.server(f"mbx{number}")
+
     for number in range(draw(st.integers(0, 3))):
         entry = world.server(f"fe{number}", front_end=True)
         if number:
             state = draw(st.sampled_from(["in", "in", "out", "draining"]))
             entry["rotation"] = {"set": "web", "method": draw(st.sampled_from(["nlb", "none"])), "state": state}
+
     for entry in world.hosts.values():
         if product == "2003" and draw(st.booleans()):
             entry["exchange"]["os"]["service_pack"] = 0
             entry["exchange"]["hotfixes"] = draw(st.sampled_from([[], ["KB831464"]]))
         if draw(st.integers(0, 3)) == 0:
             entry["interfering"]["running"] = {"SNMP": {"display_name": "SNMP", "start_type": "auto", "why": ""}}
+
     if draw(st.booleans()):
         host = world.hosts[draw(st.sampled_from(sorted(world.hosts)))]
         host["connector"] = {"installed": True, "due": True, "custom_maps": False, "maps_given": False}

@@ -48,9 +48,8 @@ def test_a_database_that_a_colleague_has_moved_is_named() -> None:
     assert plan_differences(approved, world.plan()) == []
     move(world, "DAG1", "D1", "EX2")
     now = world.plan()
-    assert now["scope_digest"] == approved["scope_digest"] and plan_differences(approved, now)[0] == (
-        "D1 of DAG1 is on EX2, and was on EX1 when the plan was approved"
-    )
+    assert now["scope_digest"] == approved["scope_digest"]
+    assert plan_differences(approved, now)[0] == ("D1 of DAG1 is on EX2, and was on EX1 when the plan was approved")
 
 
 @pytest.mark.parametrize("failed_over", [False, True])
@@ -64,7 +63,8 @@ def test_an_approval_survives_the_restart_of_a_member(*, failed_over: bool) -> N
             move(world, "DAG1", name, "EX2")
     assert world.plan()["waves"] != approved["waves"]
     now = make_plan(world.estate(), UPDATES, {}, approved)
-    assert now["waves"] == approved["waves"] and plan_differences(approved, now) == []
+    assert now["waves"] == approved["waves"]
+    assert plan_differences(approved, now) == []
     assert (now["digest"] == approved["digest"]) is not failed_over
 
 
@@ -217,6 +217,7 @@ def test_write_access_to_the_folder_cannot_approve_a_plan(tmp_path: Path, world:
     plan, digest = tmp_path / "plan.json", approved["digest"]
     assert find_approved([written(plan, approved, 0o666)], digest) == approved
     assert find_approved([plan], approved["scope_digest"]) == approved
+
     steps = [{**step, "host": "other"} for step in approved["steps"]]
     invented = {**approved["steps"][-1], "phase": "finish", "cluster": "invented"}
     forged = [
@@ -231,5 +232,6 @@ def test_write_access_to_the_folder_cannot_approve_a_plan(tmp_path: Path, world:
     ]
     for each in forged:
         assert find_approved([written(plan, each, 0o666)], digest) is None
+
     # The file of an earlier release does not contain the data from which its digest was made.
     assert find_approved([written(plan, forged[-1])], digest) == forged[-1]

@@ -62,11 +62,9 @@ def test_two_service_packs_after_each_other() -> None:
     world.evs("mail", "EVS1", "n1", service_pack=0)
     world.server("mbx1", 1)
     plan = make_plan(world.estate(), [SP1, {**SP2, "from": [{"service_pack": 1}]}], {})
-    assert (plan["update"], plan["updates"], plan["prerequisites"]) == (
-        [SP1["id"], SP2["id"]],
-        [SP1["id"], SP2["id"]],
-        [],
-    )
+    assert plan["update"] == [SP1["id"], SP2["id"]]
+    assert plan["updates"] == [SP1["id"], SP2["id"]]
+    assert plan["prerequisites"] == []
     assert installs(plan, "n1") == [SP1["id"], SP2["id"]]
     assert installs(plan, "mbx1") == [SP2["id"]]
     upgrades = [step for step in plan["steps"] if step["step"] == "upgrade_virtual_server"]
@@ -131,7 +129,8 @@ def test_a_certain_restart_names_the_other_roles_of_the_server() -> None:
     world.server("mbx1")["other_work"] = ["domain controller", "DNS server"]
     without_fix(world)
     (notice,) = make_plan(world.estate(), [IIS_FIX], {})["notices"]
-    assert notice.startswith("The plan restarts mbx1") and "domain controller, DNS server" in notice
+    assert notice.startswith("The plan restarts mbx1")
+    assert "domain controller, DNS server" in notice
     world.hosts["mbx1"]["exchange"]["hotfixes"] = ["KB831464"]
     assert make_plan(world.estate(), [SP2, NEEDED], {})["notices"] == []
 
@@ -140,7 +139,9 @@ def test_a_prerequisite_comes_first_with_its_restart() -> None:
     world = without_fix(two_nodes())
     world.server("mbx1")
     plan = make_plan(world.estate(), [WITH_FIX, NEEDED], {})
-    assert (plan["update"], plan["prerequisites"]) == (SP2["id"], [IIS_FIX["id"]])
+    assert plan["update"] == SP2["id"]
+    assert plan["prerequisites"] == [IIS_FIX["id"]]
+
     assert update_steps(plan, "n2") == [
         ("stop_cluster_service", None, True),
         ("install_update", IIS_FIX["id"], True),
@@ -151,11 +152,14 @@ def test_a_prerequisite_comes_first_with_its_restart() -> None:
         ("start_cluster_service", None, True),
         ("verify_host", None, True),
     ]
+
     restart = next(step for step in plan["steps"] if step["step"] == "restart_host" and step["changed"])
-    assert (restart["before"], restart["after"]) == ({"restart_pending": True}, {"restart_pending": False})
+    assert restart["before"] == {"restart_pending": True}
+    assert restart["after"] == {"restart_pending": False}
     assert installs(plan, "mbx1") == [SP2["id"]]
     assert plan["outages"]["mail/EVS1"]["roll"]["times"] == 1
     assert [step["by_hand"] for step in plan["steps"] if step["step"] == "install_update"][:2] == [True, False]
+
     for step in plan["steps"]:
         world.do(step)
     assert make_plan(world.estate(), [WITH_FIX, NEEDED], {})["changes"] is False
@@ -203,7 +207,8 @@ def test_a_windows_hotfix_alone() -> None:
     estate = world.estate()
     del estate["hosts"]["fe9"]
     plan = make_plan(estate, [IIS_FIX], {})
-    assert (plan["kind"], plan["virtual_servers"]) == ("windows_hotfix", {"mail": None})
+    assert plan["kind"] == "windows_hotfix"
+    assert plan["virtual_servers"] == {"mail": None}
     assert set(plan["turns"]) == {"n1", "n2"}
     words = [step["step"] for step in plan["steps"]]
     assert not {"upgrade_virtual_server", "limit_owners", "note_backup_due"} & set(words)
@@ -222,7 +227,8 @@ def test_a_flagged_hotfix_after_the_service_pack_upgrades_once() -> None:
     world = two_nodes()
     plan = make_plan(world.estate(), [SP2, flagged], {})
     upgrade = next(step for step in plan["steps"] if step["step"] == "upgrade_virtual_server")
-    assert (upgrade["update"], upgrade["after"]) == (flagged["id"], {"version": {"service_pack": 2, "build": 7650}})
+    assert upgrade["update"] == flagged["id"]
+    assert upgrade["after"] == {"version": {"service_pack": 2, "build": 7650}}
     for step in plan["steps"]:
         world.do(step, flagged)
     assert make_plan(world.estate(), [SP2, flagged], {})["changes"] is False

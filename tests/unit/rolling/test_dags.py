@@ -103,6 +103,7 @@ def test_a_run_that_is_cut_off_anywhere_comes_to_the_same_end(seed: int) -> None
     except NoPlan as error:
         assert all(problem["remedy"] for problem in error.problems)
         return
+
     for unused in range(3):
         for step in plan["steps"][: chosen.randint(0, len(plan["steps"]))]:
             world.do(step)
@@ -111,11 +112,13 @@ def test_a_run_that_is_cut_off_anywhere_comes_to_the_same_end(seed: int) -> None
         if plan["changes"]:
             assert plan["final"] == first["final"]
             assert plan["scope_digest"] == first["scope_digest"]
+
     carried_out(world, plan)
     assert {f"DAG1/{name}": each["active"] for name, each in first["final"]["dags"]["DAG1"].items()} == world.active()
     assert not [name for name, host in world.hosts.items() if host["dag_note"] or host["maintenance"]]
     last = world.plan(**options)
-    assert (last["changes"], last["steps"]) == (False, [])
+    assert last["changes"] is False
+    assert last["steps"] == []
 
 
 def small(databases: dict[str, str], members: int = 3, **more: Any) -> DagWorld:
@@ -142,7 +145,9 @@ def test_the_member_with_the_fewest_active_databases_comes_first() -> None:
     assert words(plan["finish"]["DAG1"]["steps"])[0] == "move_database_home DB01 EX1"
     assert plan["databases"]["DAG1/DB01"] == {"moves": 2, "seconds": 60}
     turn = plan["turns"]["ex1"]
-    assert (turn["role"], turn["cluster"], turn["node"]) == ("exchange_dag", "DAG1", "EX1")
+    assert turn["role"] == "exchange_dag"
+    assert turn["cluster"] == "DAG1"
+    assert turn["node"] == "EX1"
     assert plan["notices"] == [
         "While a member of DAG1 with a copy of DB01, DB02, DB03 is updated, only one usable copy is left."
     ]
@@ -225,6 +230,7 @@ def test_a_member_that_is_away_comes_back_before_the_witness_is_updated() -> Non
             world.do(step)
         if step is begun:
             break
+
     again = world.plan()
     assert again["waves"][0] == [begun["host"]]
     assert ["mbx1"] in again["waves"]
@@ -234,8 +240,10 @@ def test_a_member_that_is_away_comes_back_before_the_witness_is_updated() -> Non
     other.dags["DAG1"]["members"]["EX3"]["held"] = {"HubTransport": "Inactive"}
     for name in ("ex1", "ex2", "ex3"):
         other.hosts[name]["exchange"]["build"] = "15.2.1748.55"
+
     (problem,) = refused(other)
-    assert "mbx1 is the witness server of DAG1" in problem["what"] and problem["rule"] == "witness"
+    assert "mbx1 is the witness server of DAG1" in problem["what"]
+    assert problem["rule"] == "witness"
 
 
 def test_an_activation_block_is_kept_on_a_rerun() -> None:
@@ -271,7 +279,8 @@ def test_an_obstacle_is_reported_with_its_remedy() -> None:
 
     world = small({"DB01": "12"}, 2, witness_works=False)
     (problem,) = [each for each in refused(world) if "EX1" in each["what"]]
-    assert "loses quorum" in problem["what"] and "Repair the witness server FS1" in problem["remedy"]
+    assert "loses quorum" in problem["what"]
+    assert "Repair the witness server FS1" in problem["remedy"]
 
     world = small({"DB01": "12", "DB02": "21"}, 2)
     world.dags["DAG1"]["members"]["EX2"]["max_active"] = 1
@@ -289,7 +298,8 @@ def test_no_member_is_updated_as_if_it_were_alone() -> None:
     assert world.plan()["changes"]
     world.dags = {}
     told = refused(world)
-    assert len(told) == 3 and all("DAG that could not be read" in each["what"] for each in told)
+    assert len(told) == 3
+    assert all("DAG that could not be read" in each["what"] for each in told)
 
 
 def test_one_member_alone_may_be_the_run() -> None:

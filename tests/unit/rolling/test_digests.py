@@ -62,7 +62,8 @@ def test_the_digests_of_earlier_releases_stay() -> None:
 def test_a_plan_that_starts_the_scanner_after_maintenance_mode_still_approves() -> None:
     now = PLANS["single, with a mail scanner"]()
     *before, scanner, end = now["steps"]
-    assert (scanner["step"], end["step"]) == ("start_services", "end_maintenance")
+    assert scanner["step"] == "start_services"
+    assert end["step"] == "end_maintenance"
     then = {**now, "steps": [*before, end, scanner]}
     assert now["digest"] in verified_digests(then)
     # A DAG's steps are compared one by one if something else has changed the digest.
@@ -76,7 +77,8 @@ def test_a_new_option_changes_a_digest_only_if_it_is_used(monkeypatch: pytest.Mo
     assert digests() == RELEASED
     usual, loud = (two_groups().plan(greeting=word) for word in ("none", "loud"))
     assert loud["options"] == {**usual["options"], "greeting": "loud"}
-    assert usual["digest"] != loud["digest"] and usual["scope_digest"] != loud["scope_digest"]
+    assert usual["digest"] != loud["digest"]
+    assert usual["scope_digest"] != loud["scope_digest"]
 
 
 @pytest.mark.parametrize(

@@ -31,7 +31,8 @@ def test_edge_servers_run_beside_others_and_one_at_a_time_per_site(options: dict
     made = plan(MIXED, SITES, **options)
     assert made["waves"] == waves
     assert made["turns"]["edge1"]["role"] == "exchange_edge"
-    assert (made["turns"]["edge1"]["hand_to"], made["turns"]["edge1"]["shells"]) == ([], [])
+    assert made["turns"]["edge1"]["hand_to"] == []
+    assert made["turns"]["edge1"]["shells"] == []
     assert made["turns"]["ex1"]["shells"] == ["ex1"]
 
 
@@ -71,8 +72,10 @@ def test_an_edge_server_outside_the_run_counts_in_its_site() -> None:
 def test_the_plan_says_where_mail_goes_for_the_only_edge_server_of_a_site() -> None:
     made = plan({name: server(name) for name in ("edge1", "edge2")}, {"EDGE1": "Rome", "EDGE2": "Bonn"})
     first, second = made["notices"]
-    assert "for the site Rome" in first and "EDGE2 must accept its mail (MX records)" in first
-    assert "for the site Bonn" in second and "EDGE1 must accept" in second
+    assert "for the site Rome" in first
+    assert "EDGE2 must accept its mail (MX records)" in first
+    assert "for the site Bonn" in second
+    assert "EDGE1 must accept" in second
 
 
 def test_the_first_one_shows_how_it_goes_where_there_is_no_other_server() -> None:

@@ -25,7 +25,8 @@ def test_b1_a_server_by_itself() -> None:
     steps = [step["step"] for step in turn["steps"] + turn["after"]]
     assert steps == ["install_update", "restart_host", "verify_host", "note_backup_due"]
     verified = turn["steps"][2]
-    assert (verified["seconds"], "upgrades" in verified) == (5 + 30 * 60, False)
+    assert verified["seconds"] == 5 + 30 * 60
+    assert ("upgrades" in verified) is False
     assert "the run waits until the store has upgraded its databases" in verified["reason"]
     times = make_schedule(plan, {SP3_2000["id"]: 30})["steps"][verified["index"]]
     assert times["to"] - times["from"] == 5 + 30 * 60
@@ -44,6 +45,7 @@ def test_b6_the_suite() -> None:
     turn = plan["turns"]["sbs1"]
     assert [step["step"] for step in turn["steps"]] == ["install_update", "restart_host", "verify_host"]
     assert "unpredictable" not in turn["steps"][1]
+
     level = {
         "service_pack": 3,
         "build": 6249,
@@ -53,8 +55,10 @@ def test_b6_the_suite() -> None:
     }
     assert turn["steps"][0]["before"] == {**level, "service_pack": 2, "build": 5762, "windows_service_pack": 2,
                                           "suite_service_pack": 0}  # fmt: skip
-    assert (turn["steps"][0]["after"], turn["steps"][2]["after"]) == (level, level)
+    assert turn["steps"][0]["after"] == level
+    assert turn["steps"][2]["after"] == level
     assert plan["predicted"]["hosts"]["sbs1"] == level
+
     for step in plan["steps"]:
         world.do(step)
         again = make_plan(world.estate(), [SUITE], {})
@@ -64,6 +68,7 @@ def test_b6_the_suite() -> None:
             # again.
             assert [left["step"] for left in again["steps"]] == ["restart_host", "verify_host", "note_backup_due"]
             assert again["steps"][1]["after"] == level
+
     assert again["changes"] is False
 
 
@@ -122,8 +127,10 @@ def test_b2_members_of_a_set_go_one_after_the_other() -> None:
     assert plan["front_waves"] == 5
     assert plan["sets"] == {}
     assert [host for host, turn in plan["turns"].items() if turn["canary"]] == ["fe1", "mob1", "n2"]
+
     turn = plan["turns"]["web1"]
-    assert (turn["set"], turn["role"]) == ("web", "exchange2000_frontend")
+    assert turn["set"] == "web"
+    assert turn["role"] == "exchange2000_frontend"
     assert [step["step"] for step in turn["steps"] + turn["after"]] == [
         "leave_rotation",
         "install_update",

@@ -42,7 +42,8 @@ def clusters() -> World:
 def test_a_dag_is_finalized_with_its_last_member(world: DagWorld | World, small: str, large: str) -> None:
     plan = world.plan() if isinstance(world, DagWorld) else make_plan(world.estate(), [SP2], {})
     first, last = plan["finish"][small], plan["finish"][large]
-    assert (first["wave"], last["wave"]) == (1, 3)
+    assert first["wave"] == 1
+    assert last["wave"] == 3
     assert [first["by"]] == [host for host in plan["waves"][1] if plan["turns"][host]["cluster"] == small]
     third = min(step["index"] for host in plan["waves"][2] for step in plan["turns"][host]["steps"])
     assert max(step["index"] for step in first["steps"]) < third
@@ -61,12 +62,14 @@ def test_a_failback_left_by_an_earlier_run_comes_first() -> None:
             break
         world.do(step)
     again = world.plan()
-    assert again["finish"]["SMALL"]["wave"] is None and again["resumes"]
+    assert again["finish"]["SMALL"]["wave"] is None
+    assert again["resumes"]
     assert [step["step"] for step in again["steps"]][:3] == ["move_database_home", *["remove_databases_note"] * 2]
     assert again["scope_digest"] == plan["scope_digest"]
     for step in again["steps"]:
         world.do(step)
-    assert world.active() == {"SMALL/DB-SMALL": "EX1", "LARGE/DB-LARGE": "EX3"} and not world.plan()["changes"]
+    assert world.active() == {"SMALL/DB-SMALL": "EX1", "LARGE/DB-LARGE": "EX3"}
+    assert not world.plan()["changes"]
 
 
 def test_a_member_with_a_state_file_restores_the_dag_settings() -> None:

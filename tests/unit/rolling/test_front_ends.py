@@ -55,6 +55,7 @@ def test_each_set_is_a_wave_of_its_own() -> None:
     world.server("fe2", front_end=True)
     for name, group in (("web2", "web"), ("web1", "web"), ("mob1", "mobile"), ("mob2", "mobile")):
         balanced(world, name, group)
+
     plan = make_plan(world.estate(), [SP2], {})
     assert plan["waves"] == [["fe1", "fe2"], ["mob1", "mob2"], ["web1", "web2"], ["mbx1", "n2"], ["n1"]]
     assert plan["front_waves"] == 3
@@ -62,10 +63,14 @@ def test_each_set_is_a_wave_of_its_own() -> None:
         "mobile": {"hosts": ["mob1", "mob2"], "wave": 1},
         "web": {"hosts": ["web1", "web2"], "wave": 2},
     }
+
     turn = plan["turns"]["web1"]
-    assert (turn["set"], turn["role"], turn["wave"]) == ("web", "exchange2003_frontend", 2)
+    assert turn["set"] == "web"
+    assert turn["role"] == "exchange2003_frontend"
+    assert turn["wave"] == 2
     assert plan["turns"]["fe1"]["role"] == "exchange2003_frontend"
-    assert (plan["turns"]["fe1"]["set"], plan["turns"]["mbx1"]["role"]) == (None, "exchange2003_server")
+    assert plan["turns"]["fe1"]["set"] is None
+    assert plan["turns"]["mbx1"]["role"] == "exchange2003_server"
     assert words(plan, "web1") == [
         "leave_rotation",
         "install_update",
@@ -74,10 +79,16 @@ def test_each_set_is_a_wave_of_its_own() -> None:
         "note_backup_due",
         "join_rotation",
     ]
+
     leave, join = turn["steps"][0], turn["after"][-1]
-    assert (leave["host"], leave["object"], leave["phase"]) == ("web1", "web", "leave")
-    assert (leave["before"], leave["after"]) == ({"rotation": "in"}, {"rotation": "out"})
-    assert (join["phase"], join["before"], join["after"]) == ("join", {"rotation": "out"}, {"rotation": "in"})
+    assert leave["host"] == "web1"
+    assert leave["object"] == "web"
+    assert leave["phase"] == "leave"
+    assert leave["before"] == {"rotation": "in"}
+    assert leave["after"] == {"rotation": "out"}
+    assert join["phase"] == "join"
+    assert join["before"] == {"rotation": "out"}
+    assert join["after"] == {"rotation": "in"}
     assert "the load-balanced pool mobile: mob1, mob2" in runbook(plan)
 
 
@@ -111,7 +122,9 @@ def test_a_set_that_is_done() -> None:
     world = World()
     balanced(world, "web1", "web", service_pack=2)
     plan = make_plan(world.estate(), [SP2], {})
-    assert (plan["changes"], plan["front_waves"], plan["sets"]["web"]["wave"]) == (False, 0, None)
+    assert plan["changes"] is False
+    assert plan["front_waves"] == 0
+    assert plan["sets"]["web"]["wave"] is None
 
 
 @pytest.mark.parametrize(
@@ -171,6 +184,7 @@ def test_mobile_clients_notice_members_of_different_versions() -> None:
     assert "synchronization-key errors" in notice
     assert notice.endswith("That ends when all members (web1, web2) have the update.")
     assert "Mobile clients get" in runbook(plan)
+
     made = render_plan_files(plan, make_schedule(plan, {}), [])
     assert all("Mobile clients get" in " ".join(made[name].split()) for name in ("plan.md", "plan.html"))
     assert len(make_plan(world.estate(), [HOTFIX], {})["notices"]) == 1
@@ -178,6 +192,7 @@ def test_mobile_clients_notice_members_of_different_versions() -> None:
         world.do(step)
         if step["step"] == "join_rotation" and step["host"] == "web2":
             break
+
     assert make_plan(world.estate(), [SP2], {})["notices"] == []
     only_windows = two_nodes()
     balanced(only_windows, "web1", "web")
@@ -185,6 +200,7 @@ def test_mobile_clients_notice_members_of_different_versions() -> None:
     for entry in only_windows.hosts.values():
         entry["exchange"]["os"]["service_pack"] = 0
         entry["exchange"]["hotfixes"] = []
+
     assert make_plan(only_windows.estate(), [IIS_FIX], {})["notices"] == []
     alone = two_nodes()
     balanced(alone, "web1", "web")
@@ -311,7 +327,8 @@ def test_a_part_of_a_set_is_not_updated() -> None:
     found = problems(parted(), [SP2])
     assert list(found) == ["web2"]
     assert "web2 is in the load-balanced pool web with web1" in found["web2"][0]
-    assert "--limit" in found["web2"][1] and "mailops_exchange_front_ends_done: [web2]" in found["web2"][1]
+    assert "--limit" in found["web2"][1]
+    assert "mailops_exchange_front_ends_done: [web2]" in found["web2"][1]
     assert problems(parted(set="mobile"), [SP2]) == {}
     assert problems(parted(), [SP2], front_ends_done=["web2"]) == {}
 
@@ -320,7 +337,8 @@ def test_a_member_declared_dead_does_not_block_the_plan() -> None:
     """It delays neither its set nor the back-ends, and needs no statement that it is updated."""
     assert "mailops_exchange_dead_members: [web2]" in problems(parted(), [SP2])["web2"][1]
     plan = make_plan(parted(), [SP2], {"dead_members": ["WEB2"]})
-    assert (plan["waves"], plan["load_balanced"]) == ([["web1"]], {"web": ["web1"]})
+    assert plan["waves"] == [["web1"]]
+    assert plan["load_balanced"] == {"web": ["web1"]}
     assert any("web2: skipped" in notice and "update it before users connect" in notice for notice in plan["notices"])
     assert "dead_members" not in plan["options"], "plans that were approved before count"
     assert "mailops_exchange_dead_members: [fe1" in problems(limited(), [SP2])["fe1.contoso.example"][1]
@@ -332,7 +350,8 @@ def test_a_member_that_is_said_to_be_dead_and_answers() -> None:
     """A member that responds serves users, whatever the operator has stated."""
     read = World().server("web2")["exchange"]
     (found,) = problems(parted(exchange=read), [SP2], dead_members=["web2"]).items()
-    assert found[0] == "web2" and "mailops_exchange" not in found[1][1]
+    assert found[0] == "web2"
+    assert "mailops_exchange" not in found[1][1]
 
 
 def test_a_set_of_two_versions() -> None:

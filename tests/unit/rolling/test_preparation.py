@@ -17,18 +17,25 @@ NEW = {**OLD, "organization": 16763}
 def test_it_comes_first_where_it_can_be_done() -> None:
     made = plan(OLD, OLD)
     step = made["steps"][0]
-    assert (step["step"], step["host"], step["object"]) == ("prepare_directory", "ex2", KEY)
-    assert (step["before"], step["after"], step["by_hand"]) == (OLD, NEW, False)
-    assert "Enterprise Admins" in step["reason"] and f"({HOME}, Rome)" in step["reason"]
+    assert step["step"] == "prepare_directory"
+    assert step["host"] == "ex2"
+    assert step["object"] == KEY
+    assert step["before"] == OLD
+    assert step["after"] == NEW
+    assert step["by_hand"] is False
+    assert "Enterprise Admins" in step["reason"]
+    assert f"({HOME}, Rome)" in step["reason"]
     assert [each["step"] for each in made["steps"]].count("prepare_directory") == 1
     done = plan(NEW, NEW)
     assert "prepare_directory" not in [each["step"] for each in done["steps"]]
-    assert made["digest"] != done["digest"] and made["scope_digest"] == done["scope_digest"], "the same roll goes on"
+    assert made["digest"] != done["digest"], "the same roll goes on"
+    assert made["scope_digest"] == done["scope_digest"], "the same roll goes on"
 
 
 def test_replication_alone_is_waited_for() -> None:
     step = plan(NEW, OLD, directory_preparation="person")["steps"][0]
-    assert step["step"] == "prepare_directory" and not step["by_hand"]
+    assert step["step"] == "prepare_directory"
+    assert not step["by_hand"]
     assert f"dc2.{HOME} does not show it yet" in step["reason"]
 
 

@@ -53,11 +53,16 @@ def test_replanning_from_any_moment_ends_the_same(product: str, data: st.DataObj
         if plan["changes"]:
             assert plan["final"] == end
             assert plan["resumes"] is False or plan["scope_digest"] == scope
+
     for step in plan["steps"]:
         world.do(step)
     last = make_plan(world.estate(), updates, options)
-    assert (last["changes"], last["steps"], last["waves"], last["turns"]) == (False, [], [], {})
+    assert last["changes"] is False
+    assert last["steps"] == []
+    assert last["waves"] == []
+    assert last["turns"] == {}
     assert last["final"] == end
+
     for row in world.clusters["mail"]["groups"].values():
         if row["virtual_server"]:
             assert row["hold"]["possible_owners"] == row["possible_owners"]
@@ -80,6 +85,7 @@ def _cut_in(world: World, plan: dict[str, Any], data: st.DataObject) -> None:
             installation["phase"] = data.draw(st.sampled_from(["none", "prepared", "armed", "running"]))
         elif state == "down" and entry["note"] and done:
             entry["installations"][done[-1]]["restart_pending"] = data.draw(st.booleans())
+
     for name, found in world.clusters.items():
         noted = any(world.hosts[world.host(node)]["note"] for node in found["nodes"])
         for group, row in found["groups"].items():
@@ -116,6 +122,7 @@ def half_way(draw: st.DrawFn, product: str, hotfix: str) -> World:
             exchange.update(service_pack=new, build=BUILDS[product][new])
         if level == "done":
             exchange["hotfixes"] = [*exchange["hotfixes"], hotfix]
+
     for number in range(draw(st.integers(1, max(1, len(names) - 1)))):
         group, owner = f"EVS{number}", draw(st.sampled_from(names))
         others = draw(st.lists(st.sampled_from([n for n in names if n != owner]), min_size=1, unique=True))
@@ -126,6 +133,7 @@ def half_way(draw: st.DrawFn, product: str, hotfix: str) -> World:
         ]
         if older & {levels[name] for name in others}:
             world.unheld.add(group)
+
     return world
 
 
@@ -191,6 +199,7 @@ def test_order_is_the_best_there_is(product: str, data: st.DataObject) -> None:
     groups = [g for g in world.clusters["mail"]["groups"].values() if g["virtual_server"]]
     extra = _extra([host.upper() for host in turns], groups)
     total = sum(outage["roll"]["times"] for outage in plan["outages"].values())
+
     # An order decides which nodes are updated before others. This finds the fewest extra moves over all subsets.
     best = {frozenset(): 0}
     for size in range(len(turns)):
@@ -200,6 +209,7 @@ def test_order_is_the_best_there_is(product: str, data: st.DataObject) -> None:
                     1 for g in groups if g["owner"] == node and not set(g["possible_owners"]) & done
                 )
                 best[done | {node}] = min(cost, best.get(done | {node}, cost))
+
     fewest = best[frozenset(host.upper() for host in turns)]
     # If each node carries only one virtual server, another order or a move to make space may be needed.
     alone = len(world.clusters["mail"]["nodes"]) > 2 and len({g["owner"] for g in groups}) == len(groups)

@@ -303,7 +303,8 @@ def test_front_end_outside_of_the_run() -> None:
     del estate["hosts"]["fe9"]
     with pytest.raises(NoPlan) as caught:
         make_plan(estate, [SP2], {})
-    assert (caught.value.problems[0]["host"], caught.value.problems[0]["rule"]) == ("FE9", "front-ends")
+    assert caught.value.problems[0]["host"] == "FE9"
+    assert caught.value.problems[0]["rule"] == "front-ends"
     estate["directory"]["servers"]["FE9"]["service_pack"] = 2
     assert make_plan(estate, [SP2], {})["changes"] is True
 
@@ -389,7 +390,8 @@ def test_a_limit_that_leaves_no_way_says_what_would_open_one() -> None:
     assert caught.value.remedy == (
         "Set max_virtual_servers to 2, or let more nodes own the virtual servers (EVS3: N1, N2)."
     )
-    assert (caught.value.problems[0]["host"], caught.value.problems[0]["rule"]) == ("mail", "limit")
+    assert caught.value.problems[0]["host"] == "mail"
+    assert caught.value.problems[0]["rule"] == "limit"
     world = crowded()
     for step in make_plan(world.estate(), [SP2], {"max_virtual_servers": 2})["steps"]:
         world.do(step)

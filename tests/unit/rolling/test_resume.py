@@ -69,7 +69,8 @@ def test_cut_off_between_two_turns() -> None:
     world = until("take_offline")
     again = make_plan(world.estate(), [SP2], {})
     assert again["waves"] == [["n2"], ["n1"]]
-    assert (again["turns"]["n2"]["install"], again["turns"]["n2"]["steps"]) == (False, [])
+    assert again["turns"]["n2"]["install"] is False
+    assert again["turns"]["n2"]["steps"] == []
     assert short(again, "bring_over")[0] == "take_offline"
 
 

@@ -65,13 +65,15 @@ def test_an_upgraded_virtual_server_is_held_to_the_updated_nodes() -> None:
         ("restore_owners", "EVS1", ["N1", "N2", "N3", "N4"]),
         ("restore_owners", "EVS3", ["N1", "N2", "N3", "N4"]),
     ]
+
     limit = next(step for step in plan["steps"] if step["step"] == "limit_owners")
-    assert (limit["group"], limit["resource"], limit["cluster"]) == ("EVS2", "EVS2 System Attendant", "mail")
-    assert (limit["before"], limit["after"]) == (
-        {"possible_owners": ["N2", "N3", "N4"]},
-        {"possible_owners": ["N4"]},
-    )
+    assert limit["group"] == "EVS2"
+    assert limit["resource"] == "EVS2 System Attendant"
+    assert limit["cluster"] == "mail"
+    assert limit["before"] == {"possible_owners": ["N2", "N3", "N4"]}
+    assert limit["after"] == {"possible_owners": ["N4"]}
     assert holds(make_plan(four_nodes().estate(), [HOTFIX], {})) == []
+
     note = plan["prepare"]["n1"][-1]["after"]
     assert note["possible_owners"]["EVS2"] == ["N2", "N3", "N4"]
 
@@ -113,7 +115,8 @@ def test_upgraded_by_hand_and_not_held() -> None:
     world.directory["EVS1"].update(service_pack=2, build=7638)  # type: ignore[index]
     plan = make_plan(world.estate(), [SP2], {"failover_test": "none"})
     first = plan["turns"][plan["waves"][0][0]]
-    assert (first["host"], first["install"]) == ("n1", False)
+    assert first["host"] == "n1"
+    assert first["install"] is False
     assert [(server["group"], words(server["steps"])) for server in first["virtual_servers"]] == [
         ("EVS1", ["limit_owners", "verify_virtual_server"])
     ]
@@ -213,7 +216,9 @@ def test_a_restore_that_was_lost_is_made_up_for_at_the_end() -> None:
     plan = make_plan(world.estate(), [SP2], {"home": "as_found"})
     finish = plan["finish"]["mail"]["steps"]
     assert words(finish) == ["restore_owners", "failover_test", "remove_note", "remove_note"]
-    assert (finish[0]["nodes"], finish[0]["phase"], finish[1]["node"]) == (["N1", "N2"], "finish", "N1")
+    assert finish[0]["nodes"] == ["N1", "N2"]
+    assert finish[0]["phase"] == "finish"
+    assert finish[1]["node"] == "N1"
     assert finish[-1]["before"] == world.hosts["n1"]["note"]
     carry_out(world, plan)
 
@@ -232,17 +237,23 @@ def test_interfering_services_are_stopped_for_the_update() -> None:
     world.server("mbx1")
     for name in ("n1", "mbx1"):
         with_services(world, name)
+
     plan = make_plan(world.estate(), [SP2], {})
     steps = words(plan["turns"]["n1"]["steps"])
     assert steps[:4] == ["move_group", "stop_services", "stop_cluster_service", "install_update"]
     assert steps[-1] == "start_services"
     assert words(plan["turns"]["mbx1"]["steps"])[0] == "stop_services"
     assert "stop_services" not in words(plan["turns"]["n2"]["steps"])
+
     stop, start = plan["turns"]["mbx1"]["steps"][0], plan["turns"]["mbx1"]["steps"][-2]
     running = {"services": {"SNMP": "running", "TrendServer": "running"}}
     stopped = {"services": {"SNMP": "stopped", "TrendServer": "stopped"}}
-    assert (stop["object"], stop["before"], stop["after"]) == ("mbx1", running, stopped)
-    assert (start["object"], start["before"], start["after"]) == ("mbx1", stopped, running)
+    assert stop["object"] == "mbx1"
+    assert stop["before"] == running
+    assert stop["after"] == stopped
+    assert start["object"] == "mbx1"
+    assert start["before"] == stopped
+    assert start["after"] == running
     assert "Stop interfering services on mbx1: SNMP, TrendServer" in runbook(plan)
 
 
@@ -259,8 +270,10 @@ def test_services_of_a_run_that_was_killed_are_started_again() -> None:
     plan = make_plan(world.estate(), [SP2], {})
     assert words(plan["steps"]) == ["start_services", "start_services"]
     assert plan["steps"][0]["after"] == {"services": {"SNMP": "running", "UPS": "stopped"}}
-    assert (plan["waves"], plan["turns"]["n1"]["install"]) == ([["mbx1", "n1"]], False)
-    assert (plan["finish"], plan["resumes"]) == ({}, True)
+    assert plan["waves"] == [["mbx1", "n1"]]
+    assert plan["turns"]["n1"]["install"] is False
+    assert plan["finish"] == {}
+    assert plan["resumes"] is True
     carry_out(world, plan)
     assert make_plan(world.estate(), [SP2], {})["changes"] is False
 
@@ -335,8 +348,12 @@ def test_a_backup_is_due_after_a_service_pack_only() -> None:
     world = World()
     world.server("mbx1")
     step = make_plan(world.estate(), [SP2], {})["turns"]["mbx1"]["after"][0]
-    assert (step["step"], step["object"], step["phase"], step["changed"]) == ("note_backup_due", "mbx1", "after", True)
-    assert (step["before"], step["after"]) == ({"backup_due": None}, {"backup_due": SP2["id"]})
+    assert step["step"] == "note_backup_due"
+    assert step["object"] == "mbx1"
+    assert step["phase"] == "after"
+    assert step["changed"] is True
+    assert step["before"] == {"backup_due": None}
+    assert step["after"] == {"backup_due": SP2["id"]}
     assert "note_backup_due" not in words(make_plan(world.estate(), [HOTFIX], {})["steps"])
 
 

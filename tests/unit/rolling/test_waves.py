@@ -42,6 +42,7 @@ def test_every_order_is_kept(estate: tuple[list[str | None], list[int], int, boo
     back = [each for unit in units for each in unit]
     assert all(each["wave"] < front_waves for each in front)
     assert all(each["wave"] >= front_waves for each in back)
+
     for unit in units:
         waves = [each["wave"] for each in unit]
         assert waves == sorted(set(waves))
@@ -49,6 +50,7 @@ def test_every_order_is_kept(estate: tuple[list[str | None], list[int], int, boo
         waves_of_set = {each["wave"] for each in front if each["set"] == name}
         assert len(waves_of_set) == 1
         assert all(each["set"] == name for each in front if each["wave"] in waves_of_set)
+
     used = sorted({each["wave"] for each in front + back})
     assert used == list(range(len(used)))
     if lanes:
@@ -119,6 +121,7 @@ def test_each_turn_names_the_rule_because_of_which_it_waits() -> None:
     units = [[turn("n1", "cluster"), turn("n2", "cluster")], [turn("s1", "server")], [turn("s2", "server")]]
     last = [[turn("ca1", "server")]]
     every = [*front, *(each for unit in [*units, *last] for each in unit)]
+
     assign_waves(
         front,
         units,
@@ -128,6 +131,7 @@ def test_each_turn_names_the_rule_because_of_which_it_waits() -> None:
         internet_facing={"s2"},
         last_units=last,
     )
+
     assert {each["host"]: (each["wave"], each["waits"]) for each in every} == {
         "fe1": (0, None),
         "fe2": (1, "whole-set"),
@@ -137,6 +141,7 @@ def test_each_turn_names_the_rule_because_of_which_it_waits() -> None:
         "s1": (4, "witness"),
         "ca1": (5, "mailbox-first"),
     }
+
     assign_waves([], units, lanes=1, canary=True)
     assert [[each["waits"] for each in unit] for unit in units] == [[None, "canary"], ["canary"], ["lanes"]]
 

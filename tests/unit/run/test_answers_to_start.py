@@ -26,7 +26,8 @@ NOT_YES = 'The answer was not "yes", so nothing was changed.'
 )
 def test_it_asks_until_the_answer_is_clear(answers: list[str | None], refusal: str) -> None:
     typed = iter(answers)
-    assert (ask(QUESTION, lambda text, seconds: next(typed)), list(typed)) == (refusal, [])
+    assert ask(QUESTION, lambda text, seconds: next(typed)) == refusal
+    assert list(typed) == []
 
 
 def test_a_skipped_question_names_the_servers() -> None:

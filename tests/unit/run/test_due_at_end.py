@@ -72,8 +72,11 @@ def front_ends(
     return {"plan": {"turns": turns}, "run": {"locked": names}, "results": results, "ex1": FAILED, "ex2": FAILED}
 
 
-CLOSED, CHECK_MODE, IDLE = {"closed": True}, {"rehearsal": True}, {"plan": NO_CHANGES}
-UPDATED, UPDATING = {**DONE, "failback": "open"}, {**READY, "status": "updating"}
+CLOSED = {"closed": True}
+CHECK_MODE = {"rehearsal": True}
+IDLE = {"plan": NO_CHANGES}
+UPDATED = {**DONE, "failback": "open"}
+UPDATING = {**READY, "status": "updating"}
 POSTPONED = {"ex2": {**READY, "status": "postponed"}, **CLOSED}
 PROBLEM = {**DONE, "problems": ["It failed."]}
 LOCKED_OUT = {"others": {"status": "planned"}, "run": {"refusal": "It is in use."}}

@@ -47,7 +47,8 @@ def test_one_after_the_other_when_the_mailbox_servers_are_done() -> None:
     made = plan(TWO_SITES)
     assert made["waves"] == [["mb1"], ["mb2"], ["ca1", "ca3"], ["ca2"]]
     assert made["front_waves"] == 0
-    assert made["turns"]["mb1"]["hand_to"] == ["mb2"] and made["turns"]["ca1"]["hand_to"] != ["ca2"]
+    assert made["turns"]["mb1"]["hand_to"] == ["mb2"]
+    assert made["turns"]["ca1"]["hand_to"] != ["ca2"]
 
 
 def test_messages_go_to_a_server_of_the_same_site_first() -> None:
@@ -98,7 +99,9 @@ def test_those_of_a_set_leave_their_balancer_one_at_a_time() -> None:
     made = plan(TWO_SITES, behind)
     assert made["waves"][-3:] == [["ca1"], ["ca2"], ["ca3"]]
     words = [step["step"] for step in (*made["turns"]["ca1"]["steps"], *made["turns"]["ca1"]["after"])]
-    assert (words[0], words[1], words[-1]) == ("leave_rotation", "begin_maintenance", "join_rotation")
+    assert words[0] == "leave_rotation"
+    assert words[1] == "begin_maintenance"
+    assert words[-1] == "join_rotation"
     behind["ca3"]["rotation"] = {**OWA, "state": "out"}
     assert plan(TWO_SITES, behind)["waves"][-3:] == [["ca3"], ["ca1"], ["ca2"]]
 
@@ -140,7 +143,8 @@ def emptied(made: dict[str, Any]) -> list[list[str]]:
 def test_of_the_mailbox_servers_of_a_site_one_always_serves() -> None:
     """No load-balanced set is named here. If the sites have other servers, the groups are updated in parallel."""
     made = across("Rome", "Milan").plan()
-    assert emptied(made) == [] and len(made["waves"]) == 3
+    assert emptied(made) == []
+    assert len(made["waves"]) == 3
     assert emptied(across("Rome", "Milan", groups=9).plan()) == []
     others = {"EX8": {"role": "mailbox", "site": "Milan"}, "EX9": {"role": "mailbox", "site": "Rome"}}
     found = {**across("Rome", "Milan").estate(), "directory": {"servers": others}}
@@ -149,7 +153,8 @@ def test_of_the_mailbox_servers_of_a_site_one_always_serves() -> None:
 
 def test_members_at_once_leave_somebody_in_each_site() -> None:
     made = across("Milan", "Rome", "Rome", "Milan", "Rome", "Rome", groups=1).plan(members_at_once=2)
-    assert emptied(made) == [] and len(made["waves"]) == 3
+    assert emptied(made) == []
+    assert len(made["waves"]) == 3
 
 
 def test_a_site_with_one_server_is_named() -> None:
@@ -161,17 +166,20 @@ def test_a_site_with_one_server_is_named() -> None:
 def test_single_servers_of_several_sites_at_once() -> None:
     sites = {"a1": "A", "a2": "A", "a3": "A", "b1": "B", "c1": "C", "c2": "C"}
     one_by_one = [[name] for name in sites]
-    assert plan(sites)["waves"] == one_by_one and "sites_at_once" not in plan(sites)["options"]
+    assert plan(sites)["waves"] == one_by_one
+    assert "sites_at_once" not in plan(sites)["options"]
     made = plan(sites, sites_at_once="most")
     assert made["waves"] == [["a1", "b1", "c1"], ["a2", "c2"], ["a3"]]
-    assert (made["turns"]["a1"]["shells"], made["turns"]["a1"]["hand_to"]) == (["a1", "b1", "c1"], ["a2", "a3"])
+    assert made["turns"]["a1"]["shells"] == ["a1", "b1", "c1"]
+    assert made["turns"]["a1"]["hand_to"] == ["a2", "a3"]
     assert plan(sites, sites_at_once="most", canary=True)["waves"] == [["a1"], ["a2", "b1", "c1"], ["a3", "c2"]]
     assert plan(sites, sites_at_once=2)["waves"] == [["a1", "b1"], ["a2", "c1"], ["a3", "c2"]]
     outer = {"b1": server("b1", internet_facing=True)}
     assert plan(sites, outer, sites_at_once="most")["waves"] == [["b1"], ["a1", "c1"], ["a2", "c2"], ["a3"]]
     # Any other server may be in the site of one whose site is unknown.
     made = plan({**sites, "c2": ""}, sites_at_once="most")
-    assert made["waves"] == one_by_one and any("c2: the site is unknown" in text for text in made["notices"])
+    assert made["waves"] == one_by_one
+    assert any("c2: the site is unknown" in text for text in made["notices"])
 
 
 @pytest.mark.parametrize(
@@ -236,5 +244,6 @@ def test_a_server_with_a_running_installer_is_not_planned_yet() -> None:
     assert [words.partition(":")[0] for words in made["setup_at_work"]] == ["ex01", "ex00"]
     assert remarks_for_verdicts(made) == made["setup_at_work"]
     made = make_plan({"hosts": {"ex01": busy}}, UPDATES, {})
-    assert (made["changes"], made["setup_at_work"]) == (False, ["ex01: an installer works there."])
+    assert made["changes"] is False
+    assert made["setup_at_work"] == ["ex01: an installer works there."]
     assert "Nothing can be planned yet" in runbook(made)

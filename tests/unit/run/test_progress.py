@@ -32,13 +32,17 @@ def stands(name: str, there: Sequence[str] = tuple(HOSTS), **said: dict[str, Any
 
 def test_the_first_wave_is_held_by_nobody() -> None:
     seen = stands("fe1")
-    assert (seen["broken"], seen["blockers"], seen["begun"]) == ([], [], False)
-    assert set(seen["unfinished"]) == set(seen["open"]) == set(HOSTS) and seen["open_finish"] == ["n1"]
+    assert seen["broken"] == []
+    assert seen["blockers"] == []
+    assert seen["begun"] is False
+    assert set(seen["unfinished"]) == set(seen["open"]) == set(HOSTS)
+    assert seen["open_finish"] == ["n1"]
 
 
 def test_a_wave_is_held_by_everybody_before_it() -> None:
     seen = stands(LATER, fe1=DONE)
-    assert "fe1" not in seen["blockers"] and "fe2" in seen["blockers"]
+    assert "fe1" not in seen["blockers"]
+    assert "fe2" in seen["blockers"]
     assert seen["incomplete"] == [host for wave in PLAN["waves"][:-1] for host in wave if host != "fe1"]
     assert seen["blockers"] == seen["broken"]
     assert seen["begun"] is True
@@ -48,14 +52,16 @@ def test_servers_left_for_another_run_do_not_count_as_failed() -> None:
     left = {"status": "postponed"}
     seen = stands(LATER, fe1=DONE, fe2=DONE, mbx1=DONE, n1=left, n2=left)
     assert set(seen["left"]) == {"n1", "n2"}
-    assert seen["broken"] == [] and seen["blockers"] != []
+    assert seen["broken"] == []
+    assert seen["blockers"] != []
 
 
 def test_an_unprepared_or_lost_host_blocks_all_others() -> None:
     variables: dict[str, dict[str, Any]] = {host: {"prepared": True} for host in HOSTS}
     variables["mbx1"] = {}
     seen = progress(PLAN, "fe1", variables, HOSTS, [host for host in HOSTS if host != "n2"])
-    assert seen["unprepared"] == ["mbx1"] and seen["dropped"] == ["n2"]
+    assert seen["unprepared"] == ["mbx1"]
+    assert seen["dropped"] == ["n2"]
     assert seen["blockers"] == ["mbx1", "n2"]
 
 
@@ -77,7 +83,8 @@ def test_a_failure_beside_the_host_holds_it_once() -> None:
 )
 def test_the_members_of_a_set_go_together(said: dict[str, Any], key: str) -> None:
     assert stands("fe1", fe2=said)[key] in (True, ["fe2"])
-    assert not stands("fe1")[key] and not stands("n1", fe2=said)[key]
+    assert not stands("fe1")[key]
+    assert not stands("n1", fe2=said)[key]
 
 
 @pytest.mark.parametrize(
@@ -104,7 +111,8 @@ def test_a_server_that_accepted_no_mail_before_is_reported_once() -> None:
 
 def test_a_wave_waits_for_its_first_host() -> None:
     first = stands("fe2")["wave_first"]
-    assert first == "fe1" and stands("fe2")["wave_pending"] is True
+    assert first == "fe1"
+    assert stands("fe2")["wave_pending"] is True
     for state in ({"wave_begun": True}, {"status": "failed"}, {"status": "postponed"}, {"status": "skipped"}):
         assert stands("fe2", fe1=state)["wave_pending"] is False
     assert stands("fe2", there=["fe2"])["wave_pending"] is False
@@ -113,7 +121,9 @@ def test_a_wave_waits_for_its_first_host() -> None:
 def test_a_host_without_an_update_sees_the_same_run() -> None:
     plan = {**PLAN, "turns": {}, "waves": [], "prepare": {}}
     seen = progress(plan, "mbx1", {host: {} for host in HOSTS}, HOSTS, HOSTS)
-    assert (seen["open"], seen["wave_first"], seen["wave_pending"]) == (seen["open_finish"], None, False)
+    assert seen["open"] == seen["open_finish"]
+    assert seen["wave_first"] is None
+    assert seen["wave_pending"] is False
 
 
 def test_failback_happens_when_the_own_group_is_complete() -> None:
@@ -129,13 +139,15 @@ def test_failback_happens_when_the_own_group_is_complete() -> None:
     assert not any(progress(plan, host, said, hosts, hosts)["finishes"] for host in hosts if host != ends["DAG2"])
     said[ends["DAG2"]] = {**DONE, "failback": "done"}
     again = progress(plan, ends["DAG2"], said, hosts, hosts)
-    assert (again["finishes"], again["held"]) == (False, "")
+    assert again["finishes"] is False
+    assert again["held"] == ""
 
 
 def test_a_cluster_is_finished_while_other_servers_wait() -> None:
     end = PLAN["finish"]["mail"]["by"]
     done = {"n1": DONE, "n2": DONE}
-    assert stands(end, **done)["finishes"] and stands(end, **done, fe1={"status": "failed"})["finishes"]
+    assert stands(end, **done)["finishes"]
+    assert stands(end, **done, fe1={"status": "failed"})["finishes"]
     assert not stands(end, n1=DONE)["finishes"] or not stands(end, n2=DONE)["finishes"]
 
 
@@ -143,20 +155,20 @@ def test_no_update_begins_if_a_virtual_server_did_not_come_online_at_the_end() -
     end = PLAN["finish"]["mail"]["by"]
     failed = {"failback": "failed", "problems": ["why"]}
     seen = stands("mbx1", fe1=DONE, fe2=DONE, **{end: {**DONE, **failed}})
-    assert end in seen["blockers"] and end in seen["broken"]
+    assert end in seen["blockers"]
+    assert end in seen["broken"]
     assert not stands(end, n1={**DONE, **failed}, n2={**DONE, **failed})["finishes"]
 
 
 def test_the_plan_says_what_follows_from_it() -> None:
-    assert PLAN["turns"]["fe1"]["mates"] == ["fe1", "fe2"] and PLAN["turns"]["n1"]["mates"] == ["n1"]
+    assert PLAN["turns"]["fe1"]["mates"] == ["fe1", "fe2"]
+    assert PLAN["turns"]["n1"]["mates"] == ["n1"]
     assert PLAN["turns"]["n1"]["updates"] == [SP2["id"]]
     assert PLAN["turns"]["n1"]["beside"] == []
     assert PLAN["peers"] == {"n1": ["n2"], "n2": ["n1"]}
     assert PLAN["first_owners"] == {"mail": {"EVS1": "N1"}}
-    assert (
-        PLAN["in_directory"]["mbx1"] == {"name": "MBX1", "service_pack": 2, "version": 2}
-        and "n1" not in PLAN["in_directory"]
-    )
+    assert PLAN["in_directory"]["mbx1"] == {"name": "MBX1", "service_pack": 2, "version": 2}
+    assert "n1" not in PLAN["in_directory"]
 
 
 def test_a_node_that_is_down_is_the_last_peer() -> None:

@@ -16,10 +16,12 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.run.run_state imp
 from ansible_collections.mailops.exchange.tests.support.data.small_run import DONE, FAILED, READY, seen_by
 
 LEFT = {"has_left_role": True}
-GONE, UPDATING = {**FAILED, **LEFT}, {**READY, "status": "updating"}
+GONE = {**FAILED, **LEFT}
+UPDATING = {**READY, "status": "updating"}
 NO_FAILBACK = {**DONE, **LEFT, "failback": "failed", "problems": ["It is offline."]}
 SKIPPED = {**READY, **LEFT, "status": "skipped", "problems": ["A check."]}
-LONG_FORM, BOTH = {"run": {"in_apply": False}}, ["ex1", "ex2"]
+LONG_FORM = {"run": {"in_apply": False}}
+BOTH = ["ex1", "ex2"]
 #: Case -> the run as ex2 sees it, and its batch; the beginning of why ex2 fails, and the other keys that are true.
 CASES: dict[str, tuple[dict[str, Any], list[str], str, str]] = {
     "it is next": ({"ex1": DONE}, ["ex2"], "", ""),
@@ -52,7 +54,8 @@ def test_what_the_role_does_in_a_play_of_a_user(case: str) -> None:
     run, batch, why, true_keys = CASES[case]
     stop = dict(stop_in_wave(seen_by("ex2", **run), batch))
     reason = str(stop.pop("why"))
-    assert (reason.startswith(why), bool(reason)) == (True, bool(why)), reason
+    assert reason.startswith(why) is True, reason
+    assert bool(reason) == bool(why), reason
     assert {key for key, value in stop.items() if value} == set(true_keys.split())
 
 

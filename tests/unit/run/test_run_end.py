@@ -70,7 +70,8 @@ def test_a_refused_run_releases_what_it_has_locked_and_does_nothing_else() -> No
     items = [{"item": {"host": "ex1"}, "locked": True}, {"item": {"host": "ex2"}, "refusal": "rossi is working."}]
     planned = {host: {"status": "planned"} for host in HOSTS}
     end = due("end", "ex1", planned, run=run_after(RUN, "locked", items), hooks=["always"])
-    assert (end["release"], end["still_open"]) == (["ex1"], "rossi is working.")
+    assert end["release"] == ["ex1"]
+    assert end["still_open"] == "rossi is working."
     assert not any(end[key] for key in ("incomplete", "dag_files", "version", "hooks", "clears"))
 
 
@@ -91,7 +92,8 @@ def test_a_play_that_ends_in_a_wave_restores_only_a_server_whose_update_has_begu
     seen = progress(PLAN, name, variables, HOSTS, HOSTS)
     after = host_after(ready | state, "in_wave", seen, PLAN, {}, closed_at=closed_at, taken_over=taken_over)
     end = due("end", name, {name: after}, closed=bool(closed_at))
-    assert (end["restore"], end["outcome"]) == (begins, "stopped")
+    assert end["restore"] == begins
+    assert end["outcome"] == "stopped"
 
 
 @pytest.mark.parametrize("check_mode", [False, True])
@@ -101,7 +103,8 @@ def test_check_mode_neither_locks_a_server_nor_removes_its_progress(check_mode: 
 
 
 def test_a_pool_has_to_fit_into_one_batch() -> None:
-    assert "--forks 2" in too_few_forks(balanced_run.PLAN, 1) and not too_few_forks(balanced_run.PLAN, 2)
+    assert "--forks 2" in too_few_forks(balanced_run.PLAN, 1)
+    assert not too_few_forks(balanced_run.PLAN, 2)
 
 
 def test_an_unknown_event_is_refused() -> None:

@@ -13,7 +13,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.run.run_start imp
 from ansible_collections.mailops.exchange.tests.support.data.small_run import FAILED, NO_CHANGES, READY, seen_by, step
 
 LOCKS = [{"host": "ex1", "only_read": False}, {"host": "ex2", "only_read": False}]
-CLOSED, CHECK_MODE = {"closed": True}, {"rehearsal": True}
+CLOSED = {"closed": True}
+CHECK_MODE = {"rehearsal": True}
 LEFTOVERS = {"facts": {"ex1": {"leftovers": {"jobs": ["su"]}}}}
 HOOKS = {"hooks": ["before_run", "after_run", "always"]}
 PENDING = {"pending_hooks": ["after_installation su", "after_turn", "after_wave 2", "after_run"]}

@@ -58,8 +58,10 @@ CASES: dict[str, tuple[Any, Any, Any, str, bool, bool]] = {
 def test_the_way_back(case: str) -> None:
     now, before, installed, word, untouched, restarts = CASES[case]
     way = decide_way_back(now, "failure", before=before, installed=installed)
-    assert (bool(way["stays"]), word in way["stays"]) == (bool(word), True)
-    assert (way["untouched"], way["restarts"]) == (untouched, restarts)
+    assert bool(way["stays"]) == bool(word)
+    assert (word in way["stays"]) is True
+    assert way["untouched"] == untouched
+    assert way["restarts"] == restarts
 
 
 @pytest.mark.parametrize(
@@ -75,7 +77,8 @@ def test_the_way_back(case: str) -> None:
 def test_a_later_boot_replaces_only_a_restart_that_was_due_before(now: Any, installed: Any, boot_time: str) -> None:
     before = {**DUE, "exchange": {"member": False, "boot_time": "first"}}
     way = decide_way_back(now, "failure", before=before, installed=installed)
-    assert (way["restarts"], way["boot_time"]) == (True, boot_time)
+    assert way["restarts"] is True
+    assert way["boot_time"] == boot_time
 
 
 def test_a_refused_second_update_does_not_drop_the_restart_of_the_first() -> None:

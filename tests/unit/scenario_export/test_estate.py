@@ -120,7 +120,8 @@ def test_an_unread_member_is_left_out_and_reported() -> None:
         dags=read_dag_facts(dags, "dags"),
     )
     found = groups.dag_models(seen, EstateNames(seen))["DAG1"]
-    assert (found["members"], found["databases"]) == (["ex1"], {"DB1": {"copies": ["ex1"]}})
+    assert found["members"] == ["ex1"]
+    assert found["databases"] == {"DB1": {"copies": ["ex1"]}}
     assert "DAG1 is in the model without EX2, which this run does not read." in not_modelled(seen)
 
 
@@ -133,10 +134,12 @@ def test_no_secret_and_no_way_to_a_server_goes_along() -> None:
             settings_by_host={"ex1": said},
         )
     )
-    assert own == {"ex1": {}} and common
+    assert own == {"ex1": {}}
+    assert common
     assert not [name for name in common if settings()[name].secret or settings()[name].type == "path"]
     # The lab refuses settings that could lead it to a real server, but accepts these.
-    assert not REACHING & set(common) and not [name for name in common if name.startswith(REACHING_TOO)]
+    assert not REACHING & set(common)
+    assert not [name for name in common if name.startswith(REACHING_TOO)]
     assert {f"{PREFIX}{name}" for name in (*NOT_COPIED, *NOT_SIMULATED)} <= set(settings())
 
 

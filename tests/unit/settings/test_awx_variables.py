@@ -48,7 +48,9 @@ def test_every_variable_takes_its_default_and_refuses_other_forms(name: str) -> 
     wrong += [{key: {"name": "hidden"}} for key in rules.options]
     for value in wrong:
         (mistake,) = find_mistakes({name: value})
-        assert mistake.startswith(name) and "; expected " in mistake and "hidden" not in mistake
+        assert mistake.startswith(name)
+        assert "; expected " in mistake
+        assert "hidden" not in mistake
 
 
 @pytest.mark.parametrize(("day", "after"), [("Wednesday", 1), ("sat", 4), ("Monday", 6), ("Tuesday", 7)])
@@ -57,7 +59,9 @@ def test_the_schedule_follows_every_patch_tuesday(day: str, after: int, delay: b
     after += 7 * delay
     start, _, rule = convert(f"{day} 09:30 Europe/Berlin", "awx_setup_schedule", delay).partition(" RRULE:")
     parts = dict(each.split("=") for each in rule.split(";"))
-    assert (start, parts["FREQ"], parts["INTERVAL"]) == ("DTSTART;TZID=Europe/Berlin:20260101T093000", "MONTHLY", "1")
+    assert start == "DTSTART;TZID=Europe/Berlin:20260101T093000"
+    assert parts["FREQ"] == "MONTHLY"
+    assert parts["INTERVAL"] == "1"
     days = [date(2026, 1, 1) + timedelta(number) for number in range(3 * 365)]
     dates = parts["BYMONTHDAY"].split(",")
     launches = [each for each in days if f"{each:%a}"[:2].upper() == parts["BYDAY"] and str(each.day) in dates]
@@ -67,7 +71,8 @@ def test_the_schedule_follows_every_patch_tuesday(day: str, after: int, delay: b
 
 def test_a_rule_of_awx_stays_as_it_is() -> None:
     rule = "DTSTART:20260101T090000Z RRULE:FREQ=WEEKLY;INTERVAL=1"
-    assert find_mistakes({"awx_setup_schedule": rule}) == [] and convert(rule, "awx_setup_schedule") == rule
+    assert find_mistakes({"awx_setup_schedule": rule}) == []
+    assert convert(rule, "awx_setup_schedule") == rule
     (mistake,) = find_mistakes({"awx_setup_schedule": rule, "awx_setup_delay": "yes"})
     assert mistake.startswith("awx_setup_delay cannot move")
 

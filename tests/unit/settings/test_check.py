@@ -64,7 +64,8 @@ def test_a_mistake_of_several_hosts_is_reported_once() -> None:
     )
     assert [found["what"] for found in check({"n1": wrong, "n2": wrong})] == ["mailops_exchange_home is 'west' (a.yml)"]
     (some,) = check({"n1": wrong, "n2": wrong, "n3": right})
-    assert (some["host"], some["what"]) == ("", "mailops_exchange_home is 'west' (a.yml, for n1, n2)")
+    assert some["host"] == ""
+    assert some["what"] == "mailops_exchange_home is 'west' (a.yml, for n1, n2)"
     assert check({"n1": wrong, "n2": right})[0]["host"] == "n1"
     assert check({f"n{number}": right if number == 9 else wrong for number in range(10)})[0]["what"].endswith(
         "for n0, n1, n2, n3 and 5 more)"
@@ -78,7 +79,8 @@ def test_a_setting_is_called_as_it_was_given() -> None:
 
 def test_a_template_that_is_none_names_the_variable_and_how_to_write_it() -> None:
     (found,) = check({"n1": [GivenVariable("mailops_exchange_setup_password", None, "", "holds {{")]})
-    assert found["what"] == "mailops_exchange_setup_password holds {{" and "{% raw %}" in found["remedy"]
+    assert found["what"] == "mailops_exchange_setup_password holds {{"
+    assert "{% raw %}" in found["remedy"]
 
 
 def test_only_valid_values_are_checked_in_combination() -> None:

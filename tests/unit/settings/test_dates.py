@@ -134,7 +134,8 @@ def test_every_spelling_is_read_as_meant_and_printed_as_understood(
     )
     moment = dates.read(at.replace(tzinfo=zone).strftime(f"{day}{between}{clock}{offset}"))
     assert (moment.at.isoformat(), moment.whole_day) == (meant.isoformat(), False)
-    assert str(moment).startswith(f"{meant:%Y-%m-%d %H:%M}") and dates.read(str(moment)) == moment
+    assert str(moment).startswith(f"{meant:%Y-%m-%d %H:%M}")
+    assert dates.read(str(moment)) == moment
 
 
 @given(st.from_regex(r"[0-9]{1,4}([:.,h][0-9]{1,3}){0,2}", fullmatch=True))

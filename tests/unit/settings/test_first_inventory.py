@@ -43,7 +43,8 @@ def test_older_servers_are_in_a_group_of_their_version() -> None:
     unknown = server("X", **{**OLDER, "product": None})
     content = yaml.safe_load(written(server("MBX1", **OLDER), server("MBX2", **OLDER), unknown))["exchange_servers"]
     assert list(content["children"]["exchange_2003"]["hosts"]) == ["mbx1", "mbx2"]
-    assert list(content["hosts"]) == ["x"] and content["vars"]["ansible_connection"] == "mailops.exchange.winrm"
+    assert list(content["hosts"]) == ["x"]
+    assert content["vars"]["ansible_connection"] == "mailops.exchange.winrm"
 
 
 def test_the_inventory_uses_kerberos_where_possible() -> None:
@@ -57,8 +58,10 @@ def test_an_edge_server_waits_for_an_account_of_its_own() -> None:
     text = written(server("EX1"), server("EDGE1", role="edge"))
     assert list(yaml.safe_load(text)["exchange_servers"]["hosts"]) == ["ex1"]
     edge = yaml.safe_load(text.replace("# edge1:", "edge1:"))["exchange_servers"]["hosts"]["edge1"]
-    assert (edge["ansible_user"], edge["ansible_password"]) == ("EDGE1\\Administrator", "{{ vault_edge1_password }}")
-    assert edge["ansible_psrp_auth"] == "ntlm" and "-k -J" in text
+    assert edge["ansible_user"] == "EDGE1\\Administrator"
+    assert edge["ansible_password"] == "{{ vault_edge1_password }}"
+    assert edge["ansible_psrp_auth"] == "ntlm"
+    assert "-k -J" in text
 
 
 def test_a_server_is_described_by_version_and_role() -> None:
@@ -103,7 +106,8 @@ def test_an_address_that_is_none_is_no_template(text: str) -> None:
     content = yaml.safe_load("\n".join(lines))["exchange_servers"]["hosts"]
     assert content == {"ex1": {}, "ex2": {"ansible_host": "ex2.contoso.example"}}
     above = " ".join(line.strip(" #") for line in lines[lines.index("  hosts:") + 1 :] if line.startswith("    # "))
-    assert "as the address of ex1, which is not a DNS name" in above and "set ansible_host" in above
+    assert "as the address of ex1, which is not a DNS name" in above
+    assert "set ansible_host" in above
     assert "{" not in above
 
 
@@ -111,7 +115,8 @@ def test_an_address_that_is_none_is_no_template(text: str) -> None:
 def test_an_invalid_host_name_is_reported_and_left_out(text: str) -> None:
     lost = written(server(text, fqdn=text), server("EX2"))
     assert list(yaml.safe_load(lost)["exchange_servers"]["hosts"]) == ["ex2"]
-    assert "    # Left out: " in lost and "{{" not in lost
+    assert "    # Left out: " in lost
+    assert "{{" not in lost
     # Its DNS name may be valid.
     found = written(server(text, fqdn="EX1.Contoso.Example."), server("EX2"))
     hosts = yaml.safe_load(found)["exchange_servers"]["hosts"]

@@ -58,7 +58,8 @@ def test_the_inventory_name_is_derived_from_name_and_fqdn(
 ) -> None:
     told = inventory_name({"name": name, "fqdn": fqdn})
     assert told[:2] == found
-    assert word in told.remark and bool(told.remark) is bool(word)
+    assert word in told.remark
+    assert bool(told.remark) is bool(word)
 
 
 def test_an_address_outside_the_forest_is_reported_and_not_used() -> None:
@@ -72,5 +73,6 @@ def test_an_address_outside_the_forest_is_reported_and_not_used() -> None:
 @given(st.text(max_size=100), st.none() | st.text(max_size=100))
 def test_a_remark_is_one_plain_line(name: str, fqdn: str | None) -> None:
     for text in (inventory_name({"name": name, "fqdn": fqdn}).remark, printable_text(name)):
-        assert text.isprintable() and not {*"{}"} & {*text}
+        assert text.isprintable()
+        assert not {*"{}"} & {*text}
     assert len(printable_text(name)) <= 60

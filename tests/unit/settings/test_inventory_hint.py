@@ -50,7 +50,8 @@ def test_the_reason_is_named(
     path.write_bytes(data)
     monkeypatch.setattr(context, "CLIARGS", ImmutableDict(inventory=(str(path), "ex2,")))
     said = inventory_hint(GROUP, groups)
-    assert hint in said and bool(said) == bool(hint)
+    assert hint in said
+    assert bool(said) == bool(hint)
 
 
 def test_a_configuration_in_an_open_folder_is_named(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

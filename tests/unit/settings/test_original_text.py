@@ -37,7 +37,8 @@ def test_yes_and_no_are_known_from_the_environment_alone(monkeypatch: pytest.Mon
     for value in (False, 1.5):
         (mistake,) = read(rules, value)[1]
         assert "not quoted" in mistake.why
-        assert "single quotes" in mistake.remedy and "mailops.exchange.awx" in mistake.remedy
+        assert "single quotes" in mistake.remedy
+        assert "mailops.exchange.awx" in mistake.remedy
         assert "1.5" not in str(mistake)
     monkeypatch.setenv("MAILOPS_EXCHANGE_SHARE_PASSWORD", "No")
     assert setting(False, "share_password") == "No"

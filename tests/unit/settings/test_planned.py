@@ -67,16 +67,19 @@ def test_the_refusal_has_both_values_and_where_the_setting_belongs() -> None:
     found = planned.differences(snapshot({"lanes": 2}, "hosts.yml, line 3"), snapshot({"lanes": 1}, "site.yml, line 7"))
     text = planned.refusal(sentence for _path, sentence in found)
     assert "mailops_exchange_lanes is 1 (site.yml, line 7) in this play, but was 2 (hosts.yml, line 3) for the" in text
-    assert "into the inventory" in text and planned.refusal([]) == ""
+    assert "into the inventory" in text
+    assert planned.refusal([]) == ""
 
 
 def test_nothing_in_a_snapshot_depends_on_a_secret() -> None:
     one, other = (snapshot({"setup_password": word, "directory": {**LDAP, "password": word}}) for word in ("a", "b"))
-    assert one == other and one.keys() == {"setup_password", "directory"}
+    assert one == other
+    assert one.keys() == {"setup_password", "directory"}
 
 
 def test_the_table_has_only_settings_that_exist() -> None:
     keys = {"hooks": settings()[f"{PREFIX}hooks"].options, "step_tasks": step_definitions()}
     for path in ROWS:
         name, _dot, key = path.partition(".")
-        assert PREFIX + name in settings() and (not key or key in keys[name]), path
+        assert PREFIX + name in settings(), path
+        assert not key or key in keys[name], path

@@ -65,7 +65,9 @@ def test_only_given_values_that_differ_are_refused(name: str) -> None:
     assert refusals(ex1=None, ex2=own) == refusals(ex2=own, ex1=GivenVariable(name, "")) == []
     if name.removeprefix(PREFIX) in RUN_SETTINGS and settings()[name].default not in (None, []):
         (text,) = refusals(ex1=GivenVariable(name, settings()[name].default), ex2=own)
-        assert text.startswith(f"{name} is ") and f"for ex2 ({own.place})" in text and "for ex1" in text
+        assert text.startswith(f"{name} is ")
+        assert f"for ex2 ({own.place})" in text
+        assert "for ex1" in text
 
 
 @pytest.mark.parametrize("name", sorted(set(settings()) - {f"{PREFIX}hooks"}))

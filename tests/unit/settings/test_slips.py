@@ -76,4 +76,5 @@ def test_the_option_c_names_a_connection(monkeypatch, name, remedy):
 def test_the_end_keeps_the_zone_of_a_removed_start(stop, end):
     now = datetime.fromisoformat("2027-01-05 12:00Z").timestamp()
     resolved = window.resolve("", stop, now, "Saturday 22:00 America/New_York")
-    assert (resolved.start, resolved.closes) == (None, datetime.fromisoformat(end).timestamp())
+    assert resolved.start is None
+    assert resolved.closes == datetime.fromisoformat(end).timestamp()

@@ -90,7 +90,8 @@ def test_every_setting_has_one_scope() -> None:
 def test_the_planner_has_the_same_words_and_defaults() -> None:
     for name, words in CHOICE_OPTIONS.items():
         setting = settings()[PREFIX + name]
-        assert (set(setting.choices), setting.default) == (set(words), words[0])
+        assert set(setting.choices) == set(words)
+        assert setting.default == words[0]
 
 
 def test_the_guides_have_every_setting_of_a_run() -> None:
@@ -179,4 +180,5 @@ def test_no_variable_of_the_frame_is_named_like_the_default_of_an_option() -> No
     defaults = {
         ROLE_PREFIX + setting.partition(".")[0] for action in actions for setting in default_settings(action).values()
     }
-    assert "exchange_roll_cmdlets" in defaults and not defaults & names.keys()
+    assert "exchange_roll_cmdlets" in defaults
+    assert not defaults & names.keys()

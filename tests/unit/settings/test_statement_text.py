@@ -116,5 +116,6 @@ def test_a_stored_confirmation_is_not_recorded_as_just_given(
     of_inventory, stated = read_statements(with_stated([written], "A. Rossi: release_notes"))
     assert of_inventory.describe().endswith("2026-11-20: Read them. (standing confirmation in the inventory)")
     entry = stated.record_entry()
-    assert (entry.get("stored"), bool(entry["when"])) == (stored, stored is None)
+    assert entry.get("stored") == stored
+    assert bool(entry["when"]) == (stored is None)
     assert ("at launch" in stated.describe()) is (stored is None)

@@ -54,7 +54,8 @@ def test_another_one_is_refused_with_those_of_its_product(written: str, meant: s
         update_key(written, catalogue.load())
     assert written in caught.value.message
     assert ("Did you mean" in caught.value.remedy) is bool(meant)
-    assert meant in caught.value.remedy and others in caught.value.remedy
+    assert meant in caught.value.remedy
+    assert others in caught.value.remedy
     assert "exchange55-sp1" not in caught.value.remedy
 
 

@@ -227,17 +227,23 @@ def test_a_window_is_the_same_for_every_run_until_it_ends(now, zone, day, clock,
     if clock == stop:
         return
     found = window.resolve(start, stop, now)
-    assert now < found.closes and 0 < found.closes - found.opens <= 25 * 3600
+    assert now < found.closes
+    assert 0 < found.closes - found.opens <= 25 * 3600
+
     for later in (now, found.opens - 1, found.opens, found.opens + 1, found.closes - 1):
         assert later < now or window.resolve(start, stop, later) == found
     assert window.resolve(start, stop, found.closes).opens >= found.closes
     # Another job, at any time, reads the same moments from its texts.
     again = window.resolve(str(found.start), str(found.end), now + 1e7)
-    assert (again.opens, again.closes) == (found.opens, found.closes)
+    assert again.opens == found.opens
+    assert again.closes == found.closes
+
     # At the start, the clocks of that zone pass the time that was written.
     before, after = (datetime.fromtimestamp(found.opens - each, ZoneInfo(zone)).replace(tzinfo=None) for each in (1, 0))
     written = datetime.fromisoformat(f"{after:%F} {clock}")
-    assert before < written <= after and f"{written:%A} ".startswith(day)
+    assert before < written <= after
+    assert f"{written:%A} ".startswith(day)
+
     # No window was passed over, unless clocks skip it.
     previous = (written - timedelta(days=7 if day else 1)).replace(tzinfo=ZoneInfo(zone))
     assert previous.timestamp() <= now or not dates.time_exists(previous)

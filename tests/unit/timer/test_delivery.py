@@ -30,7 +30,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.timer.mail_settin
 )
 from ansible_collections.mailops.exchange.tests.support.services.mail_relay import Relay, attachments_of, body_of
 
-ON_CALL, SENDER = "oncall@contoso.example", "ansible@control.contoso.example"
+ON_CALL = "oncall@contoso.example"
+SENDER = "ansible@control.contoso.example"
 HEADERS = {"Subject", "From", "To", "Date", "Message-ID", "Auto-Submitted", "MIME-Version", "Content-Type"}
 
 
@@ -46,7 +47,9 @@ HEADERS = {"Subject", "From", "To", "Date", "Message-ID", "Auto-Submitted", "MIM
 )
 def test_settings_are_read_as_they_were_stored(tmp_path, typed, host, port):
     settings = parse_mail_settings(f"{ON_CALL}; o'neil@contoso.example, {ON_CALL}", typed, SENDER)
-    assert (settings.recipients, settings.host, settings.port) == ((ON_CALL, "o'neil@contoso.example"), host, port)
+    assert settings.recipients == (ON_CALL, "o'neil@contoso.example")
+    assert settings.host == host
+    assert settings.port == port
     (tmp_path / "timer").mkdir()
     (tmp_path / MAIL_FILE).write_text(mail_file_text(settings), encoding="utf-16")
     assert read_mail_settings(tmp_path) == settings
@@ -96,7 +99,9 @@ def test_text_from_servers_stays_text(text, shown):
             Mail(text, body, [Attachment("output.txt", "plain", body)]),
         )
     (mail,) = relay.mails
-    assert (mail["Subject"], set(mail), relay.recipients) == (shown, HEADERS, [[ON_CALL]])
+    assert mail["Subject"] == shown
+    assert set(mail) == HEADERS
+    assert relay.recipients == [[ON_CALL]]
     assert body_of(mail).split() == [*shown.split(), ".", "From", "here", "x" * 2000]
     assert attachments_of(mail)["output.txt"] == body.replace("\ud800", "?").replace("\r\n", "\n")
 
@@ -131,7 +136,8 @@ def test_tls_is_used_if_offered_and_verified_if_required(tmp_path, monkeypatch):
             send_test_mail(parse_mail_settings(ON_CALL, plain.address, SENDER, require_tls=True))
         monkeypatch.setenv("SSL_CERT_FILE", str(certificate))
         send_test_mail(required)
-    assert (relay.encrypted, plain.mails) == ([True, True], [])
+    assert relay.encrypted == [True, True]
+    assert plain.mails == []
 
 
 def test_the_local_sendmail_gets_the_mail_and_its_error_is_shown(tmp_path, monkeypatch):
@@ -161,7 +167,8 @@ def test_the_local_sendmail_gets_the_mail_and_its_error_is_shown(tmp_path, monke
 )
 def test_a_display_name_is_left_out(typed):
     settings = parse_mail_settings(typed, sender=f"The Timer <{SENDER}>")
-    assert (settings.recipients, settings.sender) == ((ON_CALL, "b@contoso.example"), SENDER)
+    assert settings.recipients == (ON_CALL, "b@contoso.example")
+    assert settings.sender == SENDER
 
 
 @pytest.mark.parametrize("busy", [ON_CALL, "DATA"])
@@ -173,7 +180,8 @@ def test_a_busy_relay_is_asked_again_but_not_for_ever(busy):
         relay.busy[busy] = 3
         with pytest.raises(NotDelivered, match="451") as caught:
             send_mail(settings, Mail("a", "b"), Patience((0, 0)))
-    assert relay.recipients == [[ON_CALL]] and "try again" in caught.value.remedy
+    assert relay.recipients == [[ON_CALL]]
+    assert "try again" in caught.value.remedy
 
 
 def test_a_further_attempt_is_only_for_those_who_were_put_off():

@@ -225,7 +225,8 @@ def test_a_kill_names_the_server_whose_step_has_no_result(mail_of):
 @pytest.mark.parametrize(("seconds", "was_waiting"), [(3600, True), (-60, False)])
 def test_a_run_is_said_to_have_waited_only_before_its_window(mail_of, seconds, was_waiting):
     mail = mail_of("apply", "KILL", {}, stage=Stage.RUNNING, window_opens=time.time() + seconds)
-    assert ("will not update" in mail.subject, "no longer waits" in mail.body) == (was_waiting, was_waiting)
+    assert ("will not update" in mail.subject) == was_waiting
+    assert ("no longer waits" in mail.body) == was_waiting
 
 
 def test_a_run_that_could_not_start_shows_no_record_and_no_secret(mail_of):
@@ -236,7 +237,8 @@ def test_a_run_that_could_not_start_shows_no_record_and_no_secret(mail_of):
         == "An earlier run has left ex2 OUT OF SERVICE; Action needed: apply could not start: YAML parsing failed"
     )
     assert [each.name for each in mail.attachments] == ["output.txt"]
-    assert "hunter2" not in mail.body + mail.attachments[0].text and "CHANGE RECORD" not in mail.body
+    assert "hunter2" not in mail.body + mail.attachments[0].text
+    assert "CHANGE RECORD" not in mail.body
 
 
 def test_without_the_callback_nobody_is_told_that_nothing_has_changed(mail_of):
@@ -245,7 +247,8 @@ def test_without_the_callback_nobody_is_told_that_nothing_has_changed(mail_of):
 
 def test_the_catalogue_has_no_record(mail_of):
     mail = mail_of("catalogue", 0, {}, "builds.yml was written\n", has_begun=False, location="")
-    assert (mail.subject, "builds.yml was written" in mail.body) == ("Microsoft's list of builds was read", True)
+    assert mail.subject == "Microsoft's list of builds was read"
+    assert ("builds.yml was written" in mail.body) is True
 
 
 def test_a_long_output_is_cut_and_says_so(mail_of, monkeypatch):
@@ -271,7 +274,8 @@ def test_a_mail_that_is_too_large_is_sent_without_attachments_and_fails_the_unit
         after_run.main([])
     (mail,) = relay.mails
     assert (ended.value.code, attachments_of(mail)) == (os.EX_TEMPFAIL, {})
-    assert "The attachments are missing" in body_of(mail) and "552" in capsys.readouterr().out
+    assert "The attachments are missing" in body_of(mail)
+    assert "552" in capsys.readouterr().out
 
 
 @pytest.mark.parametrize(
@@ -283,7 +287,9 @@ def test_a_mail_that_is_too_large_is_sent_without_attachments_and_fails_the_unit
 )
 def test_the_body_has_one_date_with_its_zone_and_its_heading_once(mail_of, playbook, record, date):
     body = mail_of(playbook, 0, record).body
-    assert date in body and body.count("2027") == 1 and body.count("CHANGE RECORD") == 1
+    assert date in body
+    assert body.count("2027") == 1
+    assert body.count("CHANGE RECORD") == 1
 
 
 def test_the_mail_of_verify_has_the_report(mail_of, tmp_path):
@@ -308,11 +314,13 @@ def test_no_line_of_a_broken_file_is_mailed(mail_of, output):
     record = {**FAILED, "problems": [{**PROBLEM, "what": output}]}
     mail = mail_of("apply", 2, record, f"{output}\n3 servers were read\n")
     assert "hunter2" not in "".join([mail.subject, mail.body, *(each.text for each in mail.attachments)])
-    assert "only in the journal" in mail.body and mail.attachments[-1].text.endswith("\n3 servers were read\n")
+    assert "only in the journal" in mail.body
+    assert mail.attachments[-1].text.endswith("\n3 servers were read\n")
 
 
 def test_the_proxy_password_in_a_unit_of_release_1_4_0_is_not_mailed(mail_of, monkeypatch):
     proxy = "http://user:Winter#hunter2@proxy.contoso.example:8080"
     monkeypatch.setenv("https_proxy", proxy)
     mail = mail_of("ready", 2, readiness(confirm=[KB]), f"{proxy} is down", command=["env", f"https_proxy={proxy}"])
-    assert "confirm -e" in mail.body and "hunter2" not in mail.body + mail.attachments[-1].text
+    assert "confirm -e" in mail.body
+    assert "hunter2" not in mail.body + mail.attachments[-1].text

@@ -110,9 +110,12 @@ def test_each_wrong_answer_is_asked_for_again_and_no_other_is_lost(type_in):
         updates="exchange-newest-su, windows-updates",
         override_reason="Veeam runs nightly.",
     )
+
     # The third Saturday is the earlier date in April and May, and the later one in June.
     dates = "Sat 17 Apr, Sat 15 May, Sat 12 Jun. With a delay of one week: Sat 24 Apr, Sat 22 May, Sat 19 Jun (UTC)"
-    assert dates in shown[1] and dates in shown[4] and max(map(len, shown)) < 500
+    assert dates in shown[1]
+    assert dates in shown[4]
+    assert max(map(len, shown)) < 500
 
 
 @pytest.mark.parametrize("typed", ["no", "No.", ""])
@@ -177,7 +180,8 @@ def test_a_failed_test_mail_asks_again_at_once(type_in):
             "oncall", "nobody@contoso.example", "smtp://a", relay.address, "On Call <a@contoso.example>", ""
         )
         complete_mail(options(sender="timer@contoso.example"), None, send_test_mail)
-    assert relay.recipients == [["a@contoso.example"]] and "User unknown" in shown[4]
+    assert relay.recipients == [["a@contoso.example"]]
+    assert "User unknown" in shown[4]
 
 
 @pytest.mark.parametrize("password", ["Winter#26", "a[b", "a/b?c", "plain"])

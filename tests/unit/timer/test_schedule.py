@@ -52,7 +52,8 @@ def test_a_saturday_night():
 )
 def test_other_windows(start, last_ready, apply):
     found = calendars(start)
-    assert (found["ready"][-1], found["apply"]) == (last_ready, [apply])
+    assert found["ready"][-1] == last_ready
+    assert found["apply"] == [apply]
 
 
 def test_the_units_are_the_same_in_the_week_in_which_clocks_change():
@@ -98,7 +99,8 @@ def test_the_delay_moves_all_runs_but_the_first_ready():
 def test_a_run_in_the_next_month_still_belongs_to_its_patch_tuesday():
     first_of_may = datetime(2027, 5, 1, tzinfo=UTC)
     runs = next_runs(make_schedule("Thursday 02:00 UTC", "+72h", NOW, delay=True), first_of_may)
-    assert (format_moment(runs[0][0]), runs[0][1]) == ("Sun 2 May 2027, 06:00 UTC", "verify")
+    assert format_moment(runs[0][0]) == "Sun 2 May 2027, 06:00 UTC"
+    assert runs[0][1] == "verify"
 
 
 @pytest.mark.parametrize("delay", [False, True])

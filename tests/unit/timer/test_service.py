@@ -29,7 +29,8 @@ def test_systemd_accepts_the_unit(site):
     command = ["systemd-analyze", "verify", site.home / "exchange@apply.service"]
     done = subprocess.run(command, capture_output=True, text=True, check=False)
     # An unknown key is only a warning.
-    assert (done.returncode, done.stdout + done.stderr) == (0, "")
+    assert done.returncode == 0
+    assert done.stdout + done.stderr == ""
 
 
 @pytest.mark.ci
@@ -41,7 +42,8 @@ def test_a_missing_folder_or_environment_is_mailed(site, missing):
     assert result.subject == "Action needed: exchange@apply.service could not start"
     assert "Exchange 100% $A ${B} %i" in result.body.splitlines()[0]
     assert result.body.endswith("systemctl start --no-block exchange@apply.service\n")
-    assert "No such file" in result.attachments["output.txt"] and result.mailer.returncode == 1
+    assert "No such file" in result.attachments["output.txt"]
+    assert result.mailer.returncode == 1
 
 
 def test_an_environment_that_breaks_during_the_run_gives_no_false_result(site):
@@ -54,7 +56,8 @@ def test_an_environment_that_breaks_during_the_run_gives_no_false_result(site):
     result = site.run("apply", site.unit())
     assert result.subject == "Result of exchange@apply.service is UNKNOWN: check the servers"
     assert "hunter2" not in result.body + result.attachments["output.txt"]
-    assert (result.status, result.mailer.returncode) == (0, 1)
+    assert result.status == 0
+    assert result.mailer.returncode == 1
 
 
 @pytest.mark.ci

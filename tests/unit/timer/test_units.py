@@ -76,7 +76,8 @@ def test_a_second_folder_gets_its_own_units_and_learns_of_the_first(tmp_path):
         file.unlink()
     installed = read_installed(other, tmp_path)
     assert read_installed(FOLDER, tmp_path).name == "mailops-exchange"
-    assert (installed.name, installed.hand_made) == ("mailops-exchange-2", ())
+    assert installed.name == "mailops-exchange-2"
+    assert installed.hand_made == ()
     assert installed.elsewhere == ("mailops-exchange@apply.timer",)
 
 
@@ -116,7 +117,8 @@ def next_update(folder, system):
 def test_a_timer_of_release_1_4_0_keeps_its_answers_and_dates(tmp_path):
     folder = MANUALS / "release-1.4.0"
     answers = read_answers(folder)
-    assert (answers.start, answers.delay) == ("Saturday 22:00 Europe/Berlin", False)
+    assert answers.start == "Saturday 22:00 Europe/Berlin"
+    assert answers.delay is False
     assert next_update(folder, tmp_path) == ("Sat 16 Jan 2027, 22:00 Europe/Berlin", False)
     schedule = make_schedule(answers.start, answers.end, datetime(2027, 1, 1, tzinfo=UTC))
     timers = unit_files("mailops-exchange", FOLDER, "", schedule, catalogue=False)
@@ -152,7 +154,9 @@ def test_git_leaves_out_the_vaults_password_file(tmp_path, own, name):
     key.parent.mkdir(exist_ok=True)
     key.touch()
     content = with_ignored(own, Path(name))
-    assert content.startswith(own) and with_ignored(content, Path(name)) == content
+    assert content.startswith(own)
+    assert with_ignored(content, Path(name)) == content
     (tmp_path / ".gitignore").write_bytes(content)
     subprocess.run("git init -q && git add -A", shell=True, cwd=tmp_path, check=True)
-    assert is_tracked(tmp_path / ".gitignore") and not is_tracked(key)
+    assert is_tracked(tmp_path / ".gitignore")
+    assert not is_tracked(key)

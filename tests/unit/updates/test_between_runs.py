@@ -83,8 +83,10 @@ def running(*names: str, **kind: bool) -> ServerServices:
 
 
 # Exchange 2000 and 2003 have the same rules.
-BACK_END, FRONT_END = running("MSExchangeSA"), running("MSExchangeSA", "W3SVC", front_end=True)
-OF_5_5, MODERN = running("MSExchangeDS"), running("MSExchangeADTopology", modern=True)
+BACK_END = running("MSExchangeSA")
+FRONT_END = running("MSExchangeSA", "W3SVC", front_end=True)
+OF_5_5 = running("MSExchangeDS")
+MODERN = running("MSExchangeADTopology", modern=True)
 SERVICES = {
     "5.5-store": Service(OF_5_5, "MSExchangeIS", for_mail=True),
     "5.5-internet-mail": Service(OF_5_5, "MSExchangeIMC", for_mail=True),

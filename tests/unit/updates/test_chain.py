@@ -112,7 +112,9 @@ def test_gates_and_plan_agree(
     assert plan[1] or plan[0] == gates[0]
 
 
-SP2, ON_SP1, ON_SP2 = "exchange2003-sp2", "exchange2003-sp1-kb912442", "exchange2003-sp2-kb912442"
+SP2 = "exchange2003-sp2"
+ON_SP1 = "exchange2003-sp1-kb912442"
+ON_SP2 = "exchange2003-sp2-kb912442"
 
 
 @pytest.mark.parametrize(
@@ -148,4 +150,5 @@ def test_every_package_that_is_installed_is_looked_at() -> None:
     }
     view = replace(view, updates=[{**each, "package": known.get(each["id"], {})} for each in view.updates])
     (row,) = packages_and_levels.package(view)
-    assert (row.result, "the package is damaged" in row.observed) == ("failed", True)
+    assert row.result == "failed"
+    assert ("the package is damaged" in row.observed) is True

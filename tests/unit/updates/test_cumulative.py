@@ -70,7 +70,9 @@ def test_the_way_to_the_newest_one(product: str, build: str, keys: list[str], ch
 )
 def test_a_way_that_begins_with_another_update(product: str, build: str, keys: list[str], words: str) -> None:
     chain, problems = needs(product, build, *keys)
-    assert chain == () and len(problems) == 1 and words in problems[0]
+    assert chain == ()
+    assert len(problems) == 1
+    assert words in problems[0]
 
 
 @pytest.mark.parametrize(
@@ -97,7 +99,9 @@ def test_management_tools_are_gone_on_with_whoever_has_begun() -> None:
 
 def test_a_missing_operator_decision_is_requested_once() -> None:
     (said,) = needs("2019", "15.2.1544.25", "exchange2019-cu15", chosen=False)[1]
-    assert "diagnostic data" in said and "Extended Protection" in said and "choices of exchange2019-cu15" in said
+    assert "diagnostic data" in said
+    assert "Extended Protection" in said
+    assert "choices of exchange2019-cu15" in said
 
 
 def test_a_setup_that_has_broken_off_goes_on() -> None:

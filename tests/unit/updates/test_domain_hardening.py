@@ -18,17 +18,21 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.domain_ha
     remaining_preparation,
 )
 
-HOME, CHILD = "contoso.example", "child.contoso.example"
+HOME = "contoso.example"
+CHILD = "child.contoso.example"
 KNOWN = {key: {"id": key, **entry} for key, entry in load().items()}
 SETUP = r'"%ExchangeInstallPath%Bin\Setup.exe"'
-PLAIN, CHOSEN = "/IAcceptExchangeServerLicenseTerms", "/IAcceptExchangeServerLicenseTerms_DiagnosticDataOFF"
+PLAIN = "/IAcceptExchangeServerLicenseTerms"
+CHOSEN = "/IAcceptExchangeServerLicenseTerms_DiagnosticDataOFF"
 
 
 def chain(build: str) -> list[dict[str, Any]]:
     return [next(entry for entry in KNOWN.values() if entry["result"].get("build") == build)]
 
 
-OF_2013, OF_2016, OF_2019 = chain("15.0.1497.48"), chain("15.1.2507.23"), chain("15.2.1118.26")
+OF_2013 = chain("15.0.1497.48")
+OF_2016 = chain("15.1.2507.23")
+OF_2019 = chain("15.2.1118.26")
 
 
 def domain(name: str, hardened: bool | None, exchange: bool | None = True) -> dict[str, Any]:
@@ -60,12 +64,14 @@ def found(given: dict[str, Any], **chains: list[dict[str, Any]]) -> RemainingPre
 )
 def test_the_command_and_who_may_run_it(domains: list[dict[str, Any]], command: str, rights: str) -> None:
     told = found(directory(*domains), ex1=OF_2013)
-    assert (told.commands, told.rights) == ([f"{SETUP} {command}"], rights)
+    assert told.commands == [f"{SETUP} {command}"]
+    assert told.rights == rights
 
 
 def test_the_newest_exchange_of_the_organisation_does_it() -> None:
     mixed = found(directory(domain(HOME, False)), old=OF_2013, ex1=OF_2016, ex2=OF_2016)
-    assert (mixed.hosts, mixed.newer_server) == (("ex1", "ex2"), "")
+    assert mixed.hosts == ("ex1", "ex2")
+    assert mixed.newer_server == ""
     assert mixed.commands == [f"{SETUP} /PrepareAllDomains {CHOSEN}"]
     servers = {
         "NEW1": {"name": "NEW1", "full_build": "15.2.1118.7", "role": "mailbox"},
@@ -73,7 +79,8 @@ def test_the_newest_exchange_of_the_organisation_does_it() -> None:
         "EX1": {"name": "EX1", "full_build": "15.1.2507.6", "role": "mailbox"},
     }
     outside = found(directory(domain(HOME, False), servers=servers), ex1=OF_2016)
-    assert outside.newer_server == "NEW1" and "on NEW1, if it has" in outside.instructions
+    assert outside.newer_server == "NEW1"
+    assert "on NEW1, if it has" in outside.instructions
 
 
 def test_domain_preparation_is_listed_for_each_server_that_can_do_it() -> None:

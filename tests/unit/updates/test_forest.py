@@ -33,7 +33,8 @@ UPDATE: dict[str, Any] = complete_update(
         "licence": "/Accept",
     }
 )
-NEW, OLD = (17003, 16763, 13243), (17002, 16762, 13242)
+NEW = (17003, 16763, 13243)
+OLD = (17002, 16762, 13242)
 HOME = "contoso.example"
 
 
@@ -90,7 +91,8 @@ def test_what_setup_is_told_and_who_may(
     left = due(*controllers)
     assert left.switches == switches
     assert [command.split()[1] for command in left.commands()] == list(switches)
-    assert left.groups == groups and bool(left.rights) == bool(groups)
+    assert left.groups == groups
+    assert bool(left.rights) == bool(groups)
 
 
 def test_a_hybrid_organisation_gives_the_settings_of_exchange_online() -> None:
@@ -122,7 +124,8 @@ def test_numbers_that_may_not_be_read_are_no_reason_to_prepare_anything() -> Non
         is None
     )
     left = find_pending_preparation(UPDATE, complete(nothing))
-    assert left is not None and left.parts == ("schema", "organization", "domain"), "where there are none, it is due"
+    assert left is not None, "where there are none, it is due"
+    assert left.parts == ("schema", "organization", "domain"), "where there are none, it is due"
 
 
 def test_who_is_late_and_why() -> None:

@@ -92,13 +92,15 @@ def test_gate_plan_and_record_say_the_same(make: Any, said: str, unsaid: str) ->
     }
     for where, text in texts.items():
         assert said in text, where
-        assert unsaid not in text and "Control Panel" not in text, where
+        assert unsaid not in text, where
+        assert "Control Panel" not in text, where
 
 
 def test_the_management_tools_go_back_in_their_own_way() -> None:
     update = KNOWN["exchange2019-cu15"]
     hosts = {update["id"]: ["ex1", "adm1"]}
     server, tools = rollback_plans([update], hosts, ["adm1"])
-    assert "from ex1." in server.removal and server.restoring
+    assert "from ex1." in server.removal
+    assert server.restoring
     assert tools.summary.startswith("On adm1 only the management tools are updated")
     assert rollback_plans([update], {}) == []

@@ -55,7 +55,8 @@ def brought(made: dict[str, Any]) -> dict[str, str]:
     return {step["host"]: step["object"] for step in made["steps"] if step["step"] == "install_update"}
 
 
-SE_SU, SU_2019 = "exchangese-rtm-kb5128895", "exchange2019-cu15-kb5128896"
+SE_SU = "exchangese-rtm-kb5128895"
+SU_2019 = "exchange2019-cu15-kb5128896"
 
 
 def test_without_a_contract_the_others_are_updated() -> None:
@@ -63,7 +64,9 @@ def test_without_a_contract_the_others_are_updated() -> None:
     assert brought(made) == {"ex1": SE_SU}
     two, three = made["staying"]
     assert two.startswith("ex2: gets no update. Support for Exchange 2019 ended on 2025-10-14")
-    assert "contract, which has also ended" in two and "exchangese-rtm" in two and "new servers" in three
+    assert "contract, which has also ended" in two
+    assert "exchangese-rtm" in two
+    assert "new servers" in three
     # A site that had a contract has the package, too.
     made = plan(site(SE_SU, SU_2019), "exchange-2026-10-su", ex1="15.2.2562.17", ex2="15.2.1748.10")
     assert brought(made) == {"ex1": SE_SU, "ex2": SU_2019}
@@ -92,7 +95,9 @@ def test_a_server_without_a_way_in_place_does_not_keep_the_others_from_theirs() 
 def test_the_reachable_one_of_several_updates_is_reported() -> None:
     """CU2 cannot upgrade Exchange 2019 at all, RTM can do so from CU14 on."""
     way, missing = find_upgrade_path([KNOWN["exchangese-rtm"], CU2], "2019", "15.2.1258.28")
-    assert not way and missing and "Also specify the newest cumulative update" in missing[1]
+    assert not way
+    assert missing
+    assert "Also specify the newest cumulative update" in missing[1]
 
 
 def test_a_newer_server_is_skipped() -> None:

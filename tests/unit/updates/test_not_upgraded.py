@@ -47,10 +47,14 @@ def test_a_server_that_stays_on_an_older_exchange_is_reported_with_a_remedy(
     other["exchange"]["computer_name"] = "EX2"
     made, stays = plan(found, *names, ex2=other), f"stays on Exchange {found['exchange']['product']}."
     (text,) = made["staying"]
-    assert text.startswith(f"ex1: {stays}") and "Subscription Edition RTM" in text and instead in text
-    assert text in made["due"] and stays in runbook(made)
+    assert text.startswith(f"ex1: {stays}")
+    assert "Subscription Edition RTM" in text
+    assert instead in text
+    assert text in made["due"]
+    assert stays in runbook(made)
     done = [{"host": "ex1", "step": "install_update", "status": "ok"}]
-    assert text in planned_follow_up_tasks(made, done, []) and text not in planned_follow_up_tasks(made, done, [text])
+    assert text in planned_follow_up_tasks(made, done, [])
+    assert text not in planned_follow_up_tasks(made, done, [text])
 
 
 def test_a_run_that_can_update_no_server_is_refused() -> None:
@@ -90,5 +94,6 @@ def test_a_server_that_needs_another_update_first_is_refused() -> None:
 @pytest.mark.parametrize("found", [server("se", "15.2.2562.17"), server("2019", "15.2.1748.24")])
 def test_a_newer_server_is_left_as_it_is_and_named(found: dict[str, Any]) -> None:
     made = plan(found, "exchange2016-cu23")
-    assert (made["changes"], made["staying"]) == (False, [])
+    assert made["changes"] is False
+    assert made["staying"] == []
     assert [text for text in made["notices"] if text.startswith("ex1: skipped, because its Exchange is newer")]

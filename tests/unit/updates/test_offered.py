@@ -17,7 +17,8 @@ from ansible_collections.mailops.exchange.tests.support.data.reported_servers im
 
 SEARCH = "https://www.catalog.update.microsoft.com/Search.aspx?q="
 TITLE = "Security Update For Exchange Server Subscription Edition"
-DECEMBER, OCTOBER = "15.2.2562.58", "15.2.2562.56"
+DECEMBER = "15.2.2562.58"
+OCTOBER = "15.2.2562.56"
 
 
 def offered(build, number, title=TITLE):
@@ -45,9 +46,14 @@ def after_plan(found, build):
 def test_it_is_named_everywhere_with_its_download(number, name, query):
     found = offered(DECEMBER, number)
     rows, (lacks, (notice,)) = report(found), after_plan(found, DECEMBER)
-    assert (rows[0]["state"], rows[0]["lacks"], rows[0]["complete"], lacks) == ("behind", [name], True, {"ex1": [name]})
+    assert rows[0]["state"] == "behind"
+    assert rows[0]["lacks"] == [name]
+    assert rows[0]["complete"] is True
+    assert lacks == {"ex1": [name]}
     for text in (notice, "\n".join(table(rows)), page(rows, AT), describe_verdict(rows[0])):
-        assert name in text and SEARCH + query in text and "may already contain" not in text
+        assert name in text
+        assert SEARCH + query in text
+        assert "may already contain" not in text
     assert f'exchange_patch_lacking_update_info{{host="ex1",update="{name}",url="{SEARCH}{query}"}} 1' in metrics(
         rows, AT
     )

@@ -123,4 +123,5 @@ def test_the_fixes_that_a_cumulative_update_takes_away(before, after, guide, is_
 def test_only_a_public_security_update_is_looked_for_in_the_update_catalog(kb, is_listed):
     (entry,) = (each for each in KNOWN.values() if each["kb"] == kb)
     for text in (download_link(entry), where_to_find(entry)):
-        assert kb[2:] in text and ("catalog.update" in text) == is_listed
+        assert kb[2:] in text
+        assert ("catalog.update" in text) == is_listed

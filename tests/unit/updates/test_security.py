@@ -48,9 +48,11 @@ def test_a_server_on_an_older_cumulative_update_does_not_hold_up_the_others() ->
     made = make_plan({"hosts": hosts, "directory": None}, updates)
     assert [step["host"] for step in made["steps"] if step["step"] == "install_update"] == ["ex1"]
     two, three = made["staying"]
-    assert two.startswith("ex2: ") and "the server has CU13" in two
+    assert two.startswith("ex2: ")
+    assert "the server has CU13" in two
     assert "Install a newer cumulative update on the server first, or also specify" in two
-    assert "exchange2019-cu13-kb5049233" in two and "exchange2019-cu12-kb5032146" in three
+    assert "exchange2019-cu13-kb5049233" in two
+    assert "exchange2019-cu12-kb5032146" in three
 
 
 def test_a_server_left_out_of_service_by_a_run_is_returned() -> None:
@@ -72,4 +74,5 @@ def test_an_update_that_does_not_fit_is_refused(host: dict[str, Any], what: str,
     with pytest.raises(NoPlan) as refused:
         plan(ex1=host)
     (problem,) = refused.value.problems
-    assert what in problem["what"] and remedy in problem["remedy"]
+    assert what in problem["what"]
+    assert remedy in problem["remedy"]

@@ -31,7 +31,8 @@ from ansible_collections.mailops.exchange.tests.support.data.reported_servers im
 )
 from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import ROOT
 
-DECEMBER, JANUARY = date(2026, 12, 20), date(2027, 1, 20)
+DECEMBER = date(2026, 12, 20)
+JANUARY = date(2027, 1, 20)
 SU = {"title": "Security Update For Exchange Server Subscription Edition RTM SU9 (KB5999901)", "kb": ["5999901"]}
 CU = {"title": "Cumulative Update (KB9900101)", "kb": ["9900101"]}
 
@@ -173,7 +174,8 @@ def test_an_empty_offer_shows_the_build_and_the_date_also_if_that_is_recent():
 
 def test_a_harmful_update_is_named_whatever_was_specified():
     rows = rows_of({"ex1": se(**HARMED)}, [OCTOBER])
-    assert "It has KB5126655" in table(rows)[2] and "See the remarks on ex1." in table(rows)[-1]
+    assert "It has KB5126655" in table(rows)[2]
+    assert "See the remarks on ex1." in table(rows)[-1]
     assert 'exchange_patch_harmful_updates{host="ex1"} 1\n' in metrics(rows, AT)
 
 
@@ -209,7 +211,9 @@ def test_whatever_fails_verify_shows_in_a_verdict(other, checks, verdicts):
 def test_the_advice_for_a_server_names_no_playbook(offer, launch, words):
     (row,) = rows_of({"ex1": se(offer)}, [NEWEST, WINDOWS])
     text = advise_on_server(row, launch, has_steps=offer is CU)
-    assert (words in text, bool(text), "apply" in text) == (True, bool(words), False)
+    assert (words in text) is True
+    assert bool(text) == bool(words)
+    assert ("apply" in text) is False
 
 
 @pytest.mark.parametrize(("path", "codes"), [("packages/su.msp", ["specified"]), (None, ["specified", "offered"])])

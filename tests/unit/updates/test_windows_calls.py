@@ -36,8 +36,11 @@ def update(title: str, number: int) -> dict[str, Any]:
     return {"title": title, "kb": [str(number)], "categories": ["Security Updates"]}
 
 
-A, B, REJECTED = update("First", 5000001), update("Second", 5000002), update("Preview", 5000003)
-WAITS, MARK = {"reboot_required": True}, {"marks": ["files are to be renamed"]}
+A = update("First", 5000001)
+B = update("Second", 5000002)
+REJECTED = update("Preview", 5000003)
+WAITS = {"reboot_required": True}
+MARK = {"marks": ["files are to be renamed"]}
 
 
 def answer(*offered: Any, installed: Any = (), failed: Any = (), selected: Any = (), **keys: Any) -> dict[str, Any]:
@@ -53,7 +56,9 @@ def begun(goal: str = INSTALLED) -> Calls:
     return calls
 
 
-DONE, FAILS, NOTHING = answer(installed=[A]), answer(failed=[A]), answer(REJECTED)
+DONE = answer(installed=[A])
+FAILS = answer(failed=[A])
+NOTHING = answer(REJECTED)
 BLOCKED = answer(selected=[A], **WAITS)
 #: Case -> each result with what follows it; the updates that are installed in the end, and a part of the problem.
 INSTALLATIONS: dict[str, tuple[list[tuple[Any, str]], list[Any], str]] = {
@@ -133,7 +138,9 @@ def test_what_follows_each_result(goal: str, case: str) -> None:
     for result, follows in results:
         assert calls.evaluate_result(result, SELECTION, result.get("marks", ())) == follows
     assert calls.installed == read_articles(installed)
-    assert (problem in calls.problem, bool(calls.problem), bool(calls.remedy)) == (True, bool(problem), bool(problem))
+    assert (problem in calls.problem) is True
+    assert bool(calls.problem) == bool(problem)
+    assert bool(calls.remedy) == bool(problem)
 
 
 @pytest.mark.parametrize(
@@ -174,7 +181,8 @@ def test_the_reject_list_also_excludes_accepted_definitions(reject: list[str], s
     assert (calls.state == SEARCHED) == searches
     if searches:
         assert calls.evaluate_result(answer(A, update("Security Intelligence Update", 2267602)), selection) == CALL
-    assert (calls.state, calls.asked) == (INSTALLED, read_articles([A]))
+    assert calls.state == INSTALLED
+    assert calls.asked == read_articles([A])
     assert ("KB2267602" in calls.arguments(selection)["accept_list"]) == expected
 
 
@@ -182,12 +190,14 @@ def test_the_reject_list_also_excludes_accepted_definitions(reject: list[str], s
 def test_the_first_call_selects_the_planned_updates_that_are_not_rejected(goal: str, accept: list[str]) -> None:
     calls = Calls(goal)
     calls.begin(read_articles([A, REJECTED]), Selection(["*"], accept, ["Preview"]))
-    assert (calls.state, calls.asked) == (goal, read_articles([A]))
+    assert calls.state == goal
+    assert calls.asked == read_articles([A])
 
 
 def test_only_the_reject_list_is_refused_for_an_entry_that_is_no_pattern() -> None:
     calls = Calls(SEARCHED)
-    assert (calls.evaluate_result(answer(A), Selection(["*"], accept=["*First*"])), calls.problem) == (END, "")
+    assert calls.evaluate_result(answer(A), Selection(["*"], accept=["*First*"])) == END
+    assert calls.problem == ""
 
 
 def test_the_marks_that_survive_a_restart_are_known() -> None:
@@ -218,7 +228,8 @@ def test_a_call_is_repeated_once_for_each_pause_since_the_last_result() -> None:
     calls.count_failure("timeout")
     calls.evaluate_result(FAILS, SELECTION)
     assert [calls.count_failure("timeout") for _call in range(len(PAUSES) + 1)] == [*[RETRY] * len(PAUSES), END]
-    assert f"{len(PAUSES) + 1} times in a row: timeout" in calls.problem and calls.remedy
+    assert f"{len(PAUSES) + 1} times in a row: timeout" in calls.problem
+    assert calls.remedy
 
 
 @pytest.mark.parametrize(
@@ -229,7 +240,8 @@ def test_a_lost_call_has_installed_what_is_no_longer_offered(goal: str, result: 
     calls = begun(goal)
     calls.count_failure("timeout")
     calls.evaluate_result(result, SELECTION)
-    assert (article_names(calls.installed), calls.changed) == (installed, goal == INSTALLED)
+    assert article_names(calls.installed) == installed
+    assert calls.changed == (goal == INSTALLED)
 
 
 def test_ever_new_updates_have_an_end() -> None:

@@ -35,9 +35,11 @@ def test_each_reason_is_either_a_notice_or_a_follow_up_task(reason: str) -> None
     tasks = [text.partition(f" Write {CATEGORIES_SETTING} ")[:2] for text in follow_up_tasks(hosts)]
     if reason in ("unknown_category", "mistyped_category"):
         expected = [(f"{host}: {sentence}", f" Write {CATEGORIES_SETTING} ") for host in ("ex1", "ex2")]
-        assert (notices(hosts), tasks) == ([], expected)
+        assert notices(hosts) == []
+        assert tasks == expected
     else:
-        assert (notices(hosts), tasks) == ([f"ex1, ex2: {sentence}"], [])
+        assert notices(hosts) == [f"ex1, ex2: {sentence}"]
+        assert tasks == []
 
 
 INSTALLED = {"exchange": {"hotfixes": ["KB5000001"]}}

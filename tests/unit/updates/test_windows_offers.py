@@ -198,15 +198,18 @@ def test_any_title_selects_its_own_update_and_any_entry_is_understood(text: str,
 def test_no_text_of_windows_update_begins_a_line() -> None:
     text = "Tools\r\n~!id\x85Missing: nothing\u2028."
     (offer,) = Selection(USUAL).offers(result(text, text))
-    assert len(windows_notices.describe_left_out(offer).splitlines()) == 1 and "~!id" in offer["categories"][0]
+    assert len(windows_notices.describe_left_out(offer).splitlines()) == 1
+    assert "~!id" in offer["categories"][0]
     (row,) = result(failure_hresult_code=1, failure_msg=text)["filtered_updates"].values()
     calls = Calls(goal="installed")
     while calls.evaluate_result({"updates": {"id": row}}, Selection(USUAL)) != END:
         assert not calls.problem
-    assert len(calls.problem.splitlines()) == 1 and "~!id" in calls.problem
+    assert len(calls.problem.splitlines()) == 1
+    assert "~!id" in calls.problem
 
 
 def test_a_search_selects_nothing() -> None:
     """win_updates accepts the license terms of what it selects."""
     accepted = Calls(goal="searched").arguments(Selection(["*"], accept=[".*"]))["accept_list"]
-    assert accepted and not any(re.search(pattern, TITLE) for pattern in accepted)
+    assert accepted
+    assert not any(re.search(pattern, TITLE) for pattern in accepted)

@@ -26,7 +26,9 @@ from ansible_collections.mailops.exchange.tests.support.data.reported_servers im
 from ansible_collections.mailops.exchange.tests.support.data.single_servers import OLD, server
 
 KNOWN = load()
-SU, WINDOWS, RESTART = "exchange2019-cu15-kb5128896", "windows-updates", "pending-restart"
+SU = "exchange2019-cu15-kb5128896"
+WINDOWS = "windows-updates"
+RESTART = "pending-restart"
 OUT = {"maintenance": {"offline": True}}
 
 
@@ -57,7 +59,9 @@ def test_an_entry_needs_only_a_title_and_a_file_next_to_the_catalogue(tmp_path: 
         load([str(tmp_path / "site.yml")], needed=["site-tool"])
     (tmp_path / "patch.yml").touch()
     entry = load([str(tmp_path / "site.yml")])["site-tool"]
-    assert (entry["kind"], entry["tasks"], entry["check"]) == ("tasks", str(tmp_path / "patch.yml"), None)
+    assert entry["kind"] == "tasks"
+    assert entry["tasks"] == str(tmp_path / "patch.yml")
+    assert entry["check"] is None
 
 
 @pytest.mark.parametrize(
@@ -161,7 +165,8 @@ def test_follow_up_tasks_include_those_of_the_releases_that_a_server_has_left_ou
 def test_newer_updates_are_named_with_their_download() -> None:
     final = {"ex1": {"product": "se", "build": "15.2.2562.56"}, "ex2": {"product": "se", "build": "15.2.2562.99"}}
     lacks, notices = follow_up.missing_after_plan(final, KNOWN)
-    assert (list(lacks), lacks["ex1"][0]) == (["ex1"], "exchange-2026-11-su")
+    assert list(lacks) == ["ex1"]
+    assert lacks["ex1"][0] == "exchange-2026-11-su"
     assert [text.startswith("ex1: there is a newer update") and "Download" in text for text in notices] == [True]
 
 

@@ -14,7 +14,8 @@ from datetime import UTC, datetime
 from types import ModuleType
 from typing import Any
 
-VARIABLE, LAST = "TESTS_LAST_RELEASE", "exchange-2026-12-su"
+VARIABLE = "TESTS_LAST_RELEASE"
+LAST = "exchange-2026-12-su"
 
 
 def hide_later_releases(yaml: ModuleType) -> None:

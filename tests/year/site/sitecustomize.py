@@ -13,7 +13,8 @@ from pathlib import Path
 from typing import Any
 
 _CLOCK = Path(os.environ["FAKETIME_TIMESTAMP_FILE"])
-_LONG, _CACHED = 30, int(os.environ["FAKETIME_CACHE_DURATION"])
+_LONG = 30
+_CACHED = int(os.environ["FAKETIME_CACHE_DURATION"])
 _stat = Path.stat
 
 
@@ -39,5 +40,6 @@ def sleep(seconds: float) -> None:
     select.select([], [], [], seconds)
 
 
-Path.stat, time.sleep = stat, sleep
+Path.stat = stat
+time.sleep = sleep
 CACHES = runpy.run_path(str(Path(__file__).parents[2] / "utils/quick/sitecustomize.py"))

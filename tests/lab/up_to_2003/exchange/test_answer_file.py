@@ -50,7 +50,8 @@ def test_a_package_that_will_not_unpack_stops_the_run_before_any_outage(
 ) -> None:
     with site(tmp_path, key, entry, "dialog", hosts=hosts) as lab:
         run = lab.run()
-        assert run.outcome == "stopped" and "did not unpack" in str(run.record)
+        assert run.outcome == "stopped"
+        assert "did not unpack" in str(run.record)
         assert {step["step"] for step in run.record["steps"]} == {"stage_package"}
 
 
@@ -60,11 +61,14 @@ def test_a_rerun_tries_the_unpacking_again_and_ends_without_an_operator(tmp_path
         lab.world.estate["package"]["unpacks"] = "subfolder"
         run = lab.run()
         host = lab.world.hosts["mbx1"]
-        assert (run.outcome, host.service_pack, run.plan["steps"][0]["step"]) == ("done", 2, "stage_package")
+        assert run.outcome == "done"
+        assert host.service_pack == 2
+        assert run.plan["steps"][0]["step"] == "stage_package"
         for name in ("answers.txt", "unpacked.txt"):
             assert not host.files.exists(rf"{host.system_root}\mailops\{SP2}\{name}")
         shown = f"{run.record} {run.plan} {run.said} {run.calls}"
-        assert "secret-of-setup" not in shown and hashlib.sha256(ANSWERS).hexdigest() not in shown
+        assert "secret-of-setup" not in shown
+        assert hashlib.sha256(ANSWERS).hexdigest() not in shown
 
 
 def test_the_plan_leaves_nodes_to_the_operator_and_covers_the_answers(tmp_path: Path) -> None:
@@ -90,7 +94,8 @@ def test_ready_refuses_a_package_on_a_share_only_without_any_way_to_its_hash(
         assert lab.run("ready", extra=by_operator).record["readiness"]["ready"]
         monkeypatch.setattr(DirectRpcSession, "new_link", refuse_connection)
         (failure,) = [row for row in lab.run("ready", extra=by_operator).record["gates"] if row["result"] == "failed"]
-        assert failure["id"] == "package" and "SHA-256" in failure["observed"]
+        assert failure["id"] == "package"
+        assert "SHA-256" in failure["observed"]
 
 
 def test_a_failed_setup_leaves_the_answers_on_no_server_and_is_repeated_with_them(tmp_path: Path) -> None:

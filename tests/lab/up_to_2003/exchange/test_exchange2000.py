@@ -67,7 +67,8 @@ def test_all_three_parts_of_the_suite_count(host: dict[str, Any], before_restart
 def test_the_suites_pack_is_judged_by_exchange_and_asks_for_its_restart() -> None:
     before, after = suite_host(1, 2, 0), suite_host(3, 2, 0)
     outcome = evaluate_installation(load()[SUITE], 3010, [], before, after)
-    assert (outcome.success, outcome.restart_required) == (True, True)
+    assert outcome.success is True
+    assert outcome.restart_required is True
     assert evaluate_installation(load()[SUITE], 0, [], before, after).restart_required
     assert not evaluate_installation(load()[SUITE], 3010, [], before, before).success
 
@@ -76,11 +77,15 @@ def test_the_suite_before_and_after_its_pack() -> None:
     hosts = {"sbs1": {"os_service_pack": 2, "service_pack": 1, "edition": "small_business"}}
     with exchange2000_lab(hosts, update=SUITE, controllers={"sbs1": {}}) as lab, opened(lab, "sbs1") as session:
         found = read_exchange(session)
-        assert (found["edition"], found["suite_service_pack"], found["os"]["service_pack"]) == ("small_business", 0, 2)
+        assert found["edition"] == "small_business"
+        assert found["suite_service_pack"] == 0
+        assert found["os"]["service_pack"] == 2
         hand = Setup(lab)
         assert hand.install("sbs1", SUITE) == 3010
         waiting = read_exchange(session)
-        assert (waiting["service_pack"], waiting["suite_service_pack"], waiting["os"]["service_pack"]) == (3, 0, 2)
+        assert waiting["service_pack"] == 3
+        assert waiting["suite_service_pack"] == 0
+        assert waiting["os"]["service_pack"] == 2
         hand.restart("sbs1")
         session.reconnect()
         assert shows_update(load()[SUITE], read_exchange(session))
@@ -95,7 +100,8 @@ def test_a_service_pack_by_hand_on_windows_2000(terminal_services: bool) -> None
             session.set_start_type("TermService", "disabled")
             session.stop_service("TermService", timeout=600)
         result = install(session, load()[SP3], method="operator")
-        assert (result["success"], result["restart_required"]) == (True, terminal_services)
+        assert result["success"] is True
+        assert result["restart_required"] == terminal_services
         violations = [each["rule"] for each in lab.world.referee.report()["violations"]]
         assert (8 in violations) is terminal_services
     text = " ".join(said)
@@ -117,7 +123,9 @@ def test_a_package_that_was_proved_is_read_again_only_where_it_was_written_since
         update = load()["exchange2000-kb870540"]
         update["package"] |= {"sha256": hashlib.sha256(b"right\r\n").hexdigest(), "size": None}
         found, proof = early_proof.prove(session, update, path)
-        assert (found["staged"], read) == (True, [path])
+        assert found["staged"] is True
+        assert read == [path]
+
         package.prove_again(session, update, folder, proof, path)
         assert read == [path]
         # The new file has the same size, but was written later.
@@ -132,7 +140,8 @@ def test_a_conferencing_server_by_its_services() -> None:
     with exchange2000_lab({"conf1": {"edition": "conferencing"}, "mbx1": {}}) as lab:
         with opened(lab, "conf1") as session:
             found = read_exchange(session)
-        assert (found["edition"], found["suite_service_pack"]) == ("conferencing", None)
+        assert found["edition"] == "conferencing"
+        assert found["suite_service_pack"] is None
         assert found["services"]["MSExchangeCONF"] == {"state": "running", "start_type": "auto"}
         with opened(lab, "mbx1") as session:
             assert read_exchange(session)["edition"] is None
@@ -150,7 +159,8 @@ def test_a_store_that_upgrades_its_databases_is_waited_for() -> None:
     assert started["services"]["MSExchangeIS"]["state"] == "running"
     assert said[0] == "mbx1: MSExchangeIS: starting; the store may be upgrading its databases"
     assert any("waiting for MSExchangeIS to start: " in line and "of at most 4 h" in line for line in said)
-    assert said[-1].startswith("mbx1: the store has upgraded ") and said[-1].endswith("databases (event 1185)")
+    assert said[-1].startswith("mbx1: the store has upgraded ")
+    assert said[-1].endswith("databases (event 1185)")
 
 
 def test_its_time_is_not_endless() -> None:
@@ -173,13 +183,18 @@ def test_a_front_end_leaves_its_set_and_joins_again_without_reg_exe() -> None:
     hosts: dict[str, Any] = {name: {"role": "front_end", "load_balanced": "web"} for name in ("fe1", "fe2")}
     with exchange2000_lab({**hosts, "mbx1": {}}) as lab, opened(lab, "fe1") as session:
         left = nlb.leave(session, 600)
-        assert (left["changed"], left["after"]) == (True, {"rotation": "out"})
+        assert left["changed"] is True
+        assert left["after"] == {"rotation": "out"}
         found = nlb.read(session)
-        assert (found.rotation, [each.mode for each in found.interfaces]) == ("out", [0])
+        assert found.rotation == "out"
+        assert [each.mode for each in found.interfaces] == [0]
         joined = nlb.join(session, 600)
-        assert (joined["changed"], joined["after"]) == (True, {"rotation": "in"})
+        assert joined["changed"] is True
+        assert joined["after"] == {"rotation": "in"}
         found = nlb.read(session)
-        assert (found.rotation, [each.mode for each in found.interfaces], found.state_file) == ("in", [1], None)
+        assert found.rotation == "in"
+        assert [each.mode for each in found.interfaces] == [1]
+        assert found.state_file is None
 
 
 def test_no_edition_but_the_suites_gets_its_pack() -> None:

@@ -73,7 +73,10 @@ def test_a_server_with_everything(tmp_path: Path, language: str) -> None:
         "display_name": "Microsoft Exchange System Attendant",
         "start_type": "auto",
     }
-    assert (found["note"], found["optimizer"], found["tuning_saved"], found["monitors"]) == (None, None, False, [])
+    assert found["note"] is None
+    assert found["optimizer"] is None
+    assert found["tuning_saved"] is False
+    assert found["monitors"] == []
     assert set(found["addons"]) == {"mailbox_manager", "interorg_replication"}
     assert all(addon == {"version": "5.5.2650.24", "due": True} for addon in found["addons"].values())
 
@@ -82,10 +85,12 @@ def test_a_bare_server_with_the_service_pack_and_a_monitor(tmp_path: Path) -> No
     more = "    processes: [perfmon.exe]\n  mbx2: {os: nt4, monitors: [mbx1]}\n"
     with exchange55_lab(tmp_path, more, service_pack=4) as lab:
         found = observed(lab, [])
-        assert (found["addons"], found["monitors"]) == ({}, ["perfmon.exe"])
+        assert found["addons"] == {}
+        assert found["monitors"] == ["perfmon.exe"]
         with opened(lab, "mbx2") as session:
             other = read_exchange55(session, read_exchange(session), [])
-    assert other is not None and other["monitors"] == ["admin.exe"]
+    assert other is not None
+    assert other["monitors"] == ["admin.exe"]
 
 
 def test_add_ons_of_the_installed_level_are_not_due(tmp_path: Path) -> None:
@@ -167,7 +172,8 @@ def test_a_directory_that_takes_its_time(tmp_path: Path, language: str) -> None:
     with exchange55_lab(tmp_path, f"{FULL}    directory_stop_minutes: 12\n", language=language, speed=600) as lab:
         with opened(lab, progress=said.append) as session:
             result = services55.stop(session, 600)
-            assert result["changed"] and set(result["after"].values()) == {"stopped"}
+            assert result["changed"]
+            assert set(result["after"].values()) == {"stopped"}
             assert list(result["after"])[-4:] == CORE[::-1]
             assert set(CORE) < set(read_saved_services(session) or {})
             assert services55.stop(session, 600)["changed"] is False
@@ -176,7 +182,8 @@ def test_a_directory_that_takes_its_time(tmp_path: Path, language: str) -> None:
         assert set(CORE) < set(down(lab))
         with opened(lab) as session:
             result = services55.restore(session, 600)
-            assert (result["changed"], set(result["after"].values())) == (True, {"running"})
+            assert result["changed"] is True
+            assert set(result["after"].values()) == {"running"}
             assert read_saved_services(session) is None
             assert services55.restore(session, 600)["changed"] is False
         assert down(lab) == []
@@ -188,9 +195,8 @@ def test_third_party_services_that_depend_on_exchange_are_restarted(tmp_path: Pa
             lab.world.hosts["mbx1"].services["FaxGate"].after = ["MSExchangeIS"]
         with opened(lab) as session:
             stopped = services55.stop(session, 600)["after"]
-            assert stopped["FaxGate"] == "stopped" and list(stopped).index("FaxGate") < list(stopped).index(
-                "MSExchangeIS"
-            )
+            assert stopped["FaxGate"] == "stopped"
+            assert list(stopped).index("FaxGate") < list(stopped).index("MSExchangeIS")
             services55.restore(session, 600)
         assert down(lab) == []
 

@@ -132,7 +132,8 @@ def test_host_output_is_sanitized_for_the_terminal(connection: Any) -> None:
     for error in (CommandFailed, Unreachable):
         with pytest.raises(AnsibleError) as caught, connection.translate_errors():
             raise error("the host says \x1b[2Jall is well\x9b1m")
-        assert "[2Jall is well" in str(caught.value) and str(caught.value).isprintable()
+        assert "[2Jall is well" in str(caught.value)
+        assert str(caught.value).isprintable()
 
 
 def test_a_session_for_an_action(connection: Any) -> None:

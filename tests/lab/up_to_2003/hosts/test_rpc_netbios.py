@@ -54,7 +54,8 @@ def test_a_session_by_name_on_another_port(lab: Lab) -> None:
 def test_a_name_that_the_host_does_not_have(lab: Lab) -> None:
     with opened(lab, netbios_name="OTHER") as session, pytest.raises(Unreachable) as raised:
         session.registry_values(NAME)
-    assert "Called Name:OTHER" in raised.value.message and "netbios_name" in raised.value.remedy
+    assert "Called Name:OTHER" in raised.value.message
+    assert "netbios_name" in raised.value.remedy
 
 
 def test_the_name_of_any_server(lab: Lab) -> None:

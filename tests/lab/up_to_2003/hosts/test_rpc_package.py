@@ -55,7 +55,9 @@ def test_staged_once_and_proved_by_reading_back(lab: Lab, source: str) -> None:
         update = update_of()
         assert observe(session, update, source, FOLDER)["needed"] is True
         result = stage(session, update, source, FOLDER)
-        assert (result["changed"], result["after"]["staged"], result["after"]["path"]) == (True, True, PLACE)
+        assert result["changed"] is True
+        assert result["after"]["staged"] is True
+        assert result["after"]["path"] == PLACE
         assert result["after"]["sha256"] == update["package"]["sha256"]
         assert session.file_size(PLACE + ".part") is None
         assert stage(session, update, source, FOLDER)["changed"] is False

@@ -294,6 +294,7 @@ def test_files_of_an_earlier_release_are_used_if_no_other_account_can_write_them
     files.write(r"C:\mailops\roll\owners.json", json.dumps(owners.make_state_file({"EVS1": "N1"})).encode())
     due = {"update": "exchange2000-sp3", "begun_at": 1.8e9, "installed_at": None, "databases": [], "earlier": None}
     files.write(r"C:\mailops\roll\backup-due.json", json.dumps(due).encode())
+
     try:
         if files.system != "server2003":
             with opened(lab) as session, pytest.raises(Refused, match="Everyone can change it") as told:
@@ -304,6 +305,7 @@ def test_files_of_an_earlier_release_are_used_if_no_other_account_can_write_them
             files.entry(r"C:\mailops").rights = rights.Rights(
                 own=(rights.Ace(identities.ADMINISTRATORS, rights.FULL, 3),), protected=True
             )
+
         with opened(lab) as session:
             assert read_json(session, "services.json") == {"SNMP": {}}
             remove_json(session, "services.json")
@@ -312,6 +314,7 @@ def test_files_of_an_earlier_release_are_used_if_no_other_account_can_write_them
             put_legacy_folder_away(session)
             assert backups_due.read_state_file(session) == due
             backups_due.forget(session)
+
         assert not files.exists(r"C:\mailops")
         assert [name for name in files.listdir(place) if name.startswith("earlier-")]
     finally:

@@ -33,6 +33,7 @@ def test_the_main_process_loads_what_a_host_uses(tmp_path: Path, connection: str
         "tasks": [{f"mailops.exchange.{module}": {"unknown": 1}} for module in ("cluster_info", "exchange_info")],
     }
     (tmp_path / "play.yml").write_text(yaml.safe_dump([play]), encoding="utf-8")
+
     done = subprocess.run(
         [sys.executable, "-c", MAIN],
         cwd=tmp_path,

@@ -69,10 +69,12 @@ def calm(lab: Lab) -> dict[str, Any]:
 )
 @pytest.mark.parametrize("kind", KINDS)
 def test_nothing_is_told_otherwise(lab: Lab, calm: dict[str, Any], monkeypatch: pytest.MonkeyPatch, kind: str) -> None:
-    assert (calm["service"], calm["left"]) == ([True, "stopped", True, "running"], [])
+    assert calm["service"] == [True, "stopped", True, "running"]
+    assert calm["left"] == []
     never = dict.fromkeys(weather._BETWEEN, (10**6, 10**6))
     monkeypatch.setattr(weather, "_BETWEEN", {**never, kind: (KINDS[kind], KINDS[kind])})
     lab.world.weather = 1 + list(KINDS).index(kind)
     lab.world.befell.clear()
     assert look(lab) == calm
-    assert set(lab.world.befell) == {kind} and lab.world.befell[kind] > 1
+    assert set(lab.world.befell) == {kind}
+    assert lab.world.befell[kind] > 1

@@ -17,14 +17,17 @@ def test_a_different_state_file_is_not_overwritten() -> None:
     run_task(node, ActionModule, OWNERS)
     with unchanged(node.world):
         result = run_task(node, ActionModule, {"owners": {"EVS1": "N2"}})
-    assert (result["failed"], result["changed"]) == (True, False)
+    assert result["failed"] is True
+    assert result["changed"] is False
     assert result["details"]["note"].items() >= OWNERS.items()
 
 
 def test_check_mode_predicts_the_change() -> None:
     node = node_session("n1")
     result = run_task(node, ActionModule, OWNERS, check_mode=True)
-    assert (result["changed"], result["before"], result["after"]) == (True, {"owners": None}, OWNERS)
+    assert result["changed"] is True
+    assert result["before"] == {"owners": None}
+    assert result["after"] == OWNERS
     planned = {**OWNERS, "step": {"step": "note_owners", "before": {"owners": None}, "after": OWNERS}}
     assert run_task(node, ActionModule, planned, check_mode=True)["changed"]
     assert run_task(node, ActionModule, {**planned, "possible_owners": {}}, check_mode=True)["failed"]

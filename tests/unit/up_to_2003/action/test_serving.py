@@ -107,17 +107,16 @@ class Directory:
 
 def test_an_online_virtual_server_is_left_alone(monkeypatch: pytest.MonkeyPatch) -> None:
     cluster = Cluster(monkeypatch, "N1", "online", False)
-    assert (cluster.serve()["changed"], cluster.did) == (False, [])
+    assert cluster.serve()["changed"] is False
+    assert cluster.did == []
 
 
 def test_a_virtual_server_of_the_old_version_goes_back(monkeypatch: pytest.MonkeyPatch) -> None:
     cluster = Cluster(monkeypatch, "N2", "partially_online", False)
     result = cluster.serve()
     assert cluster.did == ["move N1", "online"]
-    assert (result["before"], result["after"]) == (
-        {"owner": "N2", "state": "partially_online"},
-        {"owner": "N1", "state": "online"},
-    )
+    assert result["before"] == {"owner": "N2", "state": "partially_online"}
+    assert result["after"] == {"owner": "N1", "state": "online"}
     assert [event["event"] for event in result["events"]] == ["moved", "online"]
 
 

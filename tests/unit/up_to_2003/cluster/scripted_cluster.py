@@ -9,7 +9,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors impo
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.models import Output
 from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import CLUSTER, LabSession, world_of
 
-STORE, SMTP = "Information Store", "SMTP"
+STORE = "Information Store"
+SMTP = "SMTP"
 """Parts of the types of two resources."""
 
 

@@ -40,11 +40,15 @@ def test_the_group_is_read_and_driven(tmp_path: Path, language: str, os: str) ->
     with cluster55(tmp_path, FIX, language=language, os=os, wire=False) as estate, estate.session("n2") as session:
         state = read_cluster(session, 60)
         group = state.groups["Exchange"]
-        assert (group.owner, group.state, group.virtual_server) == ("N1", "online", True)
-        assert (group.possible_owners, group.preferred_owners) == (["N1", "N2"], ["N1"])
+        assert group.owner == "N1"
+        assert group.state == "online"
+        assert group.virtual_server is True
+        assert group.possible_owners == ["N1", "N2"]
+        assert group.preferred_owners == ["N1"]
         assert group.network_name == "EXCHANGE"
         assert group.hold == {"resource": ATTENDANT, "possible_owners": ["N1", "N2"]}
-        assert state.unknown == [] and {node.state for node in state.nodes.values()} == {"up"}
+        assert state.unknown == []
+        assert {node.state for node in state.nodes.values()} == {"up"}
         assert find_exchange_group(state.to_dict()) == "Exchange"
         assert sorted(services_of(state, "Exchange")) == sorted(SERVICES)
         kept = {name for name, entry in state.resources_of("Exchange").items() if entry.type in STAY_ONLINE_TYPES}
@@ -57,7 +61,8 @@ def test_the_group_is_read_and_driven(tmp_path: Path, language: str, os: str) ->
         assert moved["after"] == {"owner": "N2", "state": "partially_online"}
         assert [event["event"] for event in moved["events"]] == ["moved"]
         online = operations.bring_online(session, "Exchange", 600)
-        assert (online["after"]["owner"], online["after"]["state"]) == ("N2", "online")
+        assert online["after"]["owner"] == "N2"
+        assert online["after"]["state"] == "online"
         assert operations.bring_online(session, "Exchange", 600)["changed"] is False
         assert estate.leftovers() == []
         assert estate.world.referee.report()["violations"] == []
@@ -95,7 +100,8 @@ def test_a_table_that_cannot_be_read_for_certain_stops(
         assert told.value.message
         with pytest.raises(HostError):
             operations.take_offline(session, "Exchange", timeout=30)
-        assert estate.group.state == "online" and not session.mutated
+        assert estate.group.state == "online"
+        assert not session.mutated
 
 
 # -- the configuration

@@ -30,7 +30,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.cluste
 )
 def test_kinds(code: int, name: str, kind: str) -> None:
     found = explain_code(Output(code, ""))
-    assert (found.name, found.kind) == (name, kind)
+    assert found.name == name
+    assert found.kind == kind
 
 
 def test_the_number_in_the_message_counts_where_the_exit_code_is_plain_1() -> None:

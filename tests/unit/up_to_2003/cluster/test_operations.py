@@ -58,6 +58,7 @@ def test_the_state_of_the_cluster_in_one_round_trip(session: LabSession) -> None
     assert len(session.lines) == 1
     assert state["service"] == "running"
     assert state["nodes"] == {"N1": {"id": 1, "state": "up"}, "N2": {"id": 2, "state": "up"}}
+
     evs = state["groups"]["EVS1"]
     assert evs == {
         "owner": "N1",
@@ -74,6 +75,7 @@ def test_the_state_of_the_cluster_in_one_round_trip(session: LabSession) -> None
     assert state["groups"]["Cluster Group"]["quorum"] is True
     assert state["groups"]["Cluster Group"]["virtual_server"] is False
     assert state["resources"][state["quorum_resource"]]["type"] == "Physical Disk"
+
     attendant = next(r for r in state["resources"].values() if r["type"] == "Microsoft Exchange System Attendant")
     assert attendant["state"] == "online"
     assert any(state["resources"][name]["type"] == "Network Name" for name in attendant["depends_on"])

@@ -73,7 +73,8 @@ def test_a_group_that_nobody_else_may_own_stays_down_with_its_node() -> None:
     session.world.hosts["n1"].crash(comes_back=False)
     session.clock.sleep(300)
     state = read_cluster(session)
-    assert (state.groups["EVS1"].owner, state.groups["EVS1"].state) == ("N1", "offline")
+    assert state.groups["EVS1"].owner == "N1"
+    assert state.groups["EVS1"].state == "offline"
     assert state.groups["Cluster Group"].owner in ("N2", "N3")
 
 

@@ -22,8 +22,11 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.cluste
 )
 from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import FakeSession
 
-ACCEPTED, DENIED, TRY_AGAIN = 0, 5, 1722
-LOST, HANGS = ConnectionLost("lost"), WaitTimeout("hangs")
+ACCEPTED = 0
+DENIED = 5
+TRY_AGAIN = 1722
+LOST = ConnectionLost("lost")
+HANGS = WaitTimeout("hangs")
 
 
 class Node(FakeSession):
@@ -83,7 +86,8 @@ CASES = {
 def test_only_readings_decide(exit_codes, verdicts, words, commands):
     outcome, session = play(exit_codes, verdicts)
     assert words in outcome
-    assert (len(session.sent), session.mutated) == (commands, True)
+    assert len(session.sent) == commands
+    assert session.mutated is True
 
 
 @pytest.mark.parametrize(
@@ -91,4 +95,5 @@ def test_only_readings_decide(exit_codes, verdicts, words, commands):
 )
 def test_the_command_gets_all_the_time_that_is_left(waits, line, seconds):
     _outcome, session = play([ACCEPTED], "done", with_wait_switch=waits)
-    assert (session.sent, session.last_timeout) == ([line], seconds)
+    assert session.sent == [line]
+    assert session.last_timeout == seconds

@@ -82,7 +82,8 @@ def test_a_paused_node_fails_the_start_in_a_role_and_warns_elsewhere(state, in_r
     session = ScriptedNode([node("N2", state)], host="n2")
     session.caller = Caller(is_ours=in_role)
     outcome, _events = session.attempt(start_cluster_service)
-    assert ("/resume" in outcome, bool(session.caller.warnings)) == (fails, warns)
+    assert ("/resume" in outcome) == fails
+    assert bool(session.caller.warnings) == warns
 
 
 def test_one_task_stops_only_one_of_two_nodes_that_see_each_other_up(tmp_path):

@@ -115,7 +115,8 @@ def test_rows_that_could_be_read_in_two_ways_are_asked_for_one_by_one() -> None:
     session.alter = squeeze
     state = read_cluster(session)
     assert len(session.lines) == 2
-    assert (state.groups["EVS N1"].owner, state.groups["EVS"].owner) == ("N2", "N2")
+    assert state.groups["EVS N1"].owner == "N2"
+    assert state.groups["EVS"].owner == "N2"
     assert state.groups["EVS N1"].state == "online"
 
 

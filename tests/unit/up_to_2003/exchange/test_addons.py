@@ -55,10 +55,8 @@ def test_from_the_staged_package(lab: Lab, name: str, options: dict[str, Any]) -
     package = staged(lab)
     result = upgrade(lab, name, package=package, **options)
     assert result["success"], result
-    assert (result["before"], result["after"]) == (
-        {"version": "5.5.2650.24", "due": True},
-        {"version": "5.5.2653.23", "due": False},
-    )
+    assert result["before"] == {"version": "5.5.2650.24", "due": True}
+    assert result["after"] == {"version": "5.5.2653.23", "due": False}
     assert result["exit_code"] == (0 if "line" in options else None)
     assert upgrade(lab, name, package=package, **options)["changed"] is False
     with opened(lab) as session:
@@ -93,7 +91,9 @@ def test_the_built_in_unpacking_hangs_and_is_neither_used_nor_awaited(
             earlier_release.setattr(addons, "has_own_extract", lambda update: True)
             upgrade_it()
         result = upgrade_it()
-        assert (result["changed"], result["success"], result["after"]["due"]) == (False, True, True)
+        assert result["changed"] is False
+        assert result["success"] is True
+        assert result["after"]["due"] is True
         on_host(lab, f"{options['package']} /x:C:\\sp4 /q")
         assert upgrade_it(source="C:\\sp4")["after"]["due"] is False
     assert down(lab) == []
@@ -109,7 +109,8 @@ def test_files_that_somebody_unpacked_elsewhere(lab: Lab) -> None:
 def test_a_failed_setup_is_reported_and_rerun(lab: Lab) -> None:
     package = staged(lab)
     result = upgrade(lab, "mailbox_manager", method="command", line=r"cmd /c exit 1603", package=package)
-    assert result["success"] is False and "fatal error" in result["problems"][0]["what"]
+    assert result["success"] is False
+    assert "fatal error" in result["problems"][0]["what"]
     assert upgrade(lab, "mailbox_manager", method="command", line=SITE, package=package)["success"] is True
     assert down(lab) == []
 
@@ -171,7 +172,8 @@ def test_a_run_that_is_killed_at_any_moment(tmp_path: Path, name: str) -> None:
                 with suppress(Cut):
                     upgrade(lab, name, package=package, method="command", line=SITE)
             result = upgrade(lab, name, package=package, method="command", line=SITE)
-            assert result["success"] and (result["after"] or {})["due"] is False
+            assert result["success"]
+            assert (result["after"] or {})["due"] is False
             assert down(lab) == []
             with opened(lab) as session:
                 assert read_saved_services(session) is None

@@ -45,9 +45,12 @@ def test_a_late_failure_is_reported_once_with_the_file_to_delete(method: str) ->
     assert server.evaluate(check=True)["changed"]
     assert server.observe()["attempt_file"] == STATE_FILE
     result = server.evaluate()
-    assert result["failed"] and rf"{FOLDER}\{SP2}-failed.txt" in result["remedy"]
+    assert result["failed"]
+    assert rf"{FOLDER}\{SP2}-failed.txt" in result["remedy"]
     again = server.evaluate()
-    assert not (again.get("failed") or again["changed"] or server.host.files.exists(CALL))
+    assert not (again.get("failed"))
+    assert not (again["changed"])
+    assert not (server.host.files.exists(CALL))
 
 
 @pytest.mark.parametrize("method", ["command", "operator"])
@@ -181,7 +184,8 @@ def test_the_files_of_release_1_8_ask_only_for_their_restart() -> None:
     for path, content in {STATE_FILE: boot_time, LOG: FAILED_STEP, REPORT: b"old", CALL: b"setup: sp2"}.items():
         server.host.files.write(path, content)
     assert not server.evaluate().get("failed")
-    assert server.observe()["restart_pending"] and not server.host.files.exists(CALL)
+    assert server.observe()["restart_pending"]
+    assert not server.host.files.exists(CALL)
 
 
 def test_a_command_never_starts_beside_a_scanner_that_was_only_saved() -> None:
@@ -237,6 +241,7 @@ def test_a_state_file_is_read_as_it_was_written_or_refused() -> None:
     )
     text = " \r\n".join(attempts.to_lines(attempt))
     assert attempts.parse(text, STATE_FILE) == attempt
+
     chance = random.Random(1)
     refusals = []
     for _ in range(300):
@@ -245,4 +250,6 @@ def test_a_state_file_is_read_as_it_was_written_or_refused() -> None:
             attempts.parse(text[:position] + chance.choice("\n: x9") + text[position + 3 :], STATE_FILE)
         except Unreadable as error:
             refusals.append(error.message)
-    assert refusals and all(STATE_FILE in message for message in refusals)
+
+    assert refusals
+    assert all(STATE_FILE in message for message in refusals)

@@ -171,7 +171,8 @@ def test_a_failed_hotfix_counts_as_installed_once_its_mark_is_deleted() -> None:
     assert server.observe()["unproven"]
     server.host.files.delete(rf"{FOLDER}\{HOTFIX}\in-use.txt")
     result = server.by_operator(SHORT)
-    assert (result["success"], result["changed"]) == (True, False)
+    assert result["success"] is True
+    assert result["changed"] is False
 
 
 def test_a_suite_whose_exchange_is_up_to_date_waits_for_its_operator() -> None:

@@ -49,7 +49,9 @@ def setup_prompt(session: LabSession, update: str, caller: str, **facts: Any) ->
 )
 def test_a_prompt_promises_what_its_caller_does(session: LabSession, caller: str, restart: str, online: str) -> None:
     text = setup_prompt(session, SP2, caller)
-    assert restart in text and "Ignore" not in text and "net stop" not in text
+    assert restart in text
+    assert "Ignore" not in text
+    assert "net stop" not in text
     assert online in _operator_call("EVS1", "EVS1", "N2", load()[SP2], CALLERS[caller]).steps[-1]
 
 
@@ -63,7 +65,8 @@ def test_only_exchange_55_is_started_after_a_failed_setup(session: LabSession, u
 def test_exchange_55_has_its_own_prompt(session: LabSession, clustered: bool) -> None:
     text = setup_prompt(session, "exchange55-sp4", "role", clustered=clustered)
     assert "never choose Ignore" in text
-    assert "run restarts" not in text and "Full Administrator" not in text
+    assert "run restarts" not in text
+    assert "Full Administrator" not in text
     assert ("Do not move the Exchange group" in text) is clustered
     assert ("net stop MSExchangeSA /yes" in text.partition("Run Setup")[0]) is not clustered
 

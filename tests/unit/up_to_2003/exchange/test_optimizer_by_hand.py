@@ -105,5 +105,6 @@ def test_the_optimizer_is_listed_beside_the_backup(
     options = {"state": state, "optimizer_ran": elsewhere, "reach_timeout": 1}
     result = action.perform(cast("Any", SimpleNamespace(host="n1", is_legacy=True)), options)
     assert ("Q278464" in str(result["due"])) is not (ran or elsewhere)
-    assert result["due"][0] == "n1: full backup due." and result["msg"].startswith("n1: full backup due.")
+    assert result["due"][0] == "n1: full backup due."
+    assert result["msg"].startswith("n1: full backup due.")
     assert bool(forgotten) is bool(result.get("changed")) is (state == "seen" and (ran or elsewhere))

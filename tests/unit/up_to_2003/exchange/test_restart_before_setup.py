@@ -48,7 +48,8 @@ def test_the_files_that_an_operators_restart_has_replaced_hide_no_new_ones(exit_
     session.world.clock.after(300, session.world.hosts["mbx1"].shutdown)
     result = install(session, load()[HOTFIX], method="operator")
     assert result["after"]["boot_time"] != result["before"]["boot_time"]
-    assert (result["success"], result["restart_required"]) == (True, is_due)
+    assert result["success"] is True
+    assert result["restart_required"] == is_due
 
 
 def test_a_pending_restart_does_not_prove_a_windows_update_whose_operator_never_came() -> None:

@@ -15,7 +15,8 @@ from hypothesis import strategies as st
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Refused
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.directory import schema_maps
 
-ONE, TWO = "msExchServer1SchemaMap", "msExchServer2SchemaMap"
+ONE = "msExchServer1SchemaMap"
+TWO = "msExchServer2SchemaMap"
 POLICY = "CN=Default ADC Policy,CN=Active Directory Connections,CN=Microsoft Exchange,CN=Services,CN=Configuration,DC=x"
 MAPS = st.dictionaries(st.sampled_from([ONE, TWO]), st.lists(st.binary(max_size=300), max_size=3), max_size=2)
 
@@ -28,8 +29,10 @@ def parse_ldif(text: str) -> tuple[str, dict[str, list[bytes]]]:
             lines[-1] += line[1:]
         else:
             lines.append(line)
+
     name, found, current = "", {}, ""
-    assert lines[0] == "version: 1" and lines[2] == "changetype: modify"
+    assert lines[0] == "version: 1"
+    assert lines[2] == "changetype: modify"
     for line in lines[1:]:
         key, rest = line.partition(":")[::2]
         value = base64.b64decode(rest[1:].strip()) if rest.startswith(":") else rest.removeprefix(" ").encode()
@@ -40,6 +43,7 @@ def parse_ldif(text: str) -> tuple[str, dict[str, list[bytes]]]:
             found[current] = []
         elif key == current and line:
             found[current].append(value)
+
     return name, found
 
 
@@ -53,7 +57,8 @@ def test_an_export_comes_back_as_it_was(maps: dict[str, list[bytes]]) -> None:
 def test_the_ldif_puts_back_exactly_that(maps: dict[str, list[bytes]]) -> None:
     text = schema_maps.ldif_text(POLICY, maps)
     assert parse_ldif(text) == (POLICY, maps)
-    assert text.isascii() and all(len(line) <= 76 for line in text.split("\n"))
+    assert text.isascii()
+    assert all(len(line) <= 76 for line in text.split("\n"))
 
 
 @pytest.mark.parametrize(

@@ -40,7 +40,8 @@ def optimizer_is_refused(lab: Lab, message: str) -> None:
     before = down(lab)
     with opened(lab) as session, pytest.raises(Refused, match=message):
         optimizer.run(session, settings={"answer_file": "[Perfwiz]"}, **account(lab), timeout=60)
-    assert down(lab) == before and not lab.world.hosts["mbx1"].files.exists(r"C:\WINNT\System32\perfopt.log")
+    assert down(lab) == before
+    assert not lab.world.hosts["mbx1"].files.exists(r"C:\WINNT\System32\perfopt.log")
 
 
 def test_the_optimizer_is_not_started_twice(updated: Lab) -> None:
@@ -83,7 +84,8 @@ def test_no_installer_starts_on_a_node_in_doubt(tmp_path: Path, state: str, mess
         cluster.world.hosts["n1"].services["ClusSvc"].state = state
         with pytest.raises(Refused, match=message):
             install(session, update_of(), method="command", package=r"C:\sp4.exe", **account(cluster.lab))
-        assert cluster.group.state == "online" and not session.mutated
+        assert cluster.group.state == "online"
+        assert not session.mutated
 
 
 def test_an_addon_is_not_installed_beside_a_running_setup(tmp_path: Path) -> None:
@@ -103,7 +105,8 @@ def test_an_addon_is_not_stopped_if_its_folder_is_unknown(tmp_path: Path, monkey
         package = staged(lab)
         with pytest.raises(Refused, match="cannot be read from the service EXSSRV"):
             addons.upgrade(session, "interorg_replication", [update_of()], package=package, **account(lab))
-        assert down(lab) == [] and addons.read_addons(session, 2653)["interorg_replication"]["due"]
+        assert down(lab) == []
+        assert addons.read_addons(session, 2653)["interorg_replication"]["due"]
 
 
 def test_the_connector_is_not_upgraded_beside_a_running_setup() -> None:

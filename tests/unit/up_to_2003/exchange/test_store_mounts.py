@@ -87,4 +87,5 @@ def test_only_a_store_that_was_mounted_and_has_failed_is_blamed_on_the_update(be
 
 def test_the_remedy_needs_no_cmdlet():
     remedy = remedies({DATABASES: {MAIL: FAILED_IN_LOG}}, "MAIL1", [DATABASES])
-    assert "mount the store in Exchange System Manager" in remedy and "databases_failure: continue" in remedy
+    assert "mount the store in Exchange System Manager" in remedy
+    assert "databases_failure: continue" in remedy

@@ -83,8 +83,11 @@ def test_setup_runs_with_the_answer_file_which_is_then_removed(site: Site, unpac
     assert [site.copy()["changed"], site.copy()["changed"]] == [True, False]
     assert site.host.files.read(COPY) == site.answers.read_bytes()
     result = site.install()
-    assert (result["method"], site.host.service_pack, result["restart_required"]) == ("command", 2, False)
-    assert not site.copy()["changed"] and not site.host.files.exists(COPY)
+    assert result["method"] == "command"
+    assert site.host.service_pack == 2
+    assert result["restart_required"] is False
+    assert not site.copy()["changed"]
+    assert not site.host.files.exists(COPY)
     assert "of-setup" not in f"{result} {site.lab.world.journal.entries}"
 
 
@@ -93,7 +96,8 @@ def test_a_package_that_was_copied_without_the_key_is_prepared_later(site: Site)
     site.copy()
     site.describe()
     before = changes(site.lab.world)
-    assert site.copy(check=True)["changed"] and site.install(check=True)["changed"]
+    assert site.copy(check=True)["changed"]
+    assert site.install(check=True)["changed"]
     assert changes(site.lab.world) == before
     site.install()
     assert site.host.service_pack == 2
@@ -103,7 +107,9 @@ def test_a_package_that_was_copied_without_the_key_is_prepared_later(site: Site)
 def test_an_unpacking_without_setup_fails_the_copy(site: Site, extract: str, said: str) -> None:
     site.describe(extract=extract)
     result = site.copy()
-    assert result["failed"] and said in result["msg"] and "extract: null" in result["remedy"]
+    assert result["failed"]
+    assert said in result["msg"]
+    assert "extract: null" in result["remedy"]
     assert not site.host.files.exists(COPY)
 
 
@@ -191,7 +197,8 @@ def test_only_an_operator_runs_a_setup_that_cannot_be_hashed(
     session = site.session() if can_hash else LabSession(site.lab.world, "mbx1")
     options = {"update": SP2, "catalogue": [str(site.catalogue)], "method": method, "timeout": 60, **account(site.lab)}
     result = on(session, update_install.ActionModule, options)
-    assert result["failed"] and said in result["msg"]
+    assert result["failed"]
+    assert said in result["msg"]
 
 
 def test_the_doctor_warns_only_if_there_is_no_way_to_a_hash(site: Site) -> None:

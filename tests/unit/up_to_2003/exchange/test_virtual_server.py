@@ -145,7 +145,9 @@ def test_a_hotfix_that_says_so_upgrades_it() -> None:
     fix = {**load()["exchange2003-kb912442"], "upgrades_virtual_server": True}
     fix["result"] = {"hotfix": "KB926666", "build": 7651}
     result = upgrade(session, "EVS1", fix, Later(session), timeout=600)
-    assert (result["changed"], result["before"]["build"], result["after"]["build"]) == (True, 7638, 7651)
+    assert result["changed"] is True
+    assert result["before"]["build"] == 7638
+    assert result["after"]["build"] == 7651
     assert result["instructions"]
 
 

@@ -55,9 +55,11 @@ def results(given: dict[str, Any], gate: str) -> list[str]:
 
 def test_the_backup_of_55_needs_a_confirmation() -> None:
     result = judged(old_estate(), [RELEASE_NOTES])
-    assert (failing(result), result["to_state"]) == ({("backup_databases", "old1")}, ["backup_databases"])
+    assert failing(result) == {("backup_databases", "old1")}
+    assert result["to_state"] == ["backup_databases"]
     seen = row(result, "backup_databases", "old1")
-    assert "needs a confirmation" in seen["observed"] and "ntbackup backup DS" in seen["remedy"]
+    assert "needs a confirmation" in seen["observed"]
+    assert "ntbackup backup DS" in seen["remedy"]
 
 
 @pytest.mark.parametrize(("processes", "result"), [([], "warning"), (["NTBACKUP.EXE"], "failed")])
@@ -86,7 +88,9 @@ def test_a_disabled_service_and_the_optimizer_matter_only_for_a_service_pack_of_
     assert results(given, "services_enabled") == results(estate(), "optimizer") == []
     given["hosts"]["old1"]["exchange55"] = {"disabled": ["MSExchangeES"]}
     seen = row(judged(given), "services_enabled", "old1")
-    assert seen["result"] == "warning" and "MSExchangeES" in seen["observed"] and "Manual" in seen["remedy"]
+    assert seen["result"] == "warning"
+    assert "MSExchangeES" in seen["observed"]
+    assert "Manual" in seen["remedy"]
     given["hosts"]["old1"]["exchange"] |= {"service_pack": 4, "build": 2653}
     given["updates"] = [HOTFIX_55]
     assert results(given, "backup_databases") == ["passed"]
@@ -185,7 +189,8 @@ def test_an_application_server_is_a_warning() -> None:
     given = old_estate()
     given["hosts"]["old1"]["facts"]["application_server"] = True
     found = row(judged(given), "terminal_services", "old1")
-    assert (found["result"], "change user /install" in found["remedy"]) == ("warning", True)
+    assert found["result"] == "warning"
+    assert ("change user /install" in found["remedy"]) is True
 
 
 @pytest.mark.parametrize("left", [{"note": {"MSExchangeSA": {}}}, {"optimizer": "due"}])
@@ -199,7 +204,9 @@ def test_an_interrupted_update_of_exchange_55_is_finished(left: dict[str, Any]) 
 
 def test_every_monitor_has_its_source() -> None:
     for entry in interference_table()["monitors"]:
-        assert entry["why"] and entry["source"] and entry["sureness"] in ("V", "R")
+        assert entry["why"]
+        assert entry["source"]
+        assert entry["sureness"] in ("V", "R")
     assert running_monitors(["store.exe", "ADMIN.EXE"]) == {"ADMIN.EXE": interference_table()["monitors"][0]["why"]}
 
 
@@ -276,14 +283,16 @@ def test_the_pack_of_a_suite(server: dict[str, Any], updates: list[dict[str, Any
 
 def test_the_pack_of_a_suite_is_for_nobody_else() -> None:
     found, objections = chain([SUITE], exchange(edition=None, suite_service_pack=None))
-    assert found == [] and "only for Small Business Server" in objections[0]
+    assert found == []
+    assert "only for Small Business Server" in objections[0]
 
 
 def test_a_hotfix_after_the_service_pack_of_the_same_run() -> None:
     server = {"installed": True, "product": "5.5", "service_pack": 3, "build": 2650, "hotfixes": []}
     assert chain([SP4, HOTFIX_55], server) == (["exchange55-sp4", "exchange55-kb894689"], [])
     found, objections = chain([HOTFIX_55], server)
-    assert found == [] and "needs at least service pack 4" in objections[0]
+    assert found == []
+    assert "needs at least service pack 4" in objections[0]
 
 
 # ---- names of packages --------------------------------------------------------------------------------------------

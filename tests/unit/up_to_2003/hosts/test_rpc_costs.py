@@ -48,7 +48,9 @@ def test_a_block_of_events_is_decoded_as_impacket_encodes_it(data: bytes) -> Non
     response["MinNumberOfBytesNeeded"] = 70000
     response["ErrorCode"] = 0xC0000023
     decoded = ReadBlockResponse(response.getData())
-    assert (decoded.block, decoded.bytes_needed, decoded.status) == (data, 70000, 0xC0000023)
+    assert decoded.block == data
+    assert decoded.bytes_needed == 70000
+    assert decoded.status == 0xC0000023
 
 
 @pytest.mark.parametrize("data", [None, b"", b"12345", b"12345678"])
@@ -61,7 +63,8 @@ def test_a_large_value_is_decoded_as_impacket_encodes_it(data: bytes | None, has
     response["lpcbLen"] = len(data or b"")
     response["ErrorCode"] = 234
     decoded = QueryLargeValueResponse(response.getData())
-    assert (decoded.data, decoded.status) == (data or b"", 234)
+    assert decoded.data == (data or b"")
+    assert decoded.status == 234
 
 
 def test_an_event_is_not_decoded_byte_by_byte(tmp_path: Path) -> None:

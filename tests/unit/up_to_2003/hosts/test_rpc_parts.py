@@ -57,7 +57,8 @@ def test_the_older_responses_of_the_specification() -> None:
     """[MS-NLMP] 4.2.2.2.1 and 4.2.2.1.3: NTLMv1 response and session base key."""
     old = Endpoint("192.0.2.1", "Domain\\User", "Password", ntlm="v1")
     account, realm, lm, nt, key = rpc_logon.basic_responses(old, CHALLENGE, "X")
-    assert (account, realm) == ("User", "Domain")
+    assert account == "User"
+    assert realm == "Domain"
     assert nt.hex() == "67c43011f30298a2ad35ece64f16331c44bdbed927841f94"
     assert key.hex() == "d87262b0cde4b1cb7499becccdf10784"
     assert lm == nt, "the LM response proper never leaves"
@@ -98,7 +99,8 @@ def test_the_environment_cannot_weaken_the_logon(monkeypatch: pytest.MonkeyPatch
 @given(st.binary(max_size=400))
 def test_any_answer_to_a_logon_is_taken_apart(data: bytes) -> None:
     token, confirmation = rpc_logon._split_spnego(data)
-    assert len(token) <= len(data) and len(confirmation) <= len(data)
+    assert len(token) <= len(data)
+    assert len(confirmation) <= len(data)
 
 
 @given(st.binary(min_size=1, max_size=70_000))
@@ -241,9 +243,15 @@ def test_records_of_an_event_log() -> None:
     rows = list(parse(block))
     first, second = (row.decode() for row in rows)
     assert [row[:2] for row in rows] == [(8, 101.0), (7, 91.0)]
-    assert (first.time, first.source, first.id, first.type) == (100.0, "MSExchangeIS Mailbox", 9657, "information")
+    assert first.time == 100.0
+    assert first.source == "MSExchangeIS Mailbox"
+    assert first.id == 9657
+    assert first.type == "information"
     assert first.strings == ("größe", "")
-    assert (second.source, second.type, second.strings, second.text) == ("Ü", "audit_failure", (), "")
+    assert second.source == "Ü"
+    assert second.type == "audit_failure"
+    assert second.strings == ()
+    assert second.text == ""
 
 
 @given(st.binary(max_size=300), st.integers(0, 200))

@@ -79,7 +79,8 @@ def test_a_package_comes_without_the_shares_password(lab: Lab, data: bytes, monk
             data
         )
         result = stage(session, update, None, folder, user, password)
-        assert (result["changed"], result["after"]["staged"]) == (True, True)
+        assert result["changed"] is True
+        assert result["after"]["staged"] is True
         assert session.file_hash(result["after"]["path"]) == update["package"]["sha256"]
         assert stage(session, update, None, folder, user, password)["changed"] is False
         with pytest.raises(Refused, match="would be stored in a file"):

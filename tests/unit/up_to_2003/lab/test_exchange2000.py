@@ -16,8 +16,11 @@ LANGUAGES = ["en", "it", "de"]
 
 
 def test_versions_compare_by_their_numbers() -> None:
-    assert newer("6.0.6249.4", "6.0.5762.4") and newer("6.0.10000.0", "6.0.9999.9")
-    assert not newer("6.0.6249.4", "6.0.6249.4") and not newer("", "6.0.1.1") and not newer("6.0.1.1", "")
+    assert newer("6.0.6249.4", "6.0.5762.4")
+    assert newer("6.0.10000.0", "6.0.9999.9")
+    assert not newer("6.0.6249.4", "6.0.6249.4")
+    assert not newer("", "6.0.1.1")
+    assert not newer("6.0.1.1", "")
 
 
 # -- the procedures
@@ -75,12 +78,15 @@ def test_b4_active_passive(language: str) -> None:
     hand = Hand.of("exchange2000_active_passive", language)
     group, quorum = hand.group("EVS1"), hand.cluster().quorum_group.name
     hand.update_free_node("n2", SP3)
-    assert group.virtual_server is not None and group.virtual_server.service_pack == 2
+    assert group.virtual_server is not None
+    assert group.virtual_server.service_pack == 2
     before = hand.world.clock.time
     hand.move("n1", "EVS1", "N2")
     assert hand.world.clock.time - before > 12 * 60
     hand.move("n1", quorum, "N2")
-    assert (group.owner, group.state, group.virtual_server.service_pack) == ("N2", "online", 3)
+    assert group.owner == "N2"
+    assert group.state == "online"
+    assert group.virtual_server.service_pack == 3
     serial = hand.world.directory_model.server(group.virtual_server.network_name)["attributes"]["serialNumber"]
     assert serial == ["Version 6.0 (Build 6249.4: Service Pack 3)"]
     hand.update_free_node("n1", SP3)
@@ -103,7 +109,8 @@ def test_b5_active_active(language: str) -> None:
     hand.all_well()
     for name in ("EVS1", "EVS2"):
         server = hand.group(name).virtual_server
-        assert server is not None and server.service_pack == 3
+        assert server is not None
+        assert server.service_pack == 3
 
 
 # -- virtual servers
@@ -128,11 +135,14 @@ def test_one_fault_keeps_all_attempts_of_an_upgrade_from_working() -> None:
     hand.run("n1", "cluster group EVS1 /move:N2 /wait:3600")
     hand.wait(1800)
     group = hand.group("EVS1")
-    assert (group.owner, group.state) == ("N1", "online")
+    assert group.owner == "N1"
+    assert group.state == "online"
     found = [event for event in hand.host("n2").events if event.source == "MSExchangeCluster"]
     assert [event.id for event in found] == [2146, 2065, 2146, 2065]
     hand.move("n1", "EVS1", "N2")
-    assert group.owner == "N2" and group.virtual_server is not None and group.virtual_server.service_pack == 3
+    assert group.owner == "N2"
+    assert group.virtual_server is not None
+    assert group.virtual_server.service_pack == 3
     assert hand.violations == []
 
 
@@ -140,7 +150,8 @@ def test_there_is_no_command_to_upgrade_a_virtual_server() -> None:
     hand = Hand.of("exchange2000_active_passive")
     hand.update_free_node("n2", SP3)
     result = hand.run("n2", "C:\\Site\\UpgradeVirtualServer.exe EVS1")
-    assert result.exit_code != 0 and "no command to upgrade" in result.stderr
+    assert result.exit_code != 0
+    assert "no command to upgrade" in result.stderr
 
 
 def test_a_node_that_owns_a_virtual_server_is_not_updated_unseen() -> None:
@@ -173,7 +184,8 @@ def test_while_the_databases_are_upgraded_the_resource_is_pending() -> None:
     hand.run("n1", "cluster group EVS1 /move:N2 /wait:1")
     hand.wait(5 * 60)
     states = {resource.service: resource.state for resource in hand.group("EVS1").resources}
-    assert (states["MSExchangeSA"], states["MSExchangeIS"]) == ("online", "online_pending")
+    assert states["MSExchangeSA"] == "online"
+    assert states["MSExchangeIS"] == "online_pending"
     assert not hand.host("n2").service_running("MSExchangeIS")
 
 
@@ -197,9 +209,11 @@ def test_databases_are_upgraded_when_the_service_starts_again_after_a_crash() ->
     host = hand.host("mbx1")
     host.crash()
     hand.wait(900)
-    assert host.up and host.services["MSExchangeIS"].state == "start_pending"
+    assert host.up
+    assert host.services["MSExchangeIS"].state == "start_pending"
     hand.wait(30 * 60)
-    assert host.service_running("MSExchangeIS") and host.more.database_version == "6.0.6249.4"
+    assert host.service_running("MSExchangeIS")
+    assert host.more.database_version == "6.0.6249.4"
 
 
 # -- hotfixes, Small Business Server
@@ -223,12 +237,14 @@ def test_b6_the_suites_own_service_pack() -> None:
     host = hand.host("sbs1")
     assert host.registry.value(SUITE, "ServicePackNumber") is None
     assert hand.install("sbs1", "sbs2000-sp1") == 3010
-    assert host.service_pack == 3 and host.os_service_pack == 2
+    assert host.service_pack == 3
+    assert host.os_service_pack == 2
     hand.restart("sbs1")
     hand.wait(900)
     version = host.registry.value("HKLM\\SOFTWARE\\Microsoft\\Windows NT\\CurrentVersion", "CSDVersion")
     setup = host.registry.value("HKLM\\SOFTWARE\\Microsoft\\Exchange\\Setup", "ServicePackNumber")
-    assert (version, setup) == (("REG_SZ", "Service Pack 3"), ("REG_DWORD", 3))
+    assert version == ("REG_SZ", "Service Pack 3")
+    assert setup == ("REG_DWORD", 3)
     assert host.registry.value(SUITE, "ServicePackNumber") == ("REG_DWORD", 1)
     hand.all_well()
 
@@ -252,4 +268,5 @@ def test_a_newer_windows_stays_as_it_is() -> None:
     hand = Hand.on(hosts=hosts, controllers={"sbs1": {}}, update="sbs2000-sp1")
     assert hand.install("sbs1", "sbs2000-sp1") == 3010
     hand.restart("sbs1")
-    assert hand.host("sbs1").os_service_pack == 4 and hand.host("sbs1").more.suite_service_pack == 1
+    assert hand.host("sbs1").os_service_pack == 4
+    assert hand.host("sbs1").more.suite_service_pack == 1

@@ -15,7 +15,8 @@ from ....support.sessions.by_hand import Hand
 
 FOLDER = "C:\\EXCHSRVR\\bin"
 
-SP4, FIX = "exchange55-sp4", "exchange55-kb894689"
+SP4 = "exchange55-sp4"
+FIX = "exchange55-kb894689"
 LANGUAGES = ["en", "it", "de"]
 ANSWERS = "C:\\Packages\\perfopt.inf"
 LOG = "C:\\Exchange Server Setup.log"
@@ -40,19 +41,23 @@ def test_c1_to_c3_servers_by_themselves(language: str) -> None:
     hand = Hand.of("exchange55_single", language)
     hand.line("mbx1", "net stop SNMP")
     first = hand.run("mbx1", "net stop MSExchangeSA /yes")
-    assert first.exit_code == 2 and hand.host("mbx1").service_running("MSExchangeSA")
+    assert first.exit_code == 2
+    assert hand.host("mbx1").service_running("MSExchangeSA")
     assert hand.run("mbx1", "net stop MSExchangeSA /yes").exit_code == 2
+
     hand.wait(12 * 60)
     hand.line("mbx1", "net stop MSExchangeSA /yes")
     assert hand.install("mbx1", SP4) == 0
     for service in ("MSExchangeSA", "MSExchangeDS", "MSExchangeIS", "MSExchangeMTA", "MSExchangeIMC", "MSExchangeMCA"):
         hand.line("mbx1", f"net start {service}")
+
     optimize(hand, "mbx1")
     folder = f"C:\\Packages\\{SP4}\\ENG\\Server\\Support"
     hand.line("mbx1", f"{folder}\\Mbmngr\\Setup\\I386\\setup.exe /unattend")
     hand.line("mbx1", "net stop EXSSRV")
     for file in ("Exscfg.exe", "Exssrv.exe"):
         hand.line("mbx1", f"copy /y {folder}\\Exchsync\\I386\\{file} C:\\Exchsync\\")
+
     for service in ("EXSSRV", "MSExchangeKMS", "SNMP"):
         hand.line("mbx1", f"net start {service}")
     assert hand.install("mbx2", SP4) == 0
@@ -60,7 +65,9 @@ def test_c1_to_c3_servers_by_themselves(language: str) -> None:
     hand.all_well()
     report = hand.report
     for name in ("mbx1", "mbx2"):
-        assert (report["final"][name]["service_pack"], report["final"][name]["optimized"]) == (4, True)
+        assert report["final"][name]["service_pack"] == 4
+        assert report["final"][name]["optimized"] is True
+
     for path in ("C:\\EXCHSRVR\\bin\\mbmngr.exe", "C:\\Exchsync\\Exssrv.exe", "C:\\Exchsync\\Exscfg.exe"):
         assert hand.host("mbx1").files.entry(path).tag["version"] == "5.5.2653.23"
 
@@ -79,10 +86,12 @@ def test_a_mixed_organisation(language: str) -> None:
     for name in ("old1", "old2"):
         assert hand.install(name, SP4) == 0
         optimize(hand, name)
+
     assert hand.install("fe1", "exchange2000-sp3") == 0
     assert hand.install("mbx1", "exchange2000-sp3") == 0
     for name in ("fe2", "mbx2"):
         assert hand.install(name, "exchange2003-sp2") == 0
+
     for name in ("o1", "o2"):
         assert hand.install(name, SP4) == 0
     quorum = hand.cluster().quorum_group.name
@@ -97,6 +106,7 @@ def test_a_mixed_organisation(language: str) -> None:
         hand.line("n2", "C:\\Site\\UpgradeVirtualServer.exe EVS1")
         hand.line("n2", "cluster group EVS1 /online /wait:3600")
         hand.move("n1", quorum, other)
+
     hand.all_well()
     known = hand.world.directory_model
     assert known.server("OLD1")["attributes"]["serialNumber"] == ["Version 5.5 (Build 2653.23: Service Pack 4)"]
@@ -111,7 +121,8 @@ def test_the_setup_opens_a_window_that_nobody_sees() -> None:
     hand = single()
     before = hand.world.clock.time
     assert hand.run("mbx1", hand.stage("mbx1", SP4)).exit_code == 1
-    assert hand.world.clock.time - before > 3600 and hand.host("mbx1").service_pack == 3
+    assert hand.world.clock.time - before > 3600
+    assert hand.host("mbx1").service_pack == 3
 
 
 def test_the_setups_log_and_the_registry() -> None:
@@ -121,7 +132,9 @@ def test_the_setups_log_and_the_registry() -> None:
     assert text.splitlines()[0] == "++++ Microsoft Exchange Setup initialized ++++"
     key = "HKLM\\SOFTWARE\\Microsoft\\Exchange\\Setup"
     values = hand.host("mbx1").registry.values(key)
-    assert (values["NewestBuild"][1], values["ServicePackNumber"][1], values["Services Version"][1]) == (2653, 4, 55)
+    assert values["NewestBuild"][1] == 2653
+    assert values["ServicePackNumber"][1] == 4
+    assert values["Services Version"][1] == 55
     assert not hand.host("mbx1").pending_restart
     assert hand.report["final"]["mbx1"]["optimized"] is False
 
@@ -182,7 +195,8 @@ def test_a_person_at_the_console_tries_again_until_the_file_is_free() -> None:
     program = hand.stage("mbx1", SP4)
     hand.world.clock.after(240, lambda: host.stop_service("SNMP"))
     assert hand.run("mbx1", program, logon="interactive").exit_code == 0
-    assert host.service_pack == 4 and file_in_use(host) != ""
+    assert host.service_pack == 4
+    assert file_in_use(host) != ""
 
 
 # -- hotfixes
@@ -195,7 +209,8 @@ def test_a_hotfix_returns_long_before_it_has_finished() -> None:
     assert hand.world.clock.time - before < 60
     hand.wait(1200)
     host = hand.host("mbx1")
-    assert host.hotfixes == ["KB894689"] and host.file_version == "5.5.2658.34"
+    assert host.hotfixes == ["KB894689"]
+    assert host.file_version == "5.5.2658.34"
     assert host.registry.exists("HKLM\\SOFTWARE\\Microsoft\\Updates\\Exchange Server 5.5\\SP5\\894689")
     assert host.files.exists("C:\\EXCHSRVR\\894689\\uninstall\\uninst.exe")
     assert hand.report["installations"] == {"mbx1": 1}
@@ -222,7 +237,8 @@ def test_a_restart_ends_what_goes_on_behind_its_back() -> None:
     hand.wait(60)
     hand.host("mbx1").crash()
     hand.wait(1800)
-    assert hand.host("mbx1").hotfixes == [] and hand.host("mbx1").installing == []
+    assert hand.host("mbx1").hotfixes == []
+    assert hand.host("mbx1").installing == []
 
 
 @pytest.mark.parametrize("fault", [{"do": "exit", "code": 1603}, {"do": "file_in_use", "file": "store.exe"}])
@@ -244,7 +260,8 @@ def test_a_hotfix_that_hangs_ends_when_its_process_is_ended() -> None:
     host = hand.host("mbx1")
     process = next(process for process in host.processes if process.image.startswith("Exchange5.5-KB894689"))
     host.kill(process)
-    assert host.installing == [] and host.hotfixes == []
+    assert host.installing == []
+    assert host.hotfixes == []
 
 
 # -- net stop
@@ -265,7 +282,9 @@ def test_net_stop_of_a_service_that_is_stopping(language: str, words: str) -> No
     hand = Hand.of("exchange55_single", language)
     hand.run("mbx1", "net stop MSExchangeSA /yes")
     result = hand.run("mbx1", "net stop MSExchangeSA /yes")
-    assert result.exit_code == 2 and words in result.stderr and "2189" in result.stderr
+    assert result.exit_code == 2
+    assert words in result.stderr
+    assert "2189" in result.stderr
 
 
 # -- estates

@@ -11,7 +11,8 @@ import pytest
 
 from ....support.sessions.by_hand import Hand
 
-SP4, FIX = "exchange55-sp4", "exchange55-kb894689"
+SP4 = "exchange55-sp4"
+FIX = "exchange55-kb894689"
 LANGUAGES = ["en", "it", "de"]
 LOG = "C:\\Exchange Server Setup.log"
 
@@ -30,12 +31,15 @@ def test_c4_a_cluster_the_active_node_first(language: str) -> None:
     hand = Hand.of("exchange55_cluster", language)
     group = hand.group("Exchange")
     assert hand.install("n1", SP4) == 0
-    assert (group.owner, group.state) == ("N1", "online")
+    assert group.owner == "N1"
+    assert group.state == "online"
     assert hand.install("n2", SP4) == 0
-    assert (group.owner, group.state) == ("N1", "online")
+    assert group.owner == "N1"
+    assert group.state == "online"
     hand.all_well()
     assert hand.report["availability"]["mail/Exchange"]["times"] == 1
-    assert group.virtual_server is not None and group.virtual_server.service_pack == 4
+    assert group.virtual_server is not None
+    assert group.virtual_server.service_pack == 4
 
 
 def test_c4_the_passive_node_with_its_cluster_service_stopped() -> None:
@@ -71,7 +75,8 @@ def test_the_resources_of_a_cluster() -> None:
     resources = {resource.service: resource for resource in hand.group("Exchange").resources if resource.service}
     assert list(resources) == ["MSExchangeSA", "MSExchangeDS", "MSExchangeIS", "MSExchangeMTA", "MSExchangeMCA"]
     assert {resource.type for resource in resources.values()} == {"Generic Service"}
-    assert hand.host("n1").service_running("MSExchangeIS") and not hand.host("n2").service_running("MSExchangeIS")
+    assert hand.host("n1").service_running("MSExchangeIS")
+    assert not hand.host("n2").service_running("MSExchangeIS")
     key = f"HKLM\\Cluster\\Resources\\{resources['MSExchangeDS'].guid}"
     assert hand.host("n1").registry.value(key, "Type") == ("REG_SZ", "Generic Service")
     assert hand.host("n1").registry.value(f"{key}\\Parameters", "ServiceName") == ("REG_SZ", "MSExchangeDS")
@@ -92,7 +97,8 @@ def test_the_group_comes_online_on_no_node_that_is_older() -> None:
     hand.wait(900)
     assert hand.group("Exchange").state != "online" or hand.group("Exchange").owner == "N1"
     found = [(event.source, event.id) for event in hand.host("n2").events if event.id in (1005, 1197)]
-    assert ("MSExchangeIS Private", 1197) in found and ("MSExchangeIS Private", 1005) in found
+    assert ("MSExchangeIS Private", 1197) in found
+    assert ("MSExchangeIS Private", 1005) in found
 
 
 def test_a_move_for_a_service_pack_is_seen() -> None:
@@ -143,4 +149,5 @@ def test_a_hotfix_under_a_running_group_ends_with_files_in_use() -> None:
 def test_a_hotfix_on_the_node_that_owns_nothing_does_nothing() -> None:
     hand = pair(update=FIX, service_pack=4)
     hand.hotfix_of_55("n2")
-    assert hand.host("n2").hotfixes == [] and (5, "n2") in hand.violations
+    assert hand.host("n2").hotfixes == []
+    assert (5, "n2") in hand.violations

@@ -60,7 +60,8 @@ def test_what_an_answer_file_says(text: str, expected: Answers) -> None:
 @given(st.text())
 def test_whatever_stands_there_is_read(text: str) -> None:
     found = read_answers(text)
-    assert 0 <= found.users <= 5 and (found.analyze or not found.move)
+    assert 0 <= found.users <= 5
+    assert found.analyze or not found.move
 
 
 # -- runs
@@ -84,7 +85,8 @@ def test_the_answers_beside_the_program() -> None:
     hand.line("mbx1", f"{PROGRAM} -s")
     first = log(hand)
     hand.line("mbx1", f"{PROGRAM} -s")
-    assert log(hand).startswith(first) and "Set " not in log(hand)[len(first) :]
+    assert log(hand).startswith(first)
+    assert "Set " not in log(hand)[len(first) :]
 
 
 @pytest.mark.parametrize("arguments", ["", "-v", "-r", "-r -s"])
@@ -92,7 +94,8 @@ def test_windows_open_where_nobody_is(arguments: str) -> None:
     hand = server()
     answers(hand, path=f"{FOLDER}\\Perfopt.inf")
     result = hand.run("mbx1", f"{PROGRAM} {arguments}")
-    assert result.exit_code == 1 and result.changing is ("-r" not in arguments)
+    assert result.exit_code == 1
+    assert result.changing is ("-r" not in arguments)
     assert not hand.host("mbx1").files.exists(LOG)
 
 
@@ -127,15 +130,18 @@ def test_services_that_were_stopped_stay_so() -> None:
     hand.line("mbx1", "net stop MSExchangeMTA")
     answers(hand)
     hand.line("mbx1", f"{PROGRAM} -f C:\\perfopt.inf")
-    assert not hand.host("mbx1").service_running("MSExchangeMTA") and hand.host("mbx1").service_running("MSExchangeIS")
+    assert not hand.host("mbx1").service_running("MSExchangeMTA")
+    assert hand.host("mbx1").service_running("MSExchangeIS")
 
 
 def test_with_key_management_it_never_ends() -> None:
     hand = server(services={"MSExchangeKMS": "running"})
     answers(hand)
     assert hand.run("mbx1", f"{PROGRAM} -f C:\\perfopt.inf").exit_code == 1
-    assert "800FF351" in log(hand) and "finished" not in log(hand)
-    assert not hand.host("mbx1").service_running("MSExchangeKMS") and hand.host("mbx1").service_running("MSExchangeIS")
+    assert "800FF351" in log(hand)
+    assert "finished" not in log(hand)
+    assert not hand.host("mbx1").service_running("MSExchangeKMS")
+    assert hand.host("mbx1").service_running("MSExchangeIS")
 
 
 def test_it_moves_the_databases_unless_told_not_to() -> None:
@@ -195,7 +201,8 @@ def test_a_program_that_runs_is_not_replaced() -> None:
     hand.stage("mbx1", "exchange55-sp4")
     source = "C:\\Packages\\exchange55-sp4\\ENG\\Server\\Support\\Exchsync\\I386"
     result = hand.run("mbx1", f"copy /y {source}\\Exssrv.exe C:\\Exchsync\\")
-    assert result.exit_code != 0 and "being used by another process" in result.stdout + result.stderr
+    assert result.exit_code != 0
+    assert "being used by another process" in result.stdout + result.stderr
     hand.line("mbx1", "net stop EXSSRV")
     hand.line("mbx1", f"copy /y {source}\\Exssrv.exe C:\\Exchsync\\")
     assert hand.host("mbx1").files.entry("C:\\Exchsync\\Exssrv.exe").tag["version"] == "5.5.2653.23"

@@ -102,7 +102,8 @@ def test_a_move_waits_20_seconds_unless_told_otherwise(console: Console) -> None
 
 def test_a_wait_that_runs_out_is_told_by_the_exit_code(console: Console) -> None:
     result = console.run("cluster group EVS1 /moveto:N2 /wait:3")
-    assert (result.exit_code, result.stderr) == (997, "")
+    assert result.exit_code == 997
+    assert result.stderr == ""
     assert result.stdout.splitlines()[-1] == "EVS1                 N1              Pending "
     assert console.code("cluster group EVS1 /moveto:N2 /wait:3") == 5023
 
@@ -224,7 +225,8 @@ def test_the_cluster_service_of_a_node(console: Console) -> None:
 @pytest.mark.parametrize("line", ["", "/?", "group /?"])
 def test_help(console: Console, line: str) -> None:
     result = console.run(f"cluster {line}")
-    assert (result.exit_code, result.changing) == (0, False)
+    assert result.exit_code == 0
+    assert result.changing is False
     assert "The syntax of this command is:" in result.stdout
 
 
@@ -239,6 +241,12 @@ def test_arguments_that_make_no_sense(console: Console, text: str) -> None:
 
 def test_options_come_apart_at_the_first_colon() -> None:
     options = parse(split_arguments('res "Disk X:" /move /wait'))
-    assert (options.kind, options.name, options.option, options.wait) == ("resource", "Disk X:", "move", FOR_EVER)
+    assert options.kind == "resource"
+    assert options.name == "Disk X:"
+    assert options.option == "move"
+    assert options.wait == FOR_EVER
     options = parse(split_arguments('/cluster:mail group "A B" /moveto:"N:1" /wait:5'))
-    assert (options.cluster, options.name, options.value, options.wait) == ("mail", "A B", "N:1", 5.0)
+    assert options.cluster == "mail"
+    assert options.name == "A B"
+    assert options.value == "N:1"
+    assert options.wait == 5.0

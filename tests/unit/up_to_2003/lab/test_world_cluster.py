@@ -95,7 +95,8 @@ def test_a_move_takes_everything_down_and_up_in_the_order_of_dependencies(world:
     cluster.move_group("evs1", "n2")
     assert group.state == "pending"
     rest(world, group)
-    assert (group.owner, group.state) == ("N2", "online")
+    assert group.owner == "N2"
+    assert group.state == "online"
     assert 30 < world.clock.now() - before < 200
     down = [name for name, state in seen if state == "offline"]
     up = [name for name, state in seen if state == "online"]
@@ -340,7 +341,8 @@ def test_a_group_goes_back_as_its_node_joins_where_it_may(failback: bool) -> Non
     rest(world, group)
     start_cluster_service(world, "n1")
     rest(world, group)
-    assert (group.owner, group.state) == ("N1" if failback else "N2", "online")
+    assert group.owner == ("N1" if failback else "N2")
+    assert group.state == "online"
 
 
 def test_an_older_virtual_server_does_not_come_online_on_an_updated_node(world: World) -> None:
@@ -351,10 +353,13 @@ def test_an_older_virtual_server_does_not_come_online_on_an_updated_node(world: 
     rest(world, group)
     mail(world).online_group("EVS1")
     rest(world, group)
-    assert (group.owner, group.state) == ("N2", "failed")
+    assert group.owner == "N2"
+    assert group.state == "failed"
     assert group.last_error == 5018
     event = next(event for event in world.hosts["n2"].events if event.id == 1025)
-    assert (event.log, event.source, event.kind) == ("Application", "MSExchangeCluster", "error")
+    assert event.log == "Application"
+    assert event.source == "MSExchangeCluster"
+    assert event.kind == "error"
     assert "c1037b44" in event.text
 
 
@@ -363,7 +368,8 @@ def test_a_move_to_a_node_of_another_version_fails_and_comes_back(world: World) 
     mail(world).move_group("EVS1", "N2")
     group = mail(world).group("EVS1")
     rest(world, group)
-    assert (group.owner, group.state) == ("N1", "online")
+    assert group.owner == "N1"
+    assert group.state == "online"
     assert any(event.id == 1025 for event in world.hosts["n2"].events)
 
 
@@ -379,7 +385,8 @@ def test_an_upgraded_virtual_server_does_not_go_back_to_an_old_node(world: World
     assert group.state == "online"
     mail(world).move_group("EVS1", "N1")
     rest(world, group)
-    assert (group.owner, group.state) == ("N2", "online")
+    assert group.owner == "N2"
+    assert group.state == "online"
 
 
 def test_a_failover_to_a_node_of_another_version_stays_failed(world: World) -> None:
@@ -387,7 +394,8 @@ def test_a_failover_to_a_node_of_another_version_stays_failed(world: World) -> N
     world.hosts["n1"].crash()
     group = mail(world).group("EVS1")
     rest(world, group)
-    assert (group.owner, group.state) == ("N2", "failed")
+    assert group.owner == "N2"
+    assert group.state == "failed"
     online = {resource.name for resource in group.resources if resource.state == "online"}
     assert online == {"EVS1 IP Address", "EVS1 Name", "Disk E:"}
 
@@ -398,7 +406,8 @@ def test_a_failover_goes_on_to_the_next_node_that_fits() -> None:
     world.hosts["n1"].crash()
     group = mail(world).group("EVS1")
     rest(world, group)
-    assert (group.owner, group.state) == ("N3", "online")
+    assert group.owner == "N3"
+    assert group.state == "online"
 
 
 def test_an_estate_with_an_older_virtual_server_starts_with_exchange_offline() -> None:
@@ -502,13 +511,16 @@ def test_whatever_is_done_the_cluster_stays_consistent_and_comes_to_rest(actions
                 host.crash()
         except Win32Error:
             continue
+
         world.clock.sleep(1)
         check(world)
+
     world.clock.sleep(3600)
     check(world)
     for group in cluster.groups.values():
         assert not group.busy
         assert group.state != "pending"
+
     if cluster.running:
         assert all(cluster.nodes[group.owner].member for group in cluster.groups.values())
         assert all(g.state == "online" for g in cluster.groups.values() if g.persistent_state)

@@ -81,7 +81,8 @@ def test_the_maps_of_every_level_differ() -> None:
 def test_the_connector_as_it_is_found(custom: bool, shipped: bool) -> None:
     world = world_of(custom_maps=custom)
     host, found = world.hosts["mbx1"], maps(world)
-    assert (host.services["MSADC"].state, host.services["MSADC"].start_type) == ("running", "auto")
+    assert host.services["MSADC"].state == "running"
+    assert host.services["MSADC"].start_type == "auto"
     key = "HKLM\\SYSTEM\\CurrentControlSet\\Services\\MSADC"
     assert host.registry.value(key, "ImagePath") == ("REG_EXPAND_SZ", f"{FOLDER}\\adc.exe")
     assert host.files.entry(f"{FOLDER}\\adc.exe").tag["version"] == "6.5.7226.0"

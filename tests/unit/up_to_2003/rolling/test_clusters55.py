@@ -48,17 +48,24 @@ def test_the_active_node_comes_first_and_nothing_moves() -> None:
         "n1": ["stage_package"],
         "n2": ["stage_package"],
     }
+
     active, passive = plan["turns"]["n1"], plan["turns"]["n2"]
-    assert (active["role"], active["install"]) == ("exchange55_cluster", True)
-    assert (active["beside"], passive["beside"]) == (["n2"], ["n1"])
+    assert active["role"] == "exchange55_cluster"
+    assert active["install"] is True
+    assert active["beside"] == ["n2"]
+    assert passive["beside"] == ["n1"]
     assert words(active["steps"]) == ["install_update", "verify_host"]
     assert active["steps"][0]["group"] == GROUP
+
     ((server),) = active["virtual_servers"]
     assert (server["group"], words(server["steps"])) == (GROUP, ["verify_virtual_server"])
     step = server["steps"][0]
     assert step["after"] == {"owner": "N1", "state": "online", "version": {"service_pack": 4, "build": 2653}}
     assert step["before"] == step["after"]
-    assert (step["group"], step["cluster"], step["node_host"], step["turn"]) == (GROUP, "mail", "n1", "n1")
+    assert step["group"] == GROUP
+    assert step["cluster"] == "mail"
+    assert step["node_host"] == "n1"
+    assert step["turn"] == "n1"
     assert words(active["after"]) == words(passive["after"]) == ["note_backup_due"]
     assert words(passive["steps"]) == ["stop_cluster_service", "install_update", "start_cluster_service", "verify_host"]
     assert "group" not in passive["steps"][1]
@@ -77,6 +84,7 @@ def test_the_active_node_comes_first_and_nothing_moves() -> None:
         "about 30 minutes."
     )
     assert "has no known unattended form" in plan["notices"][1]
+
     outage = make_schedule(plan, {SP4["id"]: 30})["outages"]["mail/Exchange"]
     assert [(each["to"] - each["from"], each["part"]) for each in outage] == [(1800, "update")]
 
@@ -95,7 +103,8 @@ def test_other_groups_leave_the_passive_node_and_fail_back() -> None:
     assert words(plan["prepare"]["n1"]) == ["stage_package", "note_owners"]
     turn = plan["turns"]["n2"]
     assert words(turn["steps"])[:2] == ["move_group", "stop_cluster_service"]
-    assert (turn["steps"][0]["object"], turn["steps"][0]["node"]) == ("Cluster Group", "N1")
+    assert turn["steps"][0]["object"] == "Cluster Group"
+    assert turn["steps"][0]["node"] == "N1"
     assert [left["group"] for left in turn["left"]] == ["File Share"]
     assert words(plan["finish"]["mail"]["steps"]) == ["move_home", "remove_note", "remove_note"]
     assert moves(plan) == []
@@ -206,31 +215,40 @@ def test_the_hotfix_is_one_outage_across_both_nodes() -> None:
     assert plan["waves"] == [["n1"], ["n2"]]
     assert words(plan["prepare"]["n1"]) == words(plan["prepare"]["n2"]) == ["stage_package", "note_owners"]
     assert plan["prepare"]["n1"][1]["after"]["owners"] == {"Cluster Group": "N2", GROUP: "N1"}
+
     first, second = plan["turns"]["n1"], plan["turns"]["n2"]
     assert words(first["steps"]) == ["take_offline", "install_update", "verify_host"]
-    assert (first["virtual_servers"], first["goes_on"], first["down"]) == ([], True, False)
+    assert first["virtual_servers"] == []
+    assert first["goes_on"] is True
+    assert first["down"] is False
     assert words(second["steps"]) == ["move_group", "install_update", "verify_host"]
     assert second["goes_on"] is False
+
     ((server),) = second["virtual_servers"]
     assert words(server["steps"]) == ["move_group", "bring_online", "verify_virtual_server"]
     there, back = second["steps"][0], server["steps"][0]
-    assert (there["node"], there["phase"], there["node_host"]) == ("N2", "free", "n2")
-    assert (back["node"], back["phase"], back["node_host"]) == ("N1", "bring_over", "n1")
-    assert (first["steps"][0]["before"], first["steps"][0]["after"]) == (
-        {"state": "online"},
-        {"state": "partially_online"},
-    )
+    assert there["node"] == "N2"
+    assert there["phase"] == "free"
+    assert there["node_host"] == "n2"
+    assert back["node"] == "N1"
+    assert back["phase"] == "bring_over"
+    assert back["node_host"] == "n1"
+    assert first["steps"][0]["before"] == {"state": "online"}
+    assert first["steps"][0]["after"] == {"state": "partially_online"}
     assert {step["node_host"] for step in server["steps"]} == {"n1"}
     assert words(plan["finish"]["mail"]["steps"]) == ["remove_note", "remove_note"]
     assert not {"failover_test", "stop_cluster_service", "limit_owners"} & set(words(plan["steps"]))
+
     outage = plan["outages"]["mail/Exchange"]
     # Two installations of ten minutes, and the steps of the group.
-    assert (outage["times"], outage["seconds"]) == (1, 2 * 600 + 60 + 90 + 90 + 90)
+    assert outage["times"] == 1
+    assert outage["seconds"] == 2 * 600 + 60 + 90 + 90 + 90
     assert plan["notices"] == [
         "The users of Exchange (mail) have no mail from the update of N1 until that of N2"
         " has finished: about 26 minutes. A "
         "hotfix does not support clusters: the group is offline until every node has it."
     ]
+
     times = make_schedule(plan, {FIX["id"]: 10})["outages"]["mail/Exchange"]
     assert [each["to"] - each["from"] for each in times] == [outage["seconds"] + 2 * 5]
 
@@ -306,10 +324,8 @@ def test_an_installer_of_the_hotfix_is_waited_for() -> None:
     world = done_until("install_update", "n1")
     world.hosts["n1"]["installations"][FIX["id"]]["phase"] = "running"
     step = plan_of(world)["turns"]["n1"]["steps"][0]
-    assert (step["step"], step["reason"]) == (
-        "install_update",
-        "The installer is already running; the run waits for it to finish.",
-    )
+    assert step["step"] == "install_update"
+    assert step["reason"] == "The installer is already running; the run waits for it to finish."
 
 
 def test_a_partly_offline_group_is_taken_fully_offline() -> None:

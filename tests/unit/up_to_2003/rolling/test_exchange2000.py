@@ -101,6 +101,7 @@ def test_b4_active_passive() -> None:
     assert plan["turns"]["n2"]["role"] == "exchange2000_cluster"
     assert plan["virtual_servers"] == {"mail": SP3_2000["id"]}
     assert plan["by_hand"] == {"setup": True, "upgrade": False, "updates": [SP3_2000["id"]]}
+
     for step in plan["steps"]:
         world.do(step)
     assert world.levels["EVS1"] == 3
@@ -116,13 +117,13 @@ def test_the_move_that_upgrades_says_so() -> None:
     assert step["seconds"] == 90 + 30 * 60
     assert "System Attendant upgrades it" in step["reason"]
     assert "the store upgrades its databases" in step["reason"]
+
     # The owners are limited only after the virtual server has come online, because until then it may have to go back.
     limit = plan["steps"][step["index"] + 1]
-    assert (limit["step"], limit["nodes"], limit["before"]) == (
-        "limit_owners",
-        ["N2"],
-        {"possible_owners": ["N1", "N2"]},
-    )
+    assert limit["step"] == "limit_owners"
+    assert limit["nodes"] == ["N2"]
+    assert limit["before"] == {"possible_owners": ["N1", "N2"]}
+
     verified = plan["steps"][step["index"] + 2]
     assert verified["after"] == {
         "owner": "N2",
@@ -133,6 +134,7 @@ def test_the_move_that_upgrades_says_so() -> None:
     assert plan["outages"]["mail/EVS1"]["roll"] == {"times": 1, "seconds": 90 + 30 * 60}
     assert plan["outages"]["mail/EVS1"]["finish"] == {"times": 1, "seconds": 90}
     assert make_schedule(plan, {})["outages"]["mail/EVS1"][0]["to"] > 90 + 30 * 60
+
     text = runbook(plan)
     assert "EVS1 from N1 to N2, where it upgrades itself" in text
     assert "Upgrade Exchange Virtual Server" not in text + " ".join(describe_rollback(plan["entries"], plan["turns"]))
@@ -251,12 +253,15 @@ def test_a_store_hotfix_upgrades_databases_only() -> None:
     plan = make_plan(world.estate(), [ROLLUP], {})
     over = [step for step in plan["steps"] if step["phase"] == "bring_over"]
     assert [step["step"] for step in over] == ["move_group", "limit_owners", "verify_virtual_server"]
-    assert (over[0]["upgrades"], over[0]["seconds"], "version" in over[0]) == (True, 90 + 600, False)
+    assert over[0]["upgrades"] is True
+    assert over[0]["seconds"] == 90 + 600
+    assert ("version" in over[0]) is False
     assert over[0]["reason"].endswith("On N2 the store upgrades its databases as it starts.")
     assert "EVS1 from N1 to N2, where its databases are upgraded" in runbook(plan)
     assert not any(step.get("upgrades") for step in plan["steps"] if step["phase"] == "finish")
     assert plan["virtual_servers"] == {"mail": None}
     assert plan["outages"]["mail/EVS1"]["roll"] == {"times": 1, "seconds": 90 + 600}
+
     # An older store cannot open the databases any more, so N1 may own the group only after it has the hotfix.
     owners = {
         step["step"]: (step["host"], step["nodes"])
@@ -265,6 +270,7 @@ def test_a_store_hotfix_upgrades_databases_only() -> None:
     }
     assert owners == {"limit_owners": ("n2", ["N2"]), "restore_owners": ("n1", ["N1", "N2"])}
     assert "an older store cannot open them" in over[1]["reason"]
+
     for step in plan["steps"]:
         world.do(step)
     assert make_plan(world.estate(), [ROLLUP], {})["changes"] is False
@@ -278,7 +284,8 @@ def test_a_virtual_server_found_with_a_newer_store_is_held_first() -> None:
     plan = make_plan(world.estate(), [ROLLUP], {})
     changes = [(step["host"], step["step"]) for step in plan["steps"] if step["changed"]]
     assert changes.index(("n1", "limit_owners")) < changes.index(("n2", "stop_cluster_service"))
-    assert ("n2", "restore_owners") in changes and ("n1", "install_update") not in changes
+    assert ("n2", "restore_owners") in changes
+    assert ("n1", "install_update") not in changes
 
 
 def test_a_hotfix_without_the_store_upgrades_nothing() -> None:

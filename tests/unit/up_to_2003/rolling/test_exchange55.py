@@ -55,27 +55,45 @@ def test_the_servers_of_the_lab() -> None:
     assert plan["waves"] == [["mbx1", "mbx2"]]
     assert words(plan["prepare"]["mbx1"]) == words(plan["prepare"]["mbx2"]) == ["stage_package", "save_tuning"]
     turn = plan["turns"]["mbx1"]
-    assert (turn["role"], turn["install"], turn["virtual_servers"]) == ("exchange55_server", True, [])
+    assert turn["role"] == "exchange55_server"
+    assert turn["install"] is True
+    assert turn["virtual_servers"] == []
     assert words(turn["steps"]) == ["stop_services", *AFTER_PACK, "update_addon", "update_addon"]
     assert words(turn["after"]) == ["start_services", "note_backup_due"]
     assert words(plan["turns"]["mbx2"]["steps"]) == AFTER_PACK
     assert words(plan["turns"]["mbx2"]["after"]) == ["note_backup_due"]
+
     stop, start = (
         next(step for step in turn["steps"] if step["step"] == f"{each}_exchange") for each in ("stop", "start")
     )
     services = [*SERVICES, "MSExchangeIMC", "MSExchangeKMS"]
     assert stop["before"] == {"services": dict.fromkeys(services, "running")} == start["after"]
-    assert (stop["after"], stop["by_hand"], stop["changed"]) == (stop["before"], True, True)
+    assert stop["after"] == stop["before"]
+    assert stop["by_hand"] is True
+    assert stop["changed"] is True
     assert start["before"] == {"services": dict.fromkeys(services, "stopped")}
+
     optimizer = next(step for step in turn["steps"] if step["step"] == "optimize")
-    assert (optimizer["object"], optimizer["update"], optimizer["turn"]) == ("mbx1", SP4["id"], "mbx1")
-    assert (optimizer["before"], optimizer["after"]) == ({"optimized": False}, {"optimized": True})
+    assert optimizer["object"] == "mbx1"
+    assert optimizer["update"] == SP4["id"]
+    assert optimizer["turn"] == "mbx1"
+    assert optimizer["before"] == {"optimized": False}
+    assert optimizer["after"] == {"optimized": True}
+
     first, second = [step for step in turn["steps"] if step["step"] == "update_addon"]
-    assert (first["object"], first["by_hand"], first["update"]) == ("interorg_replication", False, SP4["id"])
-    assert (second["object"], second["by_hand"], second["before"]) == ("mailbox_manager", True, {"due": True})
+    assert first["object"] == "interorg_replication"
+    assert first["by_hand"] is False
+    assert first["update"] == SP4["id"]
+    assert second["object"] == "mailbox_manager"
+    assert second["by_hand"] is True
+    assert second["before"] == {"due": True}
+
     tuning = plan["prepare"]["mbx1"][1]
-    assert (tuning["before"], tuning["after"], tuning["update"]) == ({"saved": False}, {"saved": True}, SP4["id"])
-    assert plan["due"] == [] and plan["finish"] == {}
+    assert tuning["before"] == {"saved": False}
+    assert tuning["after"] == {"saved": True}
+    assert tuning["update"] == SP4["id"]
+    assert plan["due"] == []
+    assert plan["finish"] == {}
     assert all("restart_host" not in words(turn["steps"]) for turn in plan["turns"].values())
 
 
@@ -246,7 +264,8 @@ def test_services_that_an_earlier_run_has_stopped() -> None:
     until("start_exchange", world)
     plan = plan_of(world)
     turn = plan["turns"]["mbx1"]
-    assert (turn["install"], plan["resumes"]) == (False, True)
+    assert turn["install"] is False
+    assert plan["resumes"] is True
     assert words(turn["steps"]) == ["start_exchange", "optimize"]
     assert words(turn["after"]) == ["note_backup_due"]
     assert plan["prepare"] == {}
@@ -349,7 +368,8 @@ def test_options_that_are_not_understood() -> None:
     text = refused(one_server(), addons="perhaps", passive_cluster_service="maybe", addon_commands=["outlook"])
     assert "addons cannot be 'perhaps'" in text
     assert "passive_cluster_service cannot be 'maybe'" in text
-    assert "addon_commands cannot be ['outlook']" in text and "mailbox_manager" in text
+    assert "addon_commands cannot be ['outlook']" in text
+    assert "mailbox_manager" in text
 
 
 # Texts
@@ -376,6 +396,8 @@ def test_the_runbook_describes_the_outages_and_the_steps() -> None:
 
 def test_the_rollback_of_a_hotfix_is_described() -> None:
     words_back = " ".join(describe_rollback(plan_of(one_server([FIX], 4))["entries"]))
-    assert "uninst.exe" in words_back and "Control Panel" not in words_back
+    assert "uninst.exe" in words_back
+    assert "Control Panel" not in words_back
     mixed = " ".join(describe_rollback(plan_of(from_lab("mixed"))["entries"]))
-    assert "Active Directory" in mixed and "cannot be restored to" in mixed
+    assert "Active Directory" in mixed
+    assert "cannot be restored to" in mixed

@@ -38,11 +38,13 @@ def cut_in(world: World55, plan: dict[str, Any], data: st.DataObject) -> None:
     if step is None or world.hosts[step["host"]]["exchange"]["product"] != "5.5" or not data.draw(st.booleans()):
         return
     entry = world.hosts[step["host"]]
+
     if step["step"] == "install_update" and step["phase"] == "update":
         phase = data.draw(st.sampled_from(["prepared", "armed", "running"]))
         entry["installations"][step["object"]]["phase"] = phase
         if step["object"] != FIX["id"] and not step["cluster"]:
             entry["exchange55"]["optimizer"] = "due"
+
         if step.get("group") and phase == "running":
             world.park(step["cluster"], GROUP, but=data.draw(st.sampled_from(["", "Information Store"])))
             world.outages[f"{step['cluster']}/{GROUP}"] += 1
@@ -68,6 +70,7 @@ def test_replanning_from_any_moment_ends_the_same(world: World55, data: st.DataO
     owners = {name: world.clusters[name]["groups"][GROUP]["owner"] for name in world.old_clusters}
     plan = make_plan(world.estate(), world.updates, options)
     end, scope = plan["final"], plan["scope_digest"]
+
     for unused in range(data.draw(st.integers(0, 3), label="interruptions")):
         for step in plan["steps"][: data.draw(st.integers(0, len(plan["steps"])), label="done")]:
             world.do(step)
@@ -78,18 +81,25 @@ def test_replanning_from_any_moment_ends_the_same(world: World55, data: st.DataO
             assert plan["final"] == end
             # Once a cluster is done, no note says where its groups were before, even if another cluster continues.
             assert plan["resumes"] is False or plan["scope_digest"] == scope
+
     for step in plan["steps"]:
         world.do(step)
     last = make_plan(world.estate(), world.updates, options)
-    assert (last["changes"], last["steps"], last["turns"]) == (False, [], {})
+    assert last["changes"] is False
+    assert last["steps"] == []
+    assert last["turns"] == {}
     assert last["final"] == end
     assert sorted(world.installed) == needs
+
     for name, entry in world.hosts.items():
-        assert entry["interfering"]["note"] is None and entry["note"] is None
+        assert entry["interfering"]["note"] is None
+        assert entry["note"] is None
         state = entry.get("exchange55")
         if state and not entry["exchange"]["clustered"]:
-            assert (state["note"], state["optimizer"]) == (None, None), name
+            assert state["note"] is None, name
+            assert state["optimizer"] is None, name
             assert set(state["running"]) >= {"MSExchangeSA", "MSExchangeIS"}
+
     for name, owner in owners.items():
         row = world.clusters[name]["groups"][GROUP]
         home = row["preferred_owners"] if FIX in world.updates and options["home"] == "preferred" else []
@@ -132,6 +142,7 @@ def test_the_order_of_the_waves(world: World55, data: st.DataObject) -> None:
         assert {turns[host]["role"] == "exchange2003_frontend" for host in wave} == {number < plan["front_waves"]}
         clusters = [turns[host]["cluster"] for host in wave if turns[host]["cluster"]]
         assert len(clusters) == len(set(clusters))
+
         for host in wave:
             if not turns[host].get("goes_on"):
                 continue
@@ -156,6 +167,7 @@ def test_broken_estates_are_refused_never_crash(world: World55, data: st.DataObj
         found["groups"][GROUP]["state"] = data.draw(states)
         if data.draw(st.booleans()):
             world.park(name, GROUP, but=data.draw(st.sampled_from(["", "System Attendant"])))
+
         node = data.draw(st.sampled_from(sorted(found["nodes"])))
         found["nodes"][node] = data.draw(st.sampled_from(["up", "up", "down", "paused"]))
         entry = world.hosts[world.host(node)]
@@ -169,15 +181,18 @@ def test_broken_estates_are_refused_never_crash(world: World55, data: st.DataObj
             note = {"owners": {GROUP: node, "Cluster Group": node}, "possible_owners": {}}
             for other in found["nodes"]:
                 world.hosts[world.host(other)]["note"] = copy.deepcopy(note)
+
     for entry in world.hosts.values():
         if "exchange55" in entry and data.draw(st.booleans()):
             entry["exchange55"]["optimizer"] = data.draw(st.sampled_from([None, "due", "begun", "odd"]))
             entry["exchange55"]["tuning_saved"] = data.draw(st.booleans())
+
     try:
         plan = make_plan(world.estate(), world.updates, options_of(data.draw))
     except NoPlan as refusal:
         assert refusal.problems
         assert all(problem["what"] and problem["remedy"] for problem in refusal.problems)
         return
+
     for cluster in plan["final"]["clusters"].values():
         assert cluster.get(GROUP, {"state": "online"})["state"] == "online"

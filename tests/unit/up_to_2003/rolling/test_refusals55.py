@@ -273,18 +273,22 @@ def test_no_rule_is_broken() -> None:
             draft.add_group_move("move_group", "n1", "mail", GROUP, "N2", "free", "")
         with pytest.raises(PlannerError, match="failover"):
             draft.add_group_move("failover_test", "n1", "mail", GROUP, "N2", "finish", "")
+
     with pytest.raises(PlannerError, match="active node N1 does not have it"):
         install_update(draft_of(cluster55()), "n2", SP4["id"])
     with pytest.raises(PlannerError, match="the setup of a service pack does it itself"):
         group_step(draft_of(cluster55()), "take_offline")
+
     with pytest.raises(PlannerError, match="the group Exchange is online"):
         install_update(draft_of(hotfix_world()), "n1", FIX["id"])
     with pytest.raises(PlannerError, match="are on N1"):
         install_update(draft_of(hotfix_world()), "n2", FIX["id"])
+
     draft = draft_of(hotfix_world())
     group_step(draft, "take_offline")
     with pytest.raises(PlannerError, match="n1, n2 are not updated"):
         group_step(draft, "bring_online")
+
     with pytest.raises(PlannerError, match="5: no node of an Exchange"):
         draft.add_host_step("restart_host", "n1", "update", "", {"restart_pending": True}, {"restart_pending": False})
     world = World55()

@@ -115,11 +115,9 @@ def test_offline_on_the_updated_node_and_not_upgraded(altogether: bool) -> None:
     again = make_plan(world.estate(), [SP3_2000], {})
     assert short(again) == ["bring_online", "limit_owners", "verify_virtual_server"]
     step = next(step for step in again["steps"] if step["step"] == "bring_online")
-    assert (step["upgrades"], step["version"], step["seconds"]) == (
-        True,
-        {"service_pack": 3, "build": 6249},
-        90 + 30 * 60,
-    )
+    assert step["upgrades"] is True
+    assert step["version"] == {"service_pack": 3, "build": 6249}
+    assert step["seconds"] == 90 + 30 * 60
     assert step["before"] == {"state": "offline" if altogether else "partially_online"}
     assert "System Attendant upgrades it" in step["reason"]
     assert again["outages"]["mail/EVS1"]["roll"] == {"times": 1, "seconds": 90 + 30 * 60}
@@ -133,7 +131,8 @@ def test_offline_on_the_updated_node_and_upgraded() -> None:
     again = make_plan(world.estate(), [SP3_2000], {})
     assert short(again) == ["limit_owners", "bring_online", "verify_virtual_server"]
     step = next(step for step in again["steps"] if step["step"] == "bring_online")
-    assert (step["upgrades"], "version" in step) == (True, False)
+    assert step["upgrades"] is True
+    assert ("version" in step) is False
     carried_out(world, SP3_2000)
 
 
@@ -172,7 +171,9 @@ def test_a_hotfix_found_offline() -> None:
     world.park("mail", "EVS1")
     again = make_plan(world.estate(), [ROLLUP], {})
     step = next(step for step in again["steps"] if step["step"] == "bring_online")
-    assert (step["upgrades"], step["seconds"], "version" in step) == (True, 90 + 600, False)
+    assert step["upgrades"] is True
+    assert step["seconds"] == 90 + 600
+    assert ("version" in step) is False
     carried_out(world, ROLLUP)
 
 
@@ -202,7 +203,8 @@ def test_a_failed_group() -> None:
     what, remedy = refusal(world)
     assert "has failed on N1" in what
     assert "2146 and 2065: its upgrade failed" in remedy
-    assert "waiting for its upgrade" not in remedy and "not been upgraded yet" not in remedy
+    assert "waiting for its upgrade" not in remedy
+    assert "not been upgraded yet" not in remedy
 
 
 def test_an_offline_virtual_server_without_a_state_file_is_refused() -> None:
@@ -213,7 +215,8 @@ def test_an_offline_virtual_server_without_a_state_file_is_refused() -> None:
         row["state"] = "offline" if row["group"] == "EVS1" else row["state"]
     what, remedy = refusal(world)
     assert "not because of this update" in what
-    assert "waiting for its upgrade" not in remedy and "not been upgraded yet" not in remedy
+    assert "waiting for its upgrade" not in remedy
+    assert "not been upgraded yet" not in remedy
 
 
 def test_a_virtual_server_of_another_version() -> None:

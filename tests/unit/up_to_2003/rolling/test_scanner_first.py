@@ -79,4 +79,5 @@ def test_a_rerun_of_55_starts_the_agents_of_the_first_node_before_exchange_retur
             break
         world.do(step)
     plan = planner_exchange55.plan_of(world)
-    assert (plan["waves"], plan["turns"]["n2"]["starts_agents_of"]) == ([["n2"], ["n1"]], "n1")
+    assert plan["waves"] == [["n2"], ["n1"]]
+    assert plan["turns"]["n2"]["starts_agents_of"] == "n1"
