@@ -228,6 +228,7 @@ class Connection(HostConnection):
         domain = text(option("domain"))
         if domain and "\\" not in user and "@" not in user:
             user = f"{domain}\\{user}"
+
         port = option("port")
         share_port = option("share_port")
         endpoint = Endpoint(

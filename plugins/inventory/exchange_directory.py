@@ -265,6 +265,7 @@ class InventoryModule(BaseInventoryPlugin, Constructable, Cacheable):
         groups_with_files = [
             entry.name if entry.is_dir() else entry.stem for entry in sorted(folder.glob("group_vars/[!.]*"))
         ]
+
         by_group: dict[str, dict[str, Any]] = {}
         for name in dict.fromkeys([*known_groups, *groups_with_files]):
             group = known_groups.get(name) or Group(name)
@@ -276,6 +277,7 @@ class InventoryModule(BaseInventoryPlugin, Constructable, Cacheable):
                 self.display.warning(
                     f"{self.NAME}: group_vars cannot be read, so a choice of Kerberos there is not seen."
                 )
+
         common_variables = by_group.pop("all") | by_group[ALL]
         extra = load_extra_vars(cast("Any", self.loader))
         return is_kerberos_chosen(
@@ -312,6 +314,7 @@ class InventoryModule(BaseInventoryPlugin, Constructable, Cacheable):
         host = choices[name_kind]
         if not host:
             return
+
         self._data.add_host(host)
         build = build_of_serial(server["serial_number"])
         product, update = product_and_cu(build)
@@ -323,6 +326,7 @@ class InventoryModule(BaseInventoryPlugin, Constructable, Cacheable):
             variables["ansible_host"] = choices["fqdn"]
         for key, value in variables.items():
             self._data.set_variable(host, key, mark_untrusted(value))
+
         self._add_to_groups(host, [ALL])
         if product:
             self._add_to_groups(
@@ -334,6 +338,7 @@ class InventoryModule(BaseInventoryPlugin, Constructable, Cacheable):
         for part in ("organization", "administrative_group"):
             if server[part]:
                 self._add_to_groups(host, [ALL, f"exchange_{part}_{server[part]}"])
+
         strict = self.get_option("strict")
         host_variables = self._data.get_host(host).get_vars()
         self._set_composite_vars(self.get_option("compose"), host_variables, host, strict=strict)

@@ -53,6 +53,7 @@ def start_check(hosts: str, groups: Mapping[str, Sequence[str]] | None = None, s
         return hosts
     if groups is not None and _is_skipped(groups, servers):
         return []
+
     extra = load_extra_vars(DataLoader())
     problem = (
         partial_run_problem(options)
@@ -67,11 +68,13 @@ def start_check(hosts: str, groups: Mapping[str, Sequence[str]] | None = None, s
         problem = without_servers(groups, servers, options.get("inventory") or ())
     if problem:
         raise AnsibleFilterError(problem)
+
     for name in blank_extra_vars(extra):
         # This changes Ansible's own variables: from the next play on, the values of the inventory apply.
         del extra[name]
     extra.update(window_of_workflow(extra))
     extra.update(survey_answers.window_of_survey(extra))
+
     if RECORD_CALLBACK not in constants.config.get_config_value("CALLBACKS_ENABLED"):
         Display().warning(NO_RECORD)
     load_kerberos_configuration()

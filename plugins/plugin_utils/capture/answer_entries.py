@@ -95,6 +95,7 @@ def wmi(host: str, request: Request, answer: Element | tuple[int, str]) -> Entry
             "keys": dict(request.keys),
             "arguments": {_local_name(argument): argument.text or "" for argument in body},
         }
+
     if isinstance(answer, tuple):
         return {**entry, "fault": answer[0], "said": str(answer[1])}
     first = next(iter(answer), None)

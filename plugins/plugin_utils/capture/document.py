@@ -112,10 +112,12 @@ def write(
     for name in [*names, *(other for others in hosts.values() for other in others)]:
         pseudonymiser.learn_names_in(name)
         pseudonymiser.learn_name(name)
+
     order = {host: position for position, host in enumerate(hosts)}
     entries = sorted(merge_entries(entries), key=lambda entry: order.get(entry["server"], len(order)))
     learn_names(pseudonymiser, known_words, entries)
     written = [_with_output_lines(anonymise_entry(pseudonymiser, known_words, entry)) for entry in entries]
+
     pseudonyms = {host: pseudonymiser.replace_in_text(host) for host in hosts}
     queried_hosts = {entry["server"] for entry in entries} & hosts.keys()
     head = {

@@ -154,11 +154,13 @@ def from_connection_error(error: Exception, endpoint: Endpoint, server: str, *, 
         return _logon_not_offered_error(endpoint, server)
     if isinstance(error, ValueError) and "incompatible with the specified auth_provider" in str(error):
         return _logon_not_offered_error(endpoint, server)
+
     if isinstance(error, requests.exceptions.SSLError):
         certificate_problem = certificates.explain_refusal(error, endpoint.address, "ca_file")
         if certificate_problem:
             what, remedy = certificate_problem
             return Unreachable(f"the certificate of {server} {what}", remedy=remedy, why=WRONG_SETTINGS)
+
     translated = translate(error, endpoint, server, may_have_run=may_have_run)
     if isinstance(error, Redirected):
         translated.remedy = (

@@ -115,6 +115,7 @@ class LocalShell(Runner):
             name = f"{self._request_number:06}"
             request = {"cmdlet": cmdlet, "parameters": parameters, "fields": list(fields().get(cmdlet, ()))}
             cmdlet_has_begun = False
+
             # The folder is gone if the script has ended, for example because nobody has used it for a while.
             with suppress(CommandFailed):
                 self._session.write_text(task.path(f"{name}.ask"), [json.dumps(request, default=_write_time)])
@@ -122,6 +123,7 @@ class LocalShell(Runner):
                 if result is not None:
                     return self._outcome(cmdlet, result)
                 cmdlet_has_begun = self._session.read_text(task.path(f"{name}.ask")) is None
+
             self.close()
             if is_new or cmdlet_has_begun:
                 raise ConnectionLost(
@@ -140,6 +142,7 @@ class LocalShell(Runner):
                 f"Exchange Setup is running on {self.server}, and an open PowerShell session could make it fail",
                 remedy="wait until it has finished",
             )
+
         remove_dead_shells(session)
         task = _shell_task(session, name)
         try:
@@ -150,10 +153,12 @@ class LocalShell(Runner):
                 f"the script for the Exchange Management Shell cannot be written on {self.server}: {error.message}",
                 remedy=f"free some space on the drive of {session.run_folder}",
             ) from None
+
         # With -File, application control refuses a script that it allows otherwise [V: PowerShell's issue 20508].
         command = f"& {task.path(SCRIPT.name)} -Folder {task.folder}{' -SnapIn' if self._snap_in else ''}"
         arguments = f'-NoProfile -NonInteractive -Command "{command}"'
         program = rf"{session.system_root}\System32\WindowsPowerShell\v1.0\{PROGRAM}"
+
         self._task = task
         self._request_number = 0
         try:
@@ -166,6 +171,7 @@ class LocalShell(Runner):
             raise Unreachable(error.message, remedy=error.remedy, why=why) from None
         except WaitTimeout as error:
             raise Unreachable(error.message, remedy="check that the Exchange services are running there") from None
+
         if started is None:
             raise Unreachable(
                 f"PowerShell exited on {self.server} before it read the script{task.last_error()}",

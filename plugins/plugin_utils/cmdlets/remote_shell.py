@@ -80,6 +80,7 @@ class RemoteShell(Runner):
                     self._pool.leave()
                     continue
                 raise
+
             element = answer.find(".//{*}CommandId")
             if element is not None and element.text:
                 command_id = element.text

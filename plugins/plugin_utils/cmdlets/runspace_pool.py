@@ -158,6 +158,7 @@ class PoolConnection:
                 self._trace(str(error))
                 refusals.append(error)
                 self._endpoints.append(self._endpoints.pop(0))
+
         if len(refusals) == 1:
             raise refusals[0]
         reasons = "; ".join(refusal.message for refusal in refusals)
@@ -169,6 +170,7 @@ class PoolConnection:
         details = next(transient, {})
         if advises_local_shell(refusals[0]):
             details = {**details, "advises_local_shell": True}
+
         # Waiting may help as long as one of the servers may only be starting, or DNS may come back.
         whys = [refusal.why for refusal in refusals]
         why = next((temporary for temporary in ("", NO_DNS) if temporary in whys), whys[0])
@@ -200,6 +202,7 @@ class PoolConnection:
         conversation = Conversation()
         endpoint = self._endpoints[0]
         link = self._connect()
+
         abandoned = self._abandoned_pools.pop(endpoint, [])
         while abandoned:
             try:
@@ -211,6 +214,7 @@ class PoolConnection:
                         self._abandoned_pools[endpoint] = abandoned
                     raise
             abandoned.pop(0)
+
         self.shell = shell = link.pool(conversation.id)
         content = ET.Element("creationXml", xmlns=_NAMESPACE)
         content.text = base64.b64encode(conversation.opening()).decode()
@@ -225,6 +229,7 @@ class PoolConnection:
             if shell.opened or self._last_request_may_have_run:
                 self._abandoned_pools[endpoint] = [conversation.id]
             raise
+
         link.enlarge()
         self._conversation = conversation
         return conversation, link

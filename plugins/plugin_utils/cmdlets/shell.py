@@ -177,9 +177,11 @@ class ExchangeShell:
                 self.mutated = mutated
                 raise NoAnswer(error.message, remedy=error.remedy, why=error.why, **error.details) from None
             raise
+
         if not changes:
             recording.record_answer("cmdlet", self, (cmdlet, parameters), outcome)
         self.warnings += [warning for warning in outcome.warnings if warning not in self.warnings]
+
         if outcome.errors or outcome.failed:
             failure = from_error_records(outcome.errors, cmdlet, self.server)
             if shells < self._runner.attempts_by_reason.get(failure.reason, 1):

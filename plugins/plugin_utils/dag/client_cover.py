@@ -245,6 +245,7 @@ def _faults(partner: ClientServer, service: str, accepted: Collection[str]) -> I
     stopped = (partner["stopped"] or {}).get(windows_service)
     if partner.get("retired") or not is_meant_to_serve or (stopped and not stopped["is_fault"]):
         return
+
     name = partner["name"]
     shown = partner["host"] or name
     # Any other request may be what has stopped the service.
@@ -257,6 +258,7 @@ def _faults(partner: ClientServer, service: str, accepted: Collection[str]) -> I
             remedy = f"on {shown}, run Start-Service {windows_service}"
         yield Fault(service, what, remedy, is_stopped_service=True)
         return
+
     if requesters - {HEALTH_REQUESTER}:
         return
     if _COMPONENTS not in accepted:
@@ -264,6 +266,7 @@ def _faults(partner: ClientServer, service: str, accepted: Collection[str]) -> I
             what = f"Managed Availability has made {component} inactive on {shown}"
             command = set_state_command(name, component, requester, "Active")
             yield Fault(service, what, f"find the cause with Get-HealthReport {name}, then {command}")
+
     if _WEB not in accepted and not requests and service in partner["errors"]:
         what = f"{shown} answers /{service}/healthcheck.htm with {partner['errors'][service]}"
         yield Fault(service, what, f"repair the web applications of {shown}, beginning with its Application log")

@@ -178,6 +178,7 @@ def quorum_objections(dag: Dag, member: str, *beside: str) -> list[Objection]:
     if beside:
         what = f"Without {', '.join((member, *beside))} the cluster of {dag.name} could not lose one more vote."
         return [Objection(what, "Update fewer members at once (mailops_exchange_members_at_once).", "quorum")]
+
     lost = [other.name for other in dag.members.values() if other.is_lost]
     down = [other.name for other in dag.members.values() if other.node not in ("up", "paused") and other.name != member]
     if lost:
@@ -196,6 +197,7 @@ def quorum_objections(dag: Dag, member: str, *beside: str) -> list[Objection]:
             f"Repair the witness server {dag.witness}: every member must be able to reach its share "
             "(Test-ReplicationHealth, FileShareQuorum)."
         )
+
     what = f"Without {member} the cluster of {dag.name} loses quorum, and every database is dismounted."
     return [Objection(what, remedy, "quorum")]
 
@@ -231,6 +233,7 @@ def _database_objections(
     others = [other for other in database.copies if other != member]
     if not others:
         return [] if copies_left == 0 else [_single_copy_objection(dag, database, member)]
+
     usable = copies_without(dag, database, member, *beside)
     needed = copies_needed(dag, database, copies_left)
     if len(usable) < needed:
@@ -244,6 +247,7 @@ def _database_objections(
         kept = f"{len(usable)} of the {needed} required copies" if usable else "no copy that can be activated"
         what = f"{database.name} would keep {kept} ({reasons})." if reasons else f"{database.name} would keep {kept}."
         return [Objection(what, _too_few_copies_advice(dag, database, obstacles, len(usable)), "last-copy")]
+
     if database.active == member and not set(switchover_targets(dag, database.name)) - set(beside):
         what = f"{database.name} is active on {member}, and {', '.join(usable)} cannot take more active databases."
         return [Objection(what, remedies.raise_database_limit(dag, usable), "limit")]

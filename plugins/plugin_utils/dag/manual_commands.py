@@ -40,6 +40,7 @@ def end_maintenance_commands(
     if saved.get("apart") and not saved.get("offline"):
         # ``apart``: the member is out of maintenance mode, but has not joined its cluster.
         return [*first_commands, "Start-Service ClusSvc", f"Resume-ClusterNode {name}"]
+
     saved_member = saved.get("member") or ({"policy": USUAL_POLICY} if member else None)
     saved_states = saved.get("components") or {}
     components = (
@@ -57,6 +58,7 @@ def end_maintenance_commands(
         states = dict.fromkeys(list(requests) or usual_requests, _ACTIVE)
     if saved_member and not saved_states and not requests:
         states[_HIGH_AVAILABILITY, _REQUESTER] = _ACTIVE
+
     transport_commands: list[str] = []
     server_wide_first = sorted(states, key=lambda request: request[0] != _SERVER_WIDE)
     for component, requester in server_wide_first:
@@ -67,6 +69,7 @@ def end_maintenance_commands(
             first_commands.append(command)
     if transport_commands or any(component == _SERVER_WIDE and by != _REQUESTER for component, by in states):
         transport_commands.append("Restart-Service MSExchangeTransport")
+
     dag_commands = member_commands(server, saved_member)
     if member and not saved and any(requester == _REQUESTER for _component, requester in states):
         # The scripts of sites set this, too. A run never does, and a standby member may have it on purpose.

@@ -38,6 +38,7 @@ def back_in_service(member: Member) -> str:
     components_in_maintenance = sorted(member.held)
     requests = [(component, "Maintenance") for component in components_in_maintenance]
     commands = end_maintenance_commands(member.name, requests=requests, member=True)
+
     if member.held_by_run:
         # An earlier run has put it into maintenance mode.
         return f"{member.name} has to return to service first, but --limit excludes it."
@@ -45,6 +46,7 @@ def back_in_service(member: Member) -> str:
         return (
             f"Ask who is working on {member.name}; if nobody is, resume it from any member (Resume-ClusterNode {name})."
         )
+
     if member.node not in ("up", "paused") and member.quarantined_until:
         return (
             "Find out why it has left its cluster so often, and clear the quarantine "
@@ -52,6 +54,7 @@ def back_in_service(member: Member) -> str:
         )
     if member.node not in ("up", "paused"):
         return f"Start {member.name} and its Cluster service (Invoke-Command {name} {{ Start-Service ClusSvc }})."
+
     if not member.up:
         return _start_replication(member.name)
     if member.inactive or member.is_only_listed:

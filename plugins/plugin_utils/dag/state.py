@@ -178,6 +178,7 @@ class Dag:
             member: Member(name=member, **_known_fields(Member, facts))
             for member, facts in sorted(plain["members"].items())
         }
+
         databases = {
             database: Database(
                 name=database,
@@ -188,6 +189,7 @@ class Dag:
             )
             for database, facts in sorted(plain["databases"].items())
         }
+
         return cls(
             name=name,
             members=members,
@@ -209,6 +211,7 @@ class Dag:
             for host in hosts
             if (run := host.get("at_work")) and run["over"] is False and member_name(host) in self.members
         )
+
         without_vote = {short(node) for host in hosts for node in host["without_vote"] or ()}
         quarantine_ends = {member_name(host): host["quarantined_until"] or "" for host in hosts}
         members = {
@@ -217,12 +220,14 @@ class Dag:
             )
             for name, member in self.members.items()
         }
+
         for host in hosts:
             saved = host["dag_note"]  # the DAG's entry in the state file
             own_policy = saved.get("policy") if saved else host.get("policy_before_block")
             member = members.get(member_name(host))
             if own_policy and member and member.policy == BLOCKED:
                 members[member.name] = replace(member, policy=own_policy)
+
         # Exchange's cmdlets do not report a paused node. One that a run has paused is resumed by the plan.
         for facts in hosts:
             nodes = {short(node): state for node, state in (facts["nodes"] or {}).items()}
@@ -234,6 +239,7 @@ class Dag:
                     members[other] = replace(members[other], node="up", is_only_listed=True)
             if facts.get("manual_maintenance") and name in members and nodes.get(name) == "paused":
                 members[name] = replace(members[name], node="paused")
+
         return replace(self, work_in_progress=next(other_work, ""), members=members)
 
     @property

@@ -31,11 +31,13 @@ def find_unhealthy_copies(dag: Dag, members: Mapping[str, HostFacts]) -> tuple[s
     problems = []
     service_remedies = []
     copy_remedies = []
+
     for member, facts in members.items():
         # ``unwell`` is what has not recovered since an update, and ``not_ready`` what was unhealthy before it.
         saved = facts["unwell"].get("member") if facts["unwell"] else None
         if not saved:
             continue
+
         service_remedy = _start_services_advice(facts)
         for name, database in dag.databases_in_use.items():
             copy = database.copies.get(member)
@@ -45,12 +47,14 @@ def find_unhealthy_copies(dag: Dag, members: Mapping[str, HostFacts]) -> tuple[s
             obstacle = replication_obstacle(replace(copy, replay_queue=0) if copy.lag else copy, name, member)
             if not obstacle:
                 continue
+
             reason, remedy = obstacle
             problems.append(f"the copy of {name} on {member} has been unhealthy since its update: {reason}")
             service_remedies.append(service_remedy)
             # A copy that only waits for a service recovers when that service runs.
             if not service_remedy or copy.status in (FAILED, FAILED_AND_SUSPENDED):
                 copy_remedies.append(remedy)
+
     if not problems:
         return "", ""
     return "; ".join(problems), " ".join(

@@ -58,12 +58,14 @@ def read_drives_with_registry(
             drive = None
         if not path or not drive:
             continue
+
         volume = _volume_of(path, mounted)
         # One volume may be mounted in several folders.
         name = name_by_volume.setdefault(volume.volume, volume.place) if volume else drive
         drives.setdefault(name, {"free": volume.free if volume else None, "for": []})["for"].append(purpose)
         if volume and volume.size:
             drives[name]["size"] = volume.size
+
     plain_drives = drives.keys() - name_by_volume.values()
     for name in plain_drives:
         try:

@@ -132,6 +132,7 @@ def read_host(
     exchange["uptime"] = retry(lambda: read_uptime(session, exchange["boot_time"]))
     update_progress = read_updates(session, exchange, request.updates, None, catalogue=request.catalogue)
     facts: HostFacts = {**no_facts(), "exchange": exchange, **update_progress}
+
     is_modern = versions.is_modern(exchange)
     saved = obsolete_state.evaluate_record(session) if is_modern else obsolete_state.EvaluatedRecord({})
     facts["maintenance"] = saved.maintenance
@@ -140,25 +141,30 @@ def read_host(
     facts["dag_note"] = saved.entries.get(DAG_LAYOUT) if exchange["member"] else None
     if exchange["member"] and saved.expired_block:
         facts["policy_before_block"] = saved.expired_block
+
     facts[task_updates.KEY] = _updates_without_package(session, request, facts["installations"])
     if exchange["member"]:
         _add_dag_cluster(session, facts, exchange["computer_name"])
     elif exchange["clustered"]:
         _add_legacy_cluster(session, facts, request, retry)
+
     facts, lock, jobs = retry(partial(_read_remaining_facts, session, facts, request))
     if not is_modern:
         facts["in_service"] = pool_member.is_back_unchanged(facts, request.updates.values())
         facts["leftovers"] = None
         return facts, lock
+
     _discount_survived_marks(session, facts)
     # For a server that a run has taken offline, ``unfinished_work`` has every pending restart.
     if not saved.was_taken_offline and may_wait_for_restart(request.updates.values(), exchange):
         facts["windows_restart"] = retry(partial(_windows_waits_for_restart, session, facts))
+
     if jobs.broken:
         facts["broken_updates"] = list(jobs.broken)
     by_setup = facts.get("offline_by_setup")
     if by_setup and by_setup["setup"] == "ended" and any(update["half_installed"] for update in jobs.broken):
         by_setup["setup"] = "broken_off"
+
     if saved.was_taken_offline:
         facts["unfinished_work"] = unfinished_work.read(session, exchange, request.catalogue, facts["installations"])
     if saved.was_taken_offline and not saved.entries[MAINTENANCE].get(TRACKS_HOOKS):
@@ -167,6 +173,7 @@ def read_host(
             key for key, installation in facts["installations"].items() if installation["phase"] in RUNNING_OR_FINISHED
         ]
         facts["pending_hooks"] = [*facts["pending_hooks"], *(f"after_installation {key}" for key in started_updates)]
+
     facts = without_leftovers(facts, list(request.updates.values()), list(saved.obsolete), jobs)
     if facts["leftovers"]:
         # ``told``: the notices for the operator.
@@ -275,6 +282,7 @@ def _read_remaining_facts(
     procedure = procedure_of(exchange["product"])
     processes = session.processes() if procedure.facts_key else None
     run_updates = [request.catalogue[key] for key in request.update_keys]
+
     # The setting may apply to all hosts, but no client connects to a computer with only the management tools.
     pool = request.pool if exchange["role"] != TOOLS else None
     lock = lock_file.read(session)
@@ -295,6 +303,7 @@ def _read_remaining_facts(
     }
     if (rotation := facts["rotation"]) and incomplete_recovery.is_kept_out(facts) and not is_in_maintenance(facts):
         facts["rotation"] = {**rotation, "held": False, "kept_out": True}
+
     if _has_components(exchange):
         _add_components(session, facts, services)
     jobs = ended_jobs.read(session) if is_modern else None
@@ -304,6 +313,7 @@ def _read_remaining_facts(
         facts["exchange55"] = legacy.read_exchange55(session, exchange, updates, services=services, processes=processes)
         if procedure.needs_optimizer:
             facts["optimizer_by_hand"] = legacy.read_manual_optimizer(session)
+
     if request.with_preflight:
         _add_preflight_facts(session, facts, request, services, processes)
     elif registry is not None:
@@ -322,10 +332,12 @@ def _ask_ahead(session: Session, facts: HostFacts, request: HostRequest) -> None
     commands += server_record.commands_to_prefetch(session, OTHER_SERVICES, UNRECOVERED)
     if versions.is_modern(exchange):
         commands += ended_jobs.commands_to_prefetch(session)
+
     legacy = legacy_for_host(session)
     connector = legacy.connector_queries() if legacy else {"values": [], "services": []}
     keys = list(connector["values"])
     trees: list[str] = []
+
     if request.with_preflight:
         commands += machine.prefetch_lines()
         of_preflight = registry_keys_of_facts()
@@ -342,6 +354,7 @@ def _ask_ahead(session: Session, facts: HostFacts, request: HostRequest) -> None
             trees.append(certificates.STORE_KEY)
     else:
         keys += _registry_keys_of_verdict(exchange, request)
+
     if _has_components(exchange):
         trees.append(STATES_KEY)
     session.ask_ahead(commands, values=keys, trees=trees, services=connector["services"])

@@ -86,6 +86,7 @@ def read_host_status(
         "today": None,
         "problem": "",
     }
+
     try:
         _add_services_and_cluster(session, status, pool, method)
         if has_tools_alone(session):

@@ -37,6 +37,7 @@ def without_leftovers(
         facts["interfering"] = {**facts["interfering"], "note": None}
     if UNRECOVERED in obsolete_entries:
         facts["unwell"] = None
+
     installations = facts["installations"]
     needed_updates = _needed_updates_if_in_service(facts, updates)
     to_restart = [key for key in needed_updates or () if key in jobs.updates and _may_start_again(installations[key])]
@@ -44,6 +45,7 @@ def without_leftovers(
         key: {**installation, **_NO_JOB} if key in to_restart else installation
         for key, installation in installations.items()
     }
+
     leftovers: Leftovers = {
         "entries": list(obsolete_entries),
         "jobs": [key for key in jobs.updates if key in to_restart or key not in installations],

@@ -29,12 +29,14 @@ def read_member(session: Session, updates: Sequence[Update], before: HostFacts, 
         if kind_of(update).has_package and levels.applies(update, before["exchange"])
     }
     installers = [Installer(update, session.run_folder) for update in packaged.values()]
+
     # The processes come first, so that a Setup that ends meanwhile shows in the level.
     programs = running_on(session, [program for installer in installers for program in installer.programs])
     exchange = read_exchange(session)
     installations = read_updates(session, exchange, packaged, None, installed=True)["installations"]
     mark_texts = [session.read_text(marks.path(installer)) for installer in installers]
     files_in_use = [name for text in mark_texts for name in marks.parse_files_in_use(text)]
+
     missing_updates = _missing_exchange_updates(packaged.values(), exchange)
     return {
         "has_new_level": exchange["service_pack"] != before["exchange"]["service_pack"]
@@ -61,6 +63,7 @@ def describe_unfinished(
         return "had a file in use during Setup"
     if any(installation.get("unproven") for installation in installations):
         return "has a Setup that is marked as failed"
+
     has_served_with_it = (
         before["exchange"]["pending_restart"] and (before["rotation"] or {}).get("state") not in OUT_OF_POOL
     )
@@ -68,6 +71,7 @@ def describe_unfinished(
         exchange["pending_restart"] and not has_served_with_it
     ):
         return "needs a restart"
+
     if any(installation["phase"] == "interrupted" for installation in installations):
         return "has a Setup that was interrupted"
     if any(installation.get("attempt") == "failed" for installation in installations):

@@ -122,6 +122,7 @@ def read_facts(
     now = session.clock.now() if host_time is None else host_time
     if processes is None:
         processes = _read_or_report("processes", problems, session.processes)
+
     facts: PreflightFacts = {
         "time": host_time,
         "drift": drift,
@@ -133,6 +134,7 @@ def read_facts(
     }
     # NTBackup is missing since Server 2008, and Windows Server Backup writes to logs that are not read here.
     facts["server_backup"] = facts["system"] in MODERN_SYSTEMS
+
     if role == "server":
         facts = _with_server_facts(session, facts, registry, services)
         if registry is not None and registry.key(modern_exchange.SETUP_KEY).exists:
@@ -187,6 +189,7 @@ def _with_server_facts(
     problems = common["problems"]
     if services is None:
         services = _read_or_report("services", problems, session.all_services)
+
     facts: PreflightFacts = {
         **common,
         "services": None,
@@ -206,6 +209,7 @@ def _with_server_facts(
         "keeps_no_passwords": None,
         "automatic_updates": None,
     }
+
     if services is not None:
         facts["services"] = {
             name: {
@@ -215,12 +219,14 @@ def _with_server_facts(
             }
             for name, service in services.items()
         }
+
     if registry is not None:
         facts = _with_registry_facts(facts, registry)
     if facts["rights"] == "unknown":
         # Windows 2000 and NT 4.0 have no registry key that shows it.
         is_administrator = _read_or_report("rights", problems, session.is_administrator)
         facts["rights"] = {True: "administrator", False: "none", None: "unknown"}[is_administrator]
+
     facts["drives"] = drives.read_drives_with_registry(session, registry, problems)
     return facts
 
@@ -406,6 +412,7 @@ def _read_backup_evidence(session: Session, role: str, now: float, lookback_hour
     if role == "server":
         sources = (*backup_evidence.ENGINE_SOURCES, *sources)
         ids = (*backup_evidence.ENGINE_IDS, *ids)
+
     since = now - lookback_hours * 3600
     events = _read_or_report(
         "events",
@@ -413,6 +420,7 @@ def _read_backup_evidence(session: Session, role: str, now: float, lookback_hour
         lambda: session.events("Application", source=sources, ids=ids, since=since, limit=_EVENT_LIMIT),
     )
     events = events or []
+
     # The databases' backup counts on whichever node it ran, but each node has a system state of its own.
     of_this_host = _read_or_report("events", problems, lambda: own_events(session, events)) or []
     return {

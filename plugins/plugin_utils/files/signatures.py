@@ -171,11 +171,13 @@ def _check_signature(path: str | Path, signed: Any) -> str:
     )
     if signer_certificate is None or len(certificates) > _MOST_CERTIFICATES:
         return _BROKEN
+
     subject = _common_name(signer_certificate.subject)
     if subject not in MICROSOFT:
         return f"is signed by {subject or 'somebody'}, and not by Microsoft"
     if not _is_for_code_signing(signer_certificate):
         return "is signed with a Microsoft certificate that is not for code signing"
+
     # The chain with the strongest hashes counts.
     tolerances = ((), ("sha1",), ("sha1", "md5"))
     weak_hashes = next(
@@ -184,12 +186,14 @@ def _check_signature(path: str | Path, signed: Any) -> str:
     )
     if weak_hashes is None:
         return "is signed in Microsoft's name by somebody else"
+
     # SpcIndirectDataContent: type of the signed data, then its hash after the algorithm [V, the specification].
     content = _asn1_children(_asn1_children(signed["encap_content_info"].dump())[1])[0]
     digest = _asn1_content(_asn1_children(_asn1_children(content)[1])[1])
     attributes = {attribute["type"].native: attribute["values"] for attribute in signer["signed_attrs"]}
     if attributes["message_digest"][0].native != hashlib.new(algorithm, _asn1_content(content)).digest():
         return _BROKEN
+
     # The signature covers the attributes as a SET, without their tag in the message.
     if not _signature_is_valid(
         signer_certificate, signer["signature"].native, signer["signed_attrs"].untag().dump(), algorithm
@@ -197,6 +201,7 @@ def _check_signature(path: str | Path, signed: Any) -> str:
         return _BROKEN
     if digest != _file_hash(path, algorithm):
         return _BROKEN
+
     used_hashes = (algorithm, *weak_hashes)
     if "md5" in used_hashes:
         return MD5_ONLY

@@ -143,6 +143,7 @@ class LimitedLoader(yaml.SafeLoader):
         else:
             parts = 1 + len(getattr(event, "value", "")) // _CHARACTERS_PER_PART
             levels = 0
+
         self._parts = before + parts
         self._deepest = self._level + levels
         if self._parts > YAML_PARTS:
@@ -150,6 +151,7 @@ class LimitedLoader(yaml.SafeLoader):
             raise _OverLimit(problem=f"{problem}, the limit for YAML", problem_mark=event.start_mark)
         if self._deepest > DEPTH:
             raise _OverLimit(problem=f"this is {TOO_DEEP}", problem_mark=event.start_mark)
+
         self._level += 1
         node = super().compose_node(parent, index)
         self._level -= 1
@@ -213,6 +215,7 @@ def _walk(node: yaml.Node, place: str, text: str, content: Content, ancestors: t
         raise YamlMistake(line, place, "this part contains itself")
     if len(place) > _LONGEST_PLACE:
         raise YamlMistake(line, "", f"the keys that lead here are longer than {_LONGEST_PLACE} characters")
+
     ancestors = (*ancestors, id(node))
     if isinstance(node, yaml.ScalarNode):
         _check_text(node, place, text)
@@ -226,6 +229,7 @@ def _walk(node: yaml.Node, place: str, text: str, content: Content, ancestors: t
             key_line = key.start_mark.line + 1
             if not isinstance(key, yaml.ScalarNode):
                 raise YamlMistake(key_line, place, "a name is expected before the colon")
+
             name = key.value
             key_place = f"{place}.{name}" if place else name
             _check_text(key, key_place, text)
@@ -233,6 +237,7 @@ def _walk(node: yaml.Node, place: str, text: str, content: Content, ancestors: t
                 raise YamlMistake(
                     key_line, key_place, f"the key {name} appears twice, first in line {line_by_key[name]}"
                 )
+
             line_by_key[name] = key_line
             content.lines[plain_name(key_place)] = key_line
             _walk(value, key_place, text, content, ancestors)

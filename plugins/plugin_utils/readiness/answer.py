@@ -145,6 +145,7 @@ def _needed_confirmations(findings: Findings, downloads: Sequence[NeededDownload
         for statement in expand_releases(findings.statements, findings.view.updates)
         if statement.gate == RELEASE_NOTES
     ]
+
     links = {}
     if any(row["id"] == RELEASE_NOTES and _has_failed(row) for row in findings.checks):
         updates = updates_with_release_notes(findings.view)
@@ -155,6 +156,7 @@ def _needed_confirmations(findings: Findings, downloads: Sequence[NeededDownload
         ]
         # A confirmation may be there, and not count, such as one that is dated in the future.
         links = {name_to_confirm(update): release_notes_of(update) for update in unconfirmed or updates}
+
     if not any(override.gate == RELEASE_NOTES for override in findings.overrides):
         for kb in filter(article_number, (download["name"] for download in downloads)):
             is_planned = any(update["kb"] == kb for update in findings.view.updates)

@@ -52,11 +52,13 @@ def expected_outages(plan: Plan, schedule: Schedule, hosts: Collection[str] | No
     """
     if hosts is not None:
         schedule = _with_outages_of(hosts, plan, schedule)
+
     rows: list[Affected] = []
     for name, periods in schedule["sets"].items():
         members = plan["load_balanced"][name]
         impact = f"{_describe_web_impact(plan, members)}: the whole load-balanced pool is being updated"
         rows.append({"name": f"{name} ({summarise_names(members)})", "what": impact, "outages": periods})
+
     for name, periods in schedule["servers"].items():
         if plan["turns"][name]["role"].endswith("_frontend"):
             impact = f"{_describe_web_impact(plan, [name])} through it"
@@ -64,14 +66,17 @@ def expected_outages(plan: Plan, schedule: Schedule, hosts: Collection[str] | No
             impact = "no mail: the Exchange services are stopped"
         if periods:
             rows.append({"name": name, "what": impact, "outages": periods})
+
     for name, periods in schedule["outages"].items():
         if periods:
             rows.append({"name": name, "what": "no mail: the virtual server is offline", "outages": periods})
+
     for name, periods in schedule["databases"].items():
         if periods:
             only_on = plan["databases"][name].get("only_on")
             impact = f"no mail: the only copy of the database is on {only_on}" if only_on else SWITCHOVER_IMPACT
             rows.append({"name": name, "what": impact, "outages": [{**period, "part": "update"} for period in periods]})
+
     rows += _clients_without_cover(plan, schedule, hosts)
     for row in rows:
         row["seconds"] = sum(period["to"] - period["from"] for period in row["outages"])
@@ -157,6 +162,7 @@ def _switchover_events(rows: Sequence[Affected]) -> Iterator[OutageEvent]:
         if row["what"] == SWITCHOVER_IMPACT:
             dag = row["name"].partition("/")[0]
             switchovers += [_Switchover(dag, period["from"], period["to"], row["name"]) for period in row["outages"]]
+
     all_series: list[list[_Switchover]] = []
     for switchover in sorted(switchovers):
         previous = all_series[-1][-1] if all_series else None
@@ -164,6 +170,7 @@ def _switchover_events(rows: Sequence[Affected]) -> Iterator[OutageEvent]:
             all_series[-1].append(switchover)
         else:
             all_series.append([switchover])
+
     for series in all_series:
         longest = max(switchover.end - switchover.begin for switchover in series)
         downtime = format_estimate(longest) if longest >= 60 else "under 1 min"

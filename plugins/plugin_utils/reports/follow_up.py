@@ -41,6 +41,7 @@ def backups_due(
         str(entry["title"]) for entry in plan["entries"] if not procedure_for(entry).invalidates_backups
     }
     without_store = {host for host, turn in plan["turns"].items() if turn.get("without_store")}
+
     title_by_server: dict[str, str] = {}
     node_titles_by_cluster: dict[str, dict[str, str]] = {}
     for step in steps:
@@ -53,12 +54,14 @@ def backups_due(
             node_titles_by_cluster.setdefault(step["cluster"], {})[step["host"]] = title
         elif step["host"] not in without_store:
             title_by_server[step["host"]] = title
+
     tasks = [_describe_backup(host, title, may_keep_backups) for host, title in sorted(title_by_server.items())]
     for virtual_server in sorted(plan["outages"]):
         title_by_node = node_titles_by_cluster.get(virtual_server.partition("/")[0])
         is_upgraded = (upgraded or {}).get(virtual_server, True)
         if not title_by_node or is_upgraded is False:
             continue
+
         nodes = ", ".join(sorted(title_by_node))
         if len(nodes) >= _LONGEST_NODE_LIST:
             nodes = f"{len(title_by_node)} nodes"

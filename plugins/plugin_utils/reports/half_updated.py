@@ -51,13 +51,16 @@ class HalfUpdatedClusters:
         exchange = facts.get("exchange")
         if not exchange or not exchange.get("clustered"):
             return
+
         node = Server.of(host, facts).computer
         self._node_of_host[host] = node
         if exchange["service_pack"] is not None:
             self._service_packs[node] = exchange["service_pack"]
+
         cluster = facts["cluster"]
         if not cluster:
             return
+
         original_owners = facts["note"]["possible_owners"] if facts["note"] else {}
         for name, group in cluster["groups"].items():
             if not group.get("virtual_server"):

@@ -36,6 +36,7 @@ class MailService:
         """The cluster nodes of Exchange 2003 and earlier."""
         self.stopped_by_setup: set[str] = set()
         """The other servers of these versions. They have no maintenance mode, so their outage begins with Setup."""
+
         self._servers: dict[str, Server] = {}
         self._standalone: set[str] = set()
         """The servers without a partner that could take over their mailboxes, possibly with front-ends."""
@@ -43,6 +44,7 @@ class MailService:
         self._accepting: set[str] = set()
         """The servers on which Front End Transport was running."""
         self._sites: dict[str, str | None] = {}
+
         self._offline: dict[str, list[str]] = {}
         """Cluster -> its virtual servers without mail."""
         self._databases: dict[str, tuple[str, bool | None]] = {}
@@ -90,10 +92,12 @@ class MailService:
         self.role_read(host, facts)
         if "exchange" not in facts:
             return
+
         exchange = facts["exchange"]
         self._accepting.discard(host)
         if ByName(exchange["services"]).get(FRONT_END_TRANSPORT, {}).get("state") == "running":
             self._accepting.add(host)
+
         self._standalone.discard(host)
         if has_no_failover_partner(facts):
             self._standalone.add(host)
@@ -104,6 +108,7 @@ class MailService:
             self.nodes.add(host)
         elif exchange["product"] and not is_modern(exchange):
             self.stopped_by_setup.add(host)
+
         if facts["cluster"] and (cluster := facts["cluster"]["name"]):
             self._offline[cluster] = list(virtual_servers_without_mail(facts))
             self._clusters |= dict.fromkeys(map(short, facts["cluster"]["nodes"]), facts["cluster"])
@@ -210,6 +215,7 @@ class MailService:
             read_as_offline = [f"{cluster}/{name}" for cluster, names in self._offline.items() for name in names]
             reasons |= dict.fromkeys([*read_as_offline, *taken_offline], _OFFLINE)
         reasons = {name: reason for name, reason in reasons.items() if name not in covered}
+
         retired = [host for host, state in states.items() if state is ServerState.RETIRED]
         explained = {self.server(name).computer for name in (*reasons, *retired)}
         failed = {self.server(host).computer for host, state in states.items() if state.is_alarming}
@@ -220,6 +226,7 @@ class MailService:
             server = self._databases[name][0]
             if server not in explained and (none_mounted or server in failed):
                 reasons[name] = _NOT_MOUNTED
+
         reasons |= dict.fromkeys(sorted(self._stranded), _NOT_MOUNTED)
         reasons |= {name: _NO_MAILBOX_STORE for name in self._without_mailbox_stores(status) if name not in reasons}
         if status and status["none_mounted"] and not reasons:

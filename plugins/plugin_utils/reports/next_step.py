@@ -353,12 +353,14 @@ def _step_for_state(state: ServerState, servers: list[str], situation: Situation
     ):
         row = _Row(_LEAD_TO_RETURN, MAINTENANCE)
         servers = returnable
+
     lead = row.lead.format(servers=summarise_names(servers))
     if state is ServerState.BEING_UPDATED:
         lead = _lead_to_wait(lead, situation)
     if row.playbook == SAME:
         has_done_its_work = situation.cause is Cause.SUCCESS and not situation.check_mode
         return NextStep(lead, VERIFY if has_done_its_work else SAME)
+
     has_failed = situation.cause not in (Cause.SUCCESS, Cause.CUT_OFF)
     needs_no_repair = state is ServerState.HELD or row.lead == _LEAD_TO_RETURN
     lead_to_repeat = _LEAD_TO_FIX if has_failed and needs_no_repair else lead
@@ -368,11 +370,13 @@ def _step_for_state(state: ServerState, servers: list[str], situation: Situation
         return NextStep(lead_to_repeat, MAINTENANCE, servers, END_MAINTENANCE)
     if row.playbook == MAINTENANCE:
         return NextStep(lead, MAINTENANCE, servers, END_MAINTENANCE)
+
     is_update = situation.playbook in (APPLY, REINSTALL, "") and not situation.check_mode
     has_right_limit = _are_selected(servers, situation) and situation.approved_limit is None
     if is_update and situation.cause is not Cause.SUCCESS and has_right_limit:
         remark = _further_updates(servers, None, situation) if lead_to_repeat == lead else ""
         return NextStep(lead_to_repeat, SAME, remark=remark)
+
     # A member that is only blocked has no maintenance mode to end.
     needs_update |= state is ServerState.ACTIVATION_BLOCKED
     return _step_to_return(lead, servers, situation, needs_update=needs_update)
@@ -444,6 +448,7 @@ def _step_for_cause(situation: Situation) -> NextStep | None:
     cause = situation.cause
     if cause is Cause.SUCCESS:
         return _routine_step(situation)
+
     needs_limit = situation.playbook in (MAINTENANCE, REINSTALL) and not situation.in_awx
     if cause is Cause.BEFORE_READING and needs_limit and not situation.names_servers:
         return NextStep("Fix any other problem. With the name of your server,", limit=["SERVER"])
@@ -451,11 +456,13 @@ def _step_for_cause(situation: Situation) -> NextStep | None:
         step := _step_for_failing_web(situation) or _step_for_approved_servers(situation) or _step_to_confirm(situation)
     ):
         return step
+
     # No template of AWX takes a limit for an update.
     if cause is Cause.PROBLEM and situation.excluded_nodes and not situation.in_awx:
         return _step_with_all_nodes(situation)
     if cause is Cause.PROBLEM and situation.update_first and not situation.in_awx:
         return _step_for_broken_partners(situation)
+
     step = NextStep(*BY_CAUSE[cause], to_confirm=situation.to_confirm, needs_new_window=cause is Cause.WINDOW_ENDED)
     if cause is Cause.LOCKED:
         return replace(step, lead=_lead_to_wait(step.lead, situation))
@@ -562,13 +569,16 @@ def _routine_step(situation: Situation) -> NextStep | None:
     playbook = situation.playbook
     if playbook not in AFTER_SUCCESS or situation.other_run_is_active:
         return None
+
     step = NextStep("Next", AFTER_SUCCESS[playbook], to_confirm=situation.to_confirm, is_routine=True)
     if situation.to_confirm:
         step = replace(step, lead=f"Next, after you have taken care of {summarise_names(situation.to_confirm)}")
+
     if playbook in (READY, PLAN, "dress_rehearsal") and not situation.plan_has_steps:
         return replace(step, playbook=VERIFY)
     if playbook == PLAN and not situation.checks_have_passed:
         return replace(step, playbook="preflight")
+
     needs_approval = DigestSource.BLANKED in situation.digest_sources.values() and not situation.is_approved
     if playbook == REINSTALL and situation.check_mode and needs_approval and not situation.in_awx:
         lead = "When this plan is approved,"
@@ -576,12 +586,14 @@ def _routine_step(situation: Situation) -> NextStep | None:
         return NextStep(lead, REINSTALL, None, variables, situation.to_confirm, remark=_describe_update(situation))
     if playbook in (APPLY, REINSTALL) and situation.check_mode:
         return replace(step, playbook=playbook, remark=_describe_update(situation))
+
     if playbook == READY and situation.pilot and not (situation.excluded or situation.is_approved):
         remark = _describe_update(replace(situation, due=[situation.pilot]))
         return replace(step, lead="Next, begin with one server as a pilot", limit=[situation.pilot], remark=remark)
     if playbook == READY:
         lead = step.lead if situation.in_awx else f"{step.lead}, run this or your own playbook"
         return replace(step, lead=lead, remark=_describe_update(situation))
+
     if playbook == REINSTALL:
         return NextStep("To check the result,", step.playbook, variables=_without_digest(situation))
     if playbook == VERIFY and situation.excluded:

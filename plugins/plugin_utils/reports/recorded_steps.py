@@ -36,6 +36,7 @@ def step_from_result(host: str, result: Mapping[str, Any], at: str, status: Task
     entry["ended"] = ended
     entry["status"] = status
     entry |= {key: result[key] for key in ("before", "after") if isinstance(result.get(key), Mapping)}
+
     details = details_of(result)
     if switched := result.get("switched") or details.get("switched"):
         entry["switched"] = timestamp_or_default(switched, ended)
@@ -46,6 +47,7 @@ def step_from_result(host: str, result: Mapping[str, Any], at: str, status: Task
             entry["restart_outages"] = [
                 {key: timestamp_or_default(outage[key], ended) for key in ("from", "to")} for outage in outages
             ]
+
     if details.get("serving"):
         # The server returned to service before the task reported an error.
         entry["after"] = {"serving": True}
@@ -53,6 +55,7 @@ def step_from_result(host: str, result: Mapping[str, Any], at: str, status: Task
             entry["no_mail"] = True
     if status in ("failed", "unreachable", "ignored"):
         entry["msg"] = str(result.get("msg") or "")
+
     step: RecordedStep = scrub(entry)
     return step
 

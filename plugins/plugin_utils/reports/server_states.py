@@ -57,6 +57,7 @@ class ServerStates:
         self._states = {host: earlier_states.get(host, ServerState.INTERRUPTED) for host in out_of_service_since}
         self.remembered = set(out_of_service_since)
         """The servers of which this run knows only from the last record."""
+
         self.other_runs: dict[str, str] = {}
         """Server -> another run that is at work there, in words."""
         self.locking_run = ""
@@ -65,6 +66,7 @@ class ServerStates:
         """Its job in AWX, if it has one."""
         self.locked_for: set[Server] = set()
         """The servers for whose maintenance an administrator holds locks."""
+
         self.tried_to_return: set[str] = set()
         """The servers that this run has tried to return to service outside of a plan."""
         self.commands: dict[str, list[str]] = {}
@@ -72,9 +74,11 @@ class ServerStates:
         self.returnable: set[str] = set()
         """The servers that Setup has left offline, and that ``maintenance=left`` can return."""
         self._remedies_for_setup: dict[str, str] = {}
+
         self.mail = MailService()
         self.clusters = HalfUpdatedClusters()
         self.units = UpdateUnits()
+
         self._refused_logons: dict[str, bool] = {}
         """Server -> whether the account was tried there."""
         self._lacks: dict[str, ServiceFaults] = {}
@@ -95,6 +99,7 @@ class ServerStates:
         self._awaiting_role.pop(host, None)
         if "exchange" in facts and has_disabled_store(facts["exchange"]) and facts.get("front_end") is None:
             self._awaiting_role[host] = facts
+
         state = server_state(host, facts)
         progress = saved_progress(facts)
         is_out_by_run = (progress.out_of_service or is_stopped_by_run(facts)) and is_out_of_service(host, facts)
@@ -102,21 +107,25 @@ class ServerStates:
             self._pool_state_read(
                 host, pool_state, ServerState.INTERRUPTED if is_out_by_run else ServerState.OUT_OF_POOL
             )
+
         # A run does not report its own lock.
         is_held_by_this_run = self._states.get(host) is ServerState.HELD and host not in self.remembered
         if state is ServerState.IN_SERVICE:
             self._mark_in_service(host)
         elif not (state is ServerState.INTERRUPTED and is_held_by_this_run):
             self._set_state(host, state)
+
         if is_out_by_run:
             known_since = self._out_since.get(host) or self._stopped_at.get(host, UNKNOWN_TIME)
             self._out_since[host] = timestamp_or_default(progress.since, known_since)
         elif state is not ServerState.IN_SERVICE:
             self._out_since.pop(host, None)
+
         self._lacks[host] = find_service_faults(facts)
         self._not_recovered[host] = ", ".join(not_recovered(facts))
         if state in (ServerState.STOPPED, ServerState.DISABLED):
             self.commands[host] = scrub(commands_to_start(facts))
+
         self.returnable.discard(host)
         if by_setup := facts.get("offline_by_setup"):
             self._remedies_for_setup[host] = how_to_bring_online(
@@ -124,6 +133,7 @@ class ServerStates:
             )
             if by_setup["setup"] == "ended" and not by_setup["is_edge"]:
                 self.returnable.add(host)
+
         if "at_work" in facts:
             self.lock_read(host, facts["at_work"])
         self.mail.server_read(host, facts)
@@ -225,11 +235,13 @@ class ServerStates:
         self.clusters.step_taken(step)
         if step["changed"]:
             self.mail.forget_locations()
+
         began = took_effect_at(step)
         if began is None:
             return
         if name in STOPPING_STEPS:
             self._stopped_at.setdefault(host, began)
+
         if name in _LEAVING_STEPS and (step["changed"] or succeeded):
             if name == "leave_rotation":
                 self._pool_state_read(host, "out", ServerState.INTERRUPTED)
@@ -279,6 +291,7 @@ class ServerStates:
         out_since = {host: self._out_since[host] for host in states if self.is_out(host)}
         in_manual_maintenance = _hosts_in(states, ServerState.MANUAL_MAINTENANCE)
         lacks = {host: of_host for host, of_host in self._lacks.items() if of_host and host in states}
+
         serving = {host: state for host, state in states.items() if not (status and host in status["away"])}
         covered = [
             host
@@ -295,6 +308,7 @@ class ServerStates:
             for host in (*out_since, *in_manual_maintenance, *_hosts_in(states, ServerState.OFFLINE_BY_SETUP))
             if states[host] is not ServerState.PARTLY_RETURNED and host in self.mail.without_stand_in
         ]
+
         servers = dict.fromkeys(offline, NO_STAND_IN)
         for host in sorted(lacks.keys() & self.mail.without_stand_in):
             if lacks[host].mail_services and states[host].is_alarming:
@@ -304,6 +318,7 @@ class ServerStates:
             host: NOT_RECOVERED.format(text) for host, text in unrecovered.items() if host not in self.mail.nodes
         }
         no_mail = self.mail.without_mail(servers, states, status, taken_offline, covered)
+
         refused = [host for host in _hosts_in(states, ServerState.UNREACHABLE) if host in self._refused_logons]
         return {
             "server_states": {host: state.value for host, state in states.items()},

@@ -114,6 +114,7 @@ def draw_timeline(record: Activity, *, relative: bool = False) -> Timeline | Non
     steps = [step for step in record["steps"] if step["status"] in ("ok", "failed", "ignored")]
     if record["check_mode"] or not steps:
         return None
+
     times = [time for step in steps for time in (step["started"], step["ended"])]
     servers = record["servers"]
     pools = {f"{name} ({', '.join(pool['hosts'])})": pool for name, pool in record["sets"].items()}
@@ -122,6 +123,7 @@ def draw_timeline(record: Activity, *, relative: bool = False) -> Timeline | Non
     for entry in (*pools_and_virtual_servers.values(), *databases.values(), *servers.values()):
         times += [time for outage in entry["outages"] for time in (outage["from"], outage["to"]) if time]
     scale = _Scale(min(times), max(times))
+
     rows: list[Heading | Lane] = []
     y = TOP_MARGIN
     first_heading = "Load-balanced pools and virtual servers" if pools else "Virtual servers"
@@ -133,6 +135,7 @@ def draw_timeline(record: Activity, *, relative: bool = False) -> Timeline | Non
         for name, entry in entries.items():
             rows.append(_lane(name, y, [_outage_bar(name, outage, scale, y) for outage in entry["outages"]]))
             y += LANE_HEIGHT
+
     rows.append({"heading": "Servers", "y": y + 15})
     y += HEADING_HEIGHT
     for host in _list_hosts(record, steps):
@@ -141,6 +144,7 @@ def draw_timeline(record: Activity, *, relative: bool = False) -> Timeline | Non
             bars += [_outage_line(host, outage, scale, y) for outage in servers[host]["outages"]]
         rows.append(_lane(host, y, bars))
         y += LANE_HEIGHT
+
     used_kinds = {drawn_bar["kind"] for row in rows if "bars" in row for drawn_bar in row["bars"]}
     return {
         "width": WIDTH,

@@ -65,6 +65,7 @@ def _places_of(host: str, computer: str, estate: Estate) -> set[Place]:
     pool = (facts["rotation"] or {}).get("set") or estate["absent_sets"].get(host)
     exchange = _exchange_of(host, estate["hosts"])
     role = exchange["role"] or entry["role"]
+
     dags = estate["dags"]
     member: MemberFacts = next(
         (dag["members"][computer] for dag in dags.values() if computer in dag["members"]), MemberFacts()
@@ -72,10 +73,12 @@ def _places_of(host: str, computer: str, estate: Estate) -> set[Place]:
     own_dags = {dag_name for dag_name, dag in dags.items() if computer in dag["members"]}
     if entry["dag"]:
         own_dags.add(entry["dag"])
+
     places = {("dag", str(dag_name)) for dag_name in own_dags}
     places |= {("cluster", cluster) for cluster, nodes in _nodes_by_cluster(estate).items() if computer in nodes}
     if pool:
         places.add(("set", str(pool)))
+
     if role == "client_access":
         places.add((role, str(entry["site"] or "")))
     elif role == "edge":

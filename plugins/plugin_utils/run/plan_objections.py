@@ -78,6 +78,7 @@ def refuse_unapproved_steps(
         return {}
     if same_steps(approved_digest, plan["digest"]) or same_steps(approved_digest, plan["scope_digest"]):
         return {}
+
     remedy = "Review what has changed on the servers. Then approve the new plan, or undo those changes."
     if not approved:
         return _refuse_without_approved_plan(plan, approved_digest, remedy, launch)
@@ -85,6 +86,7 @@ def refuse_unapproved_steps(
         return {}
     if reinstallations := unapproved_reinstallations(approved, plan):
         return _not_approved(plan, reinstallations, "A second installation needs an approval of its own.")
+
     approved_hosts = approved["proof"]["scope"]["hosts"] if "proof" in approved else {}
     if missing_hosts := [host for host in launch.excluded_hosts if host in approved_hosts]:
         return _excluded_by_limit(missing_hosts, "are in the approved plan")

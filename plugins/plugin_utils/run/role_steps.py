@@ -142,6 +142,7 @@ def role_steps(
         in_slot = [(turn, steps[turn["host"]][slot]) for turn in turns if slot in steps[turn["host"]]]
         for turn, step in in_slot:
             _add_follow_ups(sections, turn, step)
+
         _first_turn, first_step = in_slot[0]
         if slot.step in custom and slot.step not in _CONNECTOR and not _is_part_of_installation(first_step):
             custom_section = _empty_section(steps, custom=True)
@@ -149,11 +150,13 @@ def role_steps(
                 custom_section["of"][turn["host"]]["custom"] = [step]
             sections += [custom_section, _empty_section(steps, custom=False)]
             continue
+
         for turn, step in in_slot:
             if _is_part_of_installation(step):
                 _add_installation(sections[-1]["of"], turn, step, facts or no_facts())
             else:
                 _add_step(sections[-1]["of"][turn["host"]], turn, step)
+
     for turn in turns:
         first_todo = sections[0]["of"][turn["host"]]
         last_todo = sections[-1]["of"][turn["host"]]
@@ -162,6 +165,7 @@ def role_steps(
         is_modern_pool_member = "shells" in turn and turn["set"]
         if is_modern_pool_member and turn["install"] and not _steps_named(turn, "leave_rotation"):
             first_todo["leave_rotation"] = []
+
     return [section for section in sections if any(section["of"].values())]
 
 
@@ -232,6 +236,7 @@ def _add_step(todo: Todo, turn: Turn, step: Step) -> None:
     """Add a step under its name. One that has two places in a procedure gets another name for one of them."""
     name = task_of(step["step"])
     repeats = step_definitions()[name].get("repeats")
+
     virtual_server = next((server for server in turn["virtual_servers"] if step in server["steps"]), None)
     steps: StepsByTask = todo
     if virtual_server:
@@ -249,6 +254,7 @@ def _add_step(todo: Todo, turn: Turn, step: Step) -> None:
         name = "resume_optimize"
     elif "retry_by" in step:
         name = _FIRST_START
+
     by_name = cast(dict[str, Any], steps)
     by_name[name] = [*by_name.get(name, ()), step] if repeats else step
 

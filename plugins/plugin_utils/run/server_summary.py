@@ -69,6 +69,7 @@ def summarise(facts: HostFacts, listed: Mapping[str, DirectoryServer] | None = N
     saved_health = facts["unwell"].get("before") if facts["unwell"] else None
     databases = directory_entry.get("databases") if directory_entry else None
     addons = (facts["exchange55"] or {}).get("addons") or {}
+
     return {
         "modern": is_modern(exchange),
         "state": state.value,

@@ -104,10 +104,12 @@ def way_back(occasion: Occasion, now: HostFacts, before: HostFacts, attempt: Att
     if by_maintenance:
         # It makes no restart that nobody has asked for, and has to fail if server_maintenance refuses the server.
         needs = _Needs()
+
     # No other member leaves the DAG after a failure, so the next run checks whether this one has become healthy.
     is_failed_member = occasion is Occasion.FAILURE and "exchange" in before and bool(before["exchange"]["member"])
     has_failed_before = occasion in (Occasion.FAILURE, Occasion.MAINTENANCE_FAILED)
     failure = None if has_failed_before else reinstall.find_failure(now)
+
     return {
         "stays": needs.stays,
         "untouched": needs.untouched,

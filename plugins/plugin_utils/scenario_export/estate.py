@@ -37,6 +37,7 @@ def estate(observed: ObservedServers) -> EstatePart:
     if not observed.usable_hosts:
         reasons = "; ".join(not_modelled(observed)) or "the inventory has none"
         raise Refused(f"no server can be in the model: {reasons}", remedy=_DOCTOR)
+
     names = EstateNames(observed)
     common, host_settings = model_settings(observed)
     hosts = {
@@ -48,9 +49,11 @@ def estate(observed: ObservedServers) -> EstatePart:
     for name, settings in host_settings.items():
         if settings:
             hosts[names.hosts[name]]["settings"] = settings
+
     model: EstatePart = {"update": _one_or_list(observed.update_names), "speed": 0, "language": _language(observed)}
     model["domain"] = _domain(observed)
     model |= _surroundings(observed, names)
+
     if prerequisites := [str(update["id"]) for update in observed.updates if update["prerequisite"]]:
         model["prerequisites"] = prerequisites
     if package_problem := package_problems(observed):
@@ -59,6 +62,7 @@ def estate(observed: ObservedServers) -> EstatePart:
         model["packages"] = package_files
     if own_tools := tools(observed, names.hosts):
         model["tools"] = own_tools
+
     # The lab must not assume more confirmations than the operator has made.
     model["settings"] = {f"{PREFIX}statements": [], **common}
     allowed = {name: value for name in OPERATOR_LIMITS if (value := _first_setting(observed, name)) is not None}
@@ -66,6 +70,7 @@ def estate(observed: ObservedServers) -> EstatePart:
         model["operator"] = allowed
     if overridden := _confirmed_gates(common):
         model["gates"] = {"overridden": overridden}
+
     model |= _routes(observed, names, {host.get("site") for host in hosts.values()})
     model["hosts"] = hosts
     if clusters := groups.clusters(observed, names):
@@ -116,6 +121,7 @@ def _surroundings(observed: ObservedServers, names: EstateNames) -> EstatePart:
     controllers = {names.controllers[name]: _controller(observed, names, name) for name in observed.controllers}
     if controllers:
         model["controllers"] = controllers
+
     directory = observed.directory
     if not directory:
         # Without a configured directory, the estate needs none that does not respond.
@@ -128,9 +134,11 @@ def _surroundings(observed: ObservedServers, names: EstateNames) -> EstatePart:
             model["directory"]["schema_master"] = master
         if (lost := directory.get("lost_mailboxes")) and lost["names"]:
             model["directory"]["lost_mailbox"] = True
+
     organizations = directory["organizations"] if directory else {}
     if any(not organization.get("content_filter", True) for organization in organizations.values()):
         model["content_filter"] = False
+
     if not _first_setting(observed, "setup_user") and not observed.has_failed_check("setup_account"):
         model["logon"] = "typed"
     if account := _account(observed):

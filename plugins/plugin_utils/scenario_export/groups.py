@@ -47,6 +47,7 @@ def unavailable_nodes(observed: ObservedServers, names: EstateNames) -> dict[str
 def _cluster(observed: ObservedServers, names: EstateNames, cluster_facts: ClusterFacts) -> EstatePart:
     nodes = sorted(cluster_facts["nodes"], key=lambda node: cluster_facts["nodes"][node]["id"])
     model: EstatePart = {"nodes": names.all_of(nodes)}
+
     servers = {}
     others = {}
     for name, group in cluster_facts["groups"].items():
@@ -59,6 +60,7 @@ def _cluster(observed: ObservedServers, names: EstateNames, cluster_facts: Clust
             others[name] = {"owner": owner}
             if group["state"] in ("offline", "failed"):
                 others[name]["state"] = group["state"]
+
     if cluster_facts["quorum_resource"] is None:
         model.setdefault("quorum", {})["found"] = False
     coordinators = [
@@ -66,6 +68,7 @@ def _cluster(observed: ObservedServers, names: EstateNames, cluster_facts: Clust
     ]
     if any(row["state"] == "offline" for row in coordinators):
         model["msdtc"] = "offline"
+
     if servers:
         model["virtual_servers"] = servers
     if others:

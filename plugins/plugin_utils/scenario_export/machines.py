@@ -97,11 +97,13 @@ def services(host: HostFacts, *, modern: bool) -> dict[str, Any]:
     setup_needs = read_data("setup.yml")["services"]
     held = host["interfering"]["held"]
     needed_by = host["interfering"]["needed_by"]
+
     for name, service_facts in (preflight_facts(host).get("services") or {}).items():
         state: ServiceState = "running" if service_facts["state"] in ACTIVE_STATES else "stopped"
         start = _START_TYPES.get(str(service_facts["start_type"]))
         display = str(service_facts["display_name"])
         needs = sorted(needed for needed, others in needed_by.items() if name in others)
+
         if needs or interfering.interferes(name, display):
             # A service that only its dependent services keep running can be stopped.
             refuses = (name in held and name not in needed_by) or not interfering.can_be_stopped(name, display)

@@ -93,6 +93,7 @@ def _package(update: Update, files: Mapping[str, SourceFile], *, has_nodes: bool
         model["file"] = name
     if path and (size := package["size"] or (files.get(path.casefold()) or {}).get("size")):
         model["size"] = size
+
     level: dict[str, Any] = {
         key: result[key] for key in ("service_pack", "hotfix", "build") if result.get(key) is not None
     }
@@ -104,6 +105,7 @@ def _package(update: Update, files: Mapping[str, SourceFile], *, has_nodes: bool
         model["hotfix"] = update["kb"]
     if update["release"]:
         model["release"] = update["release"]
+
     if update["applies"]:
         model["os"] = list(update["applies"]["os"])
     if kind_of(update).has_product_setup and not has_command(update, clustered=has_nodes):

@@ -39,6 +39,7 @@ def server(observed: ObservedServers, names: EstateNames, name: str) -> EstatePa
     exchange = host["exchange"]
     facts = observed.preflight_facts(name)
     system = exchange["os"]["name"]
+
     model: EstatePart = {"os": "windows11" if system == "workstation" else system}
     if name != names.hosts[name]:
         model["inventory_name"] = name
@@ -46,6 +47,7 @@ def server(observed: ObservedServers, names: EstateNames, name: str) -> EstatePa
         model["os_service_pack"] = exchange["os"]["service_pack"]
     if not is_modern(exchange):
         model["channel"] = observed.connections.get(name) or "winrm"
+
     model["product"] = exchange["product"]
     modern = is_modern(exchange)
     if modern:
@@ -54,6 +56,7 @@ def server(observed: ObservedServers, names: EstateNames, name: str) -> EstatePa
         model |= _legacy_server(observed, names, name)
     if fixes := [fix for fix in exchange["hotfixes"] if _HOTFIX.fullmatch(fix)]:
         model["hotfixes"] = fixes
+
     model |= _load_balancing(host) | machines.machine(facts)
     if facts.get("keeps_no_passwords"):
         model["keeps_no_passwords"] = True
@@ -66,6 +69,7 @@ def server(observed: ObservedServers, names: EstateNames, name: str) -> EstatePa
     if shell_settings := facts.get("command_processor"):
         estate_entries = {"AutoRun": ("autorun", "rem"), "DelayedExpansion": ("delayed_expansion", True)}
         model["command_processor"] = dict(estate_entries[setting] for setting in shell_settings)
+
     backups = (
         _modern_backups(observed, exchange) if modern else machines.backups(facts, _cluster_node_facts(observed, host))
     )
@@ -97,6 +101,7 @@ def _legacy_server(observed: ObservedServers, names: EstateNames, name: str) -> 
         model["edition"] = exchange["edition"]
     if exchange["suite_service_pack"]:
         model["suite_service_pack"] = exchange["suite_service_pack"]
+
     entry = observed.directory_entry(exchange["computer_name"])
     is_front_end = host.get("front_end")
     if is_front_end is None and entry:
@@ -105,9 +110,11 @@ def _legacy_server(observed: ObservedServers, names: EstateNames, name: str) -> 
         model["role"] = "front_end"
     if exchange["clustered"] and host["cluster"] and (cluster := host["cluster"]["name"]):
         model["cluster"] = cluster
+
     path = str(observed.preflight_facts(name).get("install_path") or "C:")
     if path[:1].upper() != "C":
         model["exchange_drive"] = path[0].upper()
+
     exchange55 = host["exchange55"] or {}
     if addons := list(exchange55.get("addons") or {}):
         model["addons"] = addons
@@ -153,6 +160,7 @@ def _modern_server(observed: ObservedServers, names: EstateNames, name: str) -> 
     computer = exchange["computer_name"]
     server_facts = observed.organization["servers"].get(computer or "") or read_as(OrganizationServer, {}, name)
     entry = observed.directory_entry(computer)
+
     model: EstatePart = {"build": exchange["build"]}
     if exchange["role"] != "mailbox":
         model["role"] = exchange["role"]
@@ -160,12 +168,14 @@ def _modern_server(observed: ObservedServers, names: EstateNames, name: str) -> 
         model["subscribed"] = True
     if edition := str(server_facts["edition"] or "").lower():
         model["edition"] = "enterprise" if edition.startswith("enterprise") else "standard"
+
     if site := server_facts["site"] or (entry and entry["site"]) or exchange.get("site"):
         model["site"] = site
     if host.get("internet_facing"):
         model["internet_facing"] = True
     if exchange["unfinished_setup"] == "install":
         model["installation_broken_off"] = True
+
     model |= _activation_limits(observed, str(computer), server_facts)
     if components := dict(_inactive_components(server_facts, host.get("component_requests", {}))):
         model["components"] = components
@@ -173,6 +183,7 @@ def _modern_server(observed: ObservedServers, names: EstateNames, name: str) -> 
         model["start_types"] = types
     if lacks := _missing_prerequisites(facts.get("setup") or {}):
         model["lacks"] = lacks
+
     if any(name.endswith(":444") for name in facts.get("lost_web_certificates") or []):
         model["lost_certificate"] = True
     ends = _hours_until_expiry(server_facts, facts, facts["time"] or 0)

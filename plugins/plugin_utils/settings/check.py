@@ -110,6 +110,7 @@ def check(
     """
     hosts_by_mistake: dict[tuple[Mistake, str], dict[str, None]] = {}
     results_by_value: dict[tuple[str, str], tuple[Any, list[Mistake]]] = {}
+
     for host, variables in written.items():
         values: dict[str, Any] = {}
         variable_of_setting: dict[str, GivenVariable] = {}
@@ -120,6 +121,7 @@ def check(
             value, mistakes = results_by_value[cache_key]
             for mistake in mistakes:
                 hosts_by_mistake.setdefault((mistake, variable.written_at(mistake.what)), {})[host] = None
+
             setting = setting_of(variable.name)
             if setting is None or is_blank(variable.value):
                 continue
@@ -128,9 +130,11 @@ def check(
             if value or not mistakes:
                 values[setting.name] = value
                 variable_of_setting[setting.name] = variable
+
         for name, mistake in meaning(values):
             place = variable_of_setting[name].written_at(mistake.what) if name in variable_of_setting else ""
             hosts_by_mistake.setdefault((mistake, place), {})[host] = None
+
     return [_problem(mistake, place, list(hosts), len(written)) for (mistake, place), hosts in hosts_by_mistake.items()]
 
 

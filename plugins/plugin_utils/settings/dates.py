@@ -96,6 +96,7 @@ def read(written: Any) -> Moment:
     # Only seconds have a fraction: 22.5 and 22:30.5 have no certain meaning.
     if match is None or (match["fraction"] and len(numbers) < 3):
         raise InvalidDate("")
+
     year, month, day = _read_day(match)
     hour, minute, second = [*numbers, 0, 0, 0][:3]
     if not 1 <= month <= 12:
@@ -104,9 +105,11 @@ def read(written: Any) -> Moment:
         raise InvalidDate(f"the year is {year}")
     if not 1 <= day <= monthrange(year, month)[1]:
         raise InvalidDate(f"that month has no day {day}")
+
     is_end_of_day = hour == 24 and minute == second == 0
     if (hour > 23 and not is_end_of_day) or minute > 59 or second > 59:
         raise InvalidDate("that time does not exist")
+
     at = datetime(year, month, day, 0 if is_end_of_day else hour, minute, second, tzinfo=read_offset(match))
     if is_end_of_day:
         at += timedelta(days=1)

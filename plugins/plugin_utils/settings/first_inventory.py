@@ -84,10 +84,12 @@ def inventory(
     directory = {"uri": controller}
     if authority:
         directory["ca_file"] = AUTHORITY
+
     if has_modern_exchange:
         update = (NEWEST_SECURITY_UPDATE, "or one release, such as exchange-2026-12-su")
     else:
         update = ("exchange2003-sp2", "the update to install")
+
     variables = (
         *_connection_variables(has_modern_exchange=has_modern_exchange, kerberos=kerberos),
         ("ansible_user", _with_realm(user), "-k prompts for the password; it is not stored"),
@@ -96,6 +98,7 @@ def inventory(
         ("mailops_exchange_ask", "always", "at a terminal, apply asks before it changes anything"),
         ("mailops_exchange_directory", directory, ""),
     )
+
     return "\n".join(
         [
             f"# The Exchange servers found in Active Directory on {day}. You can edit this file:",
@@ -161,13 +164,16 @@ def host_lines(server: DirectoryServer, indent: int = 4) -> Iterator[str]:
         yield f"{margin}# {line}"
     if name is None:
         return
+
     variables = {"ansible_host": address} if address not in (None, name) else {}
     if server["role"] != _EDGE_ROLE:
         yield _add_remark(f"{margin}{inline_yaml(name)}: {inline_yaml(variables)}", describe_server(server))
         return
+
     variables |= {"ansible_user": f"{name.partition('.')[0].upper()}\\Administrator"}
     # The second one also counts in an inventory of an earlier release, whose group sets it to kerberos.
     variables |= {"ansible_psrp_auth": "ntlm", "mailops_exchange_transport": "ntlm"}
+
     password_variable = f"vault_{re.sub(r'[^a-z0-9]', '_', name.lower())}_password"
     yield f"    # In no domain, so it needs a local account. Put {password_variable} into group_vars/all/vault.yml"
     yield "    # (ansible-vault create), remove the # below, and run the playbooks with -k -J."

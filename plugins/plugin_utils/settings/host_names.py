@@ -43,10 +43,12 @@ def inventory_name(server: DirectoryServer) -> InventoryName:
     address = dns_name(server["fqdn"])
     if name and address:
         return InventoryName(name, address, "")
+
     shown_name = printable_text(server["name"])
     if address:
         remark = f'{address} is called "{shown_name}" in Active Directory, which is not a valid host name.'
         return InventoryName(address, address, remark)
+
     foreign_address = server.get("elsewhere")
     shown_address = printable_text(foreign_address or server["fqdn"])
     address_fault = "is not in a domain of the forest" if foreign_address else "is not a DNS name"
@@ -58,6 +60,7 @@ def inventory_name(server: DirectoryServer) -> InventoryName:
         if foreign_address:
             remedy = f"If you know that it is correct, set it as ansible_host. Until then it is reached as {name}."
         return InventoryName(name, None, f"Active Directory {problem} {remedy}")
+
     problem = f'its address "{shown_address}" {address_fault}' if shown_address else "it has no address there"
     what = f'a server is called "{shown_name}" in Active Directory, which is not a valid host name, and {problem}'
     return InventoryName(None, None, f"Left out: {what}. Find out what it is; if it is yours, add it by its DNS name.")

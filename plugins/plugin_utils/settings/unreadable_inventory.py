@@ -80,6 +80,7 @@ def _why_unreadable(path: Path) -> str:
         data = limits.read(path)
     except OSError as error:
         return f"{path} cannot be read: {error.strerror}."
+
     text = decode(data)
     if b"\0" in data:
         return f"{path} is written in UTF-16, which Ansible does not read. {SAVE_AS_UTF8}"
@@ -91,6 +92,7 @@ def _why_unreadable(path: Path) -> str:
         return f"{path} is empty."
     if not path.suffix.islower():
         return f"Ansible expects the extension of {path} in lower case: rename it to {path.stem}{path.suffix.lower()}."
+
     try:
         parse(without_ansible_tags(text))
     except YamlMistake as error:

@@ -55,6 +55,7 @@ def update_keys(written: str, catalogue: Mapping[str, Update]) -> list[str]:
         latest_releases = ", ".join(release_names[-3:])
         remedy = f"{did_you_mean(similar_release)}The latest are {latest_releases}; a catalogue file can add others"
         raise UnknownUpdate(f"the catalogue has no update {written}", remedy=remedy)
+
     keys = keys or [update_key(written, catalogue)]
     for key in keys:
         entry = catalogue[key]
@@ -96,6 +97,7 @@ def update_key(written: str, catalogue: Mapping[str, Update]) -> str:
     """Return the key of an update in the catalogue. Raises Refused if it is unknown or ambiguous."""
     if written in catalogue:
         return written
+
     keys = [key for key in catalogue if _bare(key) == _bare(written)]
     keys = keys or [key for key, entry in catalogue.items() if is_name_of_update(written, key, entry["kb"])]
     if len(keys) == 1:
@@ -103,11 +105,13 @@ def update_key(written: str, catalogue: Mapping[str, Update]) -> str:
     if keys:
         remedy = f"Use the key of one of them: {_join_sorted(keys)}"
         raise UnknownUpdate(f"{written} is the KB article of several updates", remedy=remedy)
+
     if service_packs := _service_packs_with_number(written, catalogue):
         remedy = f"Write its name with the product: {_join_sorted(service_packs)}"
         raise UnknownUpdate(f"the catalogue has no update {written}", remedy=remedy)
     if remedy := _advise_on_old_hotfix(written, catalogue):
         raise UnknownUpdate(f"the catalogue has no update {written}", remedy=remedy)
+
     similar_key = nearest(written, _names_of_same_month(written, catalogue))
     if similar_key is None and _bare(written)[:1] in ("k", "q"):
         article = nearest(written, sorted({kb for entry in catalogue.values() if (kb := entry["kb"])}))

@@ -255,6 +255,7 @@ def _read_mapping(setting: Setting, place: str, value: Any, mistakes: list[Mista
     given = _parse_collection(value) if isinstance(value, str) else value
     if not isinstance(given, Mapping):
         raise _InvalidValue
+
     options = setting.options
     converted = {}
     earlier_mistake_count = len(mistakes)
@@ -268,10 +269,12 @@ def _read_mapping(setting: Setting, place: str, value: Any, mistakes: list[Mista
                 hint = "Put a text with a comma in quotes. "
             mistakes.append(Mistake(f"{place}.{name} is not known", hint + remedy))
             continue
+
         option = options.get(name) or Setting(f"{setting.name}.{name}", "raw")
         converted_item = _read(option, f"{place}.{name}", item, mistakes)
         if converted_item is not None:
             converted[name] = converted_item
+
     if converted and len(mistakes) == earlier_mistake_count:
         missing = [name for name, option in options.items() if option.required and name not in converted]
         mistakes += [Mistake(f"{place}.{name} is missing", remedy) for name in missing]

@@ -175,6 +175,7 @@ def _read_time(written: str) -> _WrittenTime:
     match = _LENGTH.fullmatch(text) or _RECURRING.fullmatch(text)
     if not match:
         return _read_date(written)
+
     offset = dates.read_offset(match)
     if named_zone and offset:
         raise InvalidDate("it has two time zones")
@@ -183,12 +184,14 @@ def _read_time(written: str) -> _WrittenTime:
         if not minutes:
             raise InvalidDate("it has no hours or minutes")
         return Length(minutes, named_zone or offset)
+
     if match["offset"] and match["offset"].startswith("-"):
         raise InvalidDate("that looks like a span; west of Greenwich, use a name such as America/New_York")
     if match["day"] and match["day"] not in _WEEKDAYS:
         similar_day = nearest(match["day"], _DAYS)
         suggestion = f", but {similar_day} is" if similar_day else ""
         raise InvalidDate(f"{match['day'].capitalize()} is no English day of the week{suggestion}")
+
     at = dates.read(f"2000-01-01 {match['clock']}").at
     is_next_day = at.day == 2  # It was written as 24:00.
     weekday = _WEEKDAYS[match["day"]] if match["day"] else None
@@ -299,6 +302,7 @@ def resolve(start: str | None, stop: str | None, now: float, replaced_start: str
         start_time = _with_zone(start_time, start_zone)
     if end_time:
         end_time = _with_zone(end_time, end_zone)
+
     if isinstance(start_time, Recurring):
         opens, closes = _current_or_next_occurrence(start_time, end_time, now)
     else:
@@ -307,6 +311,7 @@ def resolve(start: str | None, stop: str | None, now: float, replaced_start: str
     if start_time and closes <= opens:
         raise InvalidDate("the window must start before it ends")
     _refuse_same_day(start_time, end_time, closes - opens)
+
     return Window(
         _portable_moment(opens, start_zone) if isinstance(start_time, Recurring | Length) else start_time,
         _portable_moment(closes, end_zone) if isinstance(end_time, Recurring | Length) else end_time,

@@ -51,6 +51,7 @@ def _describe_end(run: EndedRun) -> list[str]:
         lines.append(f"OUT OF SERVICE after an earlier run: {summarise_names(earlier)}. This run has read no server.")
     if possibly_out := run.possibly_out_of_service:
         lines.append(f"Possibly OUT OF SERVICE: {summarise_names(possibly_out)}, where a step may have begun.")
+
     match run.end:
         case End.STOPPED:
             lines.append(f"{run.playbook} was stopped, by systemctl stop or by a shutdown of the control node.")
@@ -68,6 +69,7 @@ def _describe_end(run: EndedRun) -> list[str]:
                 " Then check that /run has free space, and that callbacks_enabled in ansible.cfg has"
                 " mailops.exchange.change_record."
             )
+
     if run.was_waiting:
         opens = format_date(run.coming_window)
         lines.append(f"It no longer waits for the maintenance window, which begins on {opens}.")

@@ -78,6 +78,7 @@ def send(mail: EmailMessage, settings: dict[str, Any], patience: Patience | None
     mail["Date"] = formatdate(localtime=True)
     mail["Message-ID"] = make_msgid(domain=settings["sender"].partition("@")[2])
     mail["Auto-Submitted"] = "auto-generated"
+
     refused: dict[str, tuple[int, bytes]] = {}
     while True:
         try:
@@ -86,10 +87,12 @@ def send(mail: EmailMessage, settings: dict[str, Any], patience: Patience | None
             if not (_is_temporary(error) and patience and patience.pause()):
                 raise
             continue
+
         refused = {**{name: refused[name] for name in refused if name not in waiting}, **answers}
         waiting = [name for name in answers if answers[name][0] // 100 == 4]
         if not (waiting and patience and patience.pause()):
             break
+
     if refused:
         raise smtplib.SMTPRecipientsRefused(refused)
 
@@ -116,15 +119,18 @@ def _hand_over(mail: EmailMessage, settings: dict[str, Any], recipients: list[st
         command = [shutil.which("sendmail") or "/usr/sbin/sendmail", "-i", "-f", sender, "--", *recipients]
         subprocess.run(command, input=mail.as_bytes(), stderr=subprocess.PIPE, timeout=60, check=True)
         return {}
+
     tls = ssl.create_default_context()
     if not settings["require_tls"]:
         tls.check_hostname = False
         tls.verify_mode = ssl.CERT_NONE
+
     begins_with_tls = settings["port"] == smtplib.SMTP_SSL_PORT
     if begins_with_tls:
         relay: smtplib.SMTP = smtplib.SMTP_SSL(settings["host"], settings["port"], timeout=60, context=tls)
     else:
         relay = smtplib.SMTP(settings["host"], settings["port"], timeout=60)
+
     with closing(relay):
         relay.ehlo_or_helo_if_needed()
         if not begins_with_tls and (settings["require_tls"] or relay.has_extn("starttls")):

@@ -65,6 +65,7 @@ def service_unit(
         "%n",
         *map(_argument, [json.dumps(asdict(mail)), *by_hand]),
     ]
+
     lines = [
         "[Unit]",
         "Description=Exchange updates: %i",

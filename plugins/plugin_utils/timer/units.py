@@ -108,6 +108,7 @@ def read_installed(folder: Path, system: Path = SYSTEM_UNITS) -> InstalledUnits:
                 f"{system / file} was edited by hand, and would be lost",
                 remedy=f"As root, move your own lines into a drop-in file (systemctl edit), and delete {file}.",
             )
+
     enabled = frozenset(link.name for link in system.glob("*.wants/*.timer"))
     timers = enabled | {file.name for file in system.glob("*.timer") if not file.name.endswith("@.timer")}
     hand_made: dict[str, str] = {}
@@ -118,6 +119,7 @@ def read_installed(folder: Path, system: Path = SYSTEM_UNITS) -> InstalledUnits:
             hand_made[timer] = service
         elif "mailops.exchange.apply" in text and timer in enabled:
             elsewhere.append(timer)
+
     return InstalledUnits(
         name=name,
         files=files,

@@ -69,9 +69,11 @@ def find_needs(host: str, facts: HostFacts, updates: Updates, problems: Problems
         return None
     if "reinstall" in facts:
         return _needs_of_reinstallation(host, facts, updates, problems)
+
     if failure := reinstall.find_failure(facts):
         # The build hides it from every step. A run without a plan returns the server to service.
         problems.add(host, *failure)
+
     product = str(exchange["product"])
     if has_no_update_for(updates, product):
         if exchange.get("unfinished_setup"):
@@ -85,6 +87,7 @@ def find_needs(host: str, facts: HostFacts, updates: Updates, problems: Problems
             "Remove it from this run or add its update.",
         )
         return None
+
     has_only_tools = exchange["role"] == "tools"
     has_no_state_file = "maintenance" in facts and not saved_progress(facts).in_maintenance
     is_unexplained = exchange.get("unfinished_setup") == "upgrade" and has_no_state_file and not has_only_tools
@@ -92,6 +95,7 @@ def find_needs(host: str, facts: HostFacts, updates: Updates, problems: Problems
         # A run puts the server into maintenance first and saves that. Without such a state file, the upgrade was not
         # started by a run. A computer with only the management tools needs no maintenance.
         problems.add(host, *cumulative.interrupted_setup_problem("by hand"))
+
     phases = _installation_phases(host, facts, updates, problems)
     level = _effective_level(facts, updates, phases)
     chain = Chain(host, updates, exchange, level, phases, problems, _waiting_for_hook(facts))
@@ -100,6 +104,7 @@ def find_needs(host: str, facts: HostFacts, updates: Updates, problems: Problems
     )
     if not before_packages and task_updates.PENDING_RESTART in updates.by_id and needs_restart_first(facts):
         before_packages = [task_updates.PENDING_RESTART]
+
     packages = chain.find()
     if chain.level.has_failed_setup:
         problems.add(host, *describe_failed_setup(exchange))
@@ -204,6 +209,7 @@ def _installation_phases(host: str, facts: HostFacts, updates: Updates, problems
         if key in half_installed:
             # ``_check_half_installed`` evaluates it.
             continue
+
         if phase not in JOB_PHASES:
             problems.add(host, f"The installation of {key} is in the unknown phase {phase!r}.", "Check the host.")
         elif phase == "interrupted" and not _can_be_started_again(
@@ -374,10 +380,12 @@ class Chain:
             return False
         if missing_choices := cumulative.missing_choices(entry):
             self.problems.add(self.host, *missing_choices)
+
         obstacle = levels.not_installable_reason(entry, self.level)
         is_patch = kind_of(entry).is_exchange_patch
         if is_patch and obstacle and any(self._is_same_hotfix_for_level(entry, other) for other in entries):
             return False
+
         if is_patch and not obstacle:
             later_packs = [
                 other for other in later if kind_of(other).is_service_pack and not levels.has_update(other, self.level)
@@ -388,6 +396,7 @@ class Chain:
         if is_patch and obstacle and self.added_service_pack and not levels.is_for_service_pack(entry, self.level):
             self._report_replaced(entry, self.added_service_pack)
             return False
+
         # Its prerequisites may bring what is missing, except for another service pack.
         if obstacle and not (entry["requires"] and levels.is_for_service_pack(entry, self.level)):
             self.problems.add(self.host, *obstacle)
@@ -396,6 +405,7 @@ class Chain:
         prerequisites_met = [self._add_prerequisite(entry, requirement) for requirement in entry["requires"]]
         if not all(prerequisites_met):
             return False
+
         obstacle = levels.not_installable_reason(entry, self.level)
         if obstacle:
             self.problems.add(self.host, *obstacle)
@@ -427,6 +437,7 @@ class Chain:
         """Add a missing prerequisite to the chain. Return False if that is impossible."""
         if requirement["on"] == "cluster" and not self.exchange.get("clustered"):
             return True
+
         prerequisite = self.updates.by_id.get(str(requirement["update"]))
         if prerequisite is None:
             self.problems.add(
@@ -435,10 +446,12 @@ class Chain:
                 f"Add the entry of {requirement['update']} to a catalogue file.",
             )
             return False
+
         key = str(prerequisite["id"])
         self.required.add(key)
         if key in self.missing or not self._is_needed(prerequisite):
             return True
+
         if (
             prerequisite.get("prerequisite")
             and not levels.has_package_path(prerequisite)
@@ -449,6 +462,7 @@ class Chain:
             # Evaluate later updates as if the operator had already provided this one.
             self.level = self.updates.level_after(key, self.level)
             return True
+
         if not self._has_begun(prerequisite) and not self._check_installable(prerequisite, entries=[], later=[]):
             return False
         self._append(prerequisite)

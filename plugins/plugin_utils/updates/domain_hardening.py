@@ -94,10 +94,12 @@ def remaining_preparation(
     """
     if not directory or not (preparation := directory["preparation"]):
         return None
+
     final_builds = {}
     for host, chain in chains.items():
         if modern_updates := _modern_updates(chain):
             final_builds[host] = build_numbers(modern_updates[-1]["result"]["build"])
+
     # The run prepares the directory for its cumulative updates first, which may include the hardening.
     hardened_by_run = _hardened_by_run(preparation, [update for chain in chains.values() for update in chain])
     unhardened = []
@@ -111,6 +113,7 @@ def remaining_preparation(
             unknown[domain["name"]] = str(domain["problem"])
     if not final_builds or not (unhardened or unknown):
         return None
+
     newest_version = max(build[:2] for build in final_builds.values())
     versions_in_directory = {
         str(server.get("name")): build_numbers(server["full_build"])[:2]

@@ -39,6 +39,7 @@ def empty_offer(facts: HostFacts, baseline: PatchBaseline) -> EmptyOffer | None:
     exchange = facts["exchange"]
     if not has_searched(facts) or articles_of(row):
         return None
+
     updated_on = exchange.get("windows_updated")
     tuesday = str(last_patch_tuesday(baseline.today))
     build = exchange.get("windows_build") or exchange["os"].get("build")
@@ -51,6 +52,7 @@ def empty_offer(facts: HostFacts, baseline: PatchBaseline) -> EmptyOffer | None:
         return EmptyOffer(
             f"{nothing_offered} Windows has build {build}, and was last updated on {updated_on}.", doubtful=False
         )
+
     age = "shows no date of an installed update"
     if updated_on:
         age = f"was last updated on {updated_on}, before the Patch Tuesday of {tuesday}"

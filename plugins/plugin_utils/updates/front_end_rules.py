@@ -51,6 +51,7 @@ def find_missing_setting(
     standalone = {name: facts for name, facts in servers.items() if not facts["exchange"].get("clustered")}
     if len(servers) < 2 or not standalone or servers.keys().isdisjoint(to_update):
         return None
+
     names_a_role = any(facts.get("front_end") is not None or facts["rotation"] for facts in servers.values())
     if directory is None and not names_a_role:
         return MissingSetting(
@@ -59,6 +60,7 @@ def find_missing_setting(
             f'Add `mailops_exchange_directory: {{uri: "ldap://{controller or "DOMAIN-CONTROLLER"}"}}` to the inventory,'
             f" or set mailops_exchange_front_end to true or false for {summarise_names(list(standalone))}.",
         )
+
     without_pool = [
         name
         for name, facts in standalone.items()

@@ -74,10 +74,12 @@ def with_published(catalogue: Mapping[str, Update], guide: Guide | None) -> dict
     key_by_build = {
         entry["result"]["build"]: key for key, entry in entries.items() if kind_of(entry).is_security_update
     }
+
     for update in guide.exchange if guide else ():
         if key := key_by_build.get(update.build):
             entries[key] = {**entries[key], "kb": entries[key]["kb"] or update.kb}
             continue
+
         # An update that is released again may keep its KB article.
         key = f"{update.key}-{update.build}" if update.key in entries else update.key
         entries[key] = {

@@ -90,6 +90,7 @@ def check_update(update: Update, problems: Problems) -> None:
     if kind.name not in KIND_NAMES:
         problems.add("", f"The update {name} is of the unknown kind {update['kind']!r}.", remedy)
         return
+
     product = str(update["product"])
     if kind.is_for_exchange == (product == WINDOWS):
         problems.add("", f"The update {name} is of the kind {kind.name}, and for the product {product!r}.", remedy)
@@ -99,10 +100,12 @@ def check_update(update: Update, problems: Problems) -> None:
             f"The update {name} is for {product!r}; only updates of Exchange {', '.join(PROCEDURES)} can be planned.",
             f"Choose an update of Exchange {', '.join(PROCEDURES)}.",
         )
+
     result = update["result"]
     result_key = "build" if kind.is_shown_by_build else kind.shown_by
     if kind.has_package and result.get(result_key) in (None, ""):
         problems.add("", f"The update {name} does not say in its result which {result_key} it brings.", remedy)
+
     for start_level in update["from"]:
         for key in sorted(set(start_level) - START_LEVEL_KEYS):
             problems.add("", f"The update {name} has the unknown key {key!r} in `from`.", remedy)
@@ -277,6 +280,7 @@ def not_installable_reason(update: Update, level: Level) -> tuple[str, str] | No
     """Return why a server of this level cannot get the update, and what to do, or None if it can."""
     if repeats_setup(update, level):
         return None
+
     name = update["id"]
     start_levels = update["from"]
     service_packs = [int(start["service_pack"]) for start in start_levels if "service_pack" in start]
@@ -293,6 +297,7 @@ def not_installable_reason(update: Update, level: Level) -> tuple[str, str] | No
             f"{' or '.join(describe_service_pack(pack) for pack in service_packs)}.",
             "Remove the server from this run, or choose the update for its service pack.",
         )
+
     for_this_pack = [
         start for start in start_levels if int(start.get("service_pack", level.service_pack)) == level.service_pack
     ]

@@ -48,12 +48,14 @@ def find_lost_fixes(before: str, after: str, baseline: PatchBaseline) -> LostFix
             _SPECIFY_NEWEST if has_package_path(missing[-1]) else f"{download_advice(missing[-1:])} {_SPECIFY_NEWEST}"
         )
         return LostFixes(problem, remedy, is_expected=True)
+
     if not has_unknown_fixes:
         return None
     problem = f"build {before} has a hotfix or security update that is newer than the catalogue"
     if baseline.guide and baseline.guide.checked >= last_patch_tuesday(baseline.today):
         # Most hotfix updates are not in the Security Update Guide.
         return LostFixes(f"{problem}, and build {after} may lack its fixes", _DOWNLOAD_NEWEST, is_expected=False)
+
     remedy = f"{_DOWNLOAD_NEWEST} {REFRESH_CATALOGUE}"
     if _is_newer_than_known(after, months):
         return LostFixes(f"{problem}, and build {after} may lack its fixes", remedy, is_expected=False)

@@ -37,10 +37,12 @@ def find_update(host: str, facts: HostFacts, updates: Updates, problems: Problem
             " run its Setup on the server.",
         )
         return None
+
     build = facts["exchange"]["build"]
     for entry in updates.for_product(product):
         if kind_of(entry).is_security_update and build_numbers(entry["result"]["build"]) == build_numbers(build):
             return entry
+
     problems.add(
         host,
         f"None of the specified updates is a security update with the server's build, {build}, so there is nothing to"

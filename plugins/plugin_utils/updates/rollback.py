@@ -86,12 +86,14 @@ def _rollback_of_kind(
             "{method}", procedure_for(update).removal
         )
         titles_by_template.setdefault(template, []).append(str(update["title"] or update["id"]))
+
     clauses = [
         template.replace("{titles}", join_with("and", titles)) for template, titles in titles_by_template.items()
     ]
     removal = kind.removal.replace("{clauses}", "; ".join(clauses))
     if not kind.needs_new_backup:
         return RollbackPlan(removal, kind.restoring, kind.rollback_losses)
+
     procedures = [procedure_for(update) for update in updates]
     directory = _DIRECTORY_CHANGES_REMAIN if any(procedure.uses_active_directory for procedure in procedures) else ""
     are_backups_lost = any(procedure.invalidates_backups for procedure in procedures)

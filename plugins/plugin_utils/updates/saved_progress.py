@@ -98,15 +98,18 @@ def saved_progress(facts: HostFacts) -> SavedProgress:
     # A call alone changes nothing, so a scanner that happens to be stopped does not make the server an interrupted one.
     parts = [part for part in facts_with_stopped_services(facts) if not part.get("is_of_unanswered_call")]
     stopped_services = any(part.get("note") or part.get("optimizer") for part in parts)
+
     is_back_in_service = bool(facts.get("in_service"))
     phases = set()
     if not is_back_in_service:
         phases = {installation.get("phase") for installation in installations if not installation.get("reported")}
     installing = not phases.isdisjoint(IN_PROGRESS_PHASES)
     begun = not is_back_in_service and bool(maintenance or installing or stopped_services or facts["note"])
+
     unfinished_work = facts.get("unfinished_work")
     installer_wants_restart = any(installation.get("restart_pending") for installation in installations)
     windows_wants_restart = bool(unfinished_work and unfinished_work["restart_pending"])
+
     partly_returned = bool(maintenance.get("partly_returned"))
     is_offline = bool(maintenance.get("offline"))
     # "leaving" refers to the service: the server is entering maintenance mode.
@@ -114,6 +117,7 @@ def saved_progress(facts: HostFacts) -> SavedProgress:
     refuses_mail = is_offline or is_draining
     installer_started = "running" in phases if partly_returned else not phases.isdisjoint(STARTED_PHASES)
     is_outside_cluster = bool(maintenance.get("apart"))
+
     return SavedProgress(
         in_maintenance=is_in_maintenance(facts),
         offline=is_offline,

@@ -164,6 +164,7 @@ def _parse_run(lines: list[str]) -> SetupRun | None:
                 _parse_unmarked_error(run, text)
         elif error := _UNMARKED_ERROR.search(line):
             _append_if_not_empty(run.unmarked_errors, error[1].rstrip('". '))
+
     for collected in (
         run.rules,
         run.required,

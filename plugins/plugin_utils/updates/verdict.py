@@ -177,16 +177,19 @@ def _specified_update_reasons(facts: HostFacts, baseline: PatchBaseline) -> _Rea
     if facts.get("windows_restart"):
         yield "restart", "A restart is pending, without which its Windows updates are not in effect."
         needed = [entry for entry in needed if not kind_of(entry).only_restarts]
+
     for entry in needed:
         articles = article_names(articles_of(task_update_facts(facts, entry["id"]))) or list(
             filter(None, [entry["kb"]])
         )
         article_list = f": {', '.join(articles)}" if articles else ""
         yield "specified", f"It needs {release_name(entry)}{article_list}."
+
     already_reported = [describe_broken_update(broken)[0] for broken in facts.get("broken_updates", ())]
     if facts["exchange"].get("failed_setup"):
         already_reported.append(describe_failed_setup(facts["exchange"])[0])
     yield from (("unchecked", problem["what"]) for problem in problems.found if problem["what"] not in already_reported)
+
     level = baseline.updates.level_of(facts["exchange"])
     for entry in baseline.updates.for_product(str(facts["exchange"]["product"])):
         row = task_update_facts(facts, entry["id"])
@@ -208,21 +211,25 @@ def _exchange_reasons(facts: HostFacts, baseline: PatchBaseline) -> _Reasons:
         elif no_contract_reason(releases, product, exchange["build"]):
             yield "unavailable", "The specified update needs a paid contract, and its package is missing."
         return
+
     needed = needed_updates(facts, baseline)
     articles_with_package = {entry["kb"] for entry in needed if levels.has_package_path(entry)}
     for offer in exchange_offers(facts):
         if articles_with_package.isdisjoint(offer["kbs"]):
             yield "offered", f"Windows Update offers {full_title(offer)}: {download_of(offer, facts)}"
+
     missing = missing_releases(baseline.catalogue, exchange)
     if outdated_cu:
         yield "newer", outdated_cu
     elif missing and missing[-1]["id"] not in [entry["id"] for entry in needed]:
         article = f": {missing[-1]['kb']}" if missing[-1]["kb"] else ""
         yield "newer", f"It lacks {release_name(missing[-1])}{article}."
+
     if not outdated_cu and (left_out := describe_left_out_cu(exchange, baseline)):
         # One month's fixes may not concern a cumulative update that is still serviced.
         is_retired = count_later_cus(exchange, baseline) >= SERVICED_CUS
         yield "newer" if is_retired else "old_cu", left_out
+
     if (unclear := describe_unclear_exchange(exchange, baseline)) and not silence_is_proof(facts, baseline):
         yield "unclear_row", unclear
     tuesday = missed_patch_tuesday(product, baseline.catalogue_date, baseline.today)

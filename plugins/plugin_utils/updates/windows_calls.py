@@ -157,6 +157,7 @@ class Calls:
                 return self.fail(problem, "Correct it. A part of a title needs no * around it.")
         if self.goal == SEARCHED:
             return END
+
         done, failed = self._count_attempts(result)
         missing = [article for article in self.to_install if article not in done]
         to_try = [article for article in missing if self.attempts.get(article["title"], 0) < ATTEMPTS]
@@ -165,6 +166,7 @@ class Calls:
             if failed and all(article in to_try for article in failed):
                 return RETRY
             return self._end(failed)
+
         is_blocked = bool(result.get("reboot_required"))
         restart_reasons = [*marks, WINDOWS_UPDATE_RESTART_REASON] if is_blocked else marks
         if self._needs_restart(restart_reasons, is_blocked=is_blocked, has_more_to_try=bool(to_try)):
@@ -176,6 +178,7 @@ class Calls:
         if to_try and is_blocked:
             problem = "Windows Update installs nothing while it waits for a restart, and a restart has not changed that"
             return self.fail(problem, _SEE_HISTORY)
+
         if not (to_try or done):
             return self._end(missing)
         if self.made >= MAX_CALLS:

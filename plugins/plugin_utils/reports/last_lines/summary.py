@@ -51,22 +51,26 @@ def summary(record: ChangeRecord, path: str, outlook: Sequence[str] = ()) -> lis
         if title
         else f"{RECORD_HEADING}  {_describe_outcome(record)}",
     ]
+
     lines += [f"  {text}" for text in out_of_service_lines(record)]
     if record["earlier_runs"]:
         lines.append(f"  Outages and versions include {format_count(len(record['earlier_runs']), 'earlier run')}.")
     if missing_part := describe_missing_part(record):
         lines.append(f"  {missing_part}")
+
     status = record["standing"] or {}
     status_lines = _status_lines(status)
     lacks_mail = bool(status.get("away") or status.get("none_mounted"))
     if lacks_mail:
         # Users without mail come first.
         lines += status_lines
+
     # One wrong password is one problem, however many servers refuse it.
     also_refused = record.get("logon_refused", [])[1:]
     problems = [problem for problem in record["problems"] if problem["host"] not in also_refused]
     lists_all = "readiness" in record or record["outcome"] == "refused"
     lines += _problem_lines(problems, len(problems) if lists_all else MOST_PROBLEMS)
+
     if record["check_mode"]:
         lines += _missing_packages(record)
         if not record["verdicts"]:
@@ -80,6 +84,7 @@ def summary(record: ChangeRecord, path: str, outlook: Sequence[str] = ()) -> lis
             *(f"  {text}" for text in list_final_locations(record)),
         ]
         lines += [f"  {text}" for text in mail_lines(record["mail"])]
+
     lines += _follow_up_lines(record)
     if not lacks_mail:
         lines += status_lines
@@ -250,14 +255,17 @@ def _measured_outage_lines(record: ChangeRecord) -> list[str]:
     for name, pool in record["sets"].items():
         text = _describe_outages(pool["outages"], "no member in service for", "NO MEMBER IN SERVICE")
         lines.append(f"  Load-balanced pool {name}: {text or 'always available'}")
+
     lines += _server_outage_lines(record["servers"])
     for name, clients in record["clients"].items():
         if text := _describe_outages(clients["outages"], "unavailable for", "UNAVAILABLE"):
             lines.append(f"  {name}: {text}{_describe_user_downtime(clients['outages'])}")
+
     for name, virtual_server in record["virtual_servers"].items():
         if virtual_server["outages"] or record["steps"]:
             text = _describe_outages(virtual_server["outages"], "offline", "STILL OFFLINE")
             lines.append(f"  {name}: {text or 'never offline'}")
+
     dismounted = (record["standing"] or {}).get("dismounted") or ()
     never_offline = []
     for name, database in record["databases"].items():

@@ -44,6 +44,7 @@ def request_approval(
     """
     if not plan["changes"]:
         return []
+
     lines = [
         f"TO BE APPROVED  {plan['title']}",
         f"  Plan: {plan['digest']}",
@@ -51,6 +52,7 @@ def request_approval(
     ]
     if plan.get("left_out"):
         lines.append(f"  Excluded by a limit: {', '.join(plan['left_out'])}")
+
     lines += [
         *_list_articles(plan),
         *_describe_window(plan, schedule, *window),
@@ -59,6 +61,7 @@ def request_approval(
         f"  Rehearsal: {rehearsal_report.describe_last_rehearsal(rehearsal)}",
         *_list_unverified(gates),
     ]
+
     failed = [check for check in gates if check["result"] == "failed" and not check.get("overridden")]
     lines += [
         f"  WILL NOT START: a preflight check failed: {check['title']} ({check['host'] or 'all'})" for check in failed
@@ -66,6 +69,7 @@ def request_approval(
     was_rehearsed = bool(rehearsal) and rehearsal_report.has_succeeded(rehearsal)
     if rehearsal_required and not plan["resumes"] and not was_rehearsed:
         lines.append("  WILL NOT START: mailops_exchange_rehearsed requires a successful rehearsal. Deny this request.")
+
     # Whoever launches the workflow has written parts of these lines, and must not be able to add others.
     return [printable.line(line) for line in lines]
 
@@ -82,12 +86,14 @@ def _list_articles(plan: Plan) -> list[str]:
             if article["kb"] not in title:
                 title = f"{article['kb']}: {title}"
             hosts_by_article.setdefault(title, set()).add(step["host"])
+
     if hosts_by_article:
         lines.append("  To be installed:")
     for title, hosts_of_article in sorted(hosts_by_article.items()):
         lines.append(f"  - {title} ({summarise_names(sorted(hosts_of_article))})")
     if any(step["object"] == WINDOWS_UPDATES for step in installations):
         lines.append("  Windows is asked again in the maintenance window. What it offers by then is installed, too.")
+
     hosts_by_newer_updates: dict[str, list[str]] = {}
     for host, newer_updates in (plan.get("newer") or {}).items():
         hosts_by_newer_updates.setdefault(", ".join(newer_updates), []).append(host)

@@ -100,6 +100,7 @@ def render_plan_files(
     clock = Clock(schedule)
     with run_clock.using(UTC if clock.begins is None else clock.zone):
         timeline = draw_timeline(_simulated_record(plan, schedule, clock.begins or 0), relative=clock.begins is None)
+
     checks = gates or summarise_gates([], None)
     head = {**dict.fromkeys(ORIGIN_KEYS, ""), **(origin or {}), "gates": checks}
     variables = {
@@ -125,9 +126,11 @@ def render_plan_files(
         "manual_tasks": list_manual_tasks(plan, schedule),
         "completions": completion_times(schedule),
     }
+
     files = {}
     for suffix in ("md", "html"):
         files[f"plan.{suffix}"] = _environment(suffix).get_template(f"plan.{suffix}.j2").render(variables)
+
     earlier_digests = _earlier_digests(plan, previous_plan) if previous_plan else []
     plan_file = {**plan, **head, "schedule": schedule, "earlier_digests": earlier_digests}
     files["plan.json"] = json.dumps(plan_file, indent=2, ensure_ascii=False) + "\n"
@@ -163,9 +166,11 @@ def _list_parts(plan: Plan, schedule: Schedule) -> list[_Part]:
     if plan["prepare"]:
         steps = [step for of_host in plan["prepare"].values() for step in of_host]
         parts.append(_make_part("Preparation", "It takes no server out of service.", steps, schedule))
+
     for number, wave in enumerate(plan["waves"], 1):
         if copies := copies_at(plan, number - 1):
             parts.append(_make_part("Preparation", "No interrupted server waits for it.", copies, schedule))
+
         for host in wave:
             turn = plan["turns"][host]
             membership = describe_membership(turn, plan["databases"])
@@ -178,6 +183,7 @@ def _list_parts(plan: Plan, schedule: Schedule) -> list[_Part]:
             part = _make_part(name, turn["reason"], turn_steps(turn), schedule)
             part["left"] = [f"{left['group']} stays on the node. {left['reason']}" for left in turn["left"]]
             parts.append(part)
+
         parts += _finishing_parts(plan, number - 1, schedule)
     return parts
 

@@ -40,15 +40,18 @@ def add_follow_up_tasks(
     due_anyway += follow_up.supplied_update_tasks(plan["final"]["hosts"], catalogue)
     planned_hosts = {step["host"] for step in plan["steps"] if step["step"] in ("install_update", "restart_host")}
     due_anyway += follow_up.restart_tasks(hosts, planned_hosts, catalogue)
+
     hosts_by_update = planned_hosts_by_update(plan)
     planned_articles = {(host, str(catalogue[key]["kb"])) for key, names in hosts_by_update.items() for host in names}
     left_out_notices = windows_notices.notices(hosts, planned_articles)
     plan["notices"] = [*plan["notices"], *left_out_notices, *newer_update_notices, *due_anyway]
+
     for host in plan["final"]["hosts"]:
         facts = hosts[host]
         planned_updates = [key for key, names in hosts_by_update.items() if host in names]
         tasks = follow_up.follow_up_tasks(facts["exchange"], planned_updates, catalogue)
         plan["due"] = [*plan["due"], *(f"{host}: {task}" for task in tasks)]
+
         # The run that has installed these was interrupted before it listed their follow-up tasks.
         finished_updates = [key for key, job in facts["installations"].items() if job.get("phase") == "finished"]
         installed_earlier = [key for key in finished_updates if key in catalogue and key not in planned_updates]
@@ -149,6 +152,7 @@ def add_parallel_sites_notice(plan: Plan, seconds: float, seconds_with: Callable
     standalone_servers = [host for host, turn in plan["turns"].items() if turn.get("hand_to") and not turn["cluster"]]
     if len({plan["sites"].get(host) for host in standalone_servers}) < 2:
         return
+
     chosen_count = plan["options"].get("sites_at_once", 1)
     site_count_by_duration = {}
     try:
@@ -160,6 +164,7 @@ def add_parallel_sites_notice(plan: Plan, seconds: float, seconds_with: Callable
         return
     if len(site_count_by_duration) == 1:
         return
+
     slowest, *faster = [
         f"{format_estimate(duration)} with {_SITE_COUNT_WORDS.get(site_count, site_count)}"
         for duration, site_count in sorted(site_count_by_duration.items(), reverse=True)

@@ -140,13 +140,16 @@ def terminal_lines(
         output += [f"  - {difference}" for difference in differences[:_MOST_DIFFERENCES]]
         if len(differences) > _MOST_DIFFERENCES:
             output.append(f"  - and {len(differences) - _MOST_DIFFERENCES} more")
+
     output += record_lines
     if rehearsal["closed_gates"]:
         output.append("  The rehearsal ignored these failed checks. Fix them before the update:")
         output += _failed_check_lines(rehearsal)
+
     if not_modelled:
         output.append("  Differences from the real servers:")
         output += [f"  - {difference}" for difference in not_modelled]
+
     runs_with_fault = [lab_run for lab_run in rehearsal["nights"] if lab_run["mishap"]]
     if runs_with_fault:
         output.append(f"  With an injected fault (seed {rehearsal['seed']}):")

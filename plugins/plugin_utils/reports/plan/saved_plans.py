@@ -95,6 +95,7 @@ def describe_if_already_shown(
     saved, is_trusted = read_with_trust(folder / PLAN)
     if not is_trusted or not user or saved.get("user") != user:
         return ""
+
     try:
         shown_at = parse_time(str(saved["made"]))
         seen = read_plan(saved, PLAN)
@@ -105,11 +106,13 @@ def describe_if_already_shown(
     except WRONG_FORM:
         # The file is from another release.
         return ""
+
     if not timedelta() <= parse_time(now) - shown_at < _REMEMBERED_FOR:
         return ""
     if not has_same_text:
         has_same_updates = seen["changes"] and _updates(plan) <= _updates(seen)
         return "\n".join(brief_runbook(plan, schedule, seen["notices"])) if starts and has_same_updates else ""
+
     lines = [
         digest_line(plan),
         f"  Unchanged since you saw it at {run_clock.at(shown_at.timestamp()):%H:%M}:"

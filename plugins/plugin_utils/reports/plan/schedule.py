@@ -44,18 +44,21 @@ def make_schedule(
     began = timer.in_parallel((finish["steps"] for finish in groups_finished_after(plan, None).values()), 0.0)
     ended = timer.in_parallel(plan["prepare"].values(), began)
     prepare: Period = {"from": began, "to": ended}
+
     waves: list[Period] = []
     for number, wave in enumerate(plan["waves"]):
         copies = {host: list(steps) for host, steps in groupby(copies_at(plan, number), itemgetter("host"))}
         if waits_for_copies(plan, number):
             ended = timer.in_parallel(copies.values(), ended)
             copies = {}
+
         began = ended
         finishing_steps = {
             finish.get("by", finish["host"]): finish["steps"] for finish in groups_finished_after(plan, number).values()
         }
         ended = timer.wave([plan["turns"][host] for host in wave], plan["sets"], began, copies, finishing_steps)
         waves.append({"from": began, "to": ended})
+
     finishing_periods = [timer.times[step["index"]] for finish in plan["finish"].values() for step in finish["steps"]]
     steps = sorted(plan["steps"], key=lambda step: (timer.times[step["index"]]["from"], step["index"]))
     spans = {index: Span(period["from"], period["to"]) for index, period in timer.times.items()}

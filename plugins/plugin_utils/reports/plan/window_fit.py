@@ -43,6 +43,7 @@ def fit_into_window(
     start, end, length = window_texts
     seconds_left = float("inf") if seconds is None else seconds
     late = [host for host in find_late_servers(plan, schedule, seconds_left) if host not in under_way]
+
     overrun = {}
     for wave in plan["waves"]:
         for host in wave:
@@ -50,6 +51,7 @@ def fit_into_window(
             updated_at = max(step_ends, default=0.0)
             if updated_at > seconds_left and host not in late:
                 overrun[host] = updated_at
+
     failbacks = [period_of_steps(finish["steps"], schedule) for finish in plan["finish"].values() if finish["steps"]]
     return {
         "start": start,
@@ -84,12 +86,14 @@ class Clock:
         self.short_unit = "h:mm"
         if not window:
             return
+
         begins = datetime.fromisoformat(window["begins"])
         if window["zone"] is None:
             # The window has a fixed offset.
             self.zone = begins.tzinfo
         elif window["zone"]:
             self.zone = ZoneInfo(window["zone"])
+
         if window["seconds"] is None or window["seconds"] > 0:
             self.begins = begins.timestamp()
             self.short_unit = run_clock.zone_name(
@@ -125,6 +129,7 @@ def describe_fit(schedule: Schedule) -> list[str]:
     window = schedule.get("window")
     if not window:
         return []
+
     clock = Clock(schedule)
     period = f"from {clock(0)} to about {clock(schedule['seconds'])}"
     if window["seconds"] is None:
@@ -133,6 +138,7 @@ def describe_fit(schedule: Schedule) -> list[str]:
         return ["The maintenance window has ended. Work in progress is finished, and nothing else starts."]
     if schedule["seconds"] <= window["seconds"]:
         return [f"The run fits: {period}."]
+
     sentences = [f"The run does not fit: it would take {period}."]
     if overrun := window["overrun"]:
         until = clock(max(overrun.values()))

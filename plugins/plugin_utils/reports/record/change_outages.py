@@ -203,6 +203,7 @@ def track_movable(
         return OutageHistory(
             [{**outage, "phase": "update"} for outage in servers[only_on].outages], servers[only_on].not_known
         )
+
     history = OutageHistory()
     last_location = None
     for run in runs:
@@ -210,12 +211,14 @@ def track_movable(
         began_earlier = kind == "virtual_servers" and bool(outages) and _was_found_offline(outages[0], run)
         if began_earlier and not history.is_out and run is not runs[0]:
             history.mark_incomplete(BEGIN_NOT_SEEN)
+
         location = run["observed"]["locations"].get(name) if run["observed"] else None
         has_moved = location and last_location not in (None, location["first"])
         continues_outage = began_earlier and history.is_out
         if has_moved and not continues_outage:
             history.mark_incomplete(MOVED_UNSEEN)
         last_location = location["last"] if location else None
+
         history.add_run(run, outages, began_earlier=began_earlier)
         if not run["observed"] and not run["ended"]:
             history.mark_incomplete(OLD_RECORD)

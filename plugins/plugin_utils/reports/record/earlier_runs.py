@@ -85,6 +85,7 @@ def _find_past(this_run: ChangeRecord, saved: Iterable[ChangeRecord]) -> _Past:
             or _servers(record).isdisjoint(_servers(this_run))
         ):
             continue
+
         if not record["digest"] or record["outcome"] not in ("stopped", "done"):
             # A refused rerun, or the playbook maintenance. One that another run has locked out saw only its work.
             if not record["other_runs"]:

@@ -236,6 +236,7 @@ def _describe_server(server: ServerStatus) -> str:
     problem = server["problem"].rstrip(".")
     if problem and not server["exchange"]:
         return f"could not be read: {problem}"
+
     cluster_service = server["cluster_service"]
     if cluster_service is None:
         parts = [_EXCHANGE_STATUS_TEXTS[server["exchange"]]]
@@ -243,6 +244,7 @@ def _describe_server(server: ServerStatus) -> str:
         parts = ["in the cluster"]
     else:
         parts = [f"NOT IN THE CLUSTER, the Cluster service is {cluster_service}"]
+
     if server.get("service") == "out":
         parts.append("IN MAINTENANCE MODE")
     if server.get("unreached"):

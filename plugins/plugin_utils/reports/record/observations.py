@@ -52,9 +52,11 @@ class Observer:
         planned_articles: dict[str, list[str]] = {}
         for step in plan["steps"]:
             planned_articles.setdefault(step["host"], []).extend(article_names(step.get("articles") or ()))
+
         steps_by_host: dict[str, list[RecordedStep]] = {}
         for service_step in service_steps:
             steps_by_host.setdefault(service_step["host"], []).append(service_step)
+
         servers: dict[str, ObservedServer] = {}
         for host in sorted(record["hosts"].keys() - set(plan.get("left_out") or ())):
             servers[host] = {
@@ -69,6 +71,7 @@ class Observer:
                 "lacks": missing_updates.get(host, []),
                 "planned_articles": list(dict.fromkeys(planned_articles.get(host, ()))),
             }
+
         return {
             "until": record["ended"] or until,
             "updates": plan["entries"],
@@ -142,10 +145,12 @@ def _find_next_steps(plan: Plan, taken: Iterable[RecordedStep]) -> dict[str, lis
     last_index: dict[str, int] = {}
     for step in taken:
         last_index[step["host"]] = max(last_index.get(step["host"], -1), step.get("index", -1))
+
     next_steps: dict[str, list[str]] = {}
     for wave in plan["waves"]:
         if _waits_for_copy(plan, wave, last_index):
             return next_steps
+
         is_complete = True
         for host in wave:
             for planned in turn_steps(plan["turns"][host]):
@@ -158,6 +163,7 @@ def _find_next_steps(plan: Plan, taken: Iterable[RecordedStep]) -> dict[str, lis
                     break
         if not is_complete:
             return next_steps
+
     for planned in plan["steps"]:
         if planned["phase"] == "finish" and planned["index"] > last_index.get(planned["host"], -1):
             next_steps.setdefault(planned["host"], []).append(planned["step"])

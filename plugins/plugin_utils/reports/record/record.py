@@ -346,6 +346,7 @@ class Record:
             self._verdicts = {}
         if result.get("by_hand") and "messages_left" in result:
             self._manual_commands[target] = scrub(list(result["by_hand"]))
+
         planned = result.get("step")
         if not isinstance(planned, Mapping) or not planned.get("step"):
             self._unplanned_step_done(host, result, at)
@@ -357,6 +358,7 @@ class Record:
                 if not self.check_mode:
                     self.servers.step_taken(step_from_result(target, result, at, status), for_update=True)
                 return
+
         step = step_from_result(target, result, at, status)
         self._clock.advance_to(step["ended"])
         self._steps.append(step)
@@ -366,6 +368,7 @@ class Record:
         if step["step"] in STOPPING_STEPS:
             # What clients could reach before says nothing about the time after.
             self._client_access.pop(step["host"], None)
+
         if not self.check_mode:
             self._add_effects(step, result)
 
@@ -479,16 +482,19 @@ class Record:
             missing=steps_without_result,
             touched=self._has_unplanned_change or self.continues_earlier_run,
         )
+
         changed = not self.check_mode and (self._has_unplanned_change or any(step["changed"] for step in self._steps))
         problems = list(self._problems.problems)
         if outcome == "stopped" and not problems:
             problems.append(problem_of_unexplained_stop(steps_without_result, has_ended=self.ended is not None))
+
         started = min([self.start_time, *(step["started"] for step in self._steps)])
         upgraded = (
             {} if self.check_mode else upgraded_virtual_servers(self._plan, self._steps_of_plan, self._recovered_on)
         )
         restarts = self._unplanned_restarts()
         follow_up_tasks = without_repeated_backups(self._follow_up_tasks(upgraded), self.servers.units.cluster_of)
+
         status = self._estate_status()
         outages = self._outages.to_dict(self._run_so_far(), _without_mail(status))
         virtual_servers = self._virtual_servers(upgraded)
@@ -502,6 +508,7 @@ class Record:
         if status:
             none_mounted = status["none_mounted"] or self.servers.mail.has_none_mounted
             status = {**status, "away": list(states["no_mail"]), "none_mounted": none_mounted}
+
         record: ChangeRecord = {
             "format": FORMAT,
             "outcome": outcome,
@@ -545,10 +552,12 @@ class Record:
             "verdicts": self._verdicts,
             **self._readiness,
         }
+
         record["updated_together"] = units_of(record, self.servers, self.invocation, self._earlier)
         record["next_step"] = describe_next_step(record, self.situation(record))
         if restarts:
             record = {**mark_unmeasured(record, self._plan), "due": [*describe_restarts(restarts), *follow_up_tasks]}
+
         if self.check_mode:
             return record
         record["observed"] = self.observer.to_dict(

@@ -123,6 +123,7 @@ def render(record: ChangeRecord) -> str:
     runs: list[ChangeRecord] = [*record["earlier_runs"], record]
     started = runs[0]["started"]
     takes_days = len(runs) > 1 and seconds_between(started, last_seen(record)) > _DAY_SECONDS
+
     return (
         environment()
         .get_template("record.html.j2")
@@ -183,12 +184,14 @@ def _run_row(run: ChangeRecord, record: ChangeRecord) -> _RunRow:
     )
     if run is record:
         return row
+
     if not run["outcome"]:
         # 1.3.0 has saved only the start of an earlier run.
         return {**row, "end": "unknown", "result": "stopped"}
     if not run["ended"]:
         row["end"] = f"unknown, last seen {_format_date(last_seen(run))}"
         row["result"] = "interrupted"
+
     row["problems"] = run["problems"]
     for gate in gate_rows([gate for gate in run["gates"] if gate not in record["gates"]]):
         if gate["shown"] == "overridden":
@@ -335,6 +338,7 @@ def _outage_rows(record: ChangeRecord) -> list[_OutageRow]:
     pools = {f"{name} ({', '.join(pool['hosts'])})": pool for name, pool in record["sets"].items()}
     databases = merge_databases(record["databases"])
     affected = {**pools, **record["servers"], **record["virtual_servers"], **databases, **record["clients"]}
+
     rows: list[_OutageRow] = []
     for name, entry in affected.items():
         outages: list[_ShownOutage] = []

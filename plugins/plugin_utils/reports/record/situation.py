@@ -79,6 +79,7 @@ def situation_of(
     has_digest = any(source is not DigestSource.BLANKED for source in invocation.digest_sources.values())
     is_first_update = invocation.playbook == READY and not earlier.has_updates
     web_cures = _web_cures(record, invocation)
+
     return Situation(
         playbook=invocation.playbook,
         cause=_cause(record, servers, invocation),

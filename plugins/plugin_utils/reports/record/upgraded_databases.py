@@ -27,12 +27,14 @@ def upgraded_virtual_servers(
         statuses_by_index.setdefault(step.get("index"), set()).add(str(step["status"]))
         if step["step"] == "install_update" and step["status"] == "ok":
             updated_hosts.add(step["host"])
+
     upgraded: dict[str, bool | None] = {}
     for planned in plan["steps"]:
         # With Exchange 2000, the step that brings a virtual server online on a newer node has its new version.
         upgrades_itself = planned.get("upgrades") and planned.get("version")
         if planned["step"] != "upgrade_virtual_server" and not upgrades_itself:
             continue
+
         name = f"{planned['cluster']}/{planned['object']}"
         statuses = statuses_by_index.get(planned["index"], set()) - {"skipped"}
         if "ok" in statuses or not statuses:

@@ -44,15 +44,18 @@ def join_runs(
     runs = [*earlier, last_run]
     whole = last_run.copy()
     whole["missing_before"] = missing_before
+
     hosts = sorted({host for run in runs for host in run["hosts"]})
     histories = {host: change_outages.track_server(host, runs) for host in hosts}
     if missing_before:
         for history in histories.values():
             history.not_known = change_outages.NO_RECORD
+
     whole["hosts"] = {host: _join_levels(host, runs, lacks_beginning=bool(missing_before)) for host in hosts}
     _join_outages(whole, runs, histories)
     if last_run["closing"] or earlier:
         whole["closing"] = _join_status(runs, status, histories)
+
     if earlier:
         keys = list(dict.fromkeys(key for run in runs if run["digest"] for key in update_keys(run)))
         whole["update"] = keys[0] if len(keys) == 1 else keys
@@ -64,6 +67,7 @@ def join_runs(
         whole["due"] = _join_follow_up_tasks(runs, whole["mail"])
         whole["rollback"] = _join_rollback(runs)
     whole["title"] = title or whole["title"]
+
     joined: Mapping[str, Any] = whole
     # Most values are the same object, which spares their comparison.
     whole["this_run"] = {
@@ -143,6 +147,7 @@ def _join_outages(
     was_found_out_of_service = any(
         observed["found_out"] for host in server_histories if (observed := observed_server(runs[-1], host))
     )
+
     for kind in OUTAGE_KINDS:
         joined: dict[str, Availability] = {}
         for name in dict.fromkeys(name for run in runs for name in run[kind]):
@@ -165,6 +170,7 @@ def _join_outages(
                 history = OutageHistory(entries[-1]["outages"])
                 if kind == "sets" and not history.is_out:
                     history.mark_incomplete(change_outages.find_doubt_in_pool(entries[-1]["hosts"], server_histories))
+
             if whole["missing_before"]:
                 history.not_known = change_outages.NO_RECORD
             joined[name] = change_outages.join_availability(entries, history)
