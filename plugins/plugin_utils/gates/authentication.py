@@ -42,13 +42,16 @@ def auth_certificate(view: View) -> Iterator[Finding]:
         # If Exchange does not respond, the check `remote_shell` reports it. Edge Transport servers do not need the
         # certificate.
         return
+
     # Updates of Windows and restarts leave Outlook on the web as it is.
     blocks_update = any(map(view.changes_exchange, dependent_hosts))
     failure: CheckVerdict = FAILED if blocks_update else WARNING
     remedy = _RENEW if blocks_update else f"{_RENEW} {BLOCKS_NEXT_UPDATE}"
+
     if not thumbprint:
         yield Finding("", failure, f"no certificate is set for {SERVER_AUTHENTICATION} (Get-AuthConfig)", remedy)
         return
+
     certificate_by_server = {
         name: certificate
         for name, server in servers.items()
@@ -64,6 +67,7 @@ def auth_certificate(view: View) -> Iterator[Finding]:
             "", failure, f"the certificate for {SERVER_AUTHENTICATION}, {thumbprint}, is on none of the servers", remedy
         )
         return
+
     hours_left = min(view.hours_until(certificate["ends"]) for certificate in certificate_by_server.values())
     if hours_left < _WARN_WITHIN_HOURS:
         observed = f"the certificate for {SERVER_AUTHENTICATION} {describe_expiry(hours_left)}"

@@ -66,6 +66,7 @@ def backup_databases(view: View) -> Iterator[Finding]:
     for host in modern_hosts:
         if not view.is_edge(host) and not view.has_only_tools(host) and not view.only_restarts(host):
             yield from _modern_databases(view, host)
+
     for cluster in view.clusters_to_update():
         virtual_servers = [
             str(group["network_name"] or "").upper()
@@ -73,6 +74,7 @@ def backup_databases(view: View) -> Iterator[Finding]:
             if group.get("virtual_server")
         ]
         yield _legacy_databases(view, cluster.name, cluster.members, virtual_servers)
+
     for host in view.standalone_hosts():
         if host in modern_hosts:
             continue
@@ -82,6 +84,7 @@ def backup_databases(view: View) -> Iterator[Finding]:
             continue
         computer = str(view.readable_hosts[host]["exchange"]["computer_name"] or host).upper()
         yield _legacy_databases(view, host, (host,), [computer])
+
     for host in set(view.unread_cluster_nodes) - set(modern_hosts):
         yield Finding(host, WARNING, "not checked: its databases are unknown without the cluster state")
 
@@ -110,6 +113,7 @@ def backup_controllers(view: View) -> Iterator[Finding]:
     hosts_with_updates = [host for host in view.hosts_to_update if view.chain(host)]
     if not changes_directory and all(map(view.is_modern, hosts_with_updates or view.hosts_to_update)):
         return
+
     if not view.controllers:
         yield Finding(
             "",
@@ -119,6 +123,7 @@ def backup_controllers(view: View) -> Iterator[Finding]:
             " controllers have a backup of their system state.",
         )
         return
+
     for name, controller in sorted(view.controllers.items()):
         facts = controller.get("facts")
         if controller.get("unreachable") or not facts:
@@ -162,6 +167,7 @@ def _legacy_databases(view: View, name: str, hosts: tuple[str, ...], servers: li
     if not all(view.procedure(host).logs_backups for host in readable):
         observed = "no event proves a backup of Exchange 5.5, so it needs a confirmation"
         return Finding(name, failure, observed, _BACK_UP_DATABASES_AND_DIRECTORY, members)
+
     evidence = [view.facts(host)["backup"] for host in readable]
     read_errors = [str(of_host["problem"]) for of_host in evidence if of_host["problem"]]
     backups = merge_backups(of_host["engine"] for of_host in evidence if of_host["engine"])
@@ -174,6 +180,7 @@ def _legacy_databases(view: View, name: str, hosts: tuple[str, ...], servers: li
         return Finding(
             name, failure, f"the event log shows no full backup of any database{cause}", _BACK_UP_DATABASES, members
         )
+
     not_backed_up = []
     for file in listed_files or [backup["file"] for backup in backups.values()]:
         backup = backups.get(file.casefold())
@@ -187,6 +194,7 @@ def _legacy_databases(view: View, name: str, hosts: tuple[str, ...], servers: li
         return Finding(
             name, failure, "not backed up: " + join_names(not_backed_up, limit=4), _BACK_UP_DATABASES, members
         )
+
     if listed_files:
         observed = _describe_backups([backups[file.casefold()]["age"] for file in listed_files])
     else:
@@ -275,6 +283,7 @@ def _modern_databases(view: View, host: str) -> Iterator[Finding]:
                 host, failure, "the last backups of its databases could not be read", _BACK_UP_DATABASES_MODERN
             )
         return
+
     computer = short(view.computer_name(host))
     exempt = []
     not_backed_up = []
@@ -297,6 +306,7 @@ def _modern_databases(view: View, host: str) -> Iterator[Finding]:
             unread.append(name)
         else:
             not_backed_up.append(f"{name} (never)")
+
     if exempt:
         yield Finding(host, INFORMATION, f"no backup is required for {join_names(exempt)}", cannot_be_confirmed=True)
     if not_backed_up:
@@ -356,6 +366,7 @@ def _system_state(view: View, name: str, facts: PreflightFacts, *, only_warn: bo
             "nobody has confirmed that its system state was backed up",
             _BACK_UP_SYSTEM_STATE_MODERN,
         )
+
     backup = facts["backup"]
     age = backup["system_state"]
     if age is None:

@@ -22,10 +22,12 @@ def client_cover(view: View) -> Iterator[Finding]:
         for server in view.clients
     ]
     by_host = {server["host"]: server for server in servers}
+
     for host in view.hosts_to_update:
         server = by_host.get(host)
         if server is None or host in returning or not (partners := rules.find_partners(server, servers)):
             continue
+
         unread = [other["name"] for other in (server, *partners) if other["inactive"] is None]
         with_services = [partner for partner in partners if partner["stopped"] is not None]
         if faults := rules.find_faults(server, partners):

@@ -52,6 +52,7 @@ def other_runs(view: View) -> Iterator[Finding]:
     for host in view.readable_hosts:
         if lock := view.other_run(host):
             locks_by_run.setdefault(lock["run"], {})[host] = lock
+
     relevant_runs = [locks for locks in locks_by_run.values() if any(host in view.hosts_to_update for host in locks)]
     for locks in relevant_runs:
         # The other run sends heartbeats only to the servers on which it is working, not to those that wait for their
@@ -63,6 +64,7 @@ def other_runs(view: View) -> Iterator[Finding]:
         if has_ended:
             yield Finding("", INFORMATION, describe_takeover(servers, latest["user"], latest["since"]))
             continue
+
         server_in_maintenance = latest["out"]
         if not server_in_maintenance:
             seconds_since_heartbeat = latest["quiet"]
@@ -71,6 +73,7 @@ def other_runs(view: View) -> Iterator[Finding]:
             observed += f", next expected within {describe_hours(announced_pause_seconds / 3600)}"
             observed += ": it is copying files or running custom tasks"
         yield Finding("", FAILED if view.starts_run else WARNING, observed, lock_remedy(latest))
+
     if not relevant_runs:
         yield Finding("", PASSED, "no other run is in progress on the servers")
 
@@ -151,6 +154,7 @@ def setup_running(view: View) -> Iterator[Finding]:
         installer = view.facts(host).get("installer")
         programs = installer["programs"] if installer else []
         setups = _running_setups(view, host)
+
         if (setups or programs) and view.progress(host).installing:
             names = join_names(setups or programs)
             yield Finding(host, INFORMATION, f"{names} is running: it is the installation that this run resumes")
@@ -215,6 +219,7 @@ def backup_running(view: View) -> Iterator[Finding]:
         running_programs = running(processes or [], [_NTBACKUP])
         storage_groups = engine["running"] if engine else []
         databases = _databases_in_backup(view, host)
+
         if databases:
             result: CheckVerdict = WARNING if view.was_begun_earlier(host) else failure
             remedy = "Wait until the backup has completed. Get-MailboxDatabase -Status shows it"
@@ -261,6 +266,7 @@ def _databases_in_backup(view: View, host: str) -> list[str] | None:
 def interfering_services(view: View) -> Iterator[Finding]:
     """Check that everything that interferes can be stopped. The run itself only stops services."""
     yield from _services_left_stopped(view)
+
     for host in view.hosts_to_update:
         facts = view.facts(host)
         if view.runs_no_installer(host):
@@ -269,6 +275,7 @@ def interfering_services(view: View) -> Iterator[Finding]:
         if facts.get("services") is None:
             yield unread_fact_warning(view, host, "services", "the services could not be read")
             continue
+
         services = facts["services"] or {}
         stray_programs = interfering_programs(
             facts["processes"] or [], services, view.keep_services, modern=view.is_modern(host)
@@ -298,10 +305,12 @@ def _interfering_service_finding(view: View, host: str, services: Mapping[str, S
     }
     # "held": further services that cannot be stopped, each with the reason.
     reasons_to_keep |= view.readable_hosts[host]["interfering"]["held"]
+
     stoppable = services_to_stop(services, view.interfering_services, view.keep_services)
     to_stop = [name for name in stoppable if name not in reasons_to_keep]
     if not to_stop and not reasons_to_keep:
         return Finding(host, PASSED, "nothing known to interfere is running")
+
     still_running = []
     unstoppable_products = []
     for name, reason in reasons_to_keep.items():
@@ -310,6 +319,7 @@ def _interfering_service_finding(view: View, host: str, services: Mapping[str, S
         still_running.append(f"{name} ({product_prefix}{reason})")
         if name not in kept_by_operator:
             unstoppable_products.append(product)
+
     observations = []
     if to_stop:
         observations.append(f"stopped during the update, restarted afterwards: {join_names(to_stop)}")

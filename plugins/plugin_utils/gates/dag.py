@@ -82,6 +82,7 @@ def dag_members(view: View) -> Iterator[Finding]:
     if view.dags_error and view.organization is not None:
         # If Exchange does not respond at all, the check `remote_shell` reports it.
         yield Finding("", FAILED, f"the DAGs could not be read: {view.dags_error}", view.dags_remedy)
+
     for group in _dags_to_update(view):
         remedy_by_problem: dict[str, str] = {}
         for name in sorted(group.dag.members):
@@ -95,6 +96,7 @@ def dag_members(view: View) -> Iterator[Finding]:
                 remedy_by_problem[f"{name} is not in service: {member.why_unavailable}"] = missing_member_advice(
                     dag, name
                 )
+
         dead_members = sorted(name for name, member in group.dag.members.items() if member.is_lost)
         not_in_run = sorted(set(group.dag.members) - set(group.hosts) - set(dead_members))
         members = view.dags[group.dag.name]["members"]
@@ -102,6 +104,7 @@ def dag_members(view: View) -> Iterator[Finding]:
         if unread:
             observed = f"it could not be read whether these members are in maintenance mode: {join_names(unread)}"
             yield Finding(group.dag.name, WARNING, observed, "Check Get-ServerComponentState for each.", group.members)
+
         if remedy_by_problem:
             yield _failure_or_warning(
                 view, group, "; ".join(remedy_by_problem), " ".join(dict.fromkeys(remedy_by_problem.values()))
@@ -197,6 +200,7 @@ def _tolerated_problems(group: _DagInRun) -> Iterator[Finding]:
         yield Finding(
             group.dag.name, WARNING, observed, " ".join(dict.fromkeys(remedy_by_problem.values())), group.members
         )
+
     if without_index := [
         name for name, database in databases.items() if has_no_index(copy.index for copy in database.copies.values())
     ]:

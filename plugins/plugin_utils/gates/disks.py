@@ -41,6 +41,7 @@ def disk_space(view: View) -> Iterator[Finding]:
         if not drives:
             yield unread_fact_warning(view, host, "drives", "the free disk space could not be read")
             continue
+
         too_full = []
         sufficient = []
         unreadable = []
@@ -57,6 +58,7 @@ def disk_space(view: View) -> Iterator[Finding]:
                 )
             else:
                 sufficient.append(f"{drive} {free // MEGABYTE} MB")
+
         if too_full:
             yield Finding(host, FAILED, "; ".join(too_full), _how_to_make_room(view, host))
         elif back_pressure := list(_back_pressure(view, host, drives)):
@@ -82,6 +84,7 @@ def _back_pressure(view: View, host: str, drives: Mapping[str, Drive]) -> Iterat
     """
     if not any("queue" in entry["for"] for entry in drives.values()) or view.has_only_tools(host):
         return
+
     limits: Mapping[str, int] = read_data("setup.yml")["back_pressure"]
     percent_limit = limits.get(view.product(host), limits["default"])
     for drive, entry in sorted(drives.items()):
@@ -89,6 +92,7 @@ def _back_pressure(view: View, host: str, drives: Mapping[str, Drive]) -> Iterat
         free = entry["free"]
         if not size or free is None or {"queue", "exchange"}.isdisjoint(entry["for"]):
             continue
+
         percent_used = 100 - 100 * free / size
         missing_bytes = (
             size * (100 - percent_limit) // 100 + _required_bytes(view, host, entry["for"], _LEFT_BY_UPDATE_MB) - free

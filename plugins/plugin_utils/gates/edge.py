@@ -30,6 +30,7 @@ def in_service(view: View) -> Iterator[Finding]:
     for host in view.hosts_to_update:
         if not view.is_edge(host):
             continue
+
         service = ByName(view.readable_hosts[host]["exchange"]["services"]).get(TRANSPORT, {})
         state = service.get("state")
         registry = view.readable_hosts[host].get("component_requests", {})

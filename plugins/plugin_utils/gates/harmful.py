@@ -18,6 +18,7 @@ def harmful_updates(view: View) -> Iterator[Finding]:
     for host in view.readable_hosts:
         if not view.is_modern(host) or view.has_only_tools(host):
             continue
+
         host_facts = view.readable_hosts[host]
         exchange = host_facts["exchange"]
         builds = [view.facts(host).get("windows_build"), exchange["build"]]
@@ -32,6 +33,7 @@ def harmful_updates(view: View) -> Iterator[Finding]:
             *harm_on_server(view.harmful, builds, exchange["hotfixes"], registry),
             *harm_from_updates(view.harmful, [*view.chain(host), *articles]),
         ]
+
         for observed, remedy in problems:
             yield Finding(host, WARNING, observed, remedy)
         if not problems:

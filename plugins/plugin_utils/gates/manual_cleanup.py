@@ -34,6 +34,7 @@ def _late_failures(view: View) -> Iterator[str]:
 def _needless_workarounds(view: View) -> Iterator[str]:
     if view.organization is None:
         return
+
     table = read_data("leftovers.yml")
     servers = view.organization["servers"]
     builds = {
@@ -41,6 +42,7 @@ def _needless_workarounds(view: View) -> Iterator[str]:
         for host in view.readable_hosts
         if view.is_modern(host) and not view.has_only_tools(host)
     }
+
     for host, build in builds.items():
         server = servers.get(view.computer_name(host))
         for name in server["mitigations"] if server else ():
@@ -48,6 +50,7 @@ def _needless_workarounds(view: View) -> Iterator[str]:
             if entry and _includes_repair(entry["since"], build):
                 command = entry["do"].format(server=quote(view.computer_name(host)))
                 yield f"{host}: the mitigation {name} is no longer needed, and stays active: {entry['why']}. {command}."
+
     # Overrides apply to all servers, and a server without the update still needs them.
     for override in view.organization["overrides"] or []:
         entry = table["overrides"].get(override["name"])

@@ -49,6 +49,7 @@ def remote_shell(view: View) -> Iterator[Finding]:
     hosts = [host for host in view.hosts_to_update if _needs_cmdlets_now(view, host)]
     if not hosts:
         return
+
     if view.organization is None:
         yield Finding(
             "",
@@ -94,6 +95,7 @@ def services_enabled(view: View) -> Iterator[Finding]:
             yield windows_finding
         if not view.is_modern(host) or view.has_only_tools(host):
             continue
+
         exchange = view.readable_hosts[host]["exchange"]
         left_disabled = exchange.get("left_disabled", {})
         not_running = [
@@ -102,6 +104,7 @@ def services_enabled(view: View) -> Iterator[Finding]:
             if service.get("start_type") == "auto" and service.get("state") == "stopped"
         ]
         restore = command_to_return([host])
+
         if left_disabled and (
             view.progress(host).installing or view.progress(host).in_maintenance or exchange.get("unfinished_setup")
         ):
@@ -168,6 +171,7 @@ def _component_findings(view: View, host: str, server: OrganizationServer) -> It
         result: CheckVerdict = INFORMATION if view.was_begun_earlier(host) else FAILED
         yield Finding(host, result, "could not read which requester made its components inactive", _how_to_check(name))
         return
+
     in_maintenance = maintenance_components(requests)
     if in_maintenance and view.progress(host).in_maintenance:
         yield Finding(host, INFORMATION, view.maintenance_message(host))
@@ -185,6 +189,7 @@ def _component_findings(view: View, host: str, server: OrganizationServer) -> It
         yield Finding(host, INFORMATION, f"a failed Setup left {join_names(by_setup)} inactive; the run restores that")
     elif not requests:
         yield Finding(host, PASSED, "the server is in service")
+
     if lasting := list(_describe_lasting_requests(requests)):
         observed = f"components are inactive, and stay that way: {', '.join(lasting)}"
         yield Finding(host, WARNING, observed, _how_to_check(name))
@@ -249,6 +254,7 @@ def _expiry_findings(
         hours_left = view.hours_until(certificate["ends"])
         if hours_left >= _WARN_WITHIN_HOURS:
             continue
+
         name = _certificate_name(certificate)
         if services:
             text = f"{name} (for {', '.join(services)}) {describe_expiry(hours_left)}"
@@ -262,6 +268,7 @@ def _expiry_findings(
             unclear.append(f"{name} {describe_expiry(hours_left)}, and it is unknown what uses it")
     if unread_count:
         unclear.append(f"{unread_count} of its certificates could not be read")
+
     if expiring_now:
         remedy = "Renew it, and assign the new one to the same services (Enable-ExchangeCertificate)."
         if view.changes_exchange(host):
@@ -281,6 +288,7 @@ def supported(view: View) -> Iterator[Finding]:
         # If no update of the run is for this server, the check on its level says so, with the same remedy.
         if not view.is_modern(host) or view.install_obstacles(host) or view.runs_no_installer(host):
             continue
+
         builds = [
             exchange["build"],
             *(update["result"]["build"] for update in view.chain(host) if kind_of(update).is_cumulative_update),
@@ -292,6 +300,7 @@ def supported(view: View) -> Iterator[Finding]:
             if update["product"] == exchange["product"]
         }
         later_cus = {build: name for build, name in serviced_cus.items() if build > final_cu}
+
         name = exchange["cumulative_update"] or f"build {exchange['build']}"
         if len(builds) > 1:
             name = "the cumulative update of this run"

@@ -70,6 +70,7 @@ def package(view: View) -> Iterator[Finding]:
         WARNING if view.updates and any(view.progress(host).begun for host in view.readable_hosts) else FAILED
     )
     yield from (Finding("", result, what.rstrip("."), remedy) for what, remedy in view.catalogue_problems.items())
+
     for host in view.hosts_to_update:
         objections = []
         descriptions = []
@@ -85,6 +86,7 @@ def package(view: View) -> Iterator[Finding]:
                 is_checked, description = _describe_package(view, host, update)
                 descriptions.append(description)
                 are_all_checked = are_all_checked and is_checked
+
         by_operator = tuple(update["id"] for update in view.packages(host) if _keeps_operator(view, host, update))
         failures = [objection for objection in objections if not objection.only_warns]
         if failures:
@@ -101,12 +103,14 @@ def version_path(view: View) -> Iterator[Finding]:
     """Check that each update fits the level that a host will have by then, as the planner also requires."""
     if general_obstacles := view.install_obstacles():
         yield Finding("", FAILED, join_sentences(general_obstacles), general_obstacles[0][1])
+
     for host in view.readable_hosts:
         iis_fix_key = iis_fix_key_for(view, host)
         needs = view.needs(host)
         # A missing KB831464 has a check of its own.
         missing_iis_fix = needs.missing.get(iis_fix_key) if needs and iis_fix_key else None
         objections = [obstacle for obstacle in view.install_obstacles(host) if obstacle != missing_iis_fix]
+
         if objections:
             yield Finding(host, FAILED, join_sentences(objections), objections[0][1])
         elif host in view.hosts_to_update:
@@ -129,11 +133,13 @@ def version_path(view: View) -> Iterator[Finding]:
 def connector(view: View) -> Iterator[Finding]:
     """Check that the upgrade of Active Directory Connector loses no customised maps."""
     yield from _connector_elsewhere(view)
+
     for host, facts in view.readable_hosts.items():
         adc = facts["connector"] or {}
         gets_service_pack = any(kind_of(update).brings_components for update in view.chain(host))
         if not adc.get("installed") or not (host in view.hosts_to_update or view.only_connector_remains(host)):
             continue
+
         if not view.procedure(host).has_connector:
             if adc.get("due") and adc.get("update"):
                 text = f"it runs here alongside Exchange {view.product(host)}, and this run does not change it"
@@ -176,6 +182,7 @@ def _connector_elsewhere(view: View) -> Iterator[Finding]:
     )
     if not brings_connector:
         return
+
     computers_in_run = {short(view.computer_name(host)) for host in view.hosts}
     controllers = {name: preflight_facts(machine) for name, machine in view.controllers.items()}
     on_controllers = {short(name): name for name, facts in controllers.items() if facts.get("connector")}
@@ -229,6 +236,7 @@ def _objection(view: View, host: str, update: Update) -> _Objection | None:
             "Specify it in a catalogue file (package.path and package.sha256), so that it can be checked.",
             only_warns=True,
         )
+
     problem = staged.get("problem")
     may_be_on_cd = not (staged.get("needed") or view.is_installed_by_job(host, update) or view.is_modern(host))
     if problem and (may_be_on_cd or _keeps_operator(view, host, update)):
@@ -246,6 +254,7 @@ def _objection(view: View, host: str, update: Update) -> _Objection | None:
             f"the SHA-256 of the package of {key} is not known",
             "Specify package.sha256 in a catalogue file, or set package.verify to size there.",
         )
+
     if objection := _wrong_source(view, host, staged, update) or _wrong_file(staged, specified, key):
         return objection
     name = re.split(r"[\\/]", str(specified["path"] or path))[-1] or str(specified["file"] or "")
@@ -300,6 +309,7 @@ def _wrong_answer_file(view: View, host: str, update: Update) -> _Objection | No
             f"mailops_exchange_setup_method is command, but a cluster node does not use {update['id']}.answer_file",
             "Remove that setting, so that an operator runs Setup on the nodes.",
         )
+
     file = view.own_packages.get(path.casefold(), {})
     if file.get("problem"):
         return _Objection(str(file["problem"]), file["remedy"])
@@ -325,6 +335,7 @@ def _wrong_source(view: View, host: str, staged: StagedPackage, update: Update) 
     key = str(update["id"])
     if staged.get("staged") or not source:
         return None
+
     if source.get("problem"):
         where = "on the control node" if path.startswith("/") else f"from {host}"
         return _Objection(f"{path} cannot be read {where}: {source['problem']}", str(source["remedy"]))
@@ -335,6 +346,7 @@ def _wrong_source(view: View, host: str, staged: StagedPackage, update: Update) 
             "permissions (Windows drives), copy it to your own folder. Then remove write access for others: chmod -R "
             f"o-w {quote(writable_file)}",
         )
+
     copying = view.trial_result(host).get("copying") or {}
     if path.startswith("/") and copying.get("problem"):
         return _Objection(f"{path} cannot be copied to {host}: {copying['problem']}", str(copying["remedy"]))
@@ -349,6 +361,7 @@ def _wrong_source(view: View, host: str, staged: StagedPackage, update: Update) 
             f"the package of {key} was not found: {path}",
             "Put the file there, or correct package.path in the catalogue file.",
         )
+
     comparisons = (
         (source["size"], specified["size"], "bytes"),
         (source.get("sha256"), specified["sha256"], "as its SHA-256"),
@@ -385,6 +398,7 @@ def _wrong_name(view: View, host: str, name: str, product: str) -> _Objection | 
     match = next(filter(None, matches), None)
     if match is None:
         return None
+
     name_parts = match.groupdict()
     file_product = _PRODUCT_BY_CODE.get(str(name_parts.get("product")).lower(), name_parts.get("product"))
     if file_product and file_product != product:
@@ -392,6 +406,7 @@ def _wrong_name(view: View, host: str, name: str, product: str) -> _Objection | 
             f"{name} is a package for Exchange {file_product.upper()}, not {product.upper()}",
             "Specify the package for this product.",
         )
+
     file_language = _language_of(str(name_parts.get("language") or ""))
     server_language = _server_language(view, host)
     if file_language and server_language and file_language != server_language:
@@ -429,17 +444,20 @@ def _describe_package(view: View, host: str, update: Update) -> tuple[bool, str]
     if staged.get("staged"):
         proof = "SHA-256" if staged.get("sha256") else "size"
         return True, f"{update['id']} is on the host with the {proof} of the catalogue"
+
     path = package_path(update)
     source = view.source_file(host, update)
     trial = view.trial_result(host)
     if not source:
         why = trial.get("left_out") or "it was not checked"
         return False, f"{update['id']} is fetched from {path}, before any server is put into maintenance mode; {why}"
+
     text = f"{update['id']} is at {path}"
     if source.get("sha256") and update["package"]["sha256"]:
         text += " with the SHA-256 of the catalogue"
     elif source.get("size") and update["package"]["size"]:
         text += " with the size of the catalogue"
+
     is_on_control_node = path.startswith("/")
     if is_on_control_node and trial.get("copying"):
         return True, f"{text}, and can be copied from here"

@@ -35,6 +35,7 @@ def directory_prepared(view: View) -> Iterator[Finding]:
     """Check that Active Directory is prepared for the newest cumulative update, or that the run can prepare it."""
     domain_members = {host: facts for host, facts in view.hosts_to_update.items() if not view.is_edge(host)}
     yield from _domain_hardening_findings(view, list(domain_members))
+
     hosts = {
         host: facts
         for host, facts in domain_members.items()
@@ -43,6 +44,7 @@ def directory_prepared(view: View) -> Iterator[Finding]:
     update = most_demanding_update(entry for host in hosts for entry in view.chain(host))
     if update is None:
         return
+
     title = update["title"]
     preparation = view.directory["preparation"] if view.directory else None
     if view.directory and (problem := unknown_preparation_reason(view.directory)):
@@ -62,6 +64,7 @@ def directory_prepared(view: View) -> Iterator[Finding]:
             ),
         )
         return
+
     due = find_pending_preparation(update, preparation)
     if due is None:
         if unreadable := lagging_controllers(update, preparation):
@@ -70,6 +73,7 @@ def directory_prepared(view: View) -> Iterator[Finding]:
         else:
             yield Finding("", PASSED, f"prepared for {title}")
         return
+
     servers = {host: facts["exchange"] for host, facts in hosts.items()}
     suitable_hosts = hosts_able_to_prepare(due, servers, preparation.get("sites", {}))
     yield _evaluate_preparation(view, due, suitable_hosts, why_no_host_can_prepare(due, servers, preparation))
@@ -92,6 +96,7 @@ def new_update(view: View) -> Iterator[Finding]:
     }
     if not unknown_updates:
         return
+
     preparation = view.directory["preparation"] if view.directory else None
     controllers = preparation.get("controllers", []) if preparation else []
     domains = tuple(sorted({str(controller["domain"]) for controller in controllers}))
@@ -104,6 +109,7 @@ def new_update(view: View) -> Iterator[Finding]:
         for update in unknown_updates.values()
     ]
     commands = [command for pending in preparations for command in pending.commands()]
+
     titles = join_names([str(update["title"]) for update in unknown_updates.values()])
     keys = list(unknown_updates)
     yield Finding(
@@ -154,6 +160,7 @@ def _evaluate_preparation(view: View, due: PendingPreparation, suitable_hosts: l
     if not due.parts:
         text = f"prepared for {title}; the run waits first until {join_names(due.lagging_controllers)} shows it, too"
         return Finding("", INFORMATION, text)
+
     unprepared = f"{join_names([_PART_NAMES[part] for part in due.parts])} of Active Directory"
     unprepared += f" {'is' if len(due.parts) == 1 else 'are'} not prepared for {title}"
     command = " and ".join(due.commands())
@@ -164,6 +171,7 @@ def _evaluate_preparation(view: View, due: PendingPreparation, suitable_hosts: l
     if not suitable_hosts:
         remedy = f"{manual_remedy}; or set {_PREPARATION_SETTING} to person, and the run asks for it and waits."
         return Finding("", FAILED, f"{unprepared}, and {why_no_host}", remedy)
+
     setup_account = view.job_account(suitable_hosts[0])
     if not setup_account:
         remedy = (

@@ -44,6 +44,7 @@ def release_notes(view: View) -> Iterator[Finding]:
     updates = updates_with_release_notes(view)
     if not updates:
         return
+
     releases = list(dict.fromkeys(str(update["release"] or update["id"]) for update in updates))
     articles = list(dict.fromkeys(filter(None, map(release_notes_of, updates))))
     links = f" ({join_names(articles)})" if articles else ""
@@ -130,10 +131,12 @@ def _check_reading_of_directory(view: View) -> Finding:
         if host in view.hosts_to_update and any(update["upgrades_virtual_server"] for update in view.chain(host))
     ]
     clusters = list(dict.fromkeys(upgraded_clusters))
+
     # The requirements of cumulative updates have a check of their own, directory_prepared.
     domain_servers = [host for host in view.hosts_to_update if not view.is_edge(host) and not view.has_only_tools(host)]
     is_needed = any(view.procedure(host).uses_active_directory for host in domain_servers)
     products_with_own_directory = [] if is_needed else sorted({view.product(host) for host in domain_servers})
+
     remedy = view.directory_remedy or (
         "Specify a domain controller and an account that can read the Active Directory configuration "
         "(mailops_exchange_directory: uri, user, password, ca_file)."
@@ -145,6 +148,7 @@ def _check_reading_of_directory(view: View) -> Finding:
         if server_count or unknown_reason is None:
             return Finding("", PASSED, f"read; Exchange servers in it: {server_count}")
         problem, remedy = unknown_reason
+
     if clusters:
         observed = f"{problem}; the versions of the virtual servers of {join_names(clusters)} are unknown without it"
         return Finding("", FAILED, observed, remedy)

@@ -44,11 +44,13 @@ _EXEMPT_FROM_POLICY = (
 def prerequisites(view: View) -> Iterator[Finding]:
     """Check that Windows has the .NET Framework, runtimes, features and services that setup needs."""
     yield from _script_policy_warnings(view)
+
     for host, updates in _hosts_with_cumulative_updates(view):
         setup_facts = view.facts(host).get("setup")
         if setup_facts is None:
             yield Finding(host, WARNING, "the Windows prerequisites could not be read", _CHECK_MANUALLY)
             continue
+
         is_edge_or_tools = not view.is_known_to_cmdlets(host)
         problems = [
             *_framework_problems(setup_facts["framework"], updates),
@@ -59,11 +61,13 @@ def prerequisites(view: View) -> Iterator[Finding]:
         ]
         if not _has_unfinished_setup(view, host):
             problems += _service_problems(view, host)
+
         if problems:
             observations, remedies = zip(*problems, strict=True)
             yield Finding(host, FAILED, "; ".join(observations), " ".join(dict.fromkeys(remedies)))
         else:
             yield Finding(host, PASSED, f"Windows meets the prerequisites of {updates[-1]['title']}")
+
         if agents := setup_facts["foreign_agents"]:
             yield Finding(
                 host,
@@ -149,12 +153,14 @@ def coexistence(view: View) -> Iterator[Finding]:
     }
     if not updates:
         return
+
     servers = {**view.directory_servers, **_servers_in_run(view)}
     last = max(updates.values(), key=lambda update: build_numbers(update["result"]["build"]))
     refused_versions = [row for row in read_data("setup.yml")["refuses"] if _is_at_least(row["from"], last)]
     blocking = {
         name: row for name, entry in sorted(servers.items()) for row in refused_versions if _server_matches(entry, row)
     }
+
     if blocking:
         names = join_names([f"{name} ({row['title']})" for name, row in blocking.items()])
         observed = f"Setup of {last['title']} does not allow coexistence with {names}"
@@ -196,12 +202,14 @@ def unfit_windows(view: View) -> Iterator[Finding]:
     """Check that the cumulative update supports this version of Windows. Unknown versions are left to setup."""
     windows_by_product = read_data("setup.yml")["windows"]
     known_versions = {version for versions in windows_by_product.values() for version in versions}
+
     for host, updates in _hosts_with_cumulative_updates(view):
         windows = view.readable_hosts[host]["exchange"]["os"].get("name")
         last = updates[-1]
         supported = windows_by_product.get(str(last["product"]), known_versions)
         if windows not in known_versions or windows in supported:
             continue
+
         if view.has_only_tools(host):
             remedy = (
                 "Install the management tools on a computer with one of these, or with Windows 10 or later. "
@@ -254,6 +262,7 @@ def _framework_problems(release: int | None, updates: list[Update]) -> Iterator[
     release_by_version: dict[str, int] = table["releases"]
     version = next((name for name, number in reversed(release_by_version.items()) if (release or 0) >= number), None)
     installed = f".NET Framework {version}" if version else "no .NET Framework that is new enough"
+
     for update in updates:
         rows = [
             row
@@ -262,6 +271,7 @@ def _framework_problems(release: int | None, updates: list[Update]) -> Iterator[
         ]
         if not rows:
             continue
+
         oldest_supported = rows[-1]["least"]
         newest_supported = rows[-1]["newest"]
         if (release or 0) < release_by_version[oldest_supported]:
@@ -336,6 +346,7 @@ def _service_problems(view: View, host: str) -> Iterator[tuple[str, str]]:
     exempt |= {name.casefold() for name in table["not_with_tools"] if view.has_only_tools(host)}
     services = {name.casefold(): service for name, service in (view.facts(host).get("services") or {}).items()}
     relevant = {name: service for name, service in services.items() if name not in exempt}
+
     for name in table["running"]:
         if relevant.get(name.casefold(), {}).get("state", "running") not in ("running", "start_pending"):
             yield f"the service {name} is not running", f"Start {name}, and set it to start automatically."
@@ -347,6 +358,7 @@ def _service_problems(view: View, host: str) -> Iterator[tuple[str, str]]:
                 f"the service {name} {problem}",
                 f"Restore the start type of {name}: sc config {name} start= {usual_start_type}.",
             )
+
     setup_facts = view.facts(host).get("setup")
     for name in setup_facts["deleted_services"] if setup_facts else ():
         yield (

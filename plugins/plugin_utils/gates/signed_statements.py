@@ -121,6 +121,7 @@ def read_statement(entry: Any, place: str) -> Statement:
         raise Refused(
             f"{place}: the check {gate.id} does not accept a confirmation", remedy=f"These do: {confirmable}."
         )
+
     updates = _read_names(place, "update", row.get("update"))
     statement = Statement(
         gate=gate.id,
@@ -185,6 +186,7 @@ def statement_for(
     ]
     if not given:
         return [], describe_other_hosts("statement", gate, statements)
+
     valid = [statement for statement in given if not _is_in_future(statement.when, now)]
     if not valid:
         return [], f"the confirmation of {given[0].when} is dated in the future"
@@ -195,6 +197,7 @@ def statement_for(
         return recent[:1], ""
     if not finding.updates:
         return valid[:1], ""
+
     to_cover = {key: kb for key, kb in updates.items() if key in finding.updates}
     # An inventory collects confirmations of other months, which say nothing about this update.
     relevant = [statement for statement in valid if any(statement.covers(key, kb) for key, kb in to_cover.items())]

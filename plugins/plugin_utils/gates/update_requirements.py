@@ -62,6 +62,7 @@ def windows_level(view: View) -> Iterator[Finding]:
     """Check that the update supports this Windows and its service pack."""
     yield from unfit_windows(view)
     yield from maybe_superseded(view)
+
     for host in view.hosts_to_update:
         system = view.readable_hosts[host]["exchange"]["os"]
         service_pack = int(system.get("service_pack") or 0)
@@ -72,6 +73,7 @@ def windows_level(view: View) -> Iterator[Finding]:
             if row["system"] == system.get("name")
         }
         unmet = {key: least for key, least in required_packs.items() if service_pack < least}
+
         if unmet:
             key, least = max(unmet.items(), key=lambda item: item[1])
             installed = f"service pack {service_pack}" if service_pack else "no service pack"
@@ -115,6 +117,7 @@ def organisation_right(view: View) -> Iterator[Finding]:
     updates = {str(update["id"]): update for of_host in updates_by_host.values() for update in of_host}
     if not updates:
         return
+
     organisations = view.directory["organizations"] if view.directory else None
     explanation = (
         f"the first {join_names(list(updates))} in an organization creates the object {CONTENT_FILTER} in Active "
@@ -128,11 +131,13 @@ def organisation_right(view: View) -> Iterator[Finding]:
             GRANT_ORGANIZATION_RIGHT,
         )
         return
+
     relevant = _organisations_of(view, [host for host, of_host in updates_by_host.items() if of_host], organisations)
     without_filter = [name for name in relevant if not organisations[name].get("content_filter")]
     logon = view.logon
     may_create = logon.get("may_add_content_filter", {})
     refused = [name for name in without_filter if may_create.get(name) is False]
+
     if not without_filter:
         yield Finding(
             "",

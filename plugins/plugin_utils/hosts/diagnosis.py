@@ -91,6 +91,7 @@ def check_port(address: str, port: int, what: str, timeout: float = _TIMEOUT) ->
             f"TCP port {port} responds, but not at {dead_addresses}, to which {format_address(address)} also resolves"
         )
         return Finding("port", title, "warning", observation, _REMOVE_ADDRESS)
+
     # What the first address says is as good as any.
     problem = next(iter(problems.values()))
     if problem == errno.ETIMEDOUT:

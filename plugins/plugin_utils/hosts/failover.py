@@ -291,6 +291,7 @@ class FailoverCluster:
                     remedy="read the System log of the node (source FailoverClustering)",
                 ) from None
             failure_reason = error.message
+
         try:
             self._session.wait(
                 lambda: is_done() or None,

@@ -132,17 +132,20 @@ def tools(session: Session) -> Finding:
         if name not in present and (version < _SHIPPED_SINCE.get(name, "") or version >= _SHIPPED_UNTIL.get(name, "9"))
     ]
     absent = [name for name in TOOLS if name not in (*present, *not_shipped)]
+
     needed = [name for name in _REQUIRED_TOOLS if name in absent] if session.uses_console_programs else []
     service = session.services([CLUSTER_SERVICE]).get(CLUSTER_SERVICE)
     # DAGs of Exchange 2013 and later are read by WMI.
     is_clustered = service is not None and service.start_type != "disabled" and version < "6"
     if is_clustered and "cluster" in absent:
         needed.append("cluster")
+
     observation = f"found: {', '.join(present) or 'none'}; missing: {', '.join(absent) or 'none'}"
     if not_shipped:
         observation += f"; not part of this Windows: {', '.join(not_shipped)}"
     if not session.uses_console_programs:
         observation += "; this channel asks Windows itself, and only needs them for a cluster and load balancing"
+
     if needed:
         uses = "; ".join(f"{name}: {TOOLS[name][1]}" for name in needed)
         return Finding("tools", "Programs", "failed", observation, f"Restore these Windows programs ({uses}).")

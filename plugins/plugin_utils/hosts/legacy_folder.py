@@ -192,6 +192,7 @@ class LegacyFolder:
         # NT 4.0.
         if self._moved or (self._why_untrusted(ROOT, folder=True) and ROOT not in self._owned_by_administrators):
             return False
+
         jobs = [path[len(ROOT) + 1 :].rpartition("\\")[0] for path in session.find_files(ROOT, _STARTED_FILE)]
         end_markers = {_REPORTED_FILE, _EXIT_FILE} if results_evaluated else {_REPORTED_FILE}
         try:
@@ -200,6 +201,7 @@ class LegacyFolder:
         except Refused as error:
             session.trace(f"left for manual review: {error.message}")
             return False
+
         day = datetime.fromtimestamp(session.clock.now(), UTC)
         target = session.run_path(f"{MOVED_PREFIX}{day:%Y-%m-%d}")
         try:
@@ -208,6 +210,7 @@ class LegacyFolder:
         except HostError as error:
             session.trace(f"left for a later run: {error.message}")
             return False
+
         self._moved = True
         self._exists.clear()
         session.progress(f"{ROOT}, which is no longer used, was moved to {target}")

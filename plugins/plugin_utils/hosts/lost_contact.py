@@ -49,11 +49,13 @@ class LostContact:
         """
         if not isinstance(error, CONNECTION_ERRORS):
             return
+
         session = self._session
         session.reconnect()
         if isinstance(error, NotTried):
             # The error of the host itself says more.
             raise (self._refused_logons or [error])[-1]
+
         if self._silent_since is None:
             self._silent_since = session.clock.now()
         if session.clock.now() - self._silent_since >= self._next_report:
@@ -62,6 +64,7 @@ class LostContact:
             session.progress(message)
             if self._notify is not None:
                 self._notify(message)
+
         if isinstance(error, Unreachable) and error.why == LOGON_REFUSED:
             self._refused_logons.append(error)
             if len(self._refused_logons) == REFUSED_LOGONS:

@@ -158,6 +158,7 @@ def verify_permissions(session: Session, path: str) -> None:
     fact = f"{session.host} {path}"
     if session.run_facts.knows(fact) or session.run_facts.knows(folder_restricted_key(session, path)):
         return
+
     try:
         folder = session.folder(path)
     except Unreadable as error:
@@ -170,6 +171,7 @@ def verify_permissions(session: Session, path: str) -> None:
         return
     if folder is None:
         return
+
     if folder.is_link:
         raise Refused(
             f"{path} on {session.host} is a link to another folder, which others may be able to write to. Nothing "
@@ -183,6 +185,7 @@ def verify_permissions(session: Session, path: str) -> None:
             f"{path} on {session.host} is not restricted to administrators: {reason}. Nothing there is read or run",
             remedy=_explain_refusal(path, folder.rights),
         )
+
     session.run_facts.remember(fact)
     if folder.rights is not None and folder.rights.is_administrators_only:
         session.run_facts.remember(folder_restricted_key(session, path))

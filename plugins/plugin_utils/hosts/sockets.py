@@ -99,6 +99,7 @@ def try_all_addresses(name: str, port: int, timeout: float) -> Iterator[tuple[st
     except ConnectionRefusedError:
         yield name, errno.ECONNREFUSED
         return
+
     with ExitStack() as opened, selectors.DefaultSelector() as selector:
         for family, kind, protocol, _canonical, socket_address in socket.getaddrinfo(
             name, port, type=socket.SOCK_STREAM
@@ -115,6 +116,7 @@ def try_all_addresses(name: str, port: int, timeout: float) -> Iterator[tuple[st
                 selector.register(connection, selectors.EVENT_WRITE, (address, connection))
             else:
                 yield address, problem
+
         deadline = time.monotonic() + timeout
         while selector.get_map() and (seconds_left := deadline - time.monotonic()) > 0:
             for key, _events in selector.select(seconds_left):

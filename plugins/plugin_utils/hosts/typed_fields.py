@@ -119,10 +119,12 @@ class Answer(Mapping[str, Any]):
             if value is None or value == "" or (value is MISSING and kind[-1] == "~"):
                 return None
             base_kind = kind[:-1]
+
         expected, read = self.kinds[base_kind]
         parsed = UNFIT if value is MISSING or value is None else read(value)
         if parsed is not UNFIT:
             return parsed
+
         if value is MISSING:
             problem = "is missing"
         elif value in (None, ""):

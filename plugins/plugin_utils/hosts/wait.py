@@ -92,6 +92,7 @@ def wait_for(
     deadline = start + timeout
     checks = 0
     last_error: Exception | None = None
+
     while True:
         checks += 1
         try:
@@ -106,6 +107,7 @@ def wait_for(
             if checks > 1:
                 clock.end_wait()
             return answer
+
         now = clock.now()
         if now >= deadline and checks > 1 and time.monotonic() - real_start >= clock.min_real_seconds:
             detail = f" (last response: {last_error})" if last_error is not None else ""
@@ -116,6 +118,7 @@ def wait_for(
                 **ErrorDetails(timed_out=True),
             )
         reporter.report_if_due(has_responded=last_error is None)
+
         early_pause = max(_FIRST_PAUSE_SECONDS, (now - start) * _EARLY_PAUSE_FRACTION) if expect_soon else interval
         pause = (
             early_pause

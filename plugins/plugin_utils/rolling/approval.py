@@ -48,6 +48,7 @@ def plan_differences(approved: Plan, current: Plan) -> list[str]:
         return []
     if reinstallations := unapproved_reinstallations(approved, current):
         return reinstallations
+
     approved_units = _steps_by_unit(approved)
     current_units = _steps_by_unit(current)
     started = set(current["begun"])
@@ -60,11 +61,13 @@ def plan_differences(approved: Plan, current: Plan) -> list[str]:
             return [line for lines in changed_places.values() for line in lines] + describe_differences(
                 approved, current
             )
+
     clusters_and_dags = {str(step["cluster"]) for step in [*approved["steps"], *current["steps"]] if step["cluster"]}
     relocations = _describe_relocations(approved, current)
     if approved.get("planner", 1) != current.get("planner", 1):
         unmoved_units = [unit for unit in approved_units if unit in current_units and not relocations.get(unit)]
         approved_units, current_units = _without_database_moves(approved_units, current_units, unmoved_units)
+
     causes: list[str] = []
     step_changes: list[str] = []
     for unit in dict.fromkeys([*approved_units, *current_units]):
@@ -78,6 +81,7 @@ def plan_differences(approved: Plan, current: Plan) -> list[str]:
         ):
             causes += relocations.get(unit, [])
             step_changes += changes
+
     if step_changes or started or finished:
         return causes + step_changes
     return list(_describe_wave_changes(approved, current))

@@ -82,6 +82,7 @@ def check_front_ends(
     updated_products = {host.product for host in back_ends}
     if not updated_products:
         return
+
     organizations = [_organization(model, host, directory) for host in back_ends]
     computers_in_run = {host.computer for host in model.hosts.values()} | {short(name) for name in estate["hosts"]}
     exempt_computers = {short(name) for name in exempt}
@@ -93,6 +94,7 @@ def check_front_ends(
         )
         if computer in computers_in_run or in_other_organization:
             continue
+
         exchange = inventory[name]["exchange"] if name in inventory else None
         if exchange:
             _check_read_front_end(name, exchange, updated_products, updates, problems)
@@ -103,6 +105,7 @@ def check_front_ends(
             )
             for product in sorted(possible_products):
                 _check_unread_front_end(name, entry, product, updates, problems)
+
     if not all(_names_in_directory(model, host) & set(directory) for host in back_ends):
         # The directory was not read, belongs to another forest, or shows this account nothing. So it may not show
         # front-ends, either.
@@ -148,10 +151,12 @@ def check_pools(
                 f"{', '.join(names)}. They are updated in different ways.",
                 "Give the front-ends of each version their own pool (mailops_exchange_load_balanced).",
             )
+
     for host in sorted(model.hosts.values(), key=lambda host: host.name):
         has_work = _has_exchange_update(host.missing_updates, updates) or host.rotation in OUT_OF_POOL
         if host.pool and host.rotation and has_work and PROCEDURES[host.product].updates_pool_at_once:
             members_to_update.setdefault(host.pool, []).append(host)
+
     exempt_computers = {short(name) for name in exempt}
     for name, excluded_host in sorted(estate["inventory"].items()):
         members = members_to_update.get(excluded_host["set"] or "", [])
@@ -161,12 +166,14 @@ def check_pools(
             known_data = exchange or entry
             if known_data and known_data["product"] and known_data["product"] != product:
                 continue
+
             if exchange:
                 is_updated = not _missing_exchange_updates(exchange, updates)
             else:
                 is_updated = short(name) in exempt_computers or _directory_shows_all_updates(entry, product, updates)
             if is_updated:
                 continue
+
             member_names = ", ".join(host.name for host in members)
             remedy = f"Add {name} to the run (--limit may be excluding it), or exclude the whole pool"
             problems.add(
@@ -255,6 +262,7 @@ def _check_unread_front_end(
     service_pack = updates.service_pack(product)
     hotfixes = updates.hotfixes(product)
     remedy = f"Update {name} first, or add it to the run (--limit may be excluding it)"
+
     if service_pack and not entry:
         problems.add(
             name,

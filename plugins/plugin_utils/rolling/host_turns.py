@@ -44,6 +44,7 @@ def server_turn(draft: Draft, name: str) -> Turn | None:
     host = draft.model.hosts[name]
     if not needs_turn(host):
         return leftover_turn(draft, name) if has_leftover_work(draft, host) else None
+
     install = any(not kind_of(draft.updates.by_id[key]).only_restarts for key in host.missing_updates)
     database_minutes = draft.updates.database_minutes(host.missing_updates)
     planner = planner_of(host.product)
@@ -54,6 +55,7 @@ def server_turn(draft: Draft, name: str) -> Turn | None:
         verify_host(draft, name, database_minutes),
     ]
     steps += [*planner.end_turn(draft, name), *upgrade_connector(draft, name)]
+
     if install and host.reinstalls:
         reason = "The server gets its update again."
     elif install:
@@ -81,6 +83,7 @@ def make_turn(draft: Draft, name: str, install: bool, steps: list[Step], reason:
     role = PROCEDURES[host.product].role(
         clustered=host.cluster is not None, front_end=host.front_end, member=host.dag is not None, edge=host.edge
     )
+
     turn: Turn = {
         "host": name,
         "cluster": host.cluster_or_dag,
@@ -155,6 +158,7 @@ def install_missing_updates(draft: Draft, name: str) -> list[Step]:
     """
     planner = planner_of(draft.model.hosts[name].product)
     steps = planner.before_install(draft, name)
+
     host = draft.model.hosts[name]
     last_restart: Step | None = None
     # The value ``restart`` of each update that was installed since the last restart.
@@ -170,12 +174,14 @@ def install_missing_updates(draft: Draft, name: str) -> list[Step]:
         last_restart = _certain_restart(draft, name, reason)
         steps.append(last_restart)
         host = draft.model.hosts[name]
+
     for index, key in enumerate(host.missing_updates):
         if last_restart and host.cluster:
             steps.append(_stop_cluster_service_again(draft, name, key, last_restart))
         details = first_install_details if index == 0 else {}
         steps.append(install_update(draft, name, key, **details))
         steps += planner.after_install(draft, name, between=True)
+
         restart_needs.append(str(draft.updates.by_id[key]["restart"]))
         later_updates = host.missing_updates[index + 1 :]
         if planner.one_restart and later_updates and not _must_take_effect(draft, key, later_updates[0]):
@@ -234,6 +240,7 @@ def install_update(draft: Draft, name: str, key: str, **extra: Any) -> Step:
     """Add the installation of an update. extra: further keys of the step."""
     host = draft.model.hosts[name]
     entry = draft.updates.by_id[key]
+
     reason = {
         "running": "The installer is already running; the run waits for it to finish.",
         "armed": "An earlier run has prepared the installation.",
@@ -256,6 +263,7 @@ def install_update(draft: Draft, name: str, key: str, **extra: Any) -> Step:
         else:
             reason = "Its tasks run in maintenance mode."
         extra |= {"tasks": True, "articles": list(host.articles[key]), "changed": True}
+
     level_after = draft.updates.level_after(key, host.level).as_step_state
     return draft.add_host_step(
         "install_update",

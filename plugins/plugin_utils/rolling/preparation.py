@@ -36,6 +36,7 @@ def prepare_directory(draft: Draft, estate: Estate) -> dict[str, list[Step]]:
     pending = find_pending_preparation(update, preparation) if update and preparation else None
     if pending is None or preparation is None:
         return {}
+
     servers = {host.name: estate["hosts"][host.name]["exchange"] for host in hosts}
     able_hosts = hosts_able_to_prepare(pending, servers, preparation.get("sites", {}))
     by_operator = draft.options.directory_preparation == "person"
@@ -47,6 +48,7 @@ def prepare_directory(draft: Draft, estate: Estate) -> dict[str, list[Step]]:
             f" {pending.rights}."
         )
         return {}
+
     host = [*able_hosts, *sorted(servers)][0]
     step = draft.add_host_step(
         "prepare_directory",

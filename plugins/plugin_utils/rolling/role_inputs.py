@@ -34,6 +34,7 @@ def complete_turns(plan: Order, entries: Sequence[PlannedUpdate], model: Model, 
         if planner_of(host.product).one_at_a_time and not host.edge and not host.tools_only
     }
     mailbox_servers = [name for name in full_names if not model.hosts[name].client_access]
+
     for name, turn in plan["turns"].items():
         pool = plan["sets"].get(turn["set"] or "", {"hosts": [name]})["hosts"]
         turn["mates"] = [host for host in pool if host in plan["turns"]]
@@ -45,6 +46,7 @@ def complete_turns(plan: Order, entries: Sequence[PlannedUpdate], model: Model, 
         elif model.hosts[name].edge:
             turn["hand_to"] = []
             turn["shells"] = []
+
         turn["updates"] = [entry["id"] for entry in entries if entry["product"] == product]
         cluster = None if PROCEDURES[product].needs_empty_node else model.clusters.get(str(turn["cluster"]))
         turn["beside"] = _peers(cluster, name) if cluster else []
@@ -59,6 +61,7 @@ def derive_role_inputs(plan: Order, initial: Model, end: Model, in_directory: Co
     updated_outside_clusters = [
         end.hosts[name] for name, turn in plan["turns"].items() if turn["install"] and not turn["cluster"]
     ]
+
     return {
         "peers": {host: _peers(cluster, host) for cluster in clusters for host in cluster.hosts.values()},
         "clusters": {host: cluster.name for cluster in clusters for host in cluster.hosts.values()},

@@ -34,6 +34,7 @@ def add_step_text(step: Step, model: Model, titles: Mapping[str, str]) -> Step:
         node = step.get("node") or group.owner
         if "nodes" not in step:
             place = cluster.hosts[node]
+
     before = step["before"]
     after = step["after"]
     owners_before = before.get("possible_owners") or []
@@ -49,12 +50,14 @@ def add_step_text(step: Step, model: Model, titles: Mapping[str, str]) -> Step:
         "nodes": ", ".join(owners_after),
         "others": _added_or_removed_nodes(owners_before, owners_after),
     }
+
     definition = step_definitions()[step["step"]]
     template = definition["in_place"] if step.get("in_place") else definition["says"]
     if step.get("tasks"):
         template = definition.get("tasks", template)
     if step.get("by_hand"):
         template = definition.get("by_hand", template)
+
     text = template.format_map(values) + _upgrade_text(step)
     if step["step"] == "install_update" and step.get("articles"):
         text += f": {', '.join(article_names(step['articles']))}"

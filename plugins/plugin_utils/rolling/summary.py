@@ -39,6 +39,7 @@ def summarise_plan(
     targets = {name: draft.target(name) for name in final.clusters}
     changes = any(step["changed"] or step.get("unpredictable") for step in steps)
     active_copies: ActiveCopies = {"dags": database_summary.active_copies(final)} if final.dags else {}
+
     return {
         "changes": changes,
         "update": specified_keys[0] if len(specified_keys) == 1 else specified_keys,

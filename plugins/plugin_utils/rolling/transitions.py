@@ -52,10 +52,12 @@ def violations(model: Model, name: str) -> set[str]:
     nodes_out_of_service = [node for node in cluster.hosts if node not in cluster.up]
     if len(nodes_out_of_service) > 1:
         broken.add(f"3: {', '.join(sorted(nodes_out_of_service))} of {cluster.name} are out of service together")
+
     for node, host_name in cluster.hosts.items():
         host = model.hosts[host_name]
         if node in cluster.up and host.is_installer_running and PROCEDURES[host.product].needs_empty_node:
             broken.add(f"2: the Cluster service runs on {node} beside the installer")
+
     for group in cluster.groups.values():
         if not group.virtual_server:
             continue
@@ -100,6 +102,7 @@ def _move_group(model: Model, step: Step, updates: Updates) -> None:
     target = step["node"]
     require(target in cluster.up, step, f"{target} is not up")
     require(target in group.allowed_nodes, step, f"{target} is not a possible owner")
+
     if group.virtual_server:
         source_host = model.host_of(cluster.name, group.owner)
         target_host = model.host_of(cluster.name, target)
@@ -117,6 +120,7 @@ def _move_group(model: Model, step: Step, updates: Updates) -> None:
         )
         has_newer_databases = group.state == ONLINE and target_host.has_older_store_than(source_host)
         require(not has_newer_databases, step, f"its databases were opened by a newer store than that of {target}")
+
     online = group.virtual_server and group.state == ONLINE
     upgrade_changes = _changes_by_own_upgrade(model, cluster.name, group, target, updates) if online else {}
     model.change_group(cluster.name, group.name, owner=target, **upgrade_changes)
@@ -158,6 +162,7 @@ def _install_update(model: Model, step: Step, updates: Updates) -> None:
             f"1: the front-ends {sorted(model.outdated_front_ends)} are not updated yet",
         )
     require(host.is_outside_any_pool, step, "the server is in the rotation of its pool")
+
     model.change_host(
         host.name,
         level=updates.level_after(key, host.level),

@@ -118,11 +118,13 @@ def _assign_front_end_waves(
         assign_wave(canary_turn, wave, "canary")
         canary_turn["canary"] = True
         wave += 1
+
     batch_size = lanes or len(without_pool) or 1
     for begin in range(0, len(without_pool), batch_size):
         for turn in without_pool[begin : begin + batch_size]:
             assign_wave(turn, wave, "lanes" if begin else "canary")
         wave += 1
+
     pools = {turn["set"] for turn in front_ends if turn["set"]}
     for index, pool in enumerate(sorted(pools - set(serial_pools))):
         for turn in front_ends:
@@ -130,6 +132,7 @@ def _assign_front_end_waves(
                 assign_wave(turn, wave, "whole-set")
                 turn["canary"] = canary and index == 0
         wave += 1
+
     one_by_one = [turn for pool in sorted(serial_pools) for turn in front_ends if turn["set"] == pool]
     for index, turn in enumerate(one_by_one):
         assign_wave(turn, wave, "one-away")
@@ -156,6 +159,7 @@ def _assign_unit_waves(
     if units_found_down:
         wave = _fill_lanes(units_found_down, wave, conflicts, rule, lanes=0)
         rule = "offline-alone"
+
     remaining = [list(unit) for unit in units if unit and unit not in units_found_down]
     remaining.sort(key=lambda unit: not _has_host_among(unit, unchecked))
     if canary:
@@ -165,6 +169,7 @@ def _assign_unit_waves(
             wave = _fill_lanes(leftovers, wave, conflicts, rule, lanes=lanes)
             remaining = [unit for unit in remaining if unit not in leftovers]
             rule = "checks-first"
+
         for role in dict.fromkeys(unit[0]["role"] for unit in remaining):
             canary_unit = next((unit for unit in remaining if _has_installation(unit) and unit[0]["role"] == role), [])
             # Turns that only restore what an earlier run has left come before the first installation in the cluster.
@@ -176,6 +181,7 @@ def _assign_unit_waves(
                 rule = "canary" if turn["install"] else "one-away"
                 if turn["install"] and not turn.get("goes_on"):
                     break
+
     offline_units = [unit for unit in remaining if any(turn.get("goes_on") for turn in unit)]
     online_units = [unit for unit in remaining if unit and unit not in offline_units]
     if online_units:

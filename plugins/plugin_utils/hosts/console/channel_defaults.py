@@ -291,12 +291,14 @@ class ChannelDefaults:
             f'findstr /m "[a-z][a-z]" {name}',
         ]
         total, matches, letters = self._session().run_all(lines)
+
         hits: list[tuple[int, str]] = []
         if matches.exit_code in (0, 1):
             for line in matches.stdout.split("\n"):
                 number, separator, text = line.partition(":")
                 if separator and number.isdigit():
                     hits.append((int(number), text))
+
         line_count = console.count(total.stdout) or 0
         is_utf16 = not hits and letters.exit_code == 1
         if line_count and (is_utf16 or not all(parts)):

@@ -106,6 +106,7 @@ def _parse_properties(text: str) -> list[dict[str, Any]]:
             records.append({})
         last_field = field[1]
         records[-1][last_field] = field[2]
+
     return [
         {
             name: _parse_list(value.strip()) if name == "InsertionStrings" else value.strip()

@@ -172,6 +172,7 @@ class ScheduledTask(Starter):
             files.read_line(self.path("exit.txt"), token),
         ]
         answers = self.session.run_all(lines)
+
         prepared, armed, started = (answer.stdout.strip() == "yes" for answer in answers[:3])
         boot_file, task_table, boot_time, exit_file = answers[3:]
         return JobReading(
@@ -222,6 +223,7 @@ class ScheduledTask(Starter):
         session = self.session
         # On Server 2003 /create has no /f, and would ask whether to replace a task of that name.
         session.run(add_guard(self._schtasks("/delete", "/f")), changes=True)
+
         failures: list[CommandFailed] = []
         # Midnight has passed, so the task never starts by itself. Server 2003 needs HH:MM, XP and some service packs
         # HH:MM:SS [R]. There is no date, because its format depends on the host's region.

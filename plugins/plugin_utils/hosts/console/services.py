@@ -111,6 +111,7 @@ def stop(session: Session, name: str, timeout: float) -> bool:
     before = _read_service(session, name)
     if before.state == "stopped":
         return False
+
     if before.state == "start_pending":
         # A service that is still starting refuses to stop (error 1061).
         session.wait(
@@ -119,10 +120,12 @@ def stop(session: Session, name: str, timeout: float) -> bool:
             timeout=timeout,
             expect_soon=True,
         )
+
     if before.state != "stop_pending":
         output = session.control_service(name, "stop")
         if output.exit_code not in (0, NOT_ACTIVE):
             raise _service_error(session, name, "stop", output)
+
     read_status = _service_reader(session, name, before if before.state == "stop_pending" else None)
     session.wait(
         lambda: True if read_status().state == "stopped" else None,

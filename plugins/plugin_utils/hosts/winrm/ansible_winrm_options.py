@@ -74,6 +74,7 @@ def translate_options(
             for name, value in theirs.items()
             if name.startswith(prefix) and value not in (None, "", [])
         }
+
         # As in Ansible, the connection_timeout of winrm overrides both other timeouts [V, its winrm.py].
         for name, value in sorted(given.items(), key=lambda item: item[0] == "connection_timeout"):
             option, read = table.get(name) or (None, _always_refuse(_remedy_for_unknown(name)))
@@ -86,6 +87,7 @@ def translate_options(
                 continue
             except _Unsupported as error:
                 raise Refused(f"{prefix}{name} is not supported with this value", remedy=str(error)) from None
+
             if (
                 option in adopted
                 and options.get(option) in _STRICT.get(option, ())

@@ -44,16 +44,19 @@ def check_channel(session: WinrmSession) -> Iterator[Finding]:
     )
     if endpoint.auth == "kerberos":
         yield kerberos()
+
     name, addresses = diagnosis.resolve(endpoint.address)
     yield name
     if not addresses:
         yield from _skip_steps("port", "dialect", "logon")
         return
+
     port = diagnosis.check_port(endpoint.address, endpoint.port, "WinRM")
     yield port
     if port.result == "failed":
         yield from _skip_steps("dialect", "logon")
         return
+
     yield identify(endpoint, session.host)
     # Also if the service was not identified: some releases do not respond before a logon.
     yield diagnosis.logon(session)
@@ -95,9 +98,11 @@ def identify(endpoint: Endpoint, host: str) -> Finding:
         return diagnosis.error_finding("dialect", title, translate(error, endpoint, host, may_have_run=False))
     except Exception as error:
         return diagnosis.error_finding("dialect", title, translate(error, endpoint, host, may_have_run=False))
+
     if answer.is_redirect:
         redirect_error = translate(Redirected(answer), endpoint, host, may_have_run=False)
         return diagnosis.error_finding("dialect", title, redirect_error)
+
     offered = ", ".join(
         part.split()[0] for part in answer.headers.get("WWW-Authenticate", "").split(",") if part.strip()
     )
@@ -107,6 +112,7 @@ def identify(endpoint: Endpoint, host: str) -> Finding:
         return Finding("dialect", title, "ok", f"WS-Management over {transport}: {product[1].strip()}")
     if answer.status_code == 401 and offered:
         return Finding("dialect", title, "ok", f"{transport} with a logon, offered: {offered}")
+
     server = answer.headers.get("Server") or "no name"
     observation = f"{transport} status {answer.status_code} instead of WS-Management (server: {server})"
     return Finding("dialect", title, "failed", observation, _CHECK_LISTENER)

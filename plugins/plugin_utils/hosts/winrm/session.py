@@ -201,6 +201,7 @@ class WinrmSession(Session):
                 self._drop_shell()
             elif not self._can_send(call.line):
                 self._run_first_query()
+
         line = self._adapt_line(call.line)
         if len(line) > _MAX_LINE_LENGTH and command_processor.would_lose_quotes(call.line):
             raise Refused(
@@ -214,6 +215,7 @@ class WinrmSession(Session):
                 remedy=f"remove them from its registry, under {command_processor.MACHINE_KEY} and "
                 f"{command_processor.USER_KEY}",
             )
+
         code, out, err = self._execute(replace(call, line=line))
         return self._output(code, out, err)
 
@@ -247,6 +249,7 @@ class WinrmSession(Session):
     def _open(self) -> None:
         if self._shell is not None:
             return
+
         connection = self._get_connection()
         while self._abandoned_shells:
             # Shells count towards a limit per user, so do not leave one to its timeout after a lost connection.
@@ -256,6 +259,7 @@ class WinrmSession(Session):
                 if fault_code(error) is None:
                     raise
             self._abandoned_shells.pop(0)
+
         started = time.monotonic()
         try:
             self._shell = self._new_shell(connection)
@@ -348,6 +352,7 @@ class WinrmSession(Session):
             self._open()
             while len(self._unsignalled_commands) >= _MAX_UNSIGNALLED:
                 self._signal(self._unsignalled_commands.pop(0))
+
             shell = self._shell
             try:
                 answer = self._exchange(partial(shell.command, line, []), may_have_run=True)
@@ -358,6 +363,7 @@ class WinrmSession(Session):
                     self._drop_shell()
                     continue
                 raise
+
             command_id = answer.find(".//{*}CommandId")
             if command_id is None or not command_id.text:
                 raise ConnectionLost(
@@ -371,6 +377,7 @@ class WinrmSession(Session):
         started = self.clock.now()
         real_start = time.monotonic()
         may_reconnect = call.changes
+
         while True:
             shell = self._shell
             try:
@@ -397,6 +404,7 @@ class WinrmSession(Session):
                     raise ConnectionLost(error.message, remedy=error.remedy, **error.details) from None
                 else:
                     raise
+
             out += streams.get("stdout", b"")
             err += streams.get("stderr", b"")
             if len(out) + len(err) > _MAX_OUTPUT_BYTES:
@@ -407,6 +415,7 @@ class WinrmSession(Session):
             if state.endswith("CommandState/Done"):
                 self._unsignalled_commands.append(command_id)
                 return console.signed_exit_code(code or 0), out, err
+
             if call.meanwhile is not None:
                 call.meanwhile()
             elapsed = self.clock.now() - started

@@ -131,6 +131,7 @@ def translate(error: Exception, endpoint: Endpoint, host: str, *, may_have_run: 
     """
     if isinstance(error, HostError):
         return error
+
     error = wsman_faults.expand_fault(error)
     where = f"{host} ({endpoint.url})"
     if isinstance(error, Redirected):
@@ -154,6 +155,7 @@ def translate(error: Exception, endpoint: Endpoint, host: str, *, may_have_run: 
             "loses their logon",
             why=WRONG_SETTINGS,
         )
+
     if isinstance(error, WSManFaultError):
         return _fault_error(error, where, endpoint, host, may_have_run)
     if isinstance(error, AuthenticationError):
@@ -163,6 +165,7 @@ def translate(error: Exception, endpoint: Endpoint, host: str, *, may_have_run: 
         if may_have_run and error.code in _UNDECIDED_STATUSES:
             return ConnectionLost(message, remedy=_MAY_BE_DONE)
         return Unreachable(message, remedy=f"check what is listening there, or {_PORTS}")
+
     if isinstance(error, requests.exceptions.SSLError):
         return _tls_error(error, endpoint, where)
     if isinstance(error, requests.exceptions.ConnectTimeout):
@@ -175,6 +178,7 @@ def translate(error: Exception, endpoint: Endpoint, host: str, *, may_have_run: 
         return _network_error(error, endpoint, host, may_have_run)
     if isinstance(error, OSError):
         return Refused(f"a file for the connection to {where} cannot be used: {_short_text(error)}")
+
     # The Kerberos library raises its own errors for a wrong password and for an unknown realm.
     if isinstance(error, (SpnegoError, ImportError)) or type(error).__module__.partition(".")[0] == "krb5":
         return _logon_impossible_error(error, endpoint, where)
@@ -218,6 +222,7 @@ def _fault_error(error: Any, where: str, endpoint: Endpoint, host: str, may_have
             "mailops_exchange_read_timeout above it",
             fault=code,
         )
+
     reason = _fault_reason(error)
     text = with_endpoint(host, endpoint.url, f"refused the request: error {code or error.code}, {reason}")
     if code == COMMAND_GONE or (code is None and may_have_run):
@@ -231,6 +236,7 @@ def _fault_error(error: Any, where: str, endpoint: Endpoint, host: str, may_have
             why=WRONG_SETTINGS,
             fault=code,
         )
+
     if code in _ACCESS_DENIED:
         remedy = "make the account a member of the host's local Administrators group: only they may use WinRM"
         if is_local(endpoint.user or "", host):
@@ -240,6 +246,7 @@ def _fault_error(error: Any, where: str, endpoint: Endpoint, host: str, may_have
                 "there: Windows removes administrator rights from other local accounts that log on remotely"
             )
         return Unreachable(text, remedy=remedy, why=LOGON_REFUSED, fault=code)
+
     remedy = ""
     if code == SHELL_GONE:
         remedy = (
@@ -329,6 +336,7 @@ def _network_error(error: Exception, endpoint: Endpoint, host: str, may_have_run
             what = "cannot be reached over the network"
             remedy = "check the network, the firewall and ansible_host"
         return Unreachable(f"{where} {what}", remedy=remedy)
+
     if isinstance(error, requests.exceptions.Timeout):
         what = f"did not respond within {endpoint.read_timeout} s"
         if_slow = if_only_slow("read_timeout")

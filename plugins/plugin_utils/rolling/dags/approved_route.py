@@ -45,6 +45,7 @@ def keep_stages(
     order = [stage.member for stage in stages if stage.member]
     if sorted(order) != sorted(waiting) or (away and order[0] != away):
         return []
+
     at, kept = dict(rules.start), []
     for stage in stages:
         moves = []

@@ -41,6 +41,7 @@ def describe_standby_use(rules: PlacementRules, stages: Sequence[Stage]) -> list
     dag = rules.dag
     if not dag.standby_copies:
         return []
+
     databases: dict[tuple[str, str], list[str]] = {}
     switchovers = [move for stage in stages for move in stage.moves]
     for database, target in switchovers:
@@ -50,6 +51,7 @@ def describe_standby_use(rules: PlacementRules, stages: Sequence[Stage]) -> list
         if why:
             databases.setdefault((target, why), []).append(database)
         dag = dag.move(database, target)
+
     lines = []
     for (target, why), names in databases.items():
         site = dag.members[target].site

@@ -114,6 +114,7 @@ class _GreedyRounds(GreedySearch):
         here = [name for name, at in begun.items() if at in out]
         for name in sorted(here, key=lambda name: (len(self.rules.targets[name][begun[name]]), name)):
             self._find_place(name, number, begun)
+
         # Find which database makes room for which one. Each of them moves only once, whatever was tried.
         room = {
             member: [name for name, at in begun.items() if at == member != self.at[name]] for member in begun.values()
@@ -126,6 +127,7 @@ class _GreedyRounds(GreedySearch):
                 goal = self.at[other]
                 chain.append((other, goal))
             moves[begun[name]] += tuple(reversed(chain))
+
         for name in (name for member, names in room.items() if member not in out for name in names):
             # These databases would only have changed places with each other.
             self.at[name] = begun[name]
@@ -147,6 +149,7 @@ class _GreedyRounds(GreedySearch):
                     mover, goal = before
                     self.move(mover, goal)
                 return
+
             for goal in (goal for goal in goals if self.rules.has_room(goal, self.load[goal] - 1)):
                 for other, at in self.at.items():
                     if at == goal and other not in came:

@@ -83,6 +83,7 @@ class _Path:
         if sent:
             more = [0 if copy == self.home else sent[member] for copy, member in enumerate(self.members)]
             arrive = [[one + two for one, two in zip(goals, more, strict=True)] for goals in self.goals]
+
         after, trail = self.ends, []
         for number, price in reversed(prices):
             stays = [cost + more for cost, more in zip(after, price, strict=True)]
@@ -94,6 +95,7 @@ class _Path:
             for copy, each in enumerate(self.kind):
                 after[copy] = min(after[copy], goes[each][0])
             trail.append((number, stays, goes))
+
         at = self.start
         places: list[int] = []
         for number, stays, goes in reversed(trail):
@@ -172,11 +174,13 @@ class PlacementSearch:
                 sent[member] += 1
         if sum(costs) >= min(below, _NEVER):
             return None
+
         if self._limited:
             spread = _Spread(self._paths, turn, self._room(rounds), self._limited, places)
             if not spread.find(below, budget):
                 return None
             places, costs = spread.places, spread.costs
+
         stands = [
             {path.name: self.members[placed[number]] for path, placed in zip(self._paths, places, strict=True)}
             for number in range(len(rounds))
@@ -248,6 +252,7 @@ class _Spread:
                 continue
             if not budget.take(len(rows)):
                 return False
+
             self._count(old, -1)
             prices = []
             for place, (dear, used, room) in enumerate(rows):

@@ -173,6 +173,7 @@ def _fill_rounds(
             return
         if next(tries, MOST_TRIES) >= MOST_TRIES:
             return
+
         placed = {member: place for place, each in enumerate(rounds) for member in each}
         places = {
             member: [
@@ -184,6 +185,7 @@ def _fill_rounds(
             ]
             for member in sorted(left)
         }
+
         member = min(places, key=lambda each: len(places[each]))
         for place, cost in sorted(places[member], key=lambda each: len(rounds[each[0]])):
             filled = [*rounds[:place], rounds[place] | {member}, *rounds[place + 1 :]]

@@ -109,6 +109,7 @@ def save_layout_steps(draft: Draft, name: str) -> list[Step]:
     host = draft.model.hosts[name]
     if host.dag is None:
         return []
+
     if host.state_file and host.state_file.get("policy"):
         is_due = any(map(needs_turn, members_in_run(draft.model, host.dag).values()))
         why = "An interrupted run has blocked the activation of its databases. This restores its policy."
@@ -117,6 +118,7 @@ def save_layout_steps(draft: Draft, name: str) -> list[Step]:
         why = "This allows a failback even after an interruption."
     if not is_due:
         return []
+
     original_state = draft.model.original_places[host.dag]
     after = {
         "databases": dict(sorted(original_state["databases"].items())),
@@ -275,17 +277,20 @@ def _member_turn(draft: Draft, name: str, host: str, stage: Stage, remaining_cop
         steps.append(_add_switchover(draft, "move_database", host, name, (database, target), "leave", why, turn=host))
     if steps and _failback_interval(draft.model, name):
         steps[0]["blocks"] = stage.member
+
     dag = draft.model.dags[name]
     problems = Problems()
     for obstacle in objections(dag, stage.member, draft.options.copies_left, stage.beside):
         problems.add(name, *obstacle)
     problems.stop_if_any()
+
     for used_database in dag.databases_in_use.values():
         if stage.member not in used_database.copies:
             continue
         other_copies = copies_without(dag, used_database, stage.member, *stage.beside)
         if len(other_copies) < 2:
             remaining_copies.setdefault(used_database.name, []).append(other_copies[0] if other_copies else "")
+
     turn = server_turn(draft, host)
     if turn is None:
         raise PlannerError(f"{host} has a stage, and nothing is to be done there")
@@ -314,6 +319,7 @@ def finish_dag(draft: Draft, name: str) -> tuple[str, list[Step]]:
         elif draft.model.dags[name].databases[database].by_preference[0] != target:
             why = f"{target} is the most preferred server on which {database} can be activated."
         steps.append(_add_switchover(draft, "move_database_home", hosts[0], name, (database, target), "finish", why))
+
     for host in hosts:
         state_file = draft.model.hosts[host].state_file
         if state_file:

@@ -68,6 +68,7 @@ def read_configuration(tree: Mapping[str, Key]) -> Configuration:
         if number.isdigit()
     }
     resource_names = {guid: _read_text(keys, f"resources\\{guid}", "Name") for guid in _subkey_names(keys, "resources")}
+
     groups: dict[str, list[str]] = {}
     failback: set[str] = set()
     group_by_resource: dict[str, str] = {}
@@ -78,6 +79,7 @@ def read_configuration(tree: Mapping[str, Key]) -> Configuration:
             failback.add(name)
         for member in _resolve_names(keys, f"groups\\{guid}", "Contains", resource_names):
             group_by_resource[member] = name
+
     ordered_nodes = [node_names[number] for number in sorted(node_names, key=int)]
     resources: dict[str, ResourceConfiguration] = {}
     for guid, name in resource_names.items():
@@ -97,6 +99,7 @@ def read_configuration(tree: Mapping[str, Key]) -> Configuration:
                 if isinstance(data, str)
             },
         )
+
     if len(resources) != len(resource_names) or len(groups) != len(_subkey_names(keys, "groups")):
         raise Unreadable("two groups or two resources of the cluster have the same name")
     quorum_guid = keys["quorum"].value("Resource", "") if "quorum" in keys else ""

@@ -25,6 +25,7 @@ def check_a_node_stays(session: Session, this_node: str, restarts_too: Callable[
             f"{session.host}: Its cluster was not checked before the restart: {error.message}"
         )
         return
+
     partners = [node for node in state.nodes if short(node) != this_node]
     restarting = [node for node in partners if restarts_too(short(node))]
     staying = [

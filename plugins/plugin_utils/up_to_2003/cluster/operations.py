@@ -88,6 +88,7 @@ def move_group(session: Session, group: str, node: str, timeout: float) -> Chang
         owner = spelled_as_in(owner, state.nodes)
         last_state = group_state
         snapshot = (owner, group_state)
+
         if group_state in UNDECIDED_STATES:
             pending_reporter.report_if_due()
             return Reading("pending", snapshot, "")
@@ -247,11 +248,13 @@ def bring_online(session: Session, group: str, timeout: float, leave_offline: Se
         snapshot = tuple(states.items())
         equal_readings = equal_readings + 1 if snapshot == last_snapshot else 1
         last_snapshot = snapshot
+
         if all(resource_state == "online" for resource_state in states.values()):
             return Reading("done", snapshot, "online")
         if any(resource_state in UNDECIDED_STATES for resource_state in states.values()):
             pending_reporter.report_if_due(current)
             return Reading("pending", snapshot, "")
+
         failed = [
             f"{resource} is {resource_state}"
             for resource, resource_state in states.items()
@@ -264,6 +267,7 @@ def bring_online(session: Session, group: str, timeout: float, leave_offline: Se
                 f"{name} does not come online on {current.groups[name].owner}: {', '.join(failed)}",
                 _CHECK_EVENT_LOGS,
             )
+
         still_offline = [resource for resource, resource_state in states.items() if resource_state == "offline"]
         if len(resources) > 1 and equal_readings >= STABLE_READINGS:
             # The command for the group skips some resources. They are brought online one by one.

@@ -103,6 +103,7 @@ def run_and_wait(
         except WaitTimeout:
             # The command hangs, but may have done its work all the same.
             return "pending"
+
         code = explain_code(output)
         if code.kind == "failed":
             # The work may have been done before, or the state may still be transient. A reading decides.
@@ -128,6 +129,7 @@ def run_and_wait(
         last_snapshot = reading.snapshot
         if reading.verdict == "done":
             return reading
+
         may_repeat = outcome == "retry" or (outcome == "lost" and equal_readings > 1)
         if reading.verdict == "unchanged" and may_repeat:
             if outcome == "lost" and lost_connections > MAX_LOST_CONNECTIONS:

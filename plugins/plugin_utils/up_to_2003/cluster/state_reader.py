@@ -254,11 +254,13 @@ def _build_state(
                 f"resource {row.name} is owned by {row.owner}, its group {row.group} by {owner_by_group[row.group]}",
                 remedy="Check whether the group keeps moving between nodes.",
             )
+
     quorum = next((row for row in resources if row.name == configuration.quorum_resource), None)
     if quorum is None:
         raise Unreadable(f"the registry ({CLUSTER_KEY}\\Quorum) does not name the cluster's quorum resource")
     node_words = {row.name: row.word for row in nodes}
     words = learn_words(quorum.word, node_words[quorum.owner], {row.word for row in groups})
+
     node_numbers = {row.name: row.id for row in nodes}
     members: dict[str, dict[str, ResourceConfiguration]] = {row.name: {} for row in groups}
     for row in resources:

@@ -45,6 +45,7 @@ def server_monitors(view: View) -> Iterator[Finding]:
     ]
     if not monitored_hosts:
         return
+
     running = {
         name: running_monitors(processes, view.keep_services)
         for name, processes in _processes_by_computer(view).items()
@@ -66,6 +67,7 @@ def server_monitors(view: View) -> Iterator[Finding]:
                 "Close all server monitors and Performance Monitor, including on admin workstations. Monitoring "
                 "another server, or a maintenance notification (admin /t), is not enough (Q177221).",
             )
+
     if not has_failed:
         computers = (
             "the computer that was read" if len(running) == 1 else f"the {len(running)} computers that were read"

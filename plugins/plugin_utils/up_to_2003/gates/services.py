@@ -37,6 +37,7 @@ def _check_server(view: View, host: str) -> Iterator[Finding]:
         for name, service in facts["exchange"]["services"].items()
         if (service.get("start_type"), service.get("state")) == AUTOMATIC_BUT_STOPPED and name not in left_out
     ]
+
     if is_back_end_without_store(facts) and STORE not in left_out:
         remedy = (
             f"Type on {host}: {command_to_enable(facts['exchange'], STORE)}; net start {STORE}. If the server is "

@@ -100,6 +100,7 @@ def _read(
     if answer is None:
         # The host is busy, so even the empty response may be late.
         answer = _enumerate(partial(ask_with_longer_retry, ask), resource, wql, at_once=False)
+
     instances, context = page(answer)
     objects_left = _MAX_OBJECTS
     while context is not None:

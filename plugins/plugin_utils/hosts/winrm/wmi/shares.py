@@ -33,6 +33,7 @@ def open_share(session: WindowsSession, share: str, user: str, password: str) ->
     reason = not_visible
     mapping: dict[str, str | bool] = {"RemotePath": share, "UserName": user, "Password": password, "Persistent": False}
     listing = command("dir", Raw("/b"), quote(share)) + " >nul"
+
     # The host may have closed the connection between the two.
     attempts = 0 if session.run_facts.knows(not_visible) else _ATTEMPTS
     for _attempt in range(attempts):
@@ -53,5 +54,6 @@ def open_share(session: WindowsSession, share: str, user: str, password: str) ->
             break
     else:
         session.run_facts.remember(not_visible)
+
     session.progress(f"the password of {user} is on a command line there for a moment, to open {share}: {reason}")
     return False

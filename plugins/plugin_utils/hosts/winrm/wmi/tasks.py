@@ -103,6 +103,7 @@ class WindowsTask(ScheduledTask):
         session = self.session
         if not session.is_after_server_2003():
             return super().read_status()
+
         token = session.token
         texts = [files.read_line(self.path(name), token) for name in ("boot.txt", "exit.txt")]
         answers = session.run_all([*self._existence_lines("run.cmd", "go.txt", "started.txt"), *texts])
@@ -110,11 +111,13 @@ class WindowsTask(ScheduledTask):
         boot_file, exit_file = answers[3:]
         boot_text = files.content(self.path("boot.txt"), token, boot_file)
         exit_text = self._trusted_exit_text(files.content(self.path("exit.txt"), token, exit_file))
+
         self._wmi_is_silent = False
         runs = started and exit_text is None and self._may_be_running()
         if started and exit_text is None and not runs:
             # The job may have ended since the files were read.
             exit_text = self._trusted_exit_text(session.read_text(self.path("exit.txt")))
+
         boot_now = "" if boot_text is None or self._wmi_is_silent else self._boot_time()
         return JobReading(
             prepared=prepared,
@@ -183,6 +186,7 @@ class WindowsTask(ScheduledTask):
         }
         if account != SYSTEM:
             task["Password"] = password
+
         try:
             self._call("RegisterByXml", task, secret=account != SYSTEM)
         except CommandFailed as error:

@@ -107,19 +107,23 @@ def upgrade(
             "the updates include no Exchange 5.5 service pack",
             remedy="Specify the service pack that contains the add-ons.",
         )
+
     build = int(update["result"]["build"])
     before = read_addons(session, build).get(name)
     if before is None or not before["due"]:
         return _result(changed=False, problems=[], exit_code=None, before=before, after=before)
+
     addon_upgrade = _AddonUpgrade(
         session, name, update, source, package, account, password, service_timeout, Deadline(session, timeout)
     )
     if not addon_upgrade.has_source():
         stop_if_call_only(operator_options)
         return _result(changed=False, problems=[], exit_code=None, before=before, after=before)
+
     title = exchange55_data()["addons"][name]["title"]
     if not session.read_only:
         session.progress(f"upgrading {title} ({before['version'] or 'version not known'}) to {update['title']}")
+
     problems: list[dict[str, str]] = []
     service = exchange55_data()["addons"][name]["service"]
     # A refusal has to come before the state file, because restoring its services waits for every running installer.
@@ -135,6 +139,7 @@ def upgrade(
         # Also after a failure, because an old service is better than none.
         if not addon_upgrade.job_is_running:
             services55.restore(session, service_timeout)
+
     after = read_addons(session, build).get(name)
     if after is None or after["due"]:
         version = (after["version"] if after else None) or "(not known)"
@@ -270,12 +275,15 @@ class _AddonUpgrade:
                 f"the installation folder of {self.addon_data['title']} cannot be read from the service {service}",
                 remedy="Copy its files manually, or set mailops_exchange_addons to leave.",
             )
+
         self._unpack(f"{self.folder}\\{files[-1]}")
         for file in files:
             self._require_file(f"{self.folder}\\{file}")
+
         if service in services55.current_states(session, [service]):
             session.progress(f"stopping {service}")
             session.stop_service(service, self.service_timeout)
+
         install_folder = program.rpartition("\\")[0]
         # Copy the program of the service last, because its version proves the upgrade.
         program_file = program.rpartition("\\")[2].casefold()
@@ -317,6 +325,7 @@ class _AddonUpgrade:
             # Do not wait for a job of release 1.7.0, which may hang at the archive's dialog.
             self._require_file(file)
             return
+
         unpack_job = SetupJob(
             self.session, self.setup_job.path("unpack"), f"mailops-unpack-{self.name}", "the unpacking"
         )
@@ -331,6 +340,7 @@ class _AddonUpgrade:
         if state.phase != "none":
             self._wait_for_end(unpack_job, state)
             unpack_job.forget()
+
         # Only the package is missing if nothing was unpacked.
         only_package_is_missing = state.phase == "none"
         self._require_file(file, expected_package(self.session, self.update) if only_package_is_missing else None)

@@ -87,6 +87,7 @@ def answer_file_lines(settings: Mapping[str, Any] | None) -> list[str]:
         raise _invalid_setting(
             f"{unknown[0]} is not one of its settings", f"Use one of answer_file, {', '.join(SETTINGS)}"
         )
+
     if answer_file is not None:
         if specified:
             raise _invalid_setting("both an answer file and individual settings are specified", "Use only one")
@@ -94,6 +95,7 @@ def answer_file_lines(settings: Mapping[str, Any] | None) -> list[str]:
         if not any(line.strip().casefold() == "[perfwiz]" for line in lines):
             raise _invalid_setting("the answer file has no section [Perfwiz]", "Begin it with the line [Perfwiz]")
         return lines
+
     lines = ["[Perfwiz]"]
     for name, key in (("users", "Users"), ("org_users", "Org Users")):
         if name in specified:
@@ -157,6 +159,7 @@ def run(
     state_file = read_optimizer_state(session)
     if state_file is None or state_file["optimizer"] is None:
         return _result(changed=False, problems=[], exit_code=None, log=Log(), changes=[])
+
     services55.check_not_clustered(session)
     setup_job = _setup_job(session)
     state = setup_job.job.observe()
@@ -165,6 +168,7 @@ def run(
         # If an earlier run had stopped waiting, and the optimizer has ended since, evaluate it. Any other reported job
         # is replaced.
         state = setup_job.resume()
+
     if state.phase in UNSTARTED_PHASES:
         # An interrupted run may have left services stopped. All of them have to run when the optimizer starts [I].
         services55.restore(session, service_timeout)
@@ -174,6 +178,7 @@ def run(
             _forget(setup_job)
             return _result(changed=True, problems=[], exit_code=None, log=Log(), changes=[])
         state = _start_job(setup_job, state_file, answer_lines, account, password, service_timeout)
+
     try:
         state = setup_job.wait(state, limit)
         _wait_for_program(session, at_least(limit.remaining_seconds, 60.0))
@@ -218,6 +223,7 @@ def _start_job(
             f"the Performance Optimizer was not started: it is already running on {session.host}",
             remedy="Wait for it to finish.",
         )
+
     exchange_data = exchange55_data()
     running = services55.services_to_stop(session)
     # The services of an earlier attempt count as well, because it may have left some of them stopped.
@@ -228,6 +234,7 @@ def _start_job(
             f"the Performance Optimizer was not started: {', '.join(not_running)} on {session.host} is not running",
             remedy="Start the Exchange services: the Optimizer restarts only those that were running (Q263718).",
         )
+
     program, log = _program_and_log_paths(session)
     if session.file_size(program) is None:
         raise Refused(
@@ -235,16 +242,19 @@ def _start_job(
             remedy="Locate the Performance Optimizer, run it manually, then delete"
             f" {path_of(session, OPTIMIZER_FILE)} on the host.",
         )
+
     _write_state_file(session, {**state_file, "optimizer": "begun", "stopped": to_restart})
     left_stopped = sorted(set(to_restart) - set(running))
     if left_stopped:
         services55.start_again(
             session, {name: to_restart[name] for name in left_stopped}, service_timeout, OPTIMIZER_FILE
         )
+
     key_management = exchange_data["services"]["key_management"]
     if key_management in to_restart:
         session.progress(f"stopping {key_management}, which would make the Performance Optimizer hang (Q263718)")
         session.stop_service(key_management, service_timeout)
+
     session.make_dir(session.run_path(FOLDER))
     session.write_text(_job_file(session, ANSWERS_FILE), answer_lines)
     session.progress(f"starting the Performance Optimizer: {', '.join(answer_lines[1:])}")

@@ -79,6 +79,7 @@ def read_exchange55(
     """
     if exchange["product"] != PRODUCT:
         return None
+
     all_services = session.all_services() if services is None else services
     images = session.processes() if processes is None else processes
     installed = in_start_order(filter(is_exchange_service, all_services))

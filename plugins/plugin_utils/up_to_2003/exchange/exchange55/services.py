@@ -117,6 +117,7 @@ def stop(session: Session, timeout: float) -> ServiceChanges:
     if not services:
         _wait_until_settled(session, timeout)
         return {"changed": False, "before": {}, "after": {}}
+
     save(session, services)
     try:
         for name in services:
@@ -131,6 +132,7 @@ def stop(session: Session, timeout: float) -> ServiceChanges:
             "was stopped",
             "Check the host's event logs.",
         ) from error
+
     return {
         "changed": True,
         "before": dict.fromkeys(services, "running"),
@@ -272,12 +274,14 @@ def _stop_core(session: Session) -> None:
         _wait_until_settled(session, service_data["directory_seconds"])
         if not _running_services(session, core):
             return
+
         session.progress(
             f"net stop {core[0]} /yes{', again' if attempt else ''}: {service_data['directory']} can take 15 minutes"
         )
         # NET accepts /YES in every language of Windows [R]. Its output is not parsed.
         line = command("net", "stop", core[0], Raw("/yes"))
         last_output = session.run(line, changes=True, timeout=_NET_TIMEOUT)
+
     _wait_until_settled(session, service_data["directory_seconds"])
     running = _running_services(session, core)
     if running:

@@ -104,12 +104,14 @@ def upgrade(
     before = read_connector(session, updates, shipped, maps)
     if before is None or not before["due"]:
         return _result(changed=False, before=before, after=before, problems=[], exit_code=None, restart=False)
+
     update = matching_service_pack(updates, before["version"])
     if update is None:
         raise Refused(
             "no service pack in this run contains this host's version of Active Directory Connector",
             remedy="Specify the service pack that contains the connector.",
         )
+
     setup_job = _setup_job(session)
     state = setup_job.resume()
     if state.phase in UNSTARTED_PHASES and not has_version(before["version"], update):
@@ -122,6 +124,7 @@ def upgrade(
                 STATE_FILE,
                 SavedConnector(update=update["id"], version=before["version"], ran=service_was_running),
             )
+
         staged = stage_maps(session, maps or {}, share_user, share_password, files)
         if method == "operator":
             _run_by_operator(session, update, before, folder, staged, limit, operator_options)
@@ -130,6 +133,7 @@ def upgrade(
             lines = _command_lines(session, update, folder, staged, line, package)
             session.progress(f"starting {_SETUP_NAME} from {update['title']} as {account}")
             state = setup_job.start(lines, account, password, rights=_REQUIRED_RIGHTS)
+
     stop_if_call_only(operator_options)
     if state.phase not in UNSTARTED_PHASES:
         state = setup_job.wait(state, limit)
@@ -192,6 +196,7 @@ def stage_maps(
         origin = maps.get(kind)
         if not origin:
             continue
+
         session.make_dir(session.run_path(FOLDER))
         staged[name] = _job_file(session, name)
         if origin.startswith("/"):
@@ -199,6 +204,7 @@ def stage_maps(
             (files or session).delete(_job_file(session, name))
             (files or session).put_file(origin, _job_file(session, name))
             continue
+
         if local_share := session.open_share_on_control_node(origin, user, password):
             with local_share:
                 file = local_share.file(origin)
@@ -207,6 +213,7 @@ def stage_maps(
                 session.delete(_job_file(session, name))
                 session.put_files({_job_file(session, name): file})
             continue
+
         origin = check_name(origin, f"path of the customized {name}")
         target = _job_file(session, name)
         with OpenedShare(session, origin, user, password) as share:

@@ -63,6 +63,7 @@ class Outage:
         except HostError as error:
             self._session.progress(f"the services of {self.group} cannot be read: {error.message}")
             return
+
         now = self._session.clock.now()
         if not is_online:
             # The outage began after all of them were last seen running. It may be overstated, but never understated.

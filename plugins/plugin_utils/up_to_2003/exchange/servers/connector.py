@@ -74,6 +74,7 @@ def read_connector(
     service = answers.services.get(name)
     if service is None:
         return None
+
     program = program_of(answers.registry.key(key))
     version = session.file_version(program) if program else None
     folder = program.rpartition("\\")[0] if program else None

@@ -124,6 +124,7 @@ class Run:
             except (RpcFailed, SmbFailed) as error:
                 code = error.exit_code if isinstance(error, RpcFailed) else None
                 raise _cannot_run(self._session.host, error.message, code) from None
+
             self._start()
             self._wait()
             return self._session.attempt(self._read_output, tries=3)
@@ -202,6 +203,7 @@ class Run:
                     raise _cannot_run(session.host, error.message, error.exit_code) from None
             if self._has_started():
                 return
+
         if self._cancel_start():
             raise _cannot_run(session.host, f"the service {PREFIX}{self.token} on {session.host} does not start", None)
 
@@ -241,6 +243,7 @@ class Run:
         real_start = session.real_time()
         readings_without_process = 0
         unreachable_since = 0.0
+
         while True:
             try:
                 is_running, ended = session.attempt(self._read_status)
@@ -253,6 +256,7 @@ class Run:
                 is_running = True
                 ended = False
                 session.drop()
+
             if ended:
                 self._may_clean_up = True
                 return
@@ -267,6 +271,7 @@ class Run:
                     )
             else:
                 readings_without_process = 0
+
             if self._meanwhile is not None:
                 self._meanwhile()
             elapsed = clock.now() - started
@@ -276,6 +281,7 @@ class Run:
                     f"{how_to_raise(self._timeout)}: {self._shown[:200]}",
                     remedy="check on the host what it is waiting for",
                 )
+
             clock.sleep(pause)
             # Users may be waiting, as for a group that moves. The end is noticed a tenth of the duration later.
             pause = min(max(elapsed / 10, _FIRST_PAUSE_SECONDS * 2), max(session.poll_interval, 1.0), 5.0)
@@ -340,17 +346,20 @@ def remove_old_runs(session: ConnectedSession, link: Link, root: str) -> None:
         match = _TOKEN.match(entry.name)
         if not entry.is_dir or not match or entry.name in _tokens_in_use:
             continue
+
         if now is None:
             now = session.host_clock(link)
         is_orphan = match[1] == control_node_id() and not _process_exists(int(match[2]))
         if not is_orphan and now - entry.modified < _STALE_SECONDS:
             continue
+
         folder = f"{root}\\{entry.name}"
         link.files.rename(f"{folder}\\go.txt", f"{folder}\\off.txt")
         started = link.files.entry(f"{folder}\\started.txt") is not None
         if started and link.files.is_in_use(f"{folder}\\busy.txt"):
             session.trace(f"{folder} is left alone: its command still runs")
             continue
+
         try:
             remove(link, root, entry.name)
             session.trace(f"{folder} of an earlier run has been removed")

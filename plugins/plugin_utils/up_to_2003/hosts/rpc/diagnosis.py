@@ -39,11 +39,13 @@ def check_channel(session: RpcSession) -> Iterator[Finding]:
     yield Finding(
         "channel", "Channel", "ok", f"rpc: SMB 1 to {target}, logon by NTLM{endpoint.ntlm} as {endpoint.user}"
     )
+
     name, addresses = diagnosis.resolve(endpoint.address)
     yield name
     if not addresses:
         yield from _skipped_checks("port", "logon", "dialect", "interfaces", "administrative_share")
         return
+
     port = diagnosis.check_port(endpoint.address, endpoint.port or 445, "the Server service")
     if port.result == "failed" and endpoint.port is None:
         port = diagnosis.check_port(endpoint.address, 139, "the Server service")
@@ -51,6 +53,7 @@ def check_channel(session: RpcSession) -> Iterator[Finding]:
     if port.result == "failed":
         yield from _skipped_checks("logon", "dialect", "interfaces", "administrative_share")
         return
+
     try:
         link = session.link()
     except HostError as error:
@@ -58,6 +61,7 @@ def check_channel(session: RpcSession) -> Iterator[Finding]:
         yield from _skipped_checks("dialect", "interfaces", "administrative_share")
         return
     yield Finding("logon", "Logon", "ok", f"the host accepts the logon of {endpoint.user}")
+
     yield _check_dialect(link)
     for check_id, title, check in (
         ("interfaces", "Interfaces", _check_interfaces),

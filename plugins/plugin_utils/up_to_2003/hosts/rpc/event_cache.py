@@ -51,12 +51,14 @@ class CachedLog:
                 yield record
             else:
                 return
+
             self._keep(self._earlier)
             last_number = record.number
             # A full log overwrites its oldest records.
             for record in takewhile(lambda known: known.number >= oldest, parse(self._earlier)):
                 last_number = record.number
                 yield record
+
             if last_number > oldest:
                 for older in fetch(last_number - 1):
                     self._keep(older.data)

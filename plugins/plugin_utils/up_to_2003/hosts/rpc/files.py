@@ -160,6 +160,7 @@ class Files:
             3,  # SecurityFlags
         )
         reply = self._checked_request(_CREATE, words, b"\0" + data, tree, what)
+
         number = struct.unpack_from("<H", reply.words, 5)[0]
         modified = struct.unpack_from("<q", reply.words, 27)[0]
         size = struct.unpack_from("<q", reply.words, 55)[0]
@@ -200,6 +201,7 @@ class Files:
             0,  # Remaining
             offset >> 32,
         )
+
         reply = self.wire.request(_READ, words, b"", handle.tree)
         if reply.status == END_OF_FILE:
             return b""
@@ -238,6 +240,7 @@ class Files:
         data_offset = 84
         if len(data) + data_offset + 64 > self.wire.buffer:
             return None
+
         words = struct.pack(
             "<HHHHBBHIHHHHHBBHH",
             0,  # TotalParameterCount
@@ -339,6 +342,7 @@ class Files:
             if error.status == NO_MORE_FILES:
                 return []
             raise
+
         search_id, count, ended = struct.unpack_from("<HHH", answer)
         entries = _parse_entries(data, count)
         while not ended and count:
@@ -452,6 +456,7 @@ class Files:
             # The host cannot set the rights with that call. The caller sets them afterwards.
             created = self.descriptor(path) if self.make_dir(path) else None
             return None if created is None else created[0]
+
         handle = Handle(tree, struct.unpack_from("<H", response, 2)[0], 0, is_dir=True, modified=0)
         try:
             return self._query_descriptor(handle, path)
@@ -529,6 +534,7 @@ class Files:
             reply = self.wire.receive(command, message)
             if reply.status not in (0, _BUFFER_OVERFLOW):
                 raise smb_failed(self.wire.host, what, reply.status)
+
             (
                 total_parameters,
                 total_data,
@@ -564,6 +570,7 @@ class Files:
             0,  # SetupCount
             function,
         )
+
         reply = self._checked_request(_NT_TRANSACT, words, b"\0" * 3 + parameters + b"\0" * pad + data, tree, what)
         if len(reply.words) < 36:
             return b"", b""

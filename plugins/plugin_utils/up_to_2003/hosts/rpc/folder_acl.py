@@ -113,6 +113,7 @@ def _restrict_content(link: Link, folder: str) -> list[str]:
             visited += 1
             if visited > _MAX_FILES:
                 return [*failed_paths, path]
+
             try:
                 link.files.protect(
                     path, descriptor(ADMINISTRATORS_ONLY if entry.is_dir else _FILE_ACL), folder=entry.is_dir
@@ -137,6 +138,7 @@ def _make_or_restrict(session: ConnectedSession, link: Link, run_folder: str) ->
     if is_restricted:
         session.run_facts.remember(fact_key)
         return is_new
+
     status = read_status(link, run_folder)
     if status is not None and status.rights is None and is_new:
         warn_no_file_rights(session, run_folder)
@@ -147,6 +149,7 @@ def _make_or_restrict(session: ConnectedSession, link: Link, run_folder: str) ->
                 f"{run_folder} on {session.host} is not restricted to administrators",
                 remedy=secure_folder_advice(run_folder),
             )
+
         before = link.files.descriptor(run_folder)
         if not _parse_rights(link, link.files.protect(run_folder, descriptor())).is_administrators_only:
             raise Refused(
@@ -162,6 +165,7 @@ def _make_or_restrict(session: ConnectedSession, link: Link, run_folder: str) ->
                 f"files were placed in {run_folder} on {session.host} before it was restricted to administrators",
                 remedy=secure_folder_advice(run_folder),
             )
+
     session.run_facts.remember(fact_key)
     return is_new
 

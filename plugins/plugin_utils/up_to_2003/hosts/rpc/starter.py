@@ -59,6 +59,7 @@ class ServiceStarter(Starter):
             started and session.attempt_and_record("held", busy_file, lambda link: link.files.is_in_use(busy_file))
         )
         exit_file = file_operations.bytes_of(session, self.path("exit.txt"))
+
         decode = session.decode
         return JobReading(
             prepared,

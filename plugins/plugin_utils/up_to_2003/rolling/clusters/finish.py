@@ -101,6 +101,7 @@ def _failover_rounds(draft: Draft, cluster_name: str, host: str, homes: Mapping[
                 if nodes
             ]
             break
+
         group, node = chosen
         reason = f"This tests that {group} comes online on {node}."
         if node not in to_visit[group]:
@@ -183,6 +184,7 @@ def _failover_path(
             "max_virtual_servers allows."
         )
         home = current.owner
+
     others = []
     if moved is None:
         others = [node for node in sorted(current.possible_owners) if node not in (current.owner, home)]
@@ -196,9 +198,11 @@ def _failover_path(
             f"The failover test does not move {group} to {', '.join(sorted(set(others) - set(visits)))}: "
             "as many virtual servers are there as max_virtual_servers allows."
         )
+
     path = [*visits, home] if visits or home != current.owner else []
     if failover_test != "none" and not path and group not in (moved or ()):
         draft.notices.append(f"The failover of {group} is not tested: none of its other possible owners is free.")
+
     step_name: StepName = "move_home" if failover_test == "none" else "failover_test"
     steps = []
     for node in path:

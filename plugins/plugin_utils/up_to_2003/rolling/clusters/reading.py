@@ -61,9 +61,11 @@ def cluster_from_facts(
             "Add every node of the cluster to the inventory group, and do not exclude any with --limit.",
             "seen",
         )
+
     _check_views_agree(name, views, problems)
     up = _read_nodes(name, view, views, nodes, hosts, problems)
     state_file = _read_state_file(name, views, nodes, hosts, problems)
+
     spelling = {node.upper(): node for node in view["nodes"]}
     product = hosts[sorted(views)[0]].product
     target = updates.target(product)
@@ -75,6 +77,7 @@ def cluster_from_facts(
             owner = hosts.get(nodes.get(group.owner, ""))
             groups[group_name] = read_for_product(f"{name}/{group_name}", group, owner, updates, problems)
             continue
+
         if group.virtual_server:
             group = _with_version(name, group, product, target, directory, problems)
             owner = hosts.get(nodes.get(group.owner, ""))
@@ -87,10 +90,12 @@ def cluster_from_facts(
                 version = updates.version_after(product, group.version)
                 group = replace(group, upgraded=True, version_known=True, upgrade_unproven=True, **version)
             _check_has_attendant(name, group, target, problems)
+
         if group.state == "failed":
             _refuse_failed(name, group, resources_of(view, group_name), nodes, hosts, problems)
         _check_state(name, group, state_file is not None, nodes, hosts, problems)
         groups[group_name] = group
+
     has_virtual_server = any(group.virtual_server for group in groups.values())
     if not has_virtual_server:
         problems.add(
@@ -107,6 +112,7 @@ def cluster_from_facts(
     knows_all_owners = all(group.owner in nodes for group in groups.values())
     if len(nodes) < len(view["nodes"]) or not knows_all_owners or not has_virtual_server:
         return None
+
     first_owners = {group.name: group.owner for group in groups.values()}
     saved_owners = state_file["owners"].items() if state_file else ()
     first_owners.update(
@@ -190,6 +196,7 @@ def _read_nodes(
                     "Find out why the Cluster service is not running, and start it (net start clussvc).",
                     "one-away",
                 )
+
     if len(down) > 1:
         being_updated = [
             node for node in down if hosts[nodes[node]].is_installing or hosts[nodes[node]].restart_pending
@@ -317,6 +324,7 @@ def _group_state(row: GroupFacts, resources: Mapping[str, ResourceFacts]) -> Pla
         return "pending"
     if state != "partially_online" or not row.get("virtual_server"):
         return state
+
     base_resources_online = [
         resource["state"] == "online" for resource in resources.values() if resource["type"] in STAY_ONLINE_TYPES
     ]
@@ -353,6 +361,7 @@ def _with_version(
         # Without a known version, the virtual server is not reported as one to upgrade.
         upgraded=target is None,
     )
+
     if entry and str(entry["product"]) != product:
         problems.add(
             f"{cluster}/{group.name}",
@@ -465,6 +474,7 @@ def _refuse_failed(
             _advise_move(group, nodes, hosts),
             advise_online(group.name, may_await_upgrade=not upgrades_itself),
         ]
+
     problems.add(
         f"{cluster}/{group.name}",
         f"The group {group.name} has failed on {group.owner}{name_failures(failed)}.",

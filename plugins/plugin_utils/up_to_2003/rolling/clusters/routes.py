@@ -66,6 +66,7 @@ def find_route(
     down = sorted(node for node in waiting if node not in cluster.up)
     up = [node for node in waiting if node in cluster.up]
     ready = [*updated_nodes, *down]
+
     # Virtual server -> the nodes to which it can move before they are updated.
     old_targets = {
         group.name: [
@@ -77,6 +78,7 @@ def find_route(
         for group in cluster.virtual_servers
     }
     order = turn_order(cluster, up, ready, homes, old_targets)
+
     # A node that is down joins the cluster again with its turn. From then on it can take over groups.
     all_up = replace(cluster, up=cluster.up | frozenset(down))
     stages_of_down_nodes = [Stage(node) for node in down]
@@ -136,6 +138,7 @@ class _Search:
         self.names = list(self.groups)
         self.owners = tuple(group.owner for group in self.groups.values())
         self.old_targets = {name: frozenset(nodes) for name, nodes in old_targets.items()}
+
         nodes = [*updated_nodes, *order]
         self.targets = {
             # The owner is included, because a virtual server may return to it after its update.
@@ -143,6 +146,7 @@ class _Search:
             for name, group in self.groups.items()
         }
         self.homes = tuple(homes[name] for name in self.names)
+
         self.tries_left = MAX_TRIES
         self.goal: _State | None = None
         self.fewest_failbacks = len(self.names) + 1
@@ -160,6 +164,7 @@ class _Search:
         """
         if not self._has_room():
             return None
+
         first = (self.initially_updated, self.owners, None)
         self.predecessors: dict[_State, tuple[_State, Move | None] | None] = {first: None}
         settled = self._follow([first])

@@ -59,6 +59,7 @@ def check_cluster(draft: Draft, cluster: Cluster, problems: Problems) -> None:
             draft.notices.append(
                 f"{group.name} counts as online without {names}: it was already offline and stays offline."
             )
+
         if group.state == MIXED and not cluster.has_saved_owners:
             problems.add(
                 where, f"Some resources of the virtual server {group.name} are offline.", bring_online, "group-state"
@@ -84,6 +85,7 @@ def check_cluster(draft: Draft, cluster: Cluster, problems: Problems) -> None:
                 f"Stop the Cluster service on {group.owner}, restart the host.",
                 "group-state",
             )
+
     for group in cluster.groups.values():
         host = draft.model.host_of(cluster.name, group.owner)
         if not (group.virtual_server or group.quorum) or not needs_turn(host, cluster):
@@ -125,6 +127,7 @@ def cluster_turns(draft: Draft, cluster_name: str) -> list[Turn]:
     waiting = [node for node in cluster.nodes if needs_turn(draft.model.host_of(cluster_name, node), cluster)]
     updated_nodes = [node for node in cluster.nodes if node not in waiting]
     updated_before = list(updated_nodes)
+
     turns: list[Turn] = []
     offline = _moves_of_offline_servers(draft, cluster_name, updated_nodes)
     stages = [] if offline else _find_stages(draft, cluster_name, waiting, updated_nodes)
@@ -136,17 +139,20 @@ def cluster_turns(draft: Draft, cluster_name: str) -> list[Turn]:
         turn, stages = _first_turn(draft, cluster_name, offline, stages, upgraded, updated_nodes)
         turns.append(turn)
         unrestricted = [group for group in unrestricted if group not in upgraded]
+
     while stages:
         stage = stages.pop(0)
         turn = _node_turn(draft, cluster_name, stage, [later.node for later in stages], updated_nodes, unrestricted)
         unrestricted = []
         waiting.remove(stage.node)
         updated_nodes.append(stage.node)
+
         offline = _moves_of_offline_servers(draft, cluster_name, updated_nodes)
         turn["virtual_servers"] = _bring_offline_servers(draft, cluster_name, turn["host"], offline, updated_nodes)
         if offline:
             stages = _find_stages(draft, cluster_name, waiting, updated_nodes)
         turn["virtual_servers"] += _bring_servers_of_next_node(draft, cluster_name, turn["host"], stages)
+
         turn["after"] = closing_steps(draft, turn["host"])
         if draft.options.canary:
             # The state in which this turn leaves the groups.
@@ -222,6 +228,7 @@ def _no_route_error(draft: Draft, cluster_name: str, group: Group, node: str) ->
             owner_texts.append(f"{other} (different version)")
         else:
             owner_texts.append(other)
+
     non_owners = [other for other in cluster.nodes if other not in group.possible_owners]
     if non_owners:
         remedy = f"Add {' or '.join(non_owners)} to the possible owners of every resource of {group.name}"
@@ -229,6 +236,7 @@ def _no_route_error(draft: Draft, cluster_name: str, group: Group, node: str) ->
         remedy = (
             f"Bring the possible owners of {group.name} to the same level, or manually move it to one where it starts"
         )
+
     target = draft.target(cluster_name)
     up_owners = [other for other in group.possible_owners if other in cluster.up and other != node]
     other_version_nodes = [
@@ -241,6 +249,7 @@ def _no_route_error(draft: Draft, cluster_name: str, group: Group, node: str) ->
         # older node can take over the virtual server after it has got the service pack.
         node_status = "does not have it yet" if group.upgraded else f"has {target.update}"
         remedy = f"Install {target.update} in a separate run first: {other_version_nodes[0]} {node_status}"
+
     what = (
         f"No possible owner of the group {group.name} can take it over from {node} at that point; besides {node} its "
         f"possible owners are {', '.join(owner_texts) or 'none'}."
@@ -288,10 +297,12 @@ def _first_turn(
     candidates = [*receiving_nodes, *updated_owners, *updated_nodes]
     node = candidates[0]
     host = draft.cluster(cluster_name).hosts[node]
+
     reason = f"{node} is updated already; virtual servers are moved to it."
     if not receiving_nodes and node not in owners:
         reason = f"{node} is updated already; from there virtual servers on other nodes are kept on suitable nodes."
     turn = make_turn(draft, host, False, upgrade_connector(draft, host), reason)
+
     turn["virtual_servers"] = [
         _bring_server(draft, cluster_name, host, group, draft.cluster(cluster_name).groups[group].owner, "")
         for group in unrestricted
@@ -391,6 +402,7 @@ def _node_turn(
     installs = bool(draft.model.hosts[host].missing_updates)
     steps: list[Step] = []
     groups_left: list[GroupLeft] = []
+
     if node in draft.cluster(cluster_name).up:
         # The operator who reads the plan sees the current nodes of the virtual servers, not those at that time.
         reason = f"{node} has no virtual server when it is updated."
@@ -401,6 +413,7 @@ def _node_turn(
             steps += draft.add_owner_restriction(
                 "limit_owners", host, cluster_name, virtual_server, "free", step_reason, turn=host
             )
+
         moves, groups_left = _free_node(draft, cluster_name, stage, later, updated_nodes)
         steps += moves
         steps += stop_services(draft, host)
@@ -410,10 +423,12 @@ def _node_turn(
     else:
         reason = f"{node} is out of the cluster already: an earlier run has stopped its Cluster service."
         steps = stop_services(draft, host)
+
     steps += install_missing_updates(draft, host)
     steps.append(draft.add_cluster_service_step("start_cluster_service", host, "The node joins the cluster again."))
     steps.append(verify_host(draft, host))
     steps += upgrade_connector(draft, host)
+
     for group in draft.cluster(cluster_name).virtual_servers:
         step_reason = f"{node} is updated: it may own {group.name} again."
         if (
@@ -424,6 +439,7 @@ def _node_turn(
             steps += draft.add_owner_restriction(
                 "restore_owners", host, cluster_name, group.name, "update", step_reason, turn=host
             )
+
     return {**make_turn(draft, host, installs, steps, reason), "left": groups_left}
 
 
@@ -440,6 +456,7 @@ def _free_node(
     steps: list[Step] = []
     groups_left: list[GroupLeft] = []
     host = draft.cluster(cluster_name).hosts[node]
+
     for group in [group for group in draft.cluster(cluster_name).other_groups if group.owner == node]:
         home = draft.home(cluster_name, group)
         cluster = draft.cluster(cluster_name)
@@ -462,6 +479,7 @@ def _free_node(
                     "while the Cluster service of the node does not run.",
                 }
             )
+
     for virtual_server, target in stage.to_not_updated:
         owner = draft.cluster(cluster_name).groups[virtual_server].owner
         reason = f"{virtual_server} leaves {node} before its update; none of its possible owners is updated yet."

@@ -69,6 +69,7 @@ def check_cluster(draft: Draft, cluster: Cluster, problems: Problems) -> None:
             "Exchange 5.5 supports one group in a cluster. Check which one is in use, and remove the other one.",
         )
         return
+
     for group in cluster.virtual_servers:
         _check_updates_fit(draft, cluster, problems)
         _check_levels(draft, cluster, group, problems)
@@ -91,6 +92,7 @@ def _check_updates_fit(draft: Draft, cluster: Cluster, problems: Problems) -> No
             f"Use two runs for this cluster: {', '.join(service_packs)} first, then {', '.join(hotfixes)}.",
             "stays-on-node",
         )
+
     for host in (draft.model.hosts[name] for name in cluster.hosts.values()):
         for update_id in host.missing_updates:
             update = updates.by_id[update_id]
@@ -104,6 +106,7 @@ def _check_updates_fit(draft: Draft, cluster: Cluster, problems: Problems) -> No
                     "from this run.",
                     "stays-on-node",
                 )
+
         if host.restart_pending:
             problems.add(
                 host.name,
@@ -174,6 +177,7 @@ def _check_group(draft: Draft, cluster: Cluster, group: Group, problems: Problem
             f"Start the Cluster service on {group.owner} (net start clussvc), and check that the group is online.",
             "one-away",
         )
+
     without_service_pack = nodes_without_service_pack(draft.model, cluster, draft.updates)
     without_hotfix = nodes_without_hotfix(draft.model, cluster, draft.updates)
     non_owners = [node for node in without_hotfix if node not in group.possible_owners]
@@ -192,6 +196,7 @@ def _check_group(draft: Draft, cluster: Cluster, group: Group, problems: Problem
             "Find out why the Cluster service is not running, and start it (net start clussvc).",
             "one-away",
         )
+
     if group.state == ONLINE or _is_caused_by_setup(owner, group, draft.updates):
         return
     if group.state == "pending":

@@ -92,6 +92,7 @@ def _active_turn(draft: Draft, cluster_name: str, node: str) -> Turn:
     host = draft.cluster(cluster_name).hosts[node]
     group = _exchange_group(draft.cluster(cluster_name)).name
     chain = draft.model.hosts[host].missing_updates
+
     steps = host_turns.stop_services(draft, host)
     for update_id in chain:
         duration = _installation_seconds(draft, update_id)
@@ -104,6 +105,7 @@ def _active_turn(draft: Draft, cluster_name: str, node: str) -> Turn:
             f"owns the group: about {_format_minutes(duration)}. The setup takes Exchange offline and brings it online "
             "again; the group is not moved."
         )
+
     steps.append(host_turns.verify_host(draft, host))
     reason = f"{node} owns {group}: the active node comes first, and the group stays on it."
     turn = make_turn(draft, host, True, steps, reason)
@@ -122,6 +124,7 @@ def _passive_turn(draft: Draft, cluster_name: str, node: str) -> Turn:
         reason = f"{node} is out of the cluster already: an earlier run has stopped its Cluster service."
     elif _stops_passive_node(draft):
         steps, groups_left = _free_node(draft, cluster_name, node)
+
     steps += host_turns.stop_services(draft, host)
     if node in draft.cluster(cluster_name).up and _stops_passive_node(draft):
         steps.append(
@@ -188,9 +191,11 @@ def _hotfix_turns(draft: Draft, cluster_name: str) -> list[Turn]:
     at_home = group.state == ONLINE and _home_node(draft, cluster_name) == group.owner
     if not without_hotfix and at_home:
         return []
+
     is_offline = group.state != ONLINE
     if is_offline:
         draft.outages[where]["roll"]["times"] += 1
+
     turns = []
     for node in without_hotfix or [_home_node(draft, cluster_name)]:
         turn = _hotfix_turn(draft, cluster_name, node) if without_hotfix else _last_turn(draft, cluster_name, node)
@@ -201,6 +206,7 @@ def _hotfix_turns(draft: Draft, cluster_name: str) -> list[Turn]:
                 {"group": group.name, "steps": _bring_online_at_home(draft, cluster_name, turn["host"])}
             ]
         turns.append(_complete_turn(draft, {**turn, "down": is_offline}))
+
     if without_hotfix:
         outage_seconds = draft.outages[where]["roll"]["seconds"]
         period = f"during the update of {without_hotfix[0]}"

@@ -84,6 +84,7 @@ def check_install(model: Model, step: Step, updates: Updates) -> None:
             not kind.needs_services_stopped or not services_run, step, f"these services run: {', '.join(state.running)}"
         )
         return
+
     cluster = model.clusters[host.cluster]
     require(bool(kind.cluster55), step, "no order is known in which a cluster of Exchange 5.5 gets it")
     require(updates.by_id[update_id]["restart"] != "always", step, "5: the restart would move the group")

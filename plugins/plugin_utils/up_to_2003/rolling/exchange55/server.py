@@ -135,6 +135,7 @@ def follow_up_tasks(draft: Draft, host: Host, clusters_with_work: Sequence[str])
     service_pack = draft.updates.service_pack(PRODUCT)
     if service_pack is None:
         return tasks
+
     title = str(service_pack["title"] or service_pack["id"])
     installs_service_pack = (
         service_pack["id"] in host.missing_updates
@@ -142,6 +143,7 @@ def follow_up_tasks(draft: Draft, host: Host, clusters_with_work: Sequence[str])
     )
     if host.cluster and host.cluster in clusters_with_work and installs_service_pack:
         tasks.append(manual_optimizer_task(host.name, title))
+
     for addon in state.addons:
         version = (state.versions or {}).get(addon)
         task = f"{host.name}: the upgrade of {ADDONS.get(addon, addon)}{f' ({version})' if version else ''} to {title}"
@@ -187,6 +189,7 @@ def _update_addons(draft: Draft, host_name: str) -> list[Step]:
     service_pack = draft.updates.service_pack(PRODUCT)
     if state is None or service_pack is None:
         return steps
+
     for addon in _addons_to_upgrade(draft, state):
         title = ADDONS.get(addon, addon)
         reason = f"The service pack does not upgrade {title}, which has a setup of its own."

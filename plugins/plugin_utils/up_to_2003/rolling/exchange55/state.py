@@ -63,6 +63,7 @@ def read_state(name: str, facts: HostFacts, updates: Updates, problems: Problems
                 "seen",
             )
         return State55()
+
     addons = exchange55.get("addons") or {}
     outdated_addons = tuple(
         sorted(addon for addon, row in addons.items() if has_service_pack and (row or {}).get("due"))
@@ -70,6 +71,7 @@ def read_state(name: str, facts: HostFacts, updates: Updates, problems: Problems
     versions = {addon: (addons[addon] or {}).get("version") for addon in outdated_addons}
     if is_clustered:
         return State55(addons=outdated_addons, versions=versions)
+
     optimizer = exchange55.get("optimizer")
     if optimizer not in (None, DUE, BEGUN):
         problems.add(
@@ -77,11 +79,13 @@ def read_state(name: str, facts: HostFacts, updates: Updates, problems: Problems
             f"The Performance Optimizer's state file on the host has the unknown value {optimizer!r}.",
             "Check mailops\\roll in the host's Windows folder, and delete the state file once the optimizer has run.",
         )
+
     # ``note`` is the state file with the services that an earlier run has stopped.
     state_file = exchange55.get("note")
     saved_services: dict[str, ServiceState] | None = None
     if state_file is not None:
         saved_services = {service: (row or {}).get("state") or "running" for service, row in sorted(state_file.items())}
+
     return State55(
         running=tuple(sorted(exchange55.get("running") or {})),
         saved_services=saved_services,
