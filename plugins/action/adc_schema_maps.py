@@ -51,6 +51,7 @@ class ActionModule(ControlAction):
         planned = bool(options["step"])
         exported, is_trusted = _read_export(export_file) if export_file.exists() else (None, False)
         is_unchanged = exported == (policy, maps) and _restores_maps(ldif_file, policy, maps)
+
         # An upgrade that has begun may already have changed the maps. Then the earlier export counts, even one by
         # another user. The comparison warns if another user could have written the file.
         keeps_export = exported is not None and (options["begun"] or (is_trusted and is_unchanged))
@@ -62,10 +63,12 @@ class ActionModule(ControlAction):
             "files": [str(export_file), str(ldif_file)],
             "attributes": {name: sum(map(len, values)) for name, values in maps.items()},
         }
+
         if self._task.check_mode:
             return {**result, "msg": f"The schema maps would be exported to {export_file}."}
         if keeps_export:
             return {**result, "msg": f"The schema maps are already in {export_file}."}
+
         try:
             folder.mkdir(parents=True, exist_ok=True)
             if export_file.exists():
@@ -79,6 +82,7 @@ class ActionModule(ControlAction):
                 f"the schema maps cannot be written to {folder}: {error.strerror or error}",
                 remedy="Check that the folder is writable and has free space",
             ) from error
+
         if options["begun"]:
             result["due"] = [
                 f"{options['host']}: the schema maps of Active Directory Connector were exported only after Setup "
@@ -94,6 +98,7 @@ class ActionModule(ControlAction):
             "after": {"compared": True},
             "files": [str(export_file), str(ldif_file)],
         }
+
         if self._task.check_mode:
             return {**result, "msg": "The schema maps would be compared with their export."}
         if not export_file.exists():
@@ -101,6 +106,7 @@ class ActionModule(ControlAction):
                 f"there is no export of the schema maps in {export_file}",
                 remedy="Copy the earlier run's export there from the control node that made it",
             )
+
         (policy, before), is_trusted = _read_export(export_file)
         # Other jobs of AWX usually have the same user and the same folder.
         is_trusted = is_trusted and not awx_variable(load_extra_vars(self._loader), "job_id")
@@ -112,6 +118,7 @@ class ActionModule(ControlAction):
                 else f"in {export_file}, which someone else may have written"
             )
             return {**result, "differences": [], "msg": f"The schema maps are as {reference}."}
+
         advice = f"To restore the earlier ones: ldapmodify -f {ldif_file}"
         if not (is_trusted and _restores_maps(ldif_file, policy, before)):
             advice = f"Review {ldif_file} before you restore from it: someone else may have written it."

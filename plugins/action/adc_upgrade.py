@@ -72,12 +72,14 @@ class ActionModule(UpdateAction, OperatorAction):
             changed = connector_setup.clear(session)
             before: ObjectState = {"cleared": not changed}
             return {"changed": changed, "before": before, "after": {"cleared": True}, "msg": "No files are left."}
+
         share = account_for_share(session, self.own_account(), options, list(options["maps"].values()))
         if options["state"] == "staged":
             staged = connector_setup.stage_maps(session, options["maps"], *share, files)
             paths = ", ".join(staged.values()) or "none"
             after: ObjectState = {"staged": True}
             return {"changed": bool(staged), "before": {"staged": False}, "after": after, "msg": f"Map files: {paths}."}
+
         updates = self.named_updates(options)
         method = self.choose_method(options, options["command"])
         outcome = connector_setup.upgrade(
@@ -98,6 +100,7 @@ class ActionModule(UpdateAction, OperatorAction):
             files=files,
             timeout=options["timeout"],
         )
+
         problems = [{"host": session.host, **problem} for problem in outcome["problems"]]
         connector = outcome["after"]
         # A finished upgrade is evaluated again until it is cleared. That completes a planned step or a call.
@@ -113,6 +116,7 @@ class ActionModule(UpdateAction, OperatorAction):
             "restart_required": outcome["restart_required"],
             "problems": problems,
         }
+
         if not outcome["success"]:
             return {**task_result, **failed_with("Active Directory Connector was not upgraded", problems)}
         if outcome["restart_required"]:

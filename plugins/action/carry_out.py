@@ -37,16 +37,19 @@ class ActionModule(ControlAction):
         if errors:
             # The base class reports the mistakes, without showing options that may be passwords.
             return super().run(task_vars=task_vars)
+
         for earlier_connection in _open_connections:
             if earlier_connection is not self._connection:
                 earlier_connection.close()
         _open_connections[:] = [self._connection]
+
         # Ansible would not close a connection beside its own at the end of the loop, so that one ends with each item.
         self._own_connection = (
             self._switch_to_own_connection(self._variables_of_host(task_vars or {})) or self._own_connection
         )
         connection: Any = self._connection
         connection.lasting = True
+
         task = copy.copy(self._task)
         task.action = f"mailops.exchange.{validated['module']}"
         task.args = {**self._module_defaults(task.action), **validated["options"]}

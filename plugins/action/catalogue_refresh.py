@@ -47,6 +47,7 @@ class ActionModule(ControlAction):
                 )
         except Refused as error:
             raise Refused(f"{path} was not written: {error.message}", remedy=error.remedy) from None
+
         text = guide_file.as_text(new)
         if new == old:
             outcome = "is up to date"
@@ -55,6 +56,7 @@ class ActionModule(ControlAction):
         else:
             _write(path, text)
             outcome = "was written"
+
         message = f"{path} {outcome}, with Microsoft's builds as of {new.checked}."
         lines = [
             *notes,
@@ -63,6 +65,7 @@ class ActionModule(ControlAction):
             "It counts if it is listed in mailops_exchange_catalogue.",
         ]
         self._show("\n".join(wrap_text(line, self._page_width(DEFAULT_WIDTH)) for line in lines))
+
         result: dict[str, Any] = {"changed": new != old, "msg": message}
         if new.unclear:
             result["warnings"] = [f"Microsoft's documents have rows that cannot be understood. {path} lists them."]

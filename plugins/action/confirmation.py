@@ -92,6 +92,7 @@ class ActionModule(UpdateAction):
             raise Refused(
                 f"{path} cannot be written: {error.strerror or error}", remedy="Use the account that runs the updates."
             ) from None
+
         outcome_if_new = "would be stored" if self._task.check_mode else "is now stored"
         subjects_by_outcome: dict[str, list[str]] = {}
         for confirmation in confirmations:

@@ -66,10 +66,12 @@ class ActionModule(HealthAction):
         if in_maintenance:
             # Without ``last`` its update is not finished, and the check follows that.
             return unknown_health(session.host, "it is in maintenance mode") if saved.get("last") else None
+
         with self.health_check(session, options) as check:
             check.reached = health_baseline.was_silent(saved)
             check.baseline = saved
             found = check.read_status(aspects, since=0)
+
         problems = health_baseline.lasting_problems(saved, found)
         has_failed_before = not problems.keys().isdisjoint(saved.get("last", {}))
         reinstallable = saved.get("reinstallable", False)

@@ -57,8 +57,10 @@ class ActionModule(UpdateAction, ServerNameAction):
             lookback_hours=options["lookback"],
             reinstalls=reinstall_request.is_requested(self._task_variables),
         )
+
         facts, lock = read_host(session, request, partial(self._read_when_reachable, session, options["reach_timeout"]))
         facts["exchange"] = self.confirm_names(facts["exchange"])
+
         other = other_run(lock, self.own_run(session), options["take_over"])
         facts["at_work"] = other
         other_is_alive = other is not None and not other["over"]
@@ -70,6 +72,7 @@ class ActionModule(UpdateAction, ServerNameAction):
             facts["leftovers"] = None
         elif lock and lock.is_abandoned:
             facts["leftovers"] = facts["leftovers"] or {"entries": [], "jobs": [], "tasks": [], "told": [], "dag": ""}
+
         exchange: Exchange = facts["exchange"]
         for key, row in facts[task_updates.KEY].items():
             if obstacle := windows_update.find_obstacle(known[key], self._connection):
@@ -78,11 +81,13 @@ class ActionModule(UpdateAction, ServerNameAction):
             facts["gate_facts"]["account"] = self.job_account()
         if self._is_retired(exchange):
             facts["retired"] = True
+
         cluster = facts["cluster"]
         resource_tasks = mark_abandoned(session, self._host_name, cluster, self._overrides()) if cluster else []
         plan_facts = facts_for_plan(facts, options["front_end"], internet_facing=options["internet_facing"])
         if options["only_state"]:
             return FinalStateResult(state_facts=plan_facts, msg=describe_exchange(exchange))
+
         result: HostInfoAdditions = {
             "found": plan_facts,
             "notices": version_notices(session, exchange),
@@ -92,6 +97,7 @@ class ActionModule(UpdateAction, ServerNameAction):
         applies = request.wants_newest and is_modern(exchange) and search["id"] not in facts[task_updates.KEY]
         if applies and not windows_update.find_obstacle(search, self._connection):
             result["exchange_search"] = {"check": search["check"], "client": search["client"], "saved": ""}
+
         result["lacking"] = not_recovered(facts)
         if other and other_is_alive:
             # Tell this to runs that only read, too, though nothing stops them.
@@ -100,6 +106,7 @@ class ActionModule(UpdateAction, ServerNameAction):
         for notice in _leftover_notices(session.host, facts["leftovers"]) if facts["leftovers"] else ():
             self._say(notice)
             result["notices"].append(notice)
+
         connector = facts["connector"]
         if connector and connector["due"] and options["leave_connector"]:
             result["due"] = [describe_skipped_connector(session.host, connector, known)]

@@ -35,16 +35,20 @@ class ActionModule(HostAction):
             shell_options["servers"] = order_shell_servers(shell_options["servers"], session.host, self._address)
             with exchange_shell(shell_options, read_only=True, trace=display.vvv, session=session) as shell:
                 status = read_host_status(session, pool, options["method"], shell)
+
         if status.get("unreachable"):
             return {"standing": status, "msg": _describe_status(status)}
+
         # This part is only there for Exchange 2013 and later.
         modern = status["today"]
         if options["web_port"] and modern and modern["service"] != "out":
             modern["unreached"] = _unreachable_pages(without_brackets(self._address), options["web_port"])
+
         # Nobody should return a server to service on which another run may be installing an update.
         # ``by_hand`` has the commands for that.
         if modern and modern["by_hand"] and other_run(lock_file.read(session), self.own_run(session)):
             modern["by_hand"] = []
+
         result: HostStatusResult = {"standing": status, "msg": _describe_status(status)}
         with suppress(HostError):
             # The change record finds by this whether the server has restarted during the run.

@@ -52,6 +52,7 @@ class ActionModule(ClientInventoryAction):
         for dag in unread:
             dag.check_is_unaffected([Server.of(host, facts[host]).computer for host in facts])
             warnings.append(f"No server of this run depends on it, but {dag.as_error().message}")
+
         result: dict[str, Any] = dict(DagInfoResult(dags=dags))
         if options["routes_by"]:
             try:
@@ -59,11 +60,13 @@ class ActionModule(ClientInventoryAction):
                 result["routes"] = organization["routes"]
             except EXPECTED_ERRORS as error:
                 return {**result, **self._failure(error, changed=False)}
+
         if options["clients"]:
             try:
                 result["clients"] = self._read_clients(shell, options, facts, dags, component_rows)
             except HostError as error:
                 warnings.append(_unknown_cover(error))
+
         if warnings:
             result["warnings"] = warnings
         return {**result, "msg": "The organization was read."}

@@ -26,6 +26,7 @@ class ActionModule(ControlAction):
         ]
         files = options["files"]
         tasks = CustomTasks(self._task, self._loader, self._templar, self._task_variables)
+
         places = [place for place in places_of(options["place"]) if is_planned(rows, place, files)]
         changes = [changed_tasks(rows, place, files, tasks) for place in places]
         if not (changes and all(changes)):
@@ -35,6 +36,7 @@ class ActionModule(ControlAction):
                 "no_handlers_in": "" if may_notify else options["place"],
                 "msg": "No custom task of the plan has changed.",
             }
+
         changed = changes[0][0]
         copies = [copy_of(file) for file in files]
         if not places[0].is_needed_to_restore or changed_tasks(rows, places[0], copies, tasks):

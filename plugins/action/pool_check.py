@@ -47,16 +47,19 @@ class ActionModule(UpdateAction, HostAction):
             return self._read_after_stop(session, options)
         if options["in_service"]:
             return self._report_pages(session, options["web_port"])
+
         may_join: PoolResult = {"kept_out": False, "msg": f"{session.host} may join its pool."}
         if session.is_legacy:
             # These versions have no health pages.
             return self._refusal_for_services(session, options["members"]) or may_join
         if options["web_failure"] != "stop" or not options["web_port"]:
             return may_join
+
         saved = incomplete_recovery.read_current(session).before or {}
         wanted = health_baseline.pages_for_pool(saved)
         if not wanted or not health_baseline.pool_has_other_member(saved, options["members"]):
             return may_join
+
         boot_time = str(session.boot_time())
         refusal = f"the run of {RunState.of(self._task_variables.get(RUN)).began} has kept {session.host} out"
         was_reported = session.run_facts.knows(refusal)
@@ -67,10 +70,12 @@ class ActionModule(UpdateAction, HostAction):
         failing = {WEB: {page: pages[page] for page in wanted if pages[page]}}
         if not failing[WEB]:
             return may_join
+
         last = {**saved.get("last", {}), WEB: pages}
         incomplete_recovery.save_health_baseline(
             session, {**saved, "last": last, "kept_out": read_boot_stamp(session, boot_time)}
         )
+
         name, _role = identify_server(session, None)
         message = (
             f"{session.host} {KEPT_OUT}, because it is less healthy than before its update:"
@@ -80,6 +85,7 @@ class ActionModule(UpdateAction, HostAction):
             f"{remedies(failing, name, [WEB], reinstallable=saved.get('reinstallable', False))} The next run puts the"
             " server back into its pool once it is healthy, and maintenance=left does so as it is."
         )
+
         cure = web_cure(failing, reinstallable=saved.get("reinstallable", False))
         result: PoolResult = {"kept_out": True, "look": {"found": {WEB: pages}, "web_cure": cure}, "msg": message}
         if options["refuse"]:

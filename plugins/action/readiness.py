@@ -45,12 +45,14 @@ class ActionModule(UpdateAction):
             opens=self._start_of_window(),
             refusals={read["item"]: read["refusal"] for read in options["excluded"] if read.get("refusal")},
         )
+
         readiness, problems = assess(findings)
         result: ReadinessResult = {"readiness": readiness, "msg": describe_readiness(readiness)}
         if readiness["ready"]:
             if not WATCH.active:
                 self._show(f"RESULT  {result['msg']}")
             return dict(result)
+
         hours = self._setting(self._task_variables, "backup_age")
         earliest_confirmation = window_of_run(self._task_variables).opens - hours * 3600
         if earliest_confirmation > time.time():

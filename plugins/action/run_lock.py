@@ -27,6 +27,7 @@ class ActionModule(server_lock.ActionModule):
         """Read or write the lock. After a refusal, the remaining servers of the task are left alone."""
         if session.run_facts.knows(self._yielding_key):
             return {"msg": "This run yields to another one.", "locked": False}
+
         state = "observed" if options["only_read"] else "taken"
         result = super().perform(session, {**options, "state": state, "maintenance": None, "silent": False})
         host = self._host_name
@@ -48,6 +49,7 @@ class ActionModule(server_lock.ActionModule):
                 f"{host} is in maintenance mode, so {', '.join(last)} is the last Mailbox server of its site."
                 f" {_UNCHANGED} If {host} will not return, list it in mailops_exchange_dead_members."
             )
+
         # The playbook ready names every server that is in the way.
         if "refusal" in result and not self._task.check_mode:
             session.run_facts.remember(self._yielding_key)

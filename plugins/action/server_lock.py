@@ -60,6 +60,7 @@ class ActionModule(ServerNameAction):
         found["dag_note"] = saved.entries.get(DAG_LAYOUT)
         if saved.expired_block:
             found["policy_before_block"] = saved.expired_block
+
         if maintenance:
             # An installer may have stopped WMI.
             with suppress(Refused, Unreadable):
@@ -69,6 +70,7 @@ class ActionModule(ServerNameAction):
         if maintenance or found["dag_note"] or found.get("manual_maintenance"):
             with suppress(Refused, Unreadable):
                 found["computer_name"] = self.check_name(computer_name(session))[0]
+
         result: LockResult = {"other": other, "maintenance": maintenance, "found": found, "msg": message}
         if found.get("manual_maintenance"):
             with suppress(Refused, Unreadable):
@@ -86,20 +88,24 @@ class ActionModule(ServerNameAction):
             lock_file.release(session, run.run, held_server)
             session.run_facts.forget(key)
             return {"other": None, "msg": "This run does not hold the lock."}
+
         silent_seconds = lock_file.LONG_WORK_TIMEOUT if options["silent"] else 0.0
         held = session.run_facts.knows(key)
         if session.run_facts.knows(self._yielding_key) and not held:
             return {"other": None, "msg": "This run yields to another one."}
+
         is_over = partial(is_abandoned, take_over=options["take_over"], own=run)
         acquire = partial(lock_file.acquire, session, run, is_over, held_server, silent_seconds, held=held)
         observed = self.read_with_retries(session, acquire, options["reach_timeout"])
         if observed and is_own_maintenance(observed, run, held_server):
             # The lock stays that of the earlier run, so that a failure of this one does not release it.
             return {"other": None, "msg": f"{held_server.name} is already in maintenance mode."}
+
         other = other_run(observed, run)
         if other:
             session.run_facts.remember(self._yielding_key)
             return {"other": other, "msg": f"{other['words']}."}
+
         session.run_facts.remember(key)
         return {"other": None, "msg": "This run holds the lock."}
 

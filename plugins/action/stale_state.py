@@ -24,19 +24,23 @@ class ActionModule(HostAction):
         locking_run = other_run(lock, self.own_run(session), options["take_over"])
         if locking_run and not locking_run["over"]:
             return {"msg": f"Nothing was deleted: {locking_run['words']}.", "due": []}
+
         leftovers = ended_jobs.read(session)
         jobs = [key for key in leftovers.updates if key in options["jobs"]]
         if follow_ups := obsolete_state.clear(session):
             # The end of that maintenance would have reported them.
             follow_ups += configuration_backup.find_settings_lost_in_setup(session)
+
         # Without its job, no plan has the update any more, and so no run would call the hook.
         if hooks := [hook for hook in pending_hooks.read(session) if hook.partition(" ")[2] in jobs]:
             pending_hooks.update(session, (), hooks)
             follow_ups += [f"{session.host}: an interrupted run has not finished the hook {hook}." for hook in hooks]
+
         if jobs or leftovers.tasks:
             ended_jobs.clear(session, jobs)
         # That run has ended, and has left its lock behind.
         if locking_run and lock and lock.is_abandoned:
             lock_file.release(session, lock.lock.run)
+
         message = "The leftovers of interrupted runs were deleted." if session.mutated else "Nothing is left to delete."
         return {"changed": session.mutated, "due": follow_ups, "msg": message}

@@ -152,6 +152,7 @@ class ActionModule(ControlAction):
         others = (self._vault_file, self._folder / mail_settings.MAIL_FILE, self._folder / ANSWERS_FILE)
         paths = [*self._files_with_header(), *others]
         kept_notice = "The vault's password file, its lines in ansible.cfg and .gitignore, and all records stay."
+
         script = ""
         wanted = [WantedFile(path, None) for path in paths]
         last_line = "This folder has no timer."
@@ -164,6 +165,7 @@ class ActionModule(ControlAction):
                 "this folder has timers that the playbook has not written",
                 remedy=f"As root: systemctl disable --now {' '.join(hand_made)}",
             )
+
         changes = pending_changes(wanted)
         if not self._task.check_mode:
             write_changes(changes)

@@ -157,6 +157,7 @@ def _find_mistakes_in_value(place: str, rules: OptionSpec, value: Any, secrets: 
     outer_rules.pop("no_log", None)
     if elements:
         outer_rules.pop("choices", None)
+
     validated, errors = validate_arguments({place: outer_rules}, {place: value}, {})
     if errors:
         yield Mistake(

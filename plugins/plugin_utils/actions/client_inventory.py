@@ -30,6 +30,7 @@ class ClientInventoryAction(ControlAction):
         """Return the Exchange servers of the inventory by computer name. ``facts``: of those that were read."""
         task_vars = self._task_variables
         group = task_vars.get("groups", {}).get(self._setting(task_vars, "hosts"), ())
+
         hosts: dict[str, InventoryHost] = {}
         for host in dict.fromkeys([*facts, *group]):
             settings = by_setting(Variables(task_vars, self._templar).of(host, _SETTINGS))

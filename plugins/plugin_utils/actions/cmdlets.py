@@ -126,10 +126,12 @@ def _remote_shell(options: Mapping[str, Any], trace: Callable[[str], None], cloc
         raise Refused(
             f"the {logon} logon needs user and password", remedy="set both, or use kerberos with a ticket from kinit"
         )
+
     user = options["user"]
     if logon == "kerberos" and user:
         user = principal(user, options["servers"], is_realm)
     redirect_library_logs(trace)
+
     # All servers of an organisation refuse the same password.
     trying = partial(
         lockout_guard.trying,
@@ -139,6 +141,7 @@ def _remote_shell(options: Mapping[str, Any], trace: Callable[[str], None], cloc
         max_refusing_hosts=1,
         where="for Exchange's cmdlets",
     )
+
     endpoints = [
         Endpoint(
             address=server.strip(),
@@ -188,6 +191,7 @@ def shell_for(session: Session, options: Mapping[str, Any], trace: Callable[[str
     while session.companions:
         # An idle shell would count against the account's limit for as long as a server is drained.
         session.companions.popitem()[1].close()
+
     if isinstance(open_shell, ExchangeShell):
         open_shell.next_task(float(options["timeout"]))
         shell = open_shell
@@ -195,6 +199,7 @@ def shell_for(session: Session, options: Mapping[str, Any], trace: Callable[[str
         shell = exchange_shell(options, read_only=session.read_only, trace=trace, session=session)
     if session.lasting:
         session.companions[key] = shell
+
     try:
         yield shell
     except NoAnswer as error:

@@ -52,11 +52,13 @@ def read_confirmations(path: Path, warnings: list[str]) -> list[Statement]:
         raise Refused(
             f"{path} cannot be read: {error.strerror or error}", remedy="Give it to the account that runs the updates."
         ) from None
+
     if not is_ours:
         raise Refused(
             f"{path} belongs to another user, or others can change it",
             remedy="Use the account that runs the updates. Only that account may own the file, and write to it.",
         )
+
     text = decode(content)
     if problem := code_page_problem(path, text):
         warnings.append(f"{problem}. Such characters are read as blanks: check the names. {SAVE_AS_UTF8}")

@@ -41,6 +41,7 @@ def with_server_settings(play: SettingSource, server: str, loader: Any, warn: Ca
     delegated = (play.variables.get("ansible_delegated_vars") or {}).get(server)
     if not delegated or server not in play.variables.get("hostvars", ()):
         return play
+
     hostvars = play.variables["hostvars"]
     # In the delegated variables, those of the task and the play have their usual precedence over the inventory.
     of_server = {name: delegated[name] for name in hostvars.raw_get(server) if delegated.get(name) is not None}
@@ -51,6 +52,7 @@ def with_server_settings(play: SettingSource, server: str, loader: Any, warn: Ca
         replaced -= _own_names(hostvars, server, loader)
         replaced -= _halves(play, _combine(play, server, _without(of_server, replaced)))
         of_server = _without(of_server, replaced)
+
     combined = _combine(play, server, of_server)
     foreign = {
         PREFIX + companion

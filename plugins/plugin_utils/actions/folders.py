@@ -65,10 +65,12 @@ def authorities(path: str, setting: str) -> str:
     file = Path(control_file(path, setting))
     if file.is_dir():
         return str(file)
+
     try:
         data = limits.read(file)
     except OSError as error:
         raise Refused(f"{setting} names {file}, which cannot be read: {error.strerror or error}") from None
+
     pem = as_pem(data) or as_pem(decode(data).encode("utf-8", "replace"))
     if pem is None:
         raise Refused(
@@ -77,6 +79,7 @@ def authorities(path: str, setting: str) -> str:
         )
     if pem == data:
         return str(file)
+
     copy = temporary_folder() / f"{sha256(pem).hexdigest()}.pem"
     if not copy.exists():
         # Hosts are processed in parallel: none may read half of the file.

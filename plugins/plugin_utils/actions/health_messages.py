@@ -139,6 +139,7 @@ def remedies(
     store_problems = [why for why in _STORE_REMEDIES if why in problems.get(DATABASES, {}).values()]
     if store_problems:
         remedy_by_aspect[DATABASES] = "; ".join(_STORE_REMEDIES[why] for why in store_problems)
+
     server = quote(name)
     actions = [
         remedy_by_aspect[aspect].format(name=name, server=server, thing=thing, quoted=quote(thing))
@@ -150,6 +151,7 @@ def remedies(
         for component, requesters in problems.get(COMPONENTS, {}).items()
         for requester in requesters.split(", ")
     ]
+
     sentences = [f"On {name}: {'; '.join(actions)}.", *advice_to_turn_off(problems.get(SERVICES, ()), optional)]
     if store_problems and may_move_back is not None:
         sentences.append(_MOVE_BACK if may_move_back and FAILED_IN_LOG in store_problems else _DO_NOT_MOVE_BACK)
@@ -158,6 +160,7 @@ def remedies(
         sentences.append(REINSTALL_ADVICE)
     if cure:
         sentences.append(OWA_REPAIR_ADVICE)
+
     # The services have no setting.
     stopping = [aspect for aspect in problems if aspect in stops and aspect != SERVICES]
     if not stopping:

@@ -150,6 +150,7 @@ class _Attempts:
                     or self._path in files_of_thread
                 ):
                     break
+
                 try:
                     # If no host responds, the limit soon allows all of them.
                     lock = self._lock(2 ** int((time.monotonic() - started) / _PATIENCE))
@@ -158,6 +159,7 @@ class _Attempts:
                     break
                 if lock is None:
                     time.sleep(_PAUSE)
+
             files_of_thread.append(self._path)
             try:
                 yield known
@@ -266,6 +268,7 @@ def try_job_logon(account: str, password: str, host: str, attempt: Callable[[], 
                 }
             left_out = f"it was not tried here after {known.names} had refused its password"
             return {"name": account, "left_out": left_out, "refused": True}
+
         logon = attempt()
         if not known.was_accepted:
             if not logon["problem"]:

@@ -88,17 +88,20 @@ def servers(session: Session, host: str, address: str, queues: Mapping[str, Sequ
     registry = answers.registry
     if TRANSPORT in services:
         return [Server(host, address, has_tracking_logs=True)]
+
     cluster = services.get(CLUSTER_SERVICE)
     is_exchange_55 = DIRECTORY_55 in services
     untestable_reason = "it has no Internet Mail Service" if is_exchange_55 and INTERNET_MAIL not in services else ""
     root = registry.key(_INTERNET_MAIL_KEY).value("RootDir")
     incoming = [rf"{root}\In"] if is_exchange_55 and root else []
+
     legacy = legacy_for_host(session)
     if legacy and cluster is not None and cluster.start_type != "disabled":
         return [
             Server(name, virtual_address, incoming or queues.get(network_name.upper(), []), untestable_reason)
             for name, virtual_address, network_name in legacy.virtual_servers_on_node(session, cluster.state)
         ]
+
     programs = registry.key(SETUP_KEY).value("Services")
     default_queue = [rf"{programs}\{_QUEUE}"] if programs and not is_exchange_55 else []
     return [

@@ -59,16 +59,19 @@ def open_beside(ansible_connection: Any, play_context: Any, variables: Mapping[s
     declared = {
         variable["name"] for option in connection.option_definitions.values() for variable in option.get("vars") or ()
     }
+
     templar = templar.copy_with_new_env(available_variables=variables)
     var_options: dict[str, Any] = {EXTRA_OPTIONS: {}}
     for key in variables:
         if (key in declared or key.startswith(PREFIX)) and not key.startswith((*unread_prefixes, "ansible_port")):
             with suppress(_OMITTED):
                 (var_options if key in declared else var_options[EXTRA_OPTIONS])[key] = templar.template(variables[key])
+
     # Only their connection has what was given by -u and -k, by a credential of AWX, or by a keyword.
     for key, option in zip(("ansible_host", "ansible_user", "ansible_password"), options, strict=True):
         var_options[key] = ansible_connection.get_option(option)
     connection.set_options(var_options=var_options)
+
     if name == "ssh":
         jump = next(
             (argument for argument in _SSH_ARGUMENTS if _JUMP.search(ansible_connection.get_option(argument) or "")),

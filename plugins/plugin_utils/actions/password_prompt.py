@@ -34,6 +34,7 @@ def find_missing_passwords(hosts: Mapping[str, Mapping[str, Any]], of_play: Mapp
     """
     if _is_prompted() or _PASSWORD_VARIABLES & set(of_play):
         return None
+
     readers = {name: _reader(of_play["hostvars"][name]) for name in hosts if not _PASSWORD_VARIABLES & set(hosts[name])}
     readers = {name: read for name, read in readers.items() if _is_for_windows(read("ansible_connection"))}
     logon_by_host = dict(zip(readers, logons(*readers.values()), strict=True))
@@ -42,6 +43,7 @@ def find_missing_passwords(hosts: Mapping[str, Mapping[str, Any]], of_play: Mapp
     without_password = [name for name, logon in logon_by_host.items() if logon in password_logons]
     if not without_password:
         return None
+
     ticket = ""
     if any(logon_by_host[name] in ticket_logons for name in without_password):
         has_expired = ticket_seconds() == 0
@@ -72,6 +74,7 @@ def find_foreign_passwords(
         or _PASSWORD_VARIABLES & (set(of_play) - set(host_variables))
     ):
         return None
+
     readers = {name: _reader(evaluated[name]) for name in hosts if not _PASSWORD_VARIABLES & set(hosts[name])}
     inventory_users = {
         name: str(inventory_user)
@@ -81,6 +84,7 @@ def find_foreign_passwords(
     mismatched = [name for name, inventory_user in inventory_users.items() if not same_account(user, inventory_user)]
     if not mismatched:
         return None
+
     read = readers[mismatched[0]]
     variable = next(filter(read, variables_for("user", read("ansible_connection"))))
     return {

@@ -81,6 +81,7 @@ def read_content(
     uses: list[Use] = []
     sources: dict[str, dict[str, str]] = {}
     has_catalogue = any("catalogue" in given for given in servers.values())
+
     for host, given in servers.items():
         options = {"verify": value_of("verify_package", given)}
         options |= {"catalogue": value_of("catalogue", given) or []} if has_catalogue else {}
@@ -90,9 +91,11 @@ def read_content(
         updates, packaged = cache_by_options[repr(options)]
         for key, path, digest in _package_sources(updates, packaged):
             sources.setdefault(key, {})[path] = digest
+
         host_uses = list(uses_of(host, given, updates))
         items[host] = [*packaged, *_cover_settings(given), *_cover_tasks(host_uses, tasks)]
         uses += host_uses
+
     return Content(
         content_rows(
             {host: [(item.kind, item.name, item.sha256) for item in covered] for host, covered in items.items()}

@@ -63,6 +63,7 @@ def estate_for_planner(estate: Mapping[str, Any], skipped_hosts: Sequence[str]) 
             "set": pool,
             "exchange": facts.get("exchange"),
         }
+
     return {
         "hosts": {name: facts for name, facts in estate["hosts"].items() if name not in skipped_hosts},
         "directory": estate["directory"],

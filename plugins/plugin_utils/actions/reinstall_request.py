@@ -41,6 +41,7 @@ def find_problems(
         return
     if not is_requested(variables):
         return
+
     if not (variables.get("ansible_limit") or limit_of_survey(extra)):
         example = next(iter(servers), "ex1")
         remedy = "Specify the servers that get their security update again, such as"
@@ -48,11 +49,13 @@ def find_problems(
             yield run_problem(f"The survey names no server ({SERVERS})", f"{remedy} {example}.")
         else:
             yield run_problem("The playbook reinstall has no --limit", f"{remedy} --limit {example}.")
+
     if scheduler(extra) or os.environ.get(run_folder.VARIABLE):
         yield run_problem(
             "A timer or a schedule has started the playbook reinstall, which takes servers out of service each time",
             "Start it yourself, and remove it from the schedule.",
         )
+
     if any(
         scopes.value_of("setup_method", scopes.by_setting(host_variables)) == "operator"
         for host_variables in servers.values()

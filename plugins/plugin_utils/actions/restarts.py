@@ -71,6 +71,7 @@ def wait_after_restart(session: Session, address: str) -> bool:
     boot_times = _read_boot_times(address)
     if not boot_times:
         return False
+
     started = session.clock.now()
     while True:
         try:
@@ -84,6 +85,7 @@ def wait_after_restart(session: Session, address: str) -> bool:
         if session.clock.now() - started > SHUTDOWN_SECONDS or not _shutdown_pending(session, boot_time):
             return False
         session.clock.sleep(_PAUSE)
+
     if len(boot_times) > MAX_RESTARTS:
         forget_restart(address)
         raise WaitTimeout(
@@ -91,6 +93,7 @@ def wait_after_restart(session: Session, address: str) -> bool:
             remedy=f"check which program requests it: event {_SHUTDOWN_EVENT} from {_SHUTDOWN_SOURCE} "
             "in the System log",
         )
+
     _write_boot_times(address, [*boot_times, boot_time])
     session.progress("Windows has restarted again on its own; repeating the affected steps")
     with suppress(WaitTimeout):

@@ -119,6 +119,7 @@ class MeaningChecker:
             for index, entry in enumerate(values.get(name, ())):
                 if entry is not None:
                     yield name, partial(read_entry, entry, f"{name}[{index}]")
+
         yield from self._catalogue_checks(values)
         for step in values.get(_STEP_TASKS, {}):
             yield _STEP_TASKS, partial(_check_step_exists, step)
@@ -127,12 +128,14 @@ class MeaningChecker:
                 files = [file_or_files] if isinstance(file_or_files, str) else file_or_files
                 for file in files:
                     yield name, partial(check_task_file, str(file), name, self._loader, self._custom_tasks)
+
         for method, command in _COMMAND_OF_METHOD.items():
             if values.get(method) == "command":
                 yield method, partial(_check_command_is_set, method, command, values.get(command))
         if values.get(_ROTATION) == "hook" and _POOL in values:
             for name in _LOAD_BALANCER_TASKS:
                 yield name, partial(self._check_load_balancer_tasks, name, values.get(name))
+
         if _START_AFTER in values:
             yield _START_AFTER, partial(_check_window, values[_START_AFTER], values.get(_STOP_AFTER))
         for name in (_START_AFTER, _STOP_AFTER):

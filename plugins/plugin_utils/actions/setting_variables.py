@@ -112,6 +112,7 @@ def resolve_variable(
         # needed.
         if _is_single_expression(value) and not needed:
             return GivenVariable(str(name), None, place)
+
         missing = _missing_variable(templar, value)
         if missing:
             return GivenVariable(

@@ -100,10 +100,12 @@ class UpdateAction(ControlAction):
             known = catalogue.load()
             keys_by_name = {}
             options["updates"] = []
+
         newest = {
             catalogue_key for key, meant_keys in keys_by_name.items() if is_newest(key) for catalogue_key in meant_keys
         }
         known |= {key: {**known[key], security.OR_NEWER: True} for key in newest}
+
         if options.get("update"):
             options["update"] = keys_by_name.get(options["update"], [options["update"]])[0]
         if options.get("updates"):
@@ -112,12 +114,15 @@ class UpdateAction(ControlAction):
                     catalogue_key for key in options["updates"] for catalogue_key in keys_by_name.get(key, [key])
                 )
             )
+
         if options.get("verify"):
             known = {key: _with_verification(update, options["verify"]) for key, update in known.items()}
+
         known |= {key: {**entry, NEEDS_CONTRACT: True} for key, entry in known.items() if needs_contract(entry)}
         security_updates = {key: entry for key, entry in known.items() if kind_of(entry).is_security_update}
         last_by_cu = security.last_update_by_cu(list(security_updates.values()))
         known |= {key: {**entry, security.LAST_UPDATE_BY_CU: last_by_cu} for key, entry in security_updates.items()}
+
         if options.get("copy_medium"):
             known = {
                 key: {**update, "package": {**update["package"], "copy": True}}
@@ -221,12 +226,14 @@ class UpdateAction(ControlAction):
         name = options.get("update")
         if not name or not self._stands_for_several(str(name), options):
             return
+
         installed = read_installed(session)
         if installed is None:
             raise Refused(
                 f"{name} is for Exchange 2013 and later, which {session.host} does not have",
                 remedy="Remove it for this host",
             )
+
         entries = self.named_updates({"catalogue": options["catalogue"], "updates": [name]})
         product_entries = [entry for entry in entries if entry["product"] == installed.product]
         update = security.newest_for_build(product_entries, installed.build)
@@ -246,6 +253,7 @@ class UpdateAction(ControlAction):
             )
             expected = expected_earlier_update(session, update, installed.product, installed.build)
             session.caller.refuse(Refused(what, remedy=remedy), expected)
+
         options["update"] = str(update["id"])
 
     def _stands_for_several(self, name: str, options: dict[str, Any]) -> bool:

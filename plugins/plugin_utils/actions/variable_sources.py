@@ -83,6 +83,7 @@ class VariableSources:
             yield f"the inventory's group {group.name}", group.vars, False
         for folder in self._inventory_folders:
             yield from ((str(file), content, False) for file, content in self._files(folder / "group_vars", "all"))
+
         is_after_timer = False
         for folder in self._inventory_folders:
             for group in (candidate for candidate in groups if candidate.name != "all"):
@@ -94,6 +95,7 @@ class VariableSources:
                         is_later = self.folder in file.parents and file.parts > (self.folder / timer_file).parts
                         yield str(file), content, is_later
                 is_after_timer = is_after_timer or has_timer
+
         yield f"the inventory's host {server.name}", server.vars, True
         for folder in self._inventory_folders:
             yield from ((str(file), content, True) for file, content in self._files(folder / "host_vars", server.name))

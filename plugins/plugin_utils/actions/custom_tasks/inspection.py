@@ -143,6 +143,7 @@ class CustomTasks:
             if finding.kind is Kind.NOTIFY
         }
         final_hooks = last_hooks({use.place.name for use in uses if use.place.kind == HOOK})
+
         for use in uses:
             play_strategy = strategy(use)
             if play_strategy is Strategy.LAST and use.place.name not in final_hooks:
@@ -152,6 +153,7 @@ class CustomTasks:
                     continue
                 if finding.handler and notified.isdisjoint(finding.handler):
                     continue
+
                 harm = self._describe_harm(finding, play_strategy, readings)
                 reached = harm and self._is_reached(finding, use)
                 if harm and reached is not False:
@@ -170,6 +172,7 @@ class CustomTasks:
             # Another playbook has other places for roles.
             remedy = "Add its folder to roles_path in ansible.cfg, or specify its full path"
             return f"the role {finding.what} is not found", remedy, bool(self._playbook.updating)
+
         if finding.kind is Kind.END:
             remedy = "To skip tasks, put them into a block with when. To stop the run, use ansible.builtin.fail"
             return (
@@ -177,12 +180,14 @@ class CustomTasks:
                 remedy,
                 play_strategy is not Strategy.LAST,
             )
+
         if finding.kind is Kind.ONCE and play_strategy is Strategy.FREE:
             strategies = self._playbook.updating
             if strategies and not any(map(is_free_strategy, strategies)):
                 return None
             what = f"{finding.what} ends the playbook, because apply runs this place with strategy free"
             return what, _REMEDY_BY_ACTION.get(finding.what, "Move it to the hook before_run"), bool(strategies)
+
         if finding.kind is Kind.NOTIFY and ansible_setting("ERROR_ON_MISSING_HANDLER") and "{{" not in finding.what:
             name = _handler_name(finding.what)
             if any(name in reading.handlers for reading in readings):

@@ -212,11 +212,13 @@ class _Walk:
                 if not any(finding.what == limit for finding in self.found.findings):
                     self._add(Kind.UNREAD, limit, where, _Scope())
                 return
+
             task_scope = scope.when(*_as_list(written.get("when")))
             if "never" in _as_list(written.get("tags")):
                 task_scope = task_scope.when(False).dynamic()
             for name in _as_list(written.get("notify")) if written.get("changed_when") is not False else ():
                 self._add(Kind.NOTIFY, str(name), where, task_scope)
+
             parts = [part for part in ("block", "rescue", "always") if part in written]
             for part in parts:
                 rescue = replace(task_scope.when(FAILED), loaded_if=(*task_scope.loaded_if, FAILED))
@@ -230,17 +232,20 @@ class _Walk:
             task = (Handler if scope.in_handlers else Task).load({**written, "collections": collections})
         except AnsibleError as error:
             return self._add(Kind.BROKEN, first_line(error), where, scope)
+
         action = re.sub(r"^ansible\.(builtin|legacy)\.", "", str(task.action))
         if scope.in_handlers:
             names = {str(name) for name in (written.get("name"), *_as_list(written.get("listen"))) if name}
             self.found.handlers |= names
             scope = scope if action == "import_tasks" else replace(scope, handler=scope.handler | names)
+
         self.found.results |= {str(variable) for variable in _as_list(written.get("register"))}
         self.found.results |= set(map(str, task.args)) if action == "set_fact" else set()
         if action in ("include_tasks", "include_role"):
             scope = scope.when(*_loop_condition(written)).dynamic()
             applied = task.args.get("apply") or {}
             self.found.applies_notify |= not isinstance(applied, Mapping) or "notify" in applied
+
         if action in ("include_tasks", "import_tasks"):
             name = str(task.args.get("file") or task.args.get(FREE_FORM) or "")
             self._include(name, scope, where, static=action == "import_tasks")
@@ -289,6 +294,7 @@ class _Walk:
             return self.found.collection_roles.add((name.rpartition(".")[2], entry_files["tasks"].removesuffix(".yml")))
         if _is_template(name):
             return self._add(Kind.UNREAD, "a variable names the role", where, scope)
+
         try:
             roles_folder = str(scope.role.parent) if scope.role else None
             role = RoleInclude.load(
@@ -297,13 +303,16 @@ class _Walk:
         except AnsibleError:
             self._add(Kind.NO_ROLE, name, where, scope)
             return self._add(Kind.UNREAD, f"the role {name} is not found", where, scope)
+
         path = Path(role.get_role_path())
         if is_in_collection(path):
             return self.found.collection_roles.add((path.name, entry_files["tasks"].removesuffix(".yml")))
+
         # <root>/ansible_collections/NAMESPACE/NAME/roles/ROLE
         of_collection = [".".join(path.parts[-4:-2])] if path.parts[-5:-4] == ("ansible_collections",) else []
         if not of_collection:
             add_all_plugin_dirs(str(path))
+
         metadata: Any = {}
         try:
             with suppress(AnsibleError):
@@ -313,11 +322,13 @@ class _Walk:
                 self._cover_role(path, where, scope)
         except OSError as error:
             self._add(Kind.UNREAD, f"the role {name} cannot be read: {first_line(error)}", where, scope)
+
         metadata = metadata if isinstance(metadata, Mapping) else {}
         collections = (*of_collection, *map(str, _as_list(metadata.get("collections"))), COLLECTION)
         role_scope = replace(scope, files=(path, *scope.files), role=path, collections=collections)
         for dependency in _as_list(metadata.get("dependencies")) if path not in scope.files else ():
             self.listed_role(dependency, role_scope)
+
         for part, entry_file in entry_files.items():
             if _is_template(entry_file):
                 self._add(Kind.UNREAD, f"a variable names the {part} of the role {name}", where, scope)

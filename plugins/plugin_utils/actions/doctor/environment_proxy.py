@@ -36,16 +36,19 @@ def check(connection: Any, *, updates_windows: bool) -> Finding | None:
     name = short_name(getattr(connection, "transport", ""))
     if name not in ("psrp", "winrm") or _ignores_environment(name, connection) or rehearsal.is_running():
         return None
+
     url = _winrm_url(name, connection)
     proxy = requests.utils.select_proxy(url, requests.utils.get_environ_proxies(url))
     if not proxy:
         return None
+
     # Its URL may have a password.
     proxy_address = proxy.rpartition("@")[2].rpartition("//")[2].rstrip("/")
     route = f"Ansible's connection {name} goes through the proxy {proxy_address} from the control node's environment"
     problem = _probe_proxy(url)
     if not problem:
         return Finding(_ID, _TITLE, "ok", f"{route}, which passes it on to the server")
+
     remedy = (
         "Set ansible_psrp_ignore_proxy: true in the inventory."
         if name == "psrp"

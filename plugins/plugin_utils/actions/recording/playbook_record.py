@@ -101,12 +101,14 @@ class PlaybookRecord:
         """A run that only reads servers leaves no record."""
         self.has_own_report = False
         """The doctor and the dress rehearsal end with a report of their own."""
+
         self.requested_updates: Any = None
         self.outlook: list[str] = []
         """What earlier preflight checks say about a plan that was made without any, and where its page is."""
         self.missing_options: list[str] = []
         """Options that are missing on the command line, for the command that is shown at the end."""
         self.window_opens: float | None = None
+
         self.failed_hosts: set[str] = set()
         """The hosts that have failed in an earlier play, and have run no task since."""
         self._failed_in_play: set[str] = set()
@@ -117,6 +119,7 @@ class PlaybookRecord:
         self._problems: dict[str, list[dict[str, str]]] = {}
         # The problems of the last failed task of each host
         self._last_problems: dict[str, list[dict[str, str]]] = {}
+
         self._window_closes = math.inf
         self._schedule: Schedule | None = None
         self._host_states: dict[str, HostState] = {}
@@ -278,11 +281,13 @@ class PlaybookRecord:
         if represented := represented_server(result):
             host = represented
             self._failed_at_end.add(host)
+
         self._last_problems.pop(host, None)
         # A rescue that ends in `fail` repeats a problem of the host.
         repeats_problem = action_of(task) in FAIL_ACTIONS and bool(self._problems.get(host))
         if repeats_problem or data.get("counted"):
             return
+
         message, remedy = describe_failure(data, status)
         problems = self.record.task_failed(
             failed_host(result, data),
@@ -295,6 +300,7 @@ class PlaybookRecord:
         self._problems.setdefault(host, []).extend(problems)
         self._last_problems[host] = problems
         self.deserves_record = True
+
         option = data.get("missing_option") or details_of(data).get("missing_option")
         if option and is_recorded_action(action) and option not in (*self.missing_options, *sys.argv):
             self.missing_options.append(str(option))

@@ -102,6 +102,7 @@ def _configuration_problems(folder: Path) -> Iterator[tuple[str, str]]:
             "Run this in the folder of your inventory. It needs its own ansible.cfg, such as mailops.exchange.begin "
             "writes, and ANSIBLE_CONFIG must name no other.",
         )
+
     inventory, origin = constants.config.get_config_value_and_origin("DEFAULT_HOST_LIST")
     configured = [Path(source).resolve() for source in inventory]
     in_use = [Path(source).resolve() for source in context.CLIARGS["inventory"]]
@@ -110,6 +111,7 @@ def _configuration_problems(folder: Path) -> Iterator[tuple[str, str]]:
             f"the inventory of this run is not from {configuration}, so the timer's runs would lack it",
             "Set inventory there, below [defaults], and leave out -i and ANSIBLE_INVENTORY.",
         )
+
     callbacks, origin = constants.config.get_config_value_and_origin("CALLBACKS_ENABLED")
     if str(origin).startswith("env") or RECORD_CALLBACK not in callbacks:
         yield (
@@ -117,10 +119,12 @@ def _configuration_problems(folder: Path) -> Iterator[tuple[str, str]]:
             "and need the change record for their mails",
             f"Add {RECORD_CALLBACK} to callbacks_enabled there, below [defaults], and unset ANSIBLE_CALLBACKS_ENABLED.",
         )
+
     for setting, key in (("DEFAULT_ASK_PASS", "ask_pass"), ("DEFAULT_ASK_VAULT_PASS", "ask_vault_pass")):
         asks, origin = constants.config.get_config_value_and_origin(setting)
         if asks and not str(origin).startswith("env"):
             yield f"{configuration} has {key}, but nobody is there to answer the timer's runs", "Delete that line."
+
     if context.CLIARGS.get("remote_user") != constants.config.get_config_value("DEFAULT_REMOTE_USER"):
         yield "the account is given with -u, so the timer's runs would lack it", "Set ansible_user in the inventory."
 
