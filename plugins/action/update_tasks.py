@@ -12,7 +12,7 @@ from ..plugin_utils.actions.action import HostAction, Session
 from ..plugin_utils.actions.arguments import ArgumentRules
 from ..plugin_utils.actions.results import recorded_step
 from ..plugin_utils.actions.update_action import UpdateAction
-from ..plugin_utils.exchange.installer import update_progress
+from ..plugin_utils.exchange.installer import task_update_progress
 from ..plugin_utils.exchange.maintenance import incomplete_recovery
 from ..plugin_utils.formats.action_results import ErrorDetails, details_of
 from ..plugin_utils.formats.articles import Article
@@ -108,7 +108,7 @@ class ActionModule(UpdateAction, HostAction):
         )
         restart_due = restart or step.get("restart_due", False)
         restart_after = read_boot_stamp(session, boot) if restart else None
-        update_progress.save(session, update["id"], FINISHED, articles, left_out, restart_after)
+        task_update_progress.save(session, update["id"], FINISHED, articles, left_out, restart_after)
         # A restart between two rounds also serves the installers before them.
         is_served = not restart and has_restarted_since(session, after["first_boot"], boot)
         harms = harm_from_updates(self.harmful_updates(options), articles)
@@ -134,13 +134,13 @@ def _prepare(session: Session, update: Update, step: Step, details: Mapping[str,
     """Have the tasks for the download run, if there are any. Then save that the server needs the update."""
     if update["prepare"] and not ran:
         return {"next": {"file": update["prepare"], "step": step, "articles": []}}
-    update_progress.save(session, update["id"], PREPARED, step["articles"], details.get("left_out", ()))
+    task_update_progress.save(session, update["id"], PREPARED, step["articles"], details.get("left_out", ()))
     return {"changed": True, "before": step["before"], "after": step["after"], "msg": f"{update['id']} is prepared."}
 
 
 def _begin(session: Session, update: Update, step: Step) -> dict[str, Any]:
     """Have the tasks of an update run, unless an earlier run has finished them."""
-    progress = update_progress.observe(session, update)
+    progress = task_update_progress.observe(session, update)
     boot = session.boot_time()
     if progress["state"] == FINISHED and progress["articles"] == step["articles"]:
         is_restart_due = progress["restart_pending"] or step.get("restart_due", False)
@@ -149,7 +149,7 @@ def _begin(session: Session, update: Update, step: Step) -> dict[str, Any]:
             "boot_time": boot,
             "msg": f"The tasks of {update['id']} have already run.",
         }
-    update_progress.save(session, update["id"], BEGUN, step["articles"], progress["left_out"])
+    task_update_progress.save(session, update["id"], BEGUN, step["articles"], progress["left_out"])
     incomplete_recovery.reset_health_baseline(session)
     resumed = progress["articles"] if progress["state"] == BEGUN else []
     first_round = {

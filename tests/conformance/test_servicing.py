@@ -10,7 +10,7 @@ from datetime import UTC, datetime
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer import update_progress
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer import task_update_progress
 from ansible_collections.mailops.exchange.plugins.plugin_utils.facts.preflight import read_restart_reasons
 from ansible_collections.mailops.exchange.plugins.plugin_utils.gates import concurrent_work
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.hotfix_dates import installed_on
@@ -30,7 +30,7 @@ def idle(pytestconfig: pytest.Config) -> None:
 
 
 def read_progress(session: Session) -> int | None:
-    return session.registry_key(update_progress.SERVICING_KEY).value("ServicingInProgress")
+    return session.registry_key(task_update_progress.SERVICING_KEY).value("ServicingInProgress")
 
 
 def read_programs(session: Session) -> set[str]:
@@ -48,7 +48,7 @@ def test_the_processes_after_a_query_of_hotfixes(session: Session) -> None:
     assert running(after, ("tiworker.exe", "trustedinstaller.exe")) == ["tiworker.exe", "trustedinstaller.exe"]
 
 
-@relied_on_by(update_progress.is_windows_installing, read_restart_reasons)
+@relied_on_by(task_update_progress.is_windows_installing, read_restart_reasons)
 @pytest.mark.usefixtures("idle")
 def test_the_values_after_a_query_of_hotfixes(session: Session) -> None:
     """On an idle server ServicingInProgress is not 2, also after a query of the hotfixes, which asks for no restart."""
@@ -59,7 +59,7 @@ def test_the_values_after_a_query_of_hotfixes(session: Session) -> None:
     assert read_restart_reasons(session) == reasons
 
 
-@relied_on_by(update_progress.is_windows_installing)
+@relied_on_by(task_update_progress.is_windows_installing)
 def test_the_sign_while_windows_installs(session: Session, pytestconfig: pytest.Config) -> None:
     """ServicingInProgress is 2 while Windows installs an update."""
     if not pytestconfig.getoption("--installing"):

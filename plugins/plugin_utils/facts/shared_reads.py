@@ -11,7 +11,7 @@ from typing import Any, TypedDict
 
 from ..exchange.catalogue.modern_exchange import describe_version
 from ..exchange.installer import failed_setup, install, package
-from ..exchange.installer.outcome import shows_exchange_update
+from ..exchange.installer.outcome import shows_exchange_part
 from ..exchange.maintenance import interfering_services
 from ..exchange.servers.exchange_info import read_version_facts
 from ..exchange.state_files import attempts, backups_due
@@ -188,7 +188,7 @@ def read_backup_due(
 
     def is_installed(key: str) -> bool:
         # An update that is missing in the catalogue cannot be checked. An unnecessary backup does less harm.
-        return key not in catalogue or shows_exchange_update(catalogue[key], read_version_facts(session))
+        return key not in catalogue or shows_exchange_part(catalogue[key], read_version_facts(session))
 
     return backups_due.observe(session, is_installed, newest_backups, partial(engine_events, session), elsewhere)
 

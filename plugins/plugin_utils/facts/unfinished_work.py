@@ -13,7 +13,7 @@ from collections.abc import Iterable, Mapping
 
 from ..exchange.guards import return_to_service
 from ..exchange.guards.installers import Jobs, running_updates
-from ..exchange.installer import broken_jobs, directory_preparation, ended_jobs, install, update_progress
+from ..exchange.installer import broken_jobs, directory_preparation, ended_jobs, install, task_update_progress
 from ..exchange.installer.windows_installer import SUCCESS_CODES
 from ..exchange.maintenance import obsolete_state
 from ..exchange.maintenance.installer_wait import allows_return
@@ -54,7 +54,7 @@ def read(
 
 
 def _is_restart_pending(session: Session, jobs: Iterable[Installation]) -> bool:
-    if any(job["restart_pending"] for job in jobs) or update_progress.has_asked_for_restart(session):
+    if any(job["restart_pending"] for job in jobs) or task_update_progress.has_asked_for_restart(session):
         return True
     reasons = set(read_restart_reasons(session))
     if not reasons:
@@ -109,6 +109,6 @@ def _describe_running(session: Session, jobs: Jobs) -> str:
         return (
             f"the installer of {', '.join(running)} is still running. If it seems to hang, read its log in {folders}."
         )
-    if update_progress.is_windows_installing(session):
-        return f"{update_progress.INSTALLING_MESSAGE}. {update_progress.INSTALLING_REMEDY}"
+    if task_update_progress.is_windows_installing(session):
+        return f"{task_update_progress.INSTALLING_MESSAGE}. {task_update_progress.INSTALLING_REMEDY}"
     return ""

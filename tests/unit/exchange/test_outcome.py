@@ -20,7 +20,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installe
     files_in_use,
     log_problems,
     relevant_phrases,
-    shows_update,
+    shows_whole_update,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import Exchange, no_exchange
 
@@ -165,13 +165,14 @@ def test_an_update_that_always_needs_a_restart() -> None:
 )
 def test_the_version_that_counts(service_pack: int, build: int | None, reached: bool) -> None:
     assert (
-        shows_update(SP2, no_exchange() | {"product": "2003", "service_pack": service_pack, "build": build}) is reached
+        shows_whole_update(SP2, no_exchange() | {"product": "2003", "service_pack": service_pack, "build": build})
+        is reached
     )
 
 
 def test_another_product_never_counts() -> None:
-    assert not shows_update(SP2, no_exchange() | {**host(), "product": "2000"})
-    assert not shows_update(SP2, no_exchange() | {"product": None, "service_pack": None, "build": None})
+    assert not shows_whole_update(SP2, no_exchange() | {**host(), "product": "2000"})
+    assert not shows_whole_update(SP2, no_exchange() | {"product": None, "service_pack": None, "build": None})
 
 
 @given(st.lists(st.sampled_from([ERROR, HARMLESS, IGNORE, FINAL]), max_size=30))
@@ -251,8 +252,8 @@ def test_a_hotfix_whose_log_says_that_it_did_not_complete() -> None:
 
 def test_a_hotfix_of_windows_is_seen_by_its_number() -> None:
     fix = load()["windows2003-kb831464"]
-    assert not shows_update(fix, host())
-    assert shows_update(fix, host(hotfixes=("KB831464",)))
+    assert not shows_whole_update(fix, host())
+    assert shows_whole_update(fix, host(hotfixes=("KB831464",)))
     outcome = evaluate_installation(fix, 0, [], host(), host(hotfixes=("KB831464",)))
     assert outcome.success is True
     assert outcome.restart_required is True

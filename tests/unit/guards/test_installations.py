@@ -16,7 +16,9 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.guards.i
     wait_until_idle,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.installer import Installer
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.update_progress import SERVICING_KEY
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.task_update_progress import (
+    SERVICING_KEY,
+)
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance.running_installers import (
     IN_PROGRESS_KEY,
 )

@@ -19,7 +19,9 @@ from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.lab.windows import tasks
 from ansible_collections.mailops.exchange.plugins.action import exchange_info, server_maintenance, update_package
 from ansible_collections.mailops.exchange.plugins.action.update_install import ActionModule
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.update_progress import SERVICING_KEY
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.task_update_progress import (
+    SERVICING_KEY,
+)
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files import backups_due
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files.server_record import write_entries
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.exchange55 import optimizer_by_hand

@@ -20,7 +20,7 @@ from ...exchange.catalogue.modern_exchange import EDGE, TOOLS, describe_version
 from ...exchange.directory.controller import Directory
 from ...exchange.directory.forest import Forest
 from ...exchange.installer.answer_file import answer_files_on_control_node
-from ...exchange.installer.outcome import shows_update
+from ...exchange.installer.outcome import shows_whole_update
 from ...exchange.installer.package import MISSING_PACKAGE_REMEDY, missing_package_problem
 from ...exchange.installer.shares import why_share_is_unreadable
 from ...exchange.servers.cmdlet_rights import missing_cmdlets
@@ -295,7 +295,7 @@ def unless_operator_installs(finding: Finding, updates: Sequence[Update], facts:
         kind_of(update).has_package
         and (has_gained_command(update) or not has_command(update, clustered=facts["clustered"]))
         for update in updates
-        if not (update.get("prerequisite") and shows_update(update, facts))
+        if not (update.get("prerequisite") and shows_whole_update(update, facts))
     ]
     if finding.result != "failed" or not by_operator or not all(by_operator):
         return finding

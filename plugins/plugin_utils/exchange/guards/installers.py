@@ -12,7 +12,7 @@ from ...formats.host import RunningInstaller
 from ...hosts.errors import Refused, Unreadable
 from ...hosts.jobs import JobState
 from ...hosts.session import Session
-from ..installer import broken_jobs, ended_jobs, update_progress
+from ..installer import broken_jobs, ended_jobs, task_update_progress
 from ..installer.setup_job import SetupJob
 from ..maintenance.installer_wait import wait_before_return, wait_for_installers
 from ..maintenance.running_installers import IN_PROGRESS_KEY, in_progress_command, read_installer
@@ -45,7 +45,7 @@ def wait_until_idle(
             jobs[:] = read_jobs(session)
             if running := running_updates(jobs):
                 return {"sign": "setup", "programs": [f"the installer of {key}" for key in running]}
-            if update_progress.is_windows_installing(session):
+            if task_update_progress.is_windows_installing(session):
                 return {"sign": "setup", "programs": ["Windows Update"]}
         problems.clear()
         return read_installer(session, problems=problems)

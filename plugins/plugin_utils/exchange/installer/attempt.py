@@ -35,9 +35,17 @@ from .cumulative_outcome import find_broken_run, find_operators_problems
 from .installer import Installer
 from .installer_logs import read_new_lines
 from .job_outcome import evaluate_job, phrases
-from .outcome import Outcome, evaluate_installation, log_problems, restarts_for_pending_files
+from .outcome import (
+    Outcome,
+    evaluate_installation,
+    log_problems,
+    restarts_for_pending_files,
+    shows_update_before_restart,
+    shows_update_or_pending_msu,
+    shows_whole_update,
+)
 from .setup_job import SetupJob
-from .setup_proof import has_later_level, is_proved, lists_update, read_success_time
+from .setup_proof import has_later_level, is_proved, read_success_time
 
 NO_JOB = JobState("none")
 
@@ -79,7 +87,7 @@ def describe_start(session: Session, installer: Installer, before: Exchange, sta
         stage,
         called_at=0 if uptime is None else int(boot_epoch(boot_time)) + uptime,
         service_pack=before["service_pack"] or 0,
-        was_shown=lists_update(installer, before),
+        was_shown=shows_update_before_restart(installer.update, before),
         was_restart_pending=bool(before["pending_restart"]),
         pending_files=len(read_pending_renames(session)) if counts_files else 0,
     )
@@ -189,8 +197,8 @@ def is_restart_due(
     if attempt is None or attempt.is_open or has_restarted_since(session, attempt.boot_stamp, exchange["boot_time"]):
         return False
     if attempt.stage == "restart_due":
-        return installer.is_visible_on(exchange)
-    if not installer.is_installed_on(exchange):
+        return shows_update_or_pending_msu(installer.update, exchange)
+    if not shows_whole_update(installer.update, exchange):
         return False
     if job.phase == "none":
         return setup_session.may_matter(installer, exchange)
@@ -201,7 +209,7 @@ def close(session: Session, installer: Installer, attempt: Attempt | None, verdi
     """Keep of an attempt only the restart that is due. The marks of a failure have to be saved before."""
     if attempt is None:
         return
-    has_last_role = installer.kind.is_cumulative_update and installer.is_installed_on(verdict.after)
+    has_last_role = installer.kind.is_cumulative_update and shows_whole_update(installer.update, verdict.after)
     if has_last_role and not verdict.outcome.success:
         stamp = attempt.boot_stamp
         if verdict.outcome.restart_required:
@@ -243,7 +251,8 @@ def read_status(
     # Setup may have ended since the caller has read the server.
     exchange = read_exchange(session)
     outcome = judge(session, installer, attempt, progress, exchange, exchange).outcome
-    rests_on_log = installer.is_visible_on(exchange) and (attempt.was_shown or not outcome.success)
+    is_shown = shows_update_or_pending_msu(installer.update, exchange)
+    rests_on_log = is_shown and (attempt.was_shown or not outcome.success)
     if rests_on_log and _has_lost_log(session, installer, attempt, progress):
         return "void", None
     return "succeeded" if outcome.success else "failed", outcome
@@ -258,7 +267,7 @@ def _read_progress_of_operator(
     # The programs come first, because Setup may log a failure and end between the two readings.
     has_programs = bool(installer_processes.running_programs(session, installer))
     evidence = read_evidence_of_operator(session, installer, attempt)
-    is_new = lists_update(installer, exchange) and not attempt.was_shown
+    is_new = shows_update_before_restart(installer.update, exchange) and not attempt.was_shown
     has_begun = is_new or evidence.log_was_written
     # Weeks after a call that nobody has answered, a setup.exe may be anybody's.
     if has_programs and (has_begun or operator_call.has_call(session, installer.folder)):
@@ -302,7 +311,9 @@ def _status_of_job_without_result(
     if installer_processes.running_programs(setup.session, installer):
         return "running"
     # A package that has hung, and has installed nothing, starts over.
-    return "void" if setup.failure_report is not None and not installer.is_visible_on(exchange) else None
+    if setup.failure_report is not None and not shows_update_or_pending_msu(installer.update, exchange):
+        return "void"
+    return None
 
 
 def _has_lost_log(session: Session, installer: Installer, attempt: Attempt, evidence: Evidence) -> bool:

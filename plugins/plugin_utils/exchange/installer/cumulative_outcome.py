@@ -15,7 +15,7 @@ from ...formats.host import Exchange
 from ...formats.update import Update
 from ...updates.setup_log import LOG_PATH, SetupRun, read_setup_log, read_working_runs
 from ...updates.versions import build_numbers
-from .outcome import Outcome, exit_code_text, shows_update
+from .outcome import Outcome, exit_code_text, shows_whole_update
 from .setup_troubles import explain, manual_recovery_advice
 
 _SETUP_RESUMES = "In the next run, Setup resumes where it failed."
@@ -37,7 +37,7 @@ def evaluate_setup(
     failure behind the last role.
     """
     run = read_setup_log(lines)
-    has_update = shows_update(update, after)
+    has_update = shows_whole_update(update, after)
     next_run = _describe_next_run(update, after)
     if interruption:
         problem = _problem(f"Setup was interrupted {interruption}", next_run)
@@ -56,7 +56,7 @@ def evaluate_setup(
 def find_operators_problems(update: Update, lines: Sequence[str], after: Exchange) -> list[dict[str, str]]:
     """Return Setup's own errors since the prompt. An operator may try again, or reopen Setup and cancel it."""
     run = read_setup_log(lines)
-    has_explanation = run is not None and bool(run.required or run.errors) and not shows_update(update, after)
+    has_explanation = run is not None and bool(run.required or run.errors) and not shows_whole_update(update, after)
     if not has_explanation:
         run = find_broken_run(lines)
     return _problems_in_log(update, run, None, after) if run else []
@@ -92,7 +92,7 @@ def _problems_in_log(
     for trouble in explain(run):
         remedy = trouble["remedy"]
         if trouble["id"] in _REPAIRED_BY_NEXT_RUN:
-            remedy = _RUN_REPAIRS if shows_update(update, after) else _NEXT_RUN_REPAIRS
+            remedy = _RUN_REPAIRS if shows_whole_update(update, after) else _NEXT_RUN_REPAIRS
         problems.append(_problem(f"{trouble['explanation']} ({trouble['evidence']})", remedy))
     if not problems:
         return [_problem("the Setup log does not show how Setup ended", _describe_next_run(update, after))]
@@ -104,13 +104,13 @@ def _problems_in_log(
 def _describe_next_step(update: Update, run: SetupRun, after: Exchange) -> str:
     if run.result == "prerequisites":
         return "Setup has changed nothing. Fix the cause."
-    if shows_update(update, after) or after["role"] == "tools":
+    if shows_whole_update(update, after) or after["role"] == "tools":
         return _describe_next_run(update, after)
     return f"Exchange does not work until Setup has completed. {_SETUP_RESUMES}"
 
 
 def _describe_next_run(update: Update, after: Exchange) -> str:
-    return _NOT_REPEATED if shows_update(update, after) else _SETUP_RESUMES
+    return _NOT_REPEATED if shows_whole_update(update, after) else _SETUP_RESUMES
 
 
 def _problem(what: str, remedy: str) -> dict[str, str]:

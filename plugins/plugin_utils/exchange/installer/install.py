@@ -47,9 +47,9 @@ from . import (
     mail_scanners,
     marks,
     medium,
+    task_update_progress,
     unattended_setup,
     uncalled_setup,
-    update_progress,
 )
 from .attempt import NO_JOB, Evidence, Verdict, discard, is_restart_due, read_status
 from .install_checks import SERVICES, check_applies, check_may_install
@@ -60,7 +60,7 @@ from .installer_restart import finished_if_logged
 from .job_install import JobInstall
 from .manual_install import ManualInstall
 from .operator_call import OperatorOptions, has_call, stop_if_call_only, withdraw_call
-from .outcome import Outcome, restart_follows
+from .outcome import Outcome, restart_follows, shows_update_or_pending_msu, shows_whole_update
 from .setup_job import SetupJob, check_account
 
 
@@ -126,13 +126,13 @@ def observe(session: Session, update: Update, exchange: Exchange | None = None) 
     has failed, and no restart is pending, even if the installer has asked for one.
     """
     if not kind_of(update).has_package:
-        return update_progress.observe(session, update)
+        return task_update_progress.observe(session, update)
     installer = Installer(update, session.run_folder)
     setup = _setup_job(session, installer)
     state = _observe_job(setup, installer)
     if exchange is not None:
         state = finished_if_logged(setup, installer, state, exchange)
-    is_installed = exchange is not None and installer.is_installed_on(exchange)
+    is_installed = exchange is not None and shows_whole_update(installer.update, exchange)
     mark_text = None
     attempt_text = None
     attempt_file = attempts.path(session, installer.key)
@@ -143,7 +143,7 @@ def observe(session: Session, update: Update, exchange: Exchange | None = None) 
         attempt_text = session.read_text(attempt_file)
     is_marked = marks.is_mark(mark_text)
     reported = state.phase in ENDED_PHASES and setup.failure_report is not None
-    is_on_host = not is_marked and (exchange is None or installer.is_visible_on(exchange))
+    is_on_host = not is_marked and (exchange is None or shows_update_or_pending_msu(installer.update, exchange))
     installation: Installation = {
         **_job_status(installer, state, is_on_host=is_on_host),
         "folder": setup.job.folder,
@@ -299,7 +299,7 @@ def evaluate(
     installer = task.installer
     attempt = attempts.read(session, installer.key)
     if attempt is None or not attempt.is_open:
-        if installer.is_installed_on(task.before):
+        if shows_whole_update(installer.update, task.before):
             for folder in _folders_with_calls(session, installer):
                 withdraw_call(session, folder)
         return None
@@ -343,7 +343,7 @@ def _job_to_continue(task: InstallTask, *, again: bool) -> JobState:
     setup = task.setup
     if (
         installer.kind.is_security_update
-        and installer.is_installed_on(task.before)
+        and shows_whole_update(installer.update, task.before)
         and setup.failure_report is not None
     ):
         _refuse_to_remove_evidence(setup, installer)
@@ -418,7 +418,7 @@ def _check_and_prepare(
 def clear(session: Session, update: Update) -> None:
     """Remove the job and its state files at the end of the server's update."""
     if not kind_of(update).has_package:
-        update_progress.clear(session, update["id"])
+        task_update_progress.clear(session, update["id"])
         return
     installer = Installer(update, session.run_folder)
     setup = _setup_job(session, installer)

@@ -15,7 +15,7 @@ from ...updates.kinds import Kind, kind_of
 from ...updates.procedures import Procedure, procedure_for
 from ...updates.programs import programs
 from ..catalogue.load import is_msu, log_path
-from .outcome import shows_installation, shows_update
+from .outcome import shows_update_or_pending_msu
 
 
 @dataclass(frozen=True)
@@ -88,14 +88,6 @@ class Installer:
         meaning = None if exit_code is None else self.update["exit_codes"].get(exit_code)
         return bool(meaning and meaning.get("again"))
 
-    def is_installed_on(self, exchange: Exchange) -> bool:
-        """Return whether a host (as ``read_exchange``) shows everything that the update brings, or a later level."""
-        return shows_update(self.update, exchange)
-
     def is_repeated_on(self, exchange: Exchange) -> bool:
         """Return whether an interrupted installer is started again, on a host that shows this."""
-        return self.kind.is_started_again(shows_update=self.is_visible_on(exchange))
-
-    def is_visible_on(self, exchange: Exchange) -> bool:
-        """Return whether a host shows everything of the update that can be visible before a restart."""
-        return shows_installation(self.update, exchange)
+        return self.kind.is_started_again(shows_update=shows_update_or_pending_msu(self.update, exchange))

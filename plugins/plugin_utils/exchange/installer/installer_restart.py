@@ -22,6 +22,7 @@ from ...hosts.session import Session
 from . import windows_installer
 from .broken_jobs import events_count_since
 from .installer import Installer
+from .outcome import shows_whole_update
 from .setup_job import SetupJob
 
 _RESTART_STARTED = 1641
@@ -37,7 +38,7 @@ def finished_if_logged(setup: SetupJob, installer: Installer, state: JobState, e
     is complete. Windows Installer must also have logged the success.
     """
     is_interrupted_security_update = state.phase == "interrupted" and installer.kind.is_security_update
-    if not (is_interrupted_security_update and state.started_boot and installer.is_installed_on(exchange)):
+    if not (is_interrupted_security_update and state.started_boot and shows_whole_update(installer.update, exchange)):
         return state
     success_time = windows_installer.installed_at(setup.session, installer.update, events_count_since(setup, state))
     if success_time is None:

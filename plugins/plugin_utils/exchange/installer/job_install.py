@@ -40,7 +40,7 @@ from .installer_progress import InstallerProgress
 from .installer_restart import finished_if_logged, wait_for_restart
 from .job_outcome import can_run_old_version, phrases, was_blocked_by_other_installer
 from .mail_scanners import MailScanners
-from .outcome import Outcome, superseded_by
+from .outcome import Outcome, shows_whole_update, superseded_by
 from .setup_job import SetupJob
 
 _RETRY_TIMEOUT = 1800.0
@@ -190,7 +190,7 @@ class JobInstall:
         half_installed = (
             installer.kind.is_security_update
             and broken_jobs.has_failed(state)
-            and installer.is_installed_on(after)
+            and shows_whole_update(installer.update, after)
             and not broken_jobs.was_rolled_back_to_same_build(setup, state)
         )
         if not half_installed and can_run_old_version(installer, state, lines):

@@ -15,6 +15,7 @@ from ...updates.setup_log import read_working_runs
 from ..state_files.attempts import Attempt
 from .attempt import is_restart_due, read_evidence_of_job
 from .installer import Installer
+from .outcome import shows_whole_update
 from .setup_job import SetupJob
 
 
@@ -22,7 +23,7 @@ def observe(
     setup: SetupJob, installer: Installer, attempt: Attempt | None, job: JobState, exchange: Exchange
 ) -> Installation:
     """Return what such a failure changes in the state of an installation without an open attempt."""
-    if not (installer.kind.is_cumulative_update and installer.is_installed_on(exchange)):
+    if not (installer.kind.is_cumulative_update and shows_whole_update(installer.update, exchange)):
         return {}
     if attempt and attempt.failed_late:
         needs_restart = is_restart_due(setup.session, installer, attempt, job, exchange)

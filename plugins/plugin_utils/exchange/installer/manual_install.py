@@ -43,8 +43,9 @@ from .install_task import InstallTask
 from .installer_logs import describe_operators_log, read_log_positions
 from .mail_scanners import MailScanners
 from .operator_call import OperatorOptions, forget_reports, read_failure_report, wait_for_operator, withdraw_call
+from .outcome import shows_update_before_restart
 from .preparations import MailStaysOffline, Preparations
-from .setup_proof import lists_update, needs_proof
+from .setup_proof import needs_proof
 from .setup_session import SetupSession
 from .setup_watch import SetupWatch
 
@@ -141,7 +142,7 @@ class ManualInstall:
             recover_after_setup(session, self._installer, attempt)
             exchange = read_exchange(session)
             status, _outcome = read_status(self._task.setup, self._installer, attempt, NO_JOB, exchange)
-            is_new = lists_update(self._installer, exchange) and not attempt.was_shown
+            is_new = shows_update_before_restart(self._installer.update, exchange) and not attempt.was_shown
             return status, is_new or attempts.has_log_changed(session, attempt)
         except Unreadable:
             # An installer of a modern Exchange stops WMI, and may leave it disabled.
@@ -238,7 +239,7 @@ class ManualInstall:
             settle(session, SETTLE_SECONDS)
             after = read_exchange(session)
         after = read_after_startup(session, self._task.database_timeout, after)
-        judged_attempt = watch.attempt_to_judge(is_shown=lists_update(installer, after))
+        judged_attempt = watch.attempt_to_judge(is_shown=shows_update_before_restart(installer.update, after))
         evidence = read_evidence_of_operator(session, installer, judged_attempt, self._options.terminal)
         evidence = replace(evidence, ran_at_console=self._logon.is_console)
         verdict = judge(session, installer, judged_attempt, evidence, self._task.before, after)
@@ -254,7 +255,7 @@ class ManualInstall:
         withdraw_call(session, installer.folder)
         if outcome.success or not installer.kind.is_security_update:
             close(session, installer, attempt, verdict)
-        elif lists_update(installer, verdict.after) and not attempt.was_shown:
+        elif shows_update_before_restart(installer.update, verdict.after) and not attempt.was_shown:
             verdict = self._keep_half_installed(attempt, verdict)
         else:
             discard(session, installer)

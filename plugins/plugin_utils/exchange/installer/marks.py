@@ -16,7 +16,7 @@ from ...formats.host import Exchange
 from ...hosts.session import Session
 from . import failed_setup
 from .installer import Installer
-from .outcome import IN_USE_FILE, Outcome, files_in_use
+from .outcome import IN_USE_FILE, Outcome, files_in_use, shows_whole_update
 
 _UNPROVEN = "No Setup of this update is known to have succeeded. Delete this file if one has."
 
@@ -59,7 +59,7 @@ def find(session: Session, installer: Installer, exchange: Exchange) -> list[str
 
 def is_complete(session: Session, installer: Installer, exchange: Exchange) -> bool:
     """Return whether the server shows the update, and no mark asks for another Setup."""
-    return installer.is_installed_on(exchange) and not find(session, installer, exchange)
+    return shows_whole_update(installer.update, exchange) and not find(session, installer, exchange)
 
 
 def mark_unproven(session: Session, installer: Installer) -> None:
@@ -87,7 +87,7 @@ def save(session: Session, installer: Installer, outcome: Outcome, lines: Sequen
     if names := files_in_use(installer.update, lines):
         # Only characters that the code page of every console has.
         session.write_text(path(installer), [re.sub(r"[^ -~]", "?", name) for name in names])
-    if not (is_hotfix and installer.is_installed_on(after)):
+    if not (is_hotfix and shows_whole_update(installer.update, after)):
         return outcome
     if not names:
         mark_unproven(session, installer)

@@ -47,7 +47,7 @@ class Outcome:
         return replace(self, problems=[*self.problems[:1], mark, *self.problems[1:]])
 
 
-def shows_update(update: Update, exchange: Exchange) -> bool:
+def shows_whole_update(update: Update, exchange: Exchange) -> bool:
     """Return whether a host shows everything that the update brings, or a later level.
 
     The service pack of a suite has several parts.
@@ -55,9 +55,29 @@ def shows_update(update: Update, exchange: Exchange) -> bool:
     return _shows_level(update, exchange, suite=levels.is_suite(update))
 
 
-def shows_exchange_update(update: Update, exchange: Exchange) -> bool:
-    """Return whether a host shows the update of Exchange itself, which is visible before the restart."""
+def shows_exchange_part(update: Update, exchange: Exchange) -> bool:
+    """Return whether a host shows the update, without the parts of a suite's pack that are not Exchange."""
     return _shows_level(update, exchange, suite=False)
+
+
+def shows_update_before_restart(update: Update, exchange: Exchange) -> bool:
+    """Return whether a host shows as much of the update as can be visible before the restart.
+
+    If a restart always follows, the other parts of a suite's pack appear only after it.
+    """
+    if update["restart"] == "always":
+        return shows_exchange_part(update, exchange)
+    return shows_whole_update(update, exchange)
+
+
+def shows_update_or_pending_msu(update: Update, exchange: Exchange) -> bool:
+    """Return whether ``shows_update_before_restart`` holds, or a pending restart may still hide this .msu package.
+
+    The restart may be another installer's, so this does not prove that an operator has installed the update.
+    """
+    if exchange.get("pending_restart") and is_msu(update):
+        return True
+    return shows_update_before_restart(update, exchange)
 
 
 def _shows_level(update: Update, exchange: Exchange, *, suite: bool) -> bool:
@@ -71,19 +91,6 @@ def _shows_level(update: Update, exchange: Exchange, *, suite: bool) -> bool:
     has_later_service_pack = level.service_pack > update["result"]["service_pack"]
     build_matches = has_later_service_pack or level.build is None or int(level.build) >= int(update["result"]["build"])
     return bool(build_matches and exchange["product"] == update["product"])
-
-
-def shows_installation(update: Update, exchange: Exchange) -> bool:
-    """Return whether a host shows everything that can be visible before a restart.
-
-    If a restart always follows, other parts of a suite's pack appear only after it. An update of a modern Windows
-    that waits for a restart counts whether Windows lists it or not.
-    """
-    if exchange.get("pending_restart") and is_msu(update):
-        return True
-    if update["restart"] == "always":
-        return shows_exchange_update(update, exchange)
-    return shows_update(update, exchange)
 
 
 def relevant_phrases(update: Update) -> list[str]:
@@ -127,7 +134,7 @@ def evaluate_installation(
         has_new_pending_restart = bool(after.get("pending_restart")) and not before.get("pending_restart")
         installer_asks = installer_asks or has_new_pending_files or has_new_pending_restart
     needs_restart = restart_follows(update, installer_asks)
-    is_shown = shows_installation(update, after)
+    is_shown = shows_update_or_pending_msu(update, after)
     problems_in_log = log_problems(update, log_lines)
     if problems_in_log and is_shown and not problems and not kind_of(update).is_shown_by_build:
         problems_in_log.append(_log_contradiction(update, log_lines))
@@ -140,7 +147,7 @@ def evaluate_installation(
                 f"Read the installer log, and fix the cause. {'' if problems else missing_key_advice(update)}".strip(),
             )
         )
-    elif meaning is not None and not meaning["success"] and (not is_msu(update) or shows_update(update, after)):
+    elif meaning is not None and not meaning["success"] and (not is_msu(update) or shows_whole_update(update, after)):
         # A pending restart does not prove a Windows update that has failed: another installer may have asked for it.
         problems.append(
             _problem(

@@ -22,16 +22,12 @@ from ..state_files import attempts
 from ..state_files.attempts import Attempt
 from . import marks, windows_installer
 from .installer import Installer
+from .outcome import shows_update_before_restart, shows_whole_update
 
 _SETUP_SUCCEEDED = 1001
 """Event of MSExchangeSetup [V for Exchange 2010, its help; I for others]. It never outweighs a failure in the log."""
 _HOTFIX_INSTALLED = 4377
 """Event of NtServicePack, which names the hotfix [V for a hotfix of Server 2003, a published event]."""
-
-
-def lists_update(installer: Installer, exchange: Exchange) -> bool:
-    """Return whether the server lists the update. A pending restart may be another installer's, and does not count."""
-    return installer.is_visible_on({**exchange, "pending_restart": False})
 
 
 def needs_proof(installer: Installer, attempt: Attempt) -> bool:
@@ -49,7 +45,7 @@ def has_later_level(installer: Installer, attempt: Attempt, exchange: Exchange) 
 
 def is_proved(session: Session, installer: Installer, attempt: Attempt, exchange: Exchange) -> bool:
     """Return whether the server shows the update, with a proof if that needs one."""
-    if not lists_update(installer, exchange):
+    if not shows_update_before_restart(installer.update, exchange):
         return False
     if not needs_proof(installer, attempt) or has_later_level(installer, attempt, exchange):
         return True
@@ -58,7 +54,7 @@ def is_proved(session: Session, installer: Installer, attempt: Attempt, exchange
     if marks.find(session, installer, exchange):
         return False
     # The pack of a suite has no mark if Exchange had its level before, and the rest shows only after the restart.
-    return installer.is_installed_on(exchange) or attempts.has_log_changed(session, attempt)
+    return shows_whole_update(installer.update, exchange) or attempts.has_log_changed(session, attempt)
 
 
 def read_success_time(session: Session, installer: Installer, attempt: Attempt) -> float | None:

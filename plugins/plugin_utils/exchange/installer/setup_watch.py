@@ -25,9 +25,9 @@ from ..state_files.attempts import Attempt
 from . import installer_processes
 from .installer import Installer
 from .installer_logs import read_new_lines
-from .outcome import log_problems
+from .outcome import log_problems, shows_update_before_restart
 from .preparations import Work
-from .setup_proof import is_proved, lists_update
+from .setup_proof import is_proved
 
 
 class SetupWatch:
@@ -66,7 +66,7 @@ class SetupWatch:
         if not self._has_logged_failure(positions) or installer_processes.running_programs(session, installer):
             return False
         # Setup may have ended since the first reading, and may have revoked its error.
-        if lists_update(installer, read_version_facts(session)):
+        if shows_update_before_restart(installer.update, read_version_facts(session)):
             return self._has_logged_failure(self._count_lines())
         # Nothing shows whether the programs of a package that returns early are still at work.
         if not installer.returns_early:
@@ -100,7 +100,7 @@ class SetupWatch:
         if installer.kind.is_security_update and has_open_installation(session):
             return Work.RUNS
 
-        if not lists_update(installer, read_version_facts(session)):
+        if not shows_update_before_restart(installer.update, read_version_facts(session)):
             return Work.TO_DO
         if attempt.was_shown and attempt.log_positions and not attempts.has_log_changed(session, attempt):
             return Work.TO_DO

@@ -18,7 +18,7 @@ from ..state_files import attempts
 from ..state_files.attempts import Attempt
 from . import installer_processes
 from .install_task import InstallTask
-from .outcome import Outcome, restart_follows, shows_installation
+from .outcome import Outcome, restart_follows, shows_update_or_pending_msu
 
 
 def lacking_since(update: Update, planned: HostFacts, after_earlier_step: Exchange | None) -> str | None:
@@ -31,8 +31,8 @@ def lacking_since(update: Update, planned: HostFacts, after_earlier_step: Exchan
     installation = planned["installations"].get(update["id"]) or {}
     has_begun = installation.get("phase", "none") != "none" or "attempt" in installation
     # An update of Windows may be listed only after a restart that was pending.
-    was_there = shows_installation(update, exchange) and not exchange.get("failed_setup")
-    if has_begun or was_there or (after_earlier_step and shows_installation(update, after_earlier_step)):
+    was_there = shows_update_or_pending_msu(update, exchange) and not exchange.get("failed_setup")
+    if has_begun or was_there or (after_earlier_step and shows_update_or_pending_msu(update, after_earlier_step)):
         return None
     return boot_stamp(exchange["boot_time"], exchange.get("uptime"))
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from ...exchange.directory.entries import has_service_pack
-from ...exchange.installer.outcome import shows_update
+from ...exchange.installer.outcome import shows_whole_update
 from ...exchange.servers.exchange_info import read_version_facts
 from ...formats.cluster import STAY_ONLINE_TYPES, ServerEvent
 from ...formats.host import DirectoryServer
@@ -147,7 +147,7 @@ def _choose_node(
         owner=group.owner,
         here=computer_name(session),
         fallback=fallback_node,
-        node_updated=shows_update(update, read_version_facts(session)),
+        node_updated=shows_whole_update(update, read_version_facts(session)),
         server_upgraded=has_service_pack(update, entry) if update["upgrades_virtual_server"] else None,
     )
     if target is None:

@@ -16,8 +16,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installe
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.install import install
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.outcome import (
     evaluate_installation,
-    shows_installation,
-    shows_update,
+    shows_update_or_pending_msu,
+    shows_whole_update,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance import nlb
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers.exchange_info import read_exchange
@@ -61,7 +61,7 @@ def suite_host(service_pack: int, windows: int, suite: int | None) -> dict[str, 
 )
 def test_all_three_parts_of_the_suite_count(host: dict[str, Any], before_restart: bool, all_of_it: bool) -> None:
     update = load()[SUITE]
-    assert (shows_installation(update, host), shows_update(update, host)) == (before_restart, all_of_it)
+    assert (shows_update_or_pending_msu(update, host), shows_whole_update(update, host)) == (before_restart, all_of_it)
 
 
 def test_the_suites_pack_is_judged_by_exchange_and_asks_for_its_restart() -> None:
@@ -88,7 +88,7 @@ def test_the_suite_before_and_after_its_pack() -> None:
         assert waiting["os"]["service_pack"] == 2
         hand.restart("sbs1")
         session.reconnect()
-        assert shows_update(load()[SUITE], read_exchange(session))
+        assert shows_whole_update(load()[SUITE], read_exchange(session))
 
 
 @pytest.mark.parametrize("terminal_services", [True, False])

@@ -67,7 +67,7 @@ class Cluster:
             ("read_cluster", self.read),
             ("computer_name", lambda session: "N2"),
             ("read_version_facts", lambda session: {}),
-            ("shows_update", lambda update, marks: True),
+            ("shows_whole_update", lambda update, marks: True),
             (
                 "has_service_pack",
                 lambda update, entry: self.answers.pop(0) if len(self.answers) > 1 else self.answers[0],

@@ -15,7 +15,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 
 from ....exchange.installer.installer import Installer
-from ....exchange.installer.outcome import shows_update
+from ....exchange.installer.outcome import shows_whole_update
 from ....exchange.servers.exchange_info import read_version_facts
 from ....formats.cluster import ClusterFacts, ServerEvent
 from ....formats.cluster_node import NodeReport
@@ -201,7 +201,7 @@ def _service_pack_obstacles(
     if (
         not owns_group
         and owner_report is not None
-        and not shows_update(update, read_as(Exchange, owner_report["exchange"], owner_report["node"]))
+        and not shows_whole_update(update, read_as(Exchange, owner_report["exchange"], owner_report["node"]))
     ):
         reasons.append(
             UnmetPrecondition(

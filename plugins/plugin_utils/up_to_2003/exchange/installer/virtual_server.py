@@ -22,7 +22,7 @@ from ....exchange.directory.entries import has_service_pack
 from ....exchange.directory.ldap_errors import DirectoryError
 from ....exchange.installer import failed_setup
 from ....exchange.installer.operator_call import Call, OperatorOptions, wait_for_operator
-from ....exchange.installer.outcome import shows_update
+from ....exchange.installer.outcome import shows_whole_update
 from ....exchange.installer.preparations import MailStaysOffline, Preparations, RestartAfterSilence
 from ....exchange.installer.setup_job import SetupJob, check_account
 from ....exchange.installer.virtual_server_troubles import Signs, attach, known_words, recent_events, recognise
@@ -149,7 +149,7 @@ def upgrade(
     node = computer_name(session)
     node_level = read_version_facts(session)
     failed_setup.refuse_if_found(session, node_level)
-    preconditions = unmet_preconditions(state, name, node, shows_update(update, node_level))
+    preconditions = unmet_preconditions(state, name, node, shows_whole_update(update, node_level))
     if preconditions:
         refusal = Refused(
             f"{name} cannot be upgraded now: {'; '.join(precondition.what for precondition in preconditions)}",
@@ -160,7 +160,7 @@ def upgrade(
             raise refusal
         if _waits_on_other_node(state, name, node) and not session.caller.may_assume:
             owner = state.groups[name].owner
-            otherwise = f"move {name} to {node if shows_update(update, node_level) else 'an updated node'}"
+            otherwise = f"move {name} to {node if shows_whole_update(update, node_level) else 'an updated node'}"
             refusal.remedy = (
                 f"Run this task on {owner}, where {name} is offline. If {owner} is not updated, {otherwise}."
             )
