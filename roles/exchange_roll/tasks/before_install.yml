@@ -4,12 +4,12 @@
 ---
 # Internal task file.
 # What may have to come before an installer; see install.yml.
-# Parameters: exchange_roll_one.
+# Parameters: exchange_roll_this_update.
 
 - name: Record whether the previous Setup has asked for the restart that follows this one
   ansible.builtin.set_fact:
     exchange_roll_state: "{{ exchange_roll_state | mailops.exchange.host_after('restart_due') }}"
-  when: exchange_roll_one.shares_restart is defined and exchange_roll_installed.restart_required | default(false, true)
+  when: exchange_roll_this_update.shares_restart is defined and exchange_roll_installed.restart_required | default(false, true)
 
 # Other hosts of the wave may have failed since this one began. A running installer is waited for in any case.
 - name: Stop if another server has failed
@@ -17,42 +17,42 @@
     msg: >-
       {{ inventory_hostname }} is not updated in this run, because of {{ exchange_roll_progress.failed_or_dropped_out | join(', ') }}.
   when:
-    - exchange_roll_one.first is defined and exchange_roll_turn.install and not exchange_roll_under_way
+    - exchange_roll_this_update.first is defined and exchange_roll_turn.install and not exchange_roll_under_way
     - exchange_roll_current.waves[exchange_roll_turn.wave] | length > 1
     - exchange_roll_progress.failed_or_dropped_out | length > 0
 
 - name: Stop the Cluster service, if the previous restart has started it
   ansible.builtin.include_tasks: "{{ exchange_roll_step_file }}"
   vars:
-    exchange_roll_steps: ["{{ exchange_roll_one.stop_cluster_service }}"]
-  when: exchange_roll_one.stop_cluster_service is defined
+    exchange_roll_steps: ["{{ exchange_roll_this_update.stop_cluster_service }}"]
+  when: exchange_roll_this_update.stop_cluster_service is defined
 
 - name: Stop if the previous update has failed on another member of the pool
   ansible.builtin.fail:
     msg: >-
-      {{ exchange_roll_one.install_update.object }} was not started on {{ inventory_hostname }}, because of
+      {{ exchange_roll_this_update.install_update.object }} was not started on {{ inventory_hostname }}, because of
       {{ exchange_roll_progress.failed_in_pool | join(', ') }}.
   when:
-    - exchange_roll_one.install_update is defined and exchange_roll_turn.mates | length > 1 and not exchange_roll_under_way
+    - exchange_roll_this_update.install_update is defined and exchange_roll_updated_with_pool and not exchange_roll_under_way
     - exchange_roll_progress.failed_in_pool | length > 0
 
 - name: Save the pending after_installation hook, in case of an interruption
   mailops.exchange.hook_state:
-    pending: ["after_installation {{ exchange_roll_one.install_update.object }}"]
-  when: exchange_roll_one.install_update is defined and 'after_installation' in exchange_roll_hooks and not exchange_roll_check_mode
+    pending: ["after_installation {{ exchange_roll_this_update.install_update.object }}"]
+  when: exchange_roll_this_update.install_update is defined and 'after_installation' in exchange_roll_hooks and not exchange_roll_check_mode
 
 - name: Run the custom tasks before the installation
   ansible.builtin.include_tasks: hook.yml
   vars:
     exchange_roll_hook: before_installation
-    exchange_roll_steps: ["{{ exchange_roll_one.install_update }}"]
-  when: exchange_roll_one.install_update is defined and 'before_installation' in exchange_roll_hooks
+    exchange_roll_steps: ["{{ exchange_roll_this_update.install_update }}"]
+  when: exchange_roll_this_update.install_update is defined and 'before_installation' in exchange_roll_hooks
 
 - name: Read what the other nodes of an Exchange 5.5 cluster are doing
   mailops.exchange.update_install:
-    update: "{{ exchange_roll_one.install_update.object }}"
+    update: "{{ exchange_roll_this_update.install_update.object }}"
     state: observed
-  loop: "{{ exchange_roll_turn.beside if exchange_roll_one.install_update is defined and not exchange_roll_check_mode else [] }}"
+  loop: "{{ exchange_roll_turn.beside if exchange_roll_this_update.install_update is defined and not exchange_roll_check_mode else [] }}"
   register: exchange_roll_peer_states
   delegate_to: "{{ item }}"
   ignore_errors: true # If one of them does not respond, update_install refuses to start.
@@ -61,5 +61,5 @@
 - name: Page the operator, if Setup is run by hand
   ansible.builtin.include_tasks: notify_operator.yml
   vars:
-    exchange_roll_steps: ["{{ exchange_roll_one.install_update }}"]
-  when: exchange_roll_one.install_update is defined and exchange_roll_pages and 'install_update' not in exchange_roll_step_tasks
+    exchange_roll_steps: ["{{ exchange_roll_this_update.install_update }}"]
+  when: exchange_roll_this_update.install_update is defined and exchange_roll_pages and 'install_update' not in exchange_roll_step_tasks

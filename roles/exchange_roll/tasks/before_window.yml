@@ -45,7 +45,7 @@
       if exchange_roll_progress.dropped_out else (exchange_roll_settings.unusable + exchange_roll_settings.harmful) | join(' ') }}
   when: >-
     exchange_roll_progress.dropped_out | length > 0 or exchange_roll_settings.unusable | default([]) | length > 0
-    or (exchange_roll_settings.harmful | default([]) | length > 0 and exchange_roll_survey.modern | length > 0)
+    or (exchange_roll_settings.harmful | default([]) | length > 0 and exchange_roll_any_2013_or_later)
   run_once: true
 
 - name: Stop if a restriction on the command line has no effect

@@ -68,4 +68,4 @@
 
 - name: Remove the progress or leave it for the rerun, because your own playbook may end here
   ansible.builtin.include_tasks: run/{{ 'clear' if exchange_roll_due_at_end.clears else 'incomplete' }}.yml
-  when: not exchange_roll_run.in_apply and (exchange_roll_due_at_end.clears or exchange_roll_due_at_end.incomplete | length > 0)
+  when: not exchange_roll_begun_by_start_run and (exchange_roll_due_at_end.clears or exchange_roll_due_at_end.incomplete | length > 0)

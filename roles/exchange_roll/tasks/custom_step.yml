@@ -13,11 +13,11 @@
     only_check: true
   when:
     - exchange_roll_step.step | default('') == 'restart_host'
-    - exchange_roll_facts.exchange is defined
+    - exchange_roll_server_was_read
     - not exchange_roll_check_mode
     # Up to Exchange 2003 the check is for a store that may be upgrading its databases.
     - >-
-      exchange_roll_server.modern
+      exchange_roll_is_2013_or_later
       or exchange_roll_facts.exchange.services.MSExchangeIS.state | default('') == 'start_pending'
 
 - name: Check that the server may return to service by other means
@@ -29,7 +29,7 @@
   ansible.builtin.include_tasks: run/pool_check.yml
   when:
     - exchange_roll_step.step | default('') == 'join_rotation'
-    - exchange_roll_return is undefined # The way back has checked it.
+    - not exchange_roll_on_way_back # The way back has checked it.
     - exchange_roll_step.phase | default('') != 'put_back' # A front-end returns as it has left.
 
 - name: Run the custom tasks for this step

@@ -30,11 +30,11 @@
     tasks_from: recover_unhealthy
     rolespec_validate: false
   when:
-    - exchange_roll_facts.unwell | default(none) is mapping
+    - exchange_roll_unhealthy_since_update
     - exchange_roll_turn.steps | length == 0 # It has no part in the plan, or only joins its pool.
     # A node or a front-end that has a wave is checked there, when its virtual servers are online or it joins its pool.
     - >-
-      exchange_roll_server.modern or inventory_hostname not in exchange_roll_current.waves | flatten
+      exchange_roll_is_2013_or_later or inventory_hostname not in exchange_roll_current.waves | flatten
       or not (exchange_roll_turn.cluster | default('', true) or exchange_roll_turn.set | default('', true))
       or exchange_roll_checks.at_start
 

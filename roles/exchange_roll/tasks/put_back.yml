@@ -42,6 +42,6 @@
       register: exchange_roll_ignored
       ignore_errors: true # The whole list stays then.
       when:
-        - not (exchange_roll_server.modern or exchange_roll_check_mode)
+        - not (exchange_roll_is_2013_or_later or exchange_roll_check_mode)
         - not (exchange_roll_state.restart_due or (exchange_roll_reread | mailops.exchange.summary).restart_pending)
         - not exchange_roll_installed.details.timed_out | default(false)

@@ -31,7 +31,7 @@
         name: mailops.exchange.update_tasks
         tasks_from: exchange_search
         rolespec_validate: false
-      when: exchange_roll_host_info.exchange_search is defined and not exchange_roll_interrupted
+      when: exchange_roll_asks_windows_update
 
   always:
     - name: Tell whether everything is ready

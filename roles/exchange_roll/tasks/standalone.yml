@@ -27,7 +27,7 @@
     - name: Keep the servers in the run after a missing include # See playbooks/start_run.yml.
       ansible.builtin.meta: clear_host_errors
       when:
-        - exchange_roll_run.in_apply
+        - exchange_roll_begun_by_start_run
         - ansible_play_batch | length == 0
         - "'updating' not in ansible_play_hosts_all | map('extract', hostvars, ['exchange_roll_state', 'status'])"
 

@@ -15,7 +15,7 @@
   block:
     - name: Fail back in the DAG or cluster of this server, if that had to wait
       ansible.builtin.include_tasks: failback.yml
-      when: exchange_roll_run.in_apply and inventory_hostname in exchange_roll_finishers
+      when: exchange_roll_begun_by_start_run and inventory_hostname in exchange_roll_finishers
 
     - name: Fail back in the other DAGs and clusters that had to wait
       ansible.builtin.include_tasks: run/end_other.yml
@@ -27,7 +27,7 @@
 
     - name: Check this server, and clean up
       ansible.builtin.include_tasks: cleanup.yml
-      when: exchange_roll_run.in_apply
+      when: exchange_roll_begun_by_start_run
 
     - name: Clean up the other DAG members
       ansible.builtin.include_tasks: run/end_other.yml

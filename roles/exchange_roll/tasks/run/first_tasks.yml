@@ -51,7 +51,7 @@
       ansible.builtin.include_tasks: run/restore.yml
       when:
         - exchange_roll_evaluated | default({}) is failed
-        - exchange_roll_turn.role is defined and not exchange_roll_server.modern
+        - exchange_roll_turn.role is defined and not exchange_roll_is_2013_or_later
 
 - name: End the run of your own playbook here, if it has not started
   ansible.builtin.include_tasks: final_status.yml

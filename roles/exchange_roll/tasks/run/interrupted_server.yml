@@ -31,13 +31,14 @@
         unfinished_work: wait
         timeout: "{{ 0 if exchange_roll_server.to_finish else mailops_exchange_install_timeout | default(none) | mailops.exchange.setting('install_timeout') }}"
       failed_when: false # The way back reports what is left.
-      when: exchange_roll_server.modern
+      when: exchange_roll_is_2013_or_later
 
     - name: Take the way back
       ansible.builtin.include_role:
         name: mailops.exchange.exchange_roll
         tasks_from: >-
-          {{ 'run/way_back_pool' if exchange_roll_server.kept_out else 'run/way_back' if exchange_roll_server.modern else 'run/way_back_up_to_2003' }}
+          {{ 'run/way_back_pool' if exchange_roll_server.kept_out
+          else 'run/way_back' if exchange_roll_is_2013_or_later else 'run/way_back_up_to_2003' }}
         rolespec_validate: false
       vars:
         exchange_roll_return:

@@ -10,6 +10,6 @@
   mailops.exchange.pool_check:
     members: "{{ groups[exchange_roll_group] | mailops.exchange.pool_members(hostvars, inventory_hostname, exchange_roll_load_balanced) }}"
     # After a failure or an interruption, the run has another problem to report.
-    refuse: "{{ exchange_roll_return is undefined or exchange_roll_return.occasion == 'restarted' }}"
+    refuse: "{{ not exchange_roll_on_way_back or exchange_roll_return.occasion == 'restarted' }}"
   register: exchange_roll_pool_check
   when: not exchange_roll_check_mode

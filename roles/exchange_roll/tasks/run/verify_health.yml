@@ -28,4 +28,4 @@
     rolespec_validate: false
   vars:
     exchange_roll_read_only: true
-  when: exchange_roll_facts.unwell | default(none) is mapping and exchange_roll_state.problems | length == 0
+  when: exchange_roll_unhealthy_since_update and exchange_roll_state.problems | length == 0

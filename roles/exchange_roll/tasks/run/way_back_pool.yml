@@ -8,10 +8,10 @@
 
 - name: Check that clients can reach the server, unless an administrator has asked for its return
   ansible.builtin.include_tasks: run/pool_check.yml
-  when: exchange_roll_return.occasion != 'left'
+  when: not exchange_roll_operator_ends_maintenance
 
 - name: Put the server back into its load balancer's pool
-  when: exchange_roll_return.occasion == 'left' or not exchange_roll_pool_check.kept_out | default(false)
+  when: exchange_roll_operator_ends_maintenance or not exchange_roll_pool_check.kept_out | default(false)
   vars:
     exchange_roll_steps:
       - >-

@@ -12,8 +12,8 @@
     proof: "{{ exchange_roll_proofs[exchange_roll_step.object] | default(omit, true) }}"
     peers: "{{ exchange_roll_peer_results | selectattr('node', 'defined') | map(attribute='node') | list if exchange_roll_peer_results else omit }}"
     call: "{{ exchange_roll_call }}"
-    pages: "{{ exchange_roll_pages and exchange_roll_call != 'only' }}"
-    step: "{{ omit if exchange_roll_call == 'only' else exchange_roll_step }}"
+    pages: "{{ exchange_roll_pages and not exchange_roll_only_calls_operator }}"
+    step: "{{ omit if exchange_roll_only_calls_operator else exchange_roll_step }}"
   vars:
     # Packages that were verified before anything was stopped
     exchange_roll_proofs: >-
@@ -28,7 +28,7 @@
     exchange_roll_already_called: true
   when:
     - exchange_roll_installed.call is defined
-    - exchange_roll_call != 'only'
+    - not exchange_roll_only_calls_operator
 
 - name: Run the tasks of an update that has no installer
   ansible.builtin.include_role:
@@ -36,4 +36,4 @@
     rolespec_validate: false
   when:
     - exchange_roll_step.tasks is defined
-    - exchange_roll_call != 'only'
+    - not exchange_roll_only_calls_operator

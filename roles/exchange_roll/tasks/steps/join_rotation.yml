@@ -7,7 +7,7 @@
 - name: Check that clients can reach the server
   ansible.builtin.include_tasks: run/pool_check.yml
   when:
-    - exchange_roll_return is undefined # The way back has checked it.
+    - not exchange_roll_on_way_back # The way back has checked it.
     - exchange_roll_step.phase | default('') != 'put_back' # A front-end returns as it has left.
 
 - name: Put the server back into its load balancer's pool

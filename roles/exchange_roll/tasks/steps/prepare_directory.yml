@@ -6,7 +6,7 @@
 
 - name: Page the operator, if Active Directory is prepared by hand
   ansible.builtin.include_tasks: notify_operator.yml
-  when: exchange_roll_steps | length > 0 and exchange_roll_pages and exchange_roll_call != 'only'
+  when: exchange_roll_steps | length > 0 and exchange_roll_pages and not exchange_roll_only_calls_operator
 
 # A cumulative update needs a prepared schema, organization and domains. One server of the run prepares them for all.
 - name: Prepare Active Directory, and wait for replication to every domain controller
@@ -14,6 +14,6 @@
     update: "{{ exchange_roll_step.object }}"
     addresses: "{{ exchange_roll_controllers | mailops.exchange.of_hosts(hostvars, 'ansible_host', '') }}"
     call: "{{ exchange_roll_call }}"
-    step: "{{ omit if exchange_roll_call == 'only' else exchange_roll_step }}"
+    step: "{{ omit if exchange_roll_only_calls_operator else exchange_roll_step }}"
   register: exchange_roll_asked
   when: exchange_roll_steps | length > 0

@@ -11,5 +11,5 @@
     command: "{{ exchange_roll_addon_commands[exchange_roll_step.object] | default(omit) }}"
     verify: "{{ exchange_roll_verify_package }}"
     call: "{{ exchange_roll_call }}"
-    step: "{{ omit if exchange_roll_call == 'only' else exchange_roll_step }}"
+    step: "{{ omit if exchange_roll_only_calls_operator else exchange_roll_step }}"
   register: exchange_roll_asked

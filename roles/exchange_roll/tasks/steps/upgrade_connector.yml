@@ -11,7 +11,7 @@
     maps_stated: "{{ (exchange_roll_connector_check.statement or exchange_roll_connector_check.overridden) is ansible.builtin.truthy }}"
     verify: "{{ exchange_roll_verify_package }}"
     call: "{{ exchange_roll_call }}"
-    step: "{{ omit if exchange_roll_call == 'only' else exchange_roll_step }}"
+    step: "{{ omit if exchange_roll_only_calls_operator else exchange_roll_step }}"
   vars:
     # The preflight check of the connector's maps may have passed by a confirmation or an override.
     exchange_roll_connector_check: >-

@@ -13,6 +13,6 @@
     method: "{{ exchange_roll_upgrade_method }}"
     command: "{{ exchange_roll_upgrade_command }}"
     call: "{{ exchange_roll_call }}"
-    step: "{{ omit if exchange_roll_call == 'only' else exchange_roll_step }}"
+    step: "{{ omit if exchange_roll_only_calls_operator else exchange_roll_step }}"
   delegate_to: "{{ exchange_roll_step.node_host }}"
   register: exchange_roll_asked

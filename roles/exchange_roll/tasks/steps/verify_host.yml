@@ -7,11 +7,11 @@
 # Since Exchange 2013, the end of maintenance mode does this.
 - name: Start the Exchange services that ran before, and did not come back
   mailops.exchange.service_start:
-  when: exchange_roll_turn.shells is undefined and not exchange_roll_check_mode
+  when: not exchange_roll_has_maintenance_mode and not exchange_roll_check_mode
 
 # Since Exchange 2013, the build alone shows the update.
 - name: Check that the server has the update and its services run
   mailops.exchange.exchange_info:
-    updates: "{{ omit if exchange_roll_turn.shells is defined else exchange_roll_updates }}"
+    updates: "{{ omit if exchange_roll_has_maintenance_mode else exchange_roll_updates }}"
     step: "{{ exchange_roll_step }}"
   register: exchange_roll_verified
