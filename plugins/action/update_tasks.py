@@ -91,6 +91,7 @@ class ActionModule(UpdateAction, HostAction):
         left_out = details.get("left_out", [])
         restart = {"always": True, "never": False}.get(update["restart"], options["restart"])
         boot = session.boot_time()
+
         if options["again"]:
             _check_progress(update, after, [] if details else read_articles(options["articles"]))
             next_round = {**after, "articles": articles, "round": after["round"] + 1, "restart_after": restart and boot}
@@ -101,6 +102,7 @@ class ActionModule(UpdateAction, HostAction):
             )
             self._say(f"{'restarting now instead of in the next step, then ' if restart else ''}{next_action}")
             return {"changed": True, "next": next_round, "msg": f"The tasks of {update['id']} run again."}
+
         # The interrupted tasks could not report what they had installed.
         still_offered = read_articles(left_out)
         articles = read_articles(
@@ -109,6 +111,7 @@ class ActionModule(UpdateAction, HostAction):
         restart_due = restart or step.get("restart_due", False)
         restart_after = read_boot_stamp(session, boot) if restart else None
         task_update_progress.save(session, update["id"], FINISHED, articles, left_out, restart_after)
+
         # A restart between two rounds also serves the installers before them.
         is_served = not restart and has_restarted_since(session, after["first_boot"], boot)
         harms = harm_from_updates(self.harmful_updates(options), articles)
@@ -149,6 +152,7 @@ def _begin(session: Session, update: Update, step: Step) -> dict[str, Any]:
             "boot_time": boot,
             "msg": f"The tasks of {update['id']} have already run.",
         }
+
     task_update_progress.save(session, update["id"], BEGUN, step["articles"], progress["left_out"])
     incomplete_recovery.reset_health_baseline(session)
     resumed = progress["articles"] if progress["state"] == BEGUN else []

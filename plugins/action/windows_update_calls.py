@@ -75,6 +75,7 @@ class ActionModule(HostAction):
                 with suppress(HostError):
                     wait_for_windows(session, SETTLE_SECONDS)
             return END
+
         answered = not calls.has_failed(result)
         if not answered:
             reason = one_line(result.get("msg") or "no reason is given").rstrip(".")
@@ -88,10 +89,12 @@ class ActionModule(HostAction):
             next_action = calls.evaluate_result(result, selection, marks)
             if restarted:
                 restart_marks.save(session, calls.survived)
+
         if next_action == RETRY:
             pause = PAUSES[max(calls.failures - 1, 0)]
             self._say(f"Windows Update is called again in {format_wait(pause)}: {reason}")
             session.clock.sleep(pause)
+
         if is_installing and not answered:
             # Windows may go on with what the call has begun.
             wait_after_restart(session, self._address)

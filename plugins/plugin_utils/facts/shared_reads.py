@@ -88,8 +88,10 @@ def read_updates(
         if not installed and kind_of(update).has_package
     }
     installations = {key: install.observe(session, update, exchange) for key, update in updates.items()}
+
     legacy = legacy_for_host(session)
     state_file = legacy.read_owners(session) if legacy else None
+
     unproven_updates = [
         updates[key]
         for key, installation in installations.items()
@@ -100,6 +102,7 @@ def read_updates(
     exchange["hotfixes"] = [hotfix for hotfix in exchange["hotfixes"] if hotfix not in unproven]
     if path := _find_failed_setup(session, exchange, {**(catalogue or {}), **updates}, installations):
         exchange["failed_setup"] = path
+
     return {"packages": packages, "installations": installations, "note": state_file}
 
 

@@ -238,12 +238,14 @@ def check_setup_job(session: Session, facts: Exchange, trial: Callable[[], Accou
         cumulative_account = "the connection's account" if facts["role"] == EDGE else "a domain account"
         detail = f"security updates run as SYSTEM here, cumulative updates as {cumulative_account}"
         return Finding("setup_account", title, "ok", detail)
+
     outcome = trial()
     if outcome is None:
         rights = "a local administrator" + ("" if is_modern(facts) else " and Exchange Full Administrator")
         remedy = f"Set mailops_exchange_setup_user and mailops_exchange_setup_password to {rights}."
         detail = "Setup runs as a scheduled task, which needs an account with a password, and none is set"
         return Finding("setup_account", title, "failed" if is_modern(facts) else "skipped", detail, remedy)
+
     account = outcome["name"]
     if outcome.get("problem"):
         return Finding("setup_account", title, "failed", describe_failed_trial(account, outcome), outcome["remedy"])
@@ -310,14 +312,17 @@ def check_packages(updates: Sequence[Update], *, clustered: bool = False) -> Fin
     }
     if not with_package:
         return None
+
     title = "Catalogue"
     if problem := next(filter(None, map(missing_package_problem, updates)), ""):
         return Finding("catalogue", title, "failed", problem, MISSING_PACKAGE_REMEDY)
+
     with_answer_file = [update for update in updates if uses_answer_file(update, clustered=clustered)]
     answer_files = answer_files_on_control_node(with_answer_file).values()
     for file in answer_files:
         if file.get("problem"):
             return Finding("catalogue", title, "failed", str(file["problem"]), file["remedy"])
+
     if missing := [key for key, path in paths.items() if not path]:
         without_package = [update for update in updates if update["id"] in missing]
         by_job = any(has_command(update, clustered=clustered) for update in without_package)
@@ -327,6 +332,7 @@ def check_packages(updates: Sequence[Update], *, clustered: bool = False) -> Fin
         )
         detail = f"no package was found for {', '.join(missing)}"
         return Finding("catalogue", title, "failed" if by_job else "warning", detail, remedy)
+
     for file in answer_files:
         if "unusable" in file:
             # Only the preflight check knows whether Setup would get the file.
@@ -357,12 +363,14 @@ def check_directory(options: Mapping[str, Any] | None, *, is_exchange_55: bool =
     if not options or not options.get("uri"):
         remedy = "Set mailops_exchange_directory to update clusters or the Active Directory Connector."
         return Finding("directory", "Directory", "skipped", "no domain controller is configured", remedy)
+
     try:
         reader = guarded_directory(options)
         servers = reader.servers()
         has_organization = bool(servers) or reader.has_organization()
     except HostError as error:
         return error_finding("directory", "Directory", error)
+
     if not servers and is_exchange_55:
         detail = f"{options['uri']} responds and lists no Exchange server; Exchange 5.5 has its own directory"
         return Finding("directory", "Directory", "ok", detail)
@@ -480,6 +488,7 @@ def check_setup_logon(
         detail = "this needs a domain controller and a setup account of the domain"
         yield Finding("setup_logon", title, "skipped", detail, remedy)
         return
+
     try:
         reader = guarded_directory(options)
         problem, rights = reader.logon(account, password)
@@ -489,6 +498,7 @@ def check_setup_logon(
     except HostError as error:
         yield Finding("setup_logon", title, "warning", f"this could not be checked: {error.message}", error.remedy)
         return
+
     if problem:
         remedy = (
             "Fix the account in Active Directory, or correct mailops_exchange_setup_user and "
@@ -496,6 +506,7 @@ def check_setup_logon(
         )
         yield Finding("setup_logon", title, "failed", f"the domain refuses the logon of {account}: {problem}", remedy)
         return
+
     yield Finding("setup_logon", title, "ok", f"the domain accepts the logon of {account}")
     if any(service_pack_conditions(update, "objects") for update in updates):
         try:
