@@ -105,12 +105,14 @@ def check_may_install(session: Session, update: Update, peers: Sequence[NodeRepo
     service = session.services([CLUSTER_SERVICE]).get(CLUSTER_SERVICE)
     if service is None or (service.state == "stopped" and service.start_type == "disabled"):
         return
+
     this_node = computer_name(session)
     if service.state not in STABLE_STATES:
         raise Refused(
             f"{update['id']} is not installed: the Cluster service of {this_node} is {service.state}",
             remedy="Wait until its state is stable.",
         )
+
     own_view = read_cluster(session).to_dict() if service.state == "running" else None
     reasons = installation_obstacles(update, this_node, own_view, peers)
     if reasons:
@@ -143,6 +145,7 @@ def installation_obstacles(
         return [
             UnmetPrecondition(what, "Start the Cluster service on the other node.", _SERVICE_RUNS if peers else None)
         ]
+
     group = find_exchange_group(view)
     if group is None:
         return [
@@ -150,6 +153,7 @@ def installation_obstacles(
                 "the cluster has no Exchange 5.5 group", "Make sure that the host is a node of the correct cluster."
             )
         ]
+
     peer_by_name = {peer["node"].casefold(): peer for peer in peers}
     reasons = []
     for node in view["nodes"]:
@@ -170,6 +174,7 @@ def installation_obstacles(
                     f"Let it finish on {node}: nodes are updated one by one.",
                 )
             )
+
     owns_group = view["groups"][group]["owner"].casefold() == this_node.casefold()
     if owns_group and own_view is None:
         reasons.append(
@@ -179,6 +184,7 @@ def installation_obstacles(
                 _SERVICE_RUNS,
             )
         )
+
     is_service_pack = kind_of(update).cluster55 == "in_place"
     if is_service_pack:
         return reasons + _service_pack_obstacles(update, view, group, owns_group, peer_by_name)
@@ -197,6 +203,7 @@ def _service_pack_obstacles(
     if not_online:
         online = Expected(f"{group} is online", "cluster_group")
         reasons.append(UnmetPrecondition(", ".join(not_online), f"Bring {group} online on its current node.", online))
+
     owner_report = peer_by_name.get(group_facts["owner"].casefold())
     if (
         not owns_group

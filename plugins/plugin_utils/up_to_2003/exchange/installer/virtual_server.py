@@ -266,17 +266,20 @@ def verify(
         is_node = owner is None or state.find_node(owner) is not None
         if not (is_node and session.caller.assumes(Expected(f"{name} is {wanted}", "cluster_group"))):
             raise misplaced_error
+
     if not update["upgrades_virtual_server"]:
         return observed
     network_name = current.network_name
     if directory is None or not network_name:
         raise Refused(NO_DIRECTORY, remedy=_CONFIGURE_DIRECTORY)
+
     if session.caller.may_assume and _is_for_node(update, read_version_facts(session)):
         # A virtual server of Exchange 2000 upgrades itself when it comes online on an updated node.
         module = "virtual_server" if procedure_for(update).upgrade == "menu" else "cluster_group"
         upgraded = Expected(f"{name} is upgraded to {update['title']}", module)
         if _read_if_upgraded(directory, network_name, update) is None and session.caller.assumes(upgraded):
             return observed
+
     try:
         entry = session.wait(
             lambda: _read_if_upgraded(directory, network_name, update),
@@ -309,6 +312,7 @@ def unmet_preconditions(state: ClusterState, group: str, node: str, node_is_upda
     if not node_is_updated:
         updated = Expected(f"{node} has the update", "update_install")
         missing.append(UnmetPrecondition(f"{node} is not updated", f"Install the update on {node} first.", updated))
+
     offline = Expected(f"only the addresses, names and disks of {group} are online", "cluster_resource")
     kept = staying_online(state.to_dict(), group)
     members = state.resources_of(group)
@@ -319,6 +323,7 @@ def unmet_preconditions(state: ClusterState, group: str, node: str, node_is_upda
             missing.append(
                 UnmetPrecondition(what, f"{'Bring' if wanted == 'online' else 'Take'} {name} {wanted}.", offline)
             )
+
     if not any(resource.type == SYSTEM_ATTENDANT for resource in members.values()):
         missing.append(UnmetPrecondition("it has no System Attendant", "Specify the group of a virtual server."))
     if not any(resource.type == _DTC_TYPE and resource.state == "online" for resource in state.resources.values()):
@@ -364,10 +369,12 @@ def _run_custom_command(
         )
     rights = "a local administrator of the node and Exchange Full Administrator"
     check_account(account, password, "to upgrade a virtual server", rights)
+
     line = fill_command(template, group, network_name, node)
     folder = _job_folder(session, update, network_name)
     folder_name = folder.rpartition("\\")[2]
     setup_job = SetupJob(session, folder, f"mailops-{update['id']}-{folder_name}", f"the upgrade of {network_name}")
+
     state = setup_job.job.observe()
     if state.phase in ENDED_PHASES:
         # The job has ended, but the directory shows no upgrade. An earlier run has already reported this attempt.
@@ -378,6 +385,7 @@ def _run_custom_command(
             session.progress(f"upgrading {network_name} on {node} as {account}")
         # The parentheses separate this redirection from those in the custom command.
         state = setup_job.start([f'({line}) >"{setup_job.path(_OUTPUT_FILE)}" 2>&1'], account, password, rights=rights)
+
     state = setup_job.wait(state, limit)
     output = session.read_text(setup_job.path(_OUTPUT_FILE)) or ""
     setup_job.forget()
@@ -416,6 +424,7 @@ def _add_known_cause(
         if not session.caller.is_ours:
             next_step = "fix the cause"
         error.remedy = f"If the menu entry was missing, {_REINSTALL} Otherwise {next_step}."
+
     lines = [getattr(error, "output", "")]
     # A host that is lost cannot explain anything, and its loss has already been reported.
     with suppress(HostError):
@@ -475,6 +484,7 @@ def _operator_call(group: str, network_name: str, node: str, update: Update, cal
         task=f"Do not bring anything online: a later task has to do that {when}.",
         ad_hoc=f"This command leaves {group} offline. When it has succeeded, bring the group online on {node}.",
     )
+
     return Call(
         about=("virtual_server", network_name),
         computer=node,
