@@ -202,12 +202,12 @@ step:
   returned: when O(step) is specified
   type: dict
   sample:
-    index: 4
+    index: 14
     host: n2
     cluster: mail
-    step: move_group
+    step: verify_virtual_server
     object: EVS1
-    phase: free
+    phase: bring_over
     unpredictable: false
-    reason: A node is updated only while it owns no group.
+    reason: Users have their mail again before anything else begins.
 """

@@ -122,12 +122,12 @@ step:
   returned: when O(step) is specified
   type: dict
   sample:
-    index: 4
+    index: 12
     host: n2
     cluster: mail
-    step: move_group
+    step: limit_owners
     object: EVS1
-    phase: free
+    phase: bring_over
     unpredictable: false
-    reason: A node is updated only while it owns no group.
+    reason: 'Upgraded, it comes online on updated nodes only: the cluster must not try another one.'
 """

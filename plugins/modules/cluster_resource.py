@@ -208,12 +208,12 @@ step:
   returned: when O(step) is specified
   type: dict
   sample:
-    index: 4
+    index: 9
     host: n2
     cluster: mail
-    step: move_group
+    step: take_offline
     object: EVS1
-    phase: free
+    phase: bring_over
     unpredictable: false
-    reason: A node is updated only while it owns no group.
+    reason: EVS1 leaves N1, which is updated next.
 """

@@ -145,9 +145,9 @@ step:
     index: 4
     host: n2
     cluster: mail
-    step: move_group
-    object: EVS1
-    phase: free
+    step: stop_cluster_service
+    object: N2
+    phase: update
     unpredictable: false
-    reason: A node is updated only while it owns no group.
+    reason: It must be stopped during the installation.
 """

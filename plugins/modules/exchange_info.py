@@ -523,12 +523,12 @@ step:
   returned: when O(step) is specified
   type: dict
   sample:
-    index: 4
+    index: 8
     host: n2
     cluster: mail
-    step: move_group
-    object: EVS1
-    phase: free
+    step: verify_host
+    object: n2
+    phase: update
     unpredictable: false
-    reason: A node is updated only while it owns no group.
+    reason: The server has to report the new build.
 """

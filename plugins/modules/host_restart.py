@@ -197,12 +197,12 @@ step:
   returned: when O(step) is specified
   type: dict
   sample:
-    index: 4
+    index: 6
     host: n2
     cluster: mail
-    step: move_group
-    object: EVS1
-    phase: free
-    unpredictable: false
-    reason: A node is updated only while it owns no group.
+    step: restart_host
+    object: n2
+    phase: update
+    unpredictable: true
+    reason: Only if the installer requests it.
 """

@@ -558,12 +558,12 @@ step:
   returned: when O(step) is specified
   type: dict
   sample:
-    index: 4
+    index: 5
     host: n2
     cluster: mail
-    step: move_group
-    object: EVS1
-    phase: free
+    step: install_update
+    object: exchange2003-sp2
+    phase: update
     unpredictable: false
-    reason: A node is updated only while it owns no group.
+    reason: The server has service pack 1.
 """

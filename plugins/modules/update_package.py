@@ -191,12 +191,12 @@ step:
   returned: when O(step) is specified
   type: dict
   sample:
-    index: 4
-    host: n2
+    index: 0
+    host: n1
     cluster: mail
-    step: move_group
-    object: EVS1
-    phase: free
+    step: stage_package
+    object: exchange2003-sp2
+    phase: prepare
     unpredictable: false
-    reason: A node is updated only while it owns no group.
+    reason: Copying in advance keeps the downtime short.
 """

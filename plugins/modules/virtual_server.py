@@ -450,12 +450,12 @@ step:
   returned: when O(step) is specified
   type: dict
   sample:
-    index: 4
+    index: 11
     host: n2
     cluster: mail
-    step: move_group
+    step: upgrade_virtual_server
     object: EVS1
-    phase: free
+    phase: bring_over
     unpredictable: false
-    reason: A node is updated only while it owns no group.
+    reason: N2 is newer than EVS1; only the upgraded virtual server comes online there.
 """
