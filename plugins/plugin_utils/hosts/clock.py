@@ -8,6 +8,9 @@ from __future__ import annotations
 import time
 from collections.abc import Callable
 
+CLOCK_SKEW_SECONDS = 300.0
+"""Seconds by which a host's clock may differ from ours. Kerberos allows no more than five minutes in a domain."""
+
 
 class Clock:
     """Real time in epoch seconds. It does not jump when the clock of the control node is set."""

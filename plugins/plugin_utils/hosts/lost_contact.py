@@ -25,7 +25,7 @@ REFUSED_LOGONS = 3
 
 
 class LostContact:
-    """Time since the last response. ``notify``: receives the first report, to page somebody."""
+    """Time since the last response. ``notify``: receives each report, to page somebody."""
 
     def __init__(self, session: Session, timeout: float, notify: Callable[[str], None] | None) -> None:
         """Begin a wait of ``timeout`` seconds, while the host responds."""

@@ -15,7 +15,7 @@ from ...formats.host import Exchange
 from ...formats.update import Update
 from ...updates.setup_log import LOG_PATH, SetupRun, read_setup_log, read_working_runs
 from ...updates.versions import build_numbers
-from .outcome import Outcome, exit_code_text, shows_whole_update
+from .outcome import Outcome, exit_code_text, make_problem, shows_whole_update
 from .setup_troubles import explain, manual_recovery_advice
 
 _SETUP_RESUMES = "In the next run, Setup resumes where it failed."
@@ -40,16 +40,16 @@ def evaluate_setup(
     has_update = shows_whole_update(update, after)
     next_run = _describe_next_run(update, after)
     if interruption:
-        problem = _problem(f"Setup was interrupted {interruption}", next_run)
+        problem = make_problem(f"Setup was interrupted {interruption}", next_run)
         return Outcome(success=False, restart_required=has_update, problems=[problem])
     problems = _problems_in_log(update, run, exit_code, after)
     if not problems and exit_code:
         what = f"Setup ended with exit code {exit_code_text(exit_code)}, but its log shows no failure"
-        problems = [_problem(what, next_run)]
+        problems = [make_problem(what, next_run)]
     if not problems and not has_update:
         what = f"Setup reports success, but the server shows build {after['build']} instead of"
         remedy = f"Read {LOG_PATH}, and check that package.path points to Setup.exe on the new installation media."
-        problems = [_problem(f"{what} {update['result']['build']}", remedy)]
+        problems = [make_problem(f"{what} {update['result']['build']}", remedy)]
     return Outcome(success=not problems, restart_required=has_update, problems=problems)
 
 
@@ -82,10 +82,10 @@ def _problems_in_log(
         exit_code_clause = f" and ended with exit code {exit_code_text(exit_code)}" if exit_code else ""
         what = f"Setup wrote nothing to {LOG_PATH}{exit_code_clause}"
         remedy = "Check that the setup account can read the installation media (package.path)."
-        return [_problem(what, remedy)]
+        return [make_problem(what, remedy)]
     if run.version and build_numbers(run.version)[:3] != build_numbers(update["result"]["build"])[:3]:
         what = f"Setup version {run.version} ran instead of Setup for {update['title']}"
-        return [_problem(what, "Set package.path to Setup.exe on the new installation media.")]
+        return [make_problem(what, "Set package.path to Setup.exe on the new installation media.")]
     if run.result == "succeeded":
         return []
     problems = []
@@ -93,9 +93,9 @@ def _problems_in_log(
         remedy = trouble["remedy"]
         if trouble["id"] in _REPAIRED_BY_NEXT_RUN:
             remedy = _RUN_REPAIRS if shows_whole_update(update, after) else _NEXT_RUN_REPAIRS
-        problems.append(_problem(f"{trouble['explanation']} ({trouble['evidence']})", remedy))
+        problems.append(make_problem(f"{trouble['explanation']} ({trouble['evidence']})", remedy))
     if not problems:
-        return [_problem("the Setup log does not show how Setup ended", _describe_next_run(update, after))]
+        return [make_problem("the Setup log does not show how Setup ended", _describe_next_run(update, after))]
     if run.result != "unfinished":
         problems[-1]["remedy"] += f" {manual_recovery_advice(run) or _describe_next_step(update, run, after)}"
     return problems
@@ -111,7 +111,3 @@ def _describe_next_step(update: Update, run: SetupRun, after: Exchange) -> str:
 
 def _describe_next_run(update: Update, after: Exchange) -> str:
     return _NOT_REPEATED if shows_whole_update(update, after) else _SETUP_RESUMES
-
-
-def _problem(what: str, remedy: str) -> dict[str, str]:
-    return {"what": what, "remedy": remedy}

@@ -63,7 +63,7 @@ def evaluate_job(
     else:
         remedy = (
             "Read the installer log and the System log. Run the update manually until it finishes without errors, "
-            f"delete the folder {installer.folder} on the server."
+            f"and delete the folder {installer.folder} on the server."
         )
     problem = {"what": f"the installation was interrupted {interruption}", "remedy": remedy}
     # All other problems follow from the interruption, and end with it.

@@ -43,7 +43,7 @@ class Outcome:
 
     def with_mark(self, what: str, remedy: str) -> Outcome:
         """Return the failure with the problem of its mark, right behind the cause. The last lines show only a few."""
-        mark = _problem(what.rstrip("."), remedy)
+        mark = make_problem(what.rstrip("."), remedy)
         return replace(self, problems=[*self.problems[:1], mark, *self.problems[1:]])
 
 
@@ -142,7 +142,7 @@ def evaluate_installation(
     # If wusa.exe has failed, the missing update is no second problem.
     if not is_shown and not (problems and is_msu(update)):
         problems.append(
-            _problem(
+            make_problem(
                 f"the host does not show {_expected_level(update)}: it shows {_actual_level(update, after)}",
                 f"Read the installer log, and fix the cause. {'' if problems else missing_key_advice(update)}".strip(),
             )
@@ -150,7 +150,7 @@ def evaluate_installation(
     elif meaning is not None and not meaning["success"] and (not is_msu(update) or shows_whole_update(update, after)):
         # A pending restart does not prove a Windows update that has failed: another installer may have asked for it.
         problems.append(
-            _problem(
+            make_problem(
                 f"the host shows {_expected_level(update)} although the exit code means failure",
                 "Read the installer log. The update has to be installed again, without errors.",
             )
@@ -194,7 +194,7 @@ def _log_contradiction(update: Update, lines: Sequence[str]) -> dict[str, str]:
         )
         if is_msu(update):
             remedy += " Otherwise first install it again manually, because the next run goes by the registry."
-    return _problem(f"only the log contradicts the registry, which shows {_expected_level(update)}", remedy)
+    return make_problem(f"only the log contradicts the registry, which shows {_expected_level(update)}", remedy)
 
 
 def _exit_code_problems(exit_code: int, meaning: ExitCode | None, log_path: str | None) -> list[dict[str, str]]:
@@ -202,11 +202,11 @@ def _exit_code_problems(exit_code: int, meaning: ExitCode | None, log_path: str 
     what = f"the installer ended with exit code {exit_code_text(exit_code)}"
     if meaning is None:
         remedy = "Look up the code and add it to exit_codes in a catalogue file, or read the log."
-        return [_problem(f"{what}, whose meaning is unknown", remedy)]
+        return [make_problem(f"{what}, whose meaning is unknown", remedy)]
     if meaning["success"]:
         return []
     remedy = meaning.get("remedy", "Fix the cause.") + f" The installer log is {log_path or 'unknown'}."
-    return [_problem(f"{what}: {meaning['meaning']}", remedy)]
+    return [make_problem(f"{what}: {meaning['meaning']}", remedy)]
 
 
 def superseded_by(update: Update, exit_code: int | None, exchange: Exchange) -> list[str]:
@@ -258,13 +258,13 @@ def log_problems(update: Update, lines: Iterable[str]) -> list[dict[str, str]]:
         elif _is_failure(text, log["failure"]):
             open_errors.append(text)
     problems = [
-        _problem(f"a file was in use during the installation: {name}", _file_in_use_remedy(name, update["product"]))
+        make_problem(f"a file was in use during the installation: {name}", _file_in_use_remedy(name, update["product"]))
         for name in files_in_use(update, lines)
     ]
     if open_errors and _logs_cause_before_code(update):
         open_errors[0] = _with_lines_before(open_errors[0], lines)
     problems += [
-        _problem(f"the installer log says: {text}", "Fix the cause.")
+        make_problem(f"the installer log says: {text}", "Fix the cause.")
         for text in dict.fromkeys([*open_errors, *final_errors])
     ]
     return problems
@@ -337,5 +337,6 @@ def _actual_level(update: Update, exchange: Exchange) -> str:
     return f"service pack {exchange['service_pack']} (build {exchange['build']})"
 
 
-def _problem(what: str, remedy: str) -> dict[str, str]:
+def make_problem(what: str, remedy: str) -> dict[str, str]:
+    """Return one of the ``problems`` of an outcome."""
     return {"what": what, "remedy": remedy}

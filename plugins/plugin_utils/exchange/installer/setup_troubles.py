@@ -14,7 +14,7 @@ from ...updates import setup_log
 from ...updates.setup_log import SetupRun
 from ..catalogue.builds import load_data
 
-Trouble = dict[str, str]
+FailureCause = dict[str, str]
 
 _MANUAL_RECOVERY_ADVICE = {
     "graphical": (
@@ -61,11 +61,11 @@ def phrases() -> list[str]:
     return [*setup_log.PHRASES, *sorted(first_phrases | rules)]
 
 
-def explain(run: SetupRun) -> list[Trouble]:
+def explain(run: SetupRun) -> list[FailureCause]:
     """Return each cause, or [] without errors: ``id``, ``explanation``, ``remedy``, ``source``, ``evidence``."""
     if not _has_failed(run):
         return []
-    causes: list[Trouble] = []
+    causes: list[FailureCause] = []
     for key, evidence in _find_troubles(run):
         entry = _troubles()[key]
         causes.append(
@@ -190,7 +190,7 @@ def _is_known(run: SetupRun, sentence: str) -> bool:
     )
 
 
-def _unknown_prerequisite(sentence: str) -> Trouble:
+def _unknown_prerequisite(sentence: str) -> FailureCause:
     """Return a prerequisite that the table lacks. Setup itself says what to do."""
     return {
         "id": "unknown",
@@ -201,7 +201,7 @@ def _unknown_prerequisite(sentence: str) -> Trouble:
     }
 
 
-def _unknown_failure(run: SetupRun) -> Trouble:
+def _unknown_failure(run: SetupRun) -> FailureCause:
     """Return a problem of unknown cause, with the last errors that setup has logged."""
     # The most telling kind of lines that the log has.
     lines = run.errors or run.unmarked_errors or run.warnings or run.inabilities

@@ -12,13 +12,11 @@ from dataclasses import dataclass
 from functools import cache
 from typing import NotRequired, TypedDict
 
+from ...hosts.clock import CLOCK_SKEW_SECONDS
 from ...hosts.errors import CommandFailed, HostError, WaitTimeout
 from ...hosts.session import Event, Session
 from ..catalogue.builds import load_data
 
-APPLICATION_LOG = "Application"
-CLOCK_SKEW_SECONDS = 300.0
-"""Seconds by which a host's clock may differ from ours. Kerberos allows no more than five minutes in a domain."""
 _MAX_EVENTS = 20
 _RESOURCE_FAILED = 1069
 """The event of ClusSvc that names a failed resource [V, KB 883732]. Without it, a run tries the resource again."""
@@ -114,7 +112,7 @@ def recent_events(session: Session, since: float) -> list[Event]:
     known_events = [(sign["source"], number) for sign in _all_signs() for number in sign.get("event", [])]
     try:
         return session.events(
-            APPLICATION_LOG,
+            "Application",
             source=sorted({source for source, _number in known_events}),
             ids=sorted({number for _source, number in known_events}),
             since=since - CLOCK_SKEW_SECONDS,

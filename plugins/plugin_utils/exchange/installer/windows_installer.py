@@ -15,11 +15,11 @@ import re
 from collections.abc import Iterable, Mapping, Sequence
 
 from ...formats.update import Update
+from ...hosts.clock import CLOCK_SKEW_SECONDS
 from ...hosts.errors import HostError
 from ...hosts.lost_contact import CONNECTION_ERRORS
 from ...hosts.models import Event
 from ...hosts.session import Session
-from .virtual_server_troubles import APPLICATION_LOG, CLOCK_SKEW_SECONDS
 
 _EVENT_SOURCE = "MsiInstaller"
 _INSTALLED_EVENT = 1022
@@ -47,7 +47,7 @@ def add_installer_cause(
     """
     first, *others = map(dict, problems)
     try:
-        events = session.events(APPLICATION_LOG, source=_EVENT_SOURCE, since=since - CLOCK_SKEW_SECONDS)
+        events = session.events("Application", source=_EVENT_SOURCE, since=since - CLOCK_SKEW_SECONDS)
     except HostError as error:
         session.trace(f"the event log cannot be searched for the cause: {error.message}")
         return [first, *others]
@@ -87,7 +87,7 @@ def installed_at(session: Session, update: Update, since: float | None) -> float
 def read_results(session: Session, since: float | None) -> list[Event]:
     """Return the results of patches, newest first, or none if the event log cannot be searched."""
     try:
-        return session.events(APPLICATION_LOG, source=_EVENT_SOURCE, ids=_RESULT_EVENTS, since=since)
+        return session.events("Application", source=_EVENT_SOURCE, ids=_RESULT_EVENTS, since=since)
     except CONNECTION_ERRORS:
         raise
     except HostError as error:

@@ -28,6 +28,7 @@ from ..state_files.server_record import (
 
 def block(session: Session, shell: ExchangeShell, member: str) -> None:
     """Block the member, unless it is blocked already, has begun maintenance mode, or has no saved database layout."""
+    # A prefetched answer is used once, and the record is read twice: here, and by write_entries.
     session.ask_ahead(commands_to_prefetch(session, DAG_LAYOUT, DAG_LAYOUT))
     record = read_record(session)
     saved = record.get(DAG_LAYOUT)
