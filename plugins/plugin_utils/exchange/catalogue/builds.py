@@ -176,6 +176,7 @@ def store_version_mismatch(
         return f"store.exe has version {version}, which is not an Exchange {product} version"
     if ".".join(map(str, numbers[:2])) != entry["version"]:
         return f"store.exe has version {version}, which is not an Exchange {product} version ({entry['version']})"
+
     minimum_versions = [
         (entry["store"].get(service_pack), f"service pack {service_pack}" if service_pack else "no service pack")
     ]
@@ -184,9 +185,11 @@ def store_version_mismatch(
     for minimum, name in minimum_versions:
         if minimum and numbers < version_tuple(str(minimum)):
             return f"store.exe has version {version}, but {minimum} is expected with {name}"
+
     lowest_build = max(first_build(product, service_pack) or 0, build or 0)
     if numbers[2] < lowest_build:
         return f"store.exe has version {version}, but build {lowest_build} or later is expected"
+
     last_fix = entry.get("last_store_fix", {}).get(service_pack)
     if last_fix and numbers <= version_tuple(last_fix):
         return None

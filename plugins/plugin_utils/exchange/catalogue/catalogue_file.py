@@ -149,6 +149,7 @@ def _read_entry(file: CatalogueFile, key: str, written: Mapping[Any, Any]) -> di
     for name, keys in (("package", PACKAGE_DEFAULTS), ("log", LOG_DEFAULTS), ("result", RESULT_KEYS)):
         if isinstance(entry.get(name), dict):
             entry[name] = _rename_keys(file, f"{key}.{name}", entry[name], tuple(keys))
+
     if isinstance(entry.get("exit_codes"), dict):
         entry["exit_codes"] = {
             _read_number(code): _rename_keys(file, f"{key}.exit_codes.{code}", meaning, _EXIT_CODE_KEYS)
@@ -156,11 +157,13 @@ def _read_entry(file: CatalogueFile, key: str, written: Mapping[Any, Any]) -> di
             else meaning
             for code, meaning in entry["exit_codes"].items()
         }
+
     for name in _NUMBER_KEYS:
         if name in entry:
             entry[name] = _read_number(entry[name])
     if entry.get("databases") is False:
         entry.setdefault("database_minutes", 0)
+
     if isinstance(entry.get("product"), int | float):
         entry["product"] = str(entry["product"])
     if "kb" in entry:
@@ -170,10 +173,12 @@ def _read_entry(file: CatalogueFile, key: str, written: Mapping[Any, Any]) -> di
             name: _read_article(value) if name == "hotfix" else _read_number(value)
             for name, value in entry["result"].items()
         }
+
     if entry.get("answer_file"):
         entry["answer_file"] = _convert(file, f"{key}.answer_file", _read_answer_path, entry["answer_file"])
     if isinstance(entry.get("requires"), list):
         entry["requires"] = [_read_requirement(requirement) for requirement in entry["requires"]]
+
     package = entry.get("package")
     if isinstance(package, dict):
         for name, read_value in (("size", _read_size), ("sha256", _read_hash), ("path", _read_path)):

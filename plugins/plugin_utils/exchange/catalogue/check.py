@@ -252,14 +252,17 @@ def _check_answer_file(key: str, update: dict[str, Any]) -> None:
         raise Mistake(f"{key}.answer_file", "the path of a file on the control node is expected")
     if not kind_of(update).is_service_pack or update["product"] not in ("2000", "2003") or update["edition"]:
         raise Mistake(f"{key}.answer_file", "only a service pack of Exchange 2000 or 2003 takes one: null is expected")
+
     package_path = update["package"]["path"]
     if update["command"] or not package_path:
         return
+
     if update["extract"]:
         # The trial of the unpacking would start Setup on a server that is in service.
         if "{package}" in update["extract"] and re.search(r"[\\/]i386[\\/]update\.exe$", package_path, re.IGNORECASE):
             raise Mistake(f"{key}.package.path", "this Setup is already unpacked, so extract: null is expected with it")
         return
+
     # From anywhere else, update.exe would be copied without the files that it installs.
     if not re.fullmatch(r"[a-z]:\\(.*\\)?update\.exe", package_path, re.IGNORECASE):
         expected = (
@@ -301,20 +304,24 @@ def _check_cumulative(key: str, update: dict[str, Any]) -> None:
     is_cumulative = kind_of(update).is_cumulative_update
     if is_cumulative and not has_four_part_build(update):
         raise Mistake(f"{key}.result", "build: its four numbers are expected, as in 15.2.1748.10")
+
     upgrades = update["upgrades"]
     is_valid = (
         isinstance(upgrades, dict) and bool(upgrades) == is_cumulative and all(map(build_numbers, upgrades.values()))
     )
     if not is_valid:
         raise Mistake(f"{key}.upgrades", "products with the lowest build are expected (cumulative updates only)")
+
     choices = update["choices"]
     for name, chosen in choices.items() if isinstance(choices, dict) else [("", None)]:
         if name not in CHOICES or not is_cumulative:
             raise Mistake(f"{key}.choices", f"{' and '.join(CHOICES)} are expected (cumulative updates only)")
         if chosen is not None and not _is_valid_choice(name, chosen):
             raise Mistake(f"{key}.choices.{name}", f"{_one_of(CHOICES[name])} is expected")
+
     if is_cumulative != isinstance(update["licence"], str):
         raise Mistake(f"{key}.licence", "the switch that accepts it is expected (cumulative updates only)")
+
     numbers = update["directory"]
     if numbers is not None:
         is_valid = (
@@ -326,10 +333,12 @@ def _check_cumulative(key: str, update: dict[str, Any]) -> None:
         if not is_valid:
             expected = f"the numbers of {', '.join(DIRECTORY_PARTS)} are expected (cumulative updates only)"
             raise Mistake(f"{key}.directory", expected)
+
     tenant = update["tenant_configuration"]
     if tenant is not None and not (is_cumulative and isinstance(tenant, str) and tenant):
         expected = "the path of a file with the Exchange Online settings is expected (cumulative updates only)"
         raise Mistake(f"{key}.tenant_configuration", expected)
+
     path = str(update["package"].get("path") or "")
     # An image is allowed on the control node, which can read it and copies its files in any case.
     allowed_ending = r"[\\/]setup\.exe$" if is_windows_path(path) else r"([\\/]setup\.exe|\.iso)$"

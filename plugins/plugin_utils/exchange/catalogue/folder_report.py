@@ -44,6 +44,7 @@ def examine_folders(sources: Sequence[str], folders: Folders) -> FolderReport:
         if unproved := update["package"].get("unproved"):
             report.refused.append((unproved["what"], unproved["remedy"]))
             refused_paths.append(Path(unproved["path"]))
+
     for file in _folder_contents(sources):
         if any(path.is_relative_to(file) for path in refused_paths):
             continue

@@ -65,6 +65,7 @@ def parse_document(pieces: Iterable[bytes]) -> Document:
     parser.EndElementHandler = reader.end
     parser.CharacterDataHandler = reader.add_text
     parser.StartDoctypeDeclHandler = _refuse_doctype
+
     size = 0
     parsed_size = 0
     try:
@@ -78,6 +79,7 @@ def parse_document(pieces: Iterable[bytes]) -> Document:
             parsed_size = max(parsed_size, parser.CurrentByteIndex)
             if size - parsed_size > _LONGEST_TAG:
                 raise ValueError("it has a tag or a comment of more than 1 MB")
+
         if not size:
             raise ValueError("it is empty")
         parser.Parse("", True)

@@ -80,6 +80,7 @@ def exchange_updates(documents: Sequence[Document], since: date) -> ExchangeUpda
             if _adds_to_catalogue(row, known, since)
         }
     )
+
     faults = _find_faults(rows, known)
     valid_rows = [row for row in rows if row not in faults]
     last_months = {(row.product, row.cu): row.month for row in valid_rows}
@@ -94,6 +95,7 @@ def exchange_updates(documents: Sequence[Document], since: date) -> ExchangeUpda
         else:
             unclear.add(UnclearRow(f"{row.month:%Y-%m}", row.product, row.cu, row.kb))
             notes.append(f"{row.describe()}, but {fault}. It is left out, and proves no such server to be patched.")
+
     last_rows = {row.build: row for row in valid_rows}.values()
     updates = [published_update(row.build, row.kb, f"{row.month:%Y-%m}") for row in last_rows]
     updates.sort(key=lambda update: (update.month, build_numbers(update.build)))

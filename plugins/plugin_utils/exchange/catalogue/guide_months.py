@@ -40,10 +40,12 @@ def make_guide(documents: Iterable[Document], since: date, today: date) -> tuple
     by_month = {document.month: document for document in best_last}
     if by_month and max(by_month) > today + timedelta(days=1):
         raise Refused(f"{document_id(max(by_month))} is in the future", remedy="Check the control node's clock.")
+
     patch_tuesday = last_patch_tuesday(today)
     current_month = patch_tuesday.replace(day=1)
     updates, unclear, notes = exchange_updates(list(by_month.values()), since)
     first_needed = min(_last_month_with_updates(updates, since), _month_before(patch_tuesday))
+
     for month in reversed(months_to_read(since, patch_tuesday)):
         if month in by_month and _is_complete(by_month[month]):
             continue
@@ -54,6 +56,7 @@ def make_guide(documents: Iterable[Document], since: date, today: date) -> tuple
                 remedy=f"Microsoft completes it on {_patch_tuesday(month)}, at times hours late. Get it after that.",
             )
         notes.append(f"The document {document_id(month)} {state}. Later updates contain its fixes.")
+
     earlier_documents = [document for month, document in by_month.items() if month < current_month]
     unclear_windows_rows = unclear_windows(by_month[current_month], earlier_documents)
     notes += [
@@ -62,6 +65,7 @@ def make_guide(documents: Iterable[Document], since: date, today: date) -> tuple
         "no such server to be patched."
         for row in unclear_windows_rows
     ]
+
     guide = Guide(
         since=since,
         # A saved or cached document proves nothing about the days after its last revision. That date may go

@@ -46,9 +46,11 @@ def windows_builds(current: Document, earlier: Sequence[Document]) -> dict[str, 
         rows = _rows([current], os_build)
         if not _cumulative_rows(rows):
             continue
+
         earlier_updates = _cumulative_rows(_rows(earlier, os_build))
         newest = max(_cumulative_rows(rows) + earlier_updates)
         older_revisions = [row.revision for row in earlier_updates if row.revision < newest.revision]
+
         hotpatches = {}
         if older_revisions and _rows([last_month], os_build) and os_build >= _FIRST_WITH_HOTPATCHES:
             # Only its revision shows to which month a hotpatch belongs.

@@ -85,10 +85,12 @@ def _of_short_entry(key: str, entry: Mapping[str, Any]) -> dict[str, Any]:
     name = _NAME.fullmatch(key)
     if not name or "tasks" in entry or has_four_part_build(entry):
         return {}
+
     product = next(version for version in _table("versions") if version.replace(".", "") == name["version"])
     identity = {"kind": "hotfix", "product": product}
     if any(entry.get(field, value) != value for field, value in identity.items()):
         return {}
+
     number = name["number"]
     defaults = {
         **_of_version(product),
@@ -99,6 +101,7 @@ def _of_short_entry(key: str, entry: Mapping[str, Any]) -> dict[str, Any]:
     }
     if name["service_pack"]:
         defaults["from"] = [{"service_pack": int(name["service_pack"])}]
+
     file = _file_name(entry)
     if not _has_usual_name(product, number, file):
         if _has_name_of_55(product, number, file) and _can_be_proved(entry["package"]):
@@ -106,6 +109,7 @@ def _of_short_entry(key: str, entry: Mapping[str, Any]) -> dict[str, Any]:
             defaults["digest_command"] = None
         else:
             defaults["command"] = None
+
     if defaults.get("returns_early"):
         folder = f"Q{number}" if file.upper().startswith("Q") else number
         defaults["log"] = {**defaults["log"], "path": rf"{{exchange}}\{folder}\INSTALL.LOG"}
@@ -155,6 +159,7 @@ def describe_own_hotfix(update: Update) -> Iterator[str]:
     """Yield the plan's notices on a site's own hotfix: what was assumed, and which safeguards it lacks."""
     if "own_hotfix" not in update:
         return
+
     key = update["id"]
     own_keys = update["own_hotfix"]["own_keys"]
     if update["own_hotfix"]["is_short"]:
@@ -165,8 +170,10 @@ def describe_own_hotfix(update: Update) -> Iterator[str]:
         for name, advice in _SAFEGUARDS.items():
             if name in _of_version(update["product"]) and name not in own_keys:
                 yield f"{key}.{name} is not set. {advice}"
+
     if not effective_log_path(update):
         yield f"{key}.log.path is not set, so a file in use is not noticed. Set it to the installer's log."
+
     rollup = _table("rollups").get(update["product"])
     if rollup and "requires" not in own_keys and rollup["from"] in update["from"]:
         yield (

@@ -92,6 +92,7 @@ def load(
             file = read(path, dict.fromkeys(key for source in sources for key in source.entries))
             sources.append(file)
             custom_files.append(file)
+
     known_keys = {key for source in sources for key in source.entries}
     choices = site_choices(source.entries for source in sources[1:])
     updates: dict[str, Update] = {key: _shallow_copy(update) for key, update in _builtin_updates().items()}
@@ -100,24 +101,29 @@ def load(
         entry: Any = {}
         for source in sources_of_key:
             entry = merge(entry, _without_empty_log(source, key))
+
         # The hash in a file is a demand on the package, which the hash of a folder's package does not replace.
         files_with_hash = [file for file in custom_files if _hash_in(file.entries.get(key, {}))]
         if files_with_hash and isinstance(entry["package"], dict):
             entry["package"]["sha256"] = _hash_in(files_with_hash[-1].entries[key])
+
         if key not in _builtin_file().entries and not is_msu(entry):
             entry = merge(hotfixes.site_defaults(key, entry), entry)
         if any("command" in file.entries.get(key, {}) for file in custom_files):
             entry.pop("digest_command", None)
+
         try:
             update = _complete(key, apply_site_choices(complete_new_entry(key, entry), choices), known_keys)
         except Mistake as mistake:
             raise _locate_mistake(mistake, key, entry, sources_of_key) from None
+
         if not any("final" in _log_in(file.entries.get(key, {})) for file in custom_files):
             update["log"]["final"] = _inherited_final_phrases(update)
         if for_digests:
             _keep_approved_log_path(update, [source.entries[key] for source in sources_of_key])
         if find_log_path_problem(update):
             update["log_path_source"] = _locate_key(f"{key}.log.path", sources_of_key)
+
         sources_of_path = [source for source in sources_of_key if source.has(f"{key}.package.path")]
         package_source = (sources_of_path or files_with_hash or sources_of_key)[-1]
         updates[key] = with_files(package_source, update, folders, needed=key in needed)
@@ -128,6 +134,7 @@ def load(
             if update.get(task):
                 task_source = next(source for source in reversed(sources_of_key) if task in source.entries[key])
                 updates[key] = with_task_file(task_source, updates[key], task, folders, needed=key in needed)
+
     return updates
 
 
@@ -304,6 +311,7 @@ def _complete(key: str, entry: Mapping[str, Any], known: set[str]) -> Update:
     if is_msu(entry):
         result = {"result": {"hotfix": entry["kb"]}} if entry.get("kb") else {}
         entry = merge({**load_data("msu.yml"), **result}, entry)
+
     entry = with_cumulative_defaults(with_defaults(hotfixes.with_implied_databases(entry)))
     update = {**copy.deepcopy(DEFAULTS), **entry, "id": key}
     for name, defaults in (("package", PACKAGE_DEFAULTS), ("log", LOG_DEFAULTS)):
@@ -311,6 +319,7 @@ def _complete(key: str, entry: Mapping[str, Any], known: set[str]) -> Update:
         if given is not None and not isinstance(given, dict):
             raise Mistake(f"{key}.{name}", "a mapping is expected")
         update[name] = {**copy.deepcopy(defaults), **(given or {})}
+
     if isinstance(update["requires"], list):
         # YAML 1.1 reads a bare "on" as true.
         update["requires"] = [
@@ -319,9 +328,11 @@ def _complete(key: str, entry: Mapping[str, Any], known: set[str]) -> Update:
             else requirement
             for requirement in update["requires"]
         ]
+
     check(key, update)
     for index, requirement in enumerate(update["requires"]):
         if requirement["update"] not in known or requirement["update"] == key:
             raise Mistake(f"{key}.requires[{index}].update", "the id of another update in the catalogue is expected")
+
     update["exit_codes"] = {code: {"restart": False, **meaning} for code, meaning in update["exit_codes"].items()}
     return as_update(update)

@@ -154,12 +154,14 @@ def read_folder(
         files = sorted(
             file for file in Path(path).iterdir() if file.suffix.lower() in _PACKAGE_SUFFIXES and file.is_file()
         )
+
     # The order of the keys is that of the updates in a plan, and so a part of its digest.
     candidates: dict[str, list[_Candidate]] = {}
     for file in sorted(files, key=lambda file: _PACKAGE_SUFFIXES.index(file.suffix.lower())):
         with _collect_error(file, unusable):
             if candidate := _identify(file, known, find_hash, cache_folder):
                 candidates.setdefault(candidate.key, []).append(candidate)
+
     for key, candidates_of_update in candidates.items():
         best = max(candidates_of_update, key=lambda candidate: candidate.rank)
         with _collect_error(best.file, unusable):
@@ -168,6 +170,7 @@ def read_folder(
             if newest.build > best.build:
                 # It may be a new release of the update, which must not be passed over in silence.
                 raise newest.unproved_error()
+
     with _collect_error(path, unusable):
         _check_cabinets(Path(path), files, [*known.values(), *entries.values()])
     with _collect_error(path, unusable):
@@ -377,6 +380,7 @@ def _recognise_medium(
         ]
         if its_builds:
             return key, {"result": {"build": its_builds[0]}}
+
     if new_build := next(filter(cumulative_updates.is_newer_than_table, builds), None):
         name = medium.parent.name if medium.name.lower() == _SETUP else medium.name
         number = CU_PATTERN.search(name)
@@ -387,6 +391,7 @@ def _recognise_medium(
             number = None
             key = cumulative_update_key({"product": product_of(new_build), "name": update})
         return key, cumulative_updates.new_entry(new_build, update if number else None)
+
     raise PackageError(
         medium,
         f"is Exchange installation media with {', '.join(builds) or 'no version'}, which is older than every "
@@ -543,6 +548,7 @@ def recognise_windows(
     articles = articles_in(metadata) or articles_in(file.name)
     if not articles:
         return "", {}
+
     stack_builds = [int(build) for build in _SERVICING_STACK.findall(metadata) or _SERVICING_STACK.findall(file.name)]
     by_server_name = [name for name in MODERN_WINDOWS.values() if name in re.sub(r"[\s_-]", "", file.name.casefold())]
     by_signed_number = _systems_by_number(metadata)
@@ -550,6 +556,7 @@ def recognise_windows(
     by_stack = [MODERN_WINDOWS[build] for build in stack_builds if build in MODERN_WINDOWS]
     by_signed_stack = by_stack if _SERVICING_STACK.search(metadata) else []
     systems = by_signed_stack or by_signed_number or by_stack or by_server_name or by_number_in_name
+
     if not systems and not stack_builds:
         raise PackageError(
             file,
@@ -558,6 +565,7 @@ def recognise_windows(
         )
     if not systems:
         return "", {}
+
     known_key = next((key for key, entry in known.items() if entry.get("kb") == articles[0] and _is_msu(entry)), None)
     year = systems[0].removeprefix("server")
     title = f"Update {articles[0]} for Windows Server {year.upper().replace('R2', ' R2')}"

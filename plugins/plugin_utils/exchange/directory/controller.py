@@ -159,6 +159,7 @@ class Directory:
             )
         if ca_file and not Path(ca_file).is_file():
             raise DirectoryError(f"the CA file {ca_file} does not exist", remedy="Correct the path of ca_file.")
+
         self.uri = uri
         self.host = host
         self.name = host.partition("%")[0]
@@ -172,6 +173,7 @@ class Directory:
         self.timeout = max(int(timeout), 1)
         self.tls_minimum = tls_minimum
         self.kerberos_only = kerberos_only
+
         self.step_session: Session | None = None
         """Session of the step that reads. It waits for the domain controller, as it does for its host."""
         self._tls_error: BaseException | None = None
@@ -405,6 +407,7 @@ class Directory:
                     account = principal(self.user, [self.name], is_realm)
                     protocol = "kerberos" if self.kerberos_only else "negotiate"
                     result = connection.log_on_sealed(self.user, account, self._password, self.name, protocol)
+
                 if result.result_code != LDAPResultCode.SUCCESS:
                     raise_if_busy(result, self.uri)
                     raise bind_refused_error(self.uri, self.user, result, connection.kerberos_error)
@@ -418,6 +421,7 @@ class Directory:
                 raise no_ticket_error(self.uri, self.user, error) from error
             text = " ".join(str(error).split())[:300]
             raise DirectoryError(f"{self.user} cannot log on to {self.uri}: {text}", remedy=_USE_OTHER_LOGON) from error
+
         self._logon_accepted = True
 
     def _tls_context(self) -> ssl.SSLContext:

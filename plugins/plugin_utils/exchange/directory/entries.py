@@ -36,6 +36,7 @@ def describe_servers(entries: Iterable[Mapping[str, list[str]]]) -> dict[str, Di
         name = entry.value("name") or entry.value("cn")
         if not name or is_conflict_object(attributes):
             continue
+
         serial_number = entry.value("serialNumber", "")
         serial = parse_serial(serial_number)
         build = build_of_serial(serial_number)

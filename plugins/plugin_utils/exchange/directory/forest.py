@@ -201,10 +201,12 @@ class Forest(Directory):
             raise
         except DirectoryError:
             entries = []
+
         domains = list(filter(None, (_domain_of(entry.value("nCName", "")) for entry in entries)))
         account_suffix = self.user.partition("@")[2].lower()
         trusted_domains = [*domains, account_suffix] if "." in account_suffix else domains
         trusted_suffixes = tuple(f".{domain}" for domain in trusted_domains)
+
         for server in servers.values():
             address = str(server["fqdn"] or "").removesuffix(".")
             if domains and "." in address and not f".{address}".endswith(trusted_suffixes):
@@ -294,11 +296,13 @@ class Forest(Directory):
             accounts = search_names(connection, domain, f"(&(objectClass=user){account_filter})")
             if len(accounts) != 1:
                 return None, None
+
             manager_groups = search_names(connection, domain, _MANAGERS_FILTER)
             memberships = [
                 bool(search_names(connection, accounts[0], f"(memberOf:{_IN_CHAIN}:={escape_filter_value(group)})"))
                 for group in manager_groups
             ]
+
             account_entries = other._read(
                 connection, accounts[0], "(objectClass=*)", [_GROUPS_ATTRIBUTE], scope=SearchScope.BASE
             )
@@ -333,6 +337,7 @@ class Forest(Directory):
             server_dn = dn.partition(",")[2]
             if dn.startswith("cn=ntds settings,") and server_dn in entries:
                 controllers[dn] = _describe_controller(Entry("server", entries[server_dn], self.uri))
+
         schema = self._naming(connection, "schemaNamingContext")
         master_dn = self._read_value(connection, schema, "dMD", "fSMORoleOwner") or ""
         servers = describe_servers(self._search(connection))
@@ -341,6 +346,7 @@ class Forest(Directory):
         if master and computer:
             # A computer of another domain is unknown here, so its system stays null.
             master["system"] = self._read_value(connection, computer, "computer", "operatingSystem")
+
         return _Layout(
             controllers=sorted(controllers.values(), key=lambda controller: controller["name"]),
             master=master,

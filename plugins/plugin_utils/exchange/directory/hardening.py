@@ -79,6 +79,7 @@ def _denied_attributes(descriptor: bytes) -> Iterator[tuple[UUID, UUID]]:
     dacl_offset = int.from_bytes(descriptor[16:20], "little")
     if not dacl_offset:
         return
+
     count = int.from_bytes(descriptor[dacl_offset + 4 : dacl_offset + 6], "little")
     offset = dacl_offset + 8
     for unused in range(count):
@@ -87,6 +88,7 @@ def _denied_attributes(descriptor: bytes) -> Iterator[tuple[UUID, UUID]]:
         if size < 4:
             return
         offset += size
+
         if entry[0] != _DENIED_OBJECT or len(entry) < 44:
             continue
         mask = int.from_bytes(entry[4:8], "little")

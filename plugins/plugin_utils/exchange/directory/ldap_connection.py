@@ -177,6 +177,7 @@ class LdapConnection:
         scope = SearchScope.SUBTREE if scope is None else scope
         self._search_deadline = time.monotonic() + _SEARCH_TIMEOUT_FACTOR * self._timeout
         self._bytes_left = _MAX_SEARCH_BYTES
+
         entries: list[dict[str, Any]] = []
         cookie: bytes | None = None if scope == SearchScope.BASE else b""
         while True:
@@ -186,11 +187,13 @@ class LdapConnection:
             search = Search(base, condition, scope, attributes, more=bool(cookie))
             page = self._search_once(search, [*controls, *paging])
             entries += page.entries
+
             cookie = next(
                 (control.cookie for control in page.controls if isinstance(control, sansldap.PagedResultControl)), b""
             )
             if not cookie or page.result.result_code != LDAPResultCode.SUCCESS:
                 break
+
         for entry in entries:
             self._complete_values(entry)
         return Found(page.result, entries)
@@ -256,8 +259,10 @@ class LdapConnection:
         if self._search_deadline:
             deadline = min(deadline, self._search_deadline)
             bytes_left = self._bytes_left
+
         self._socket.settimeout(self._timeout)
         self._send()
+
         messages: list[Any] = []
         while not messages or isinstance(messages[-1], sansldap.SearchResultEntry | sansldap.SearchResultReference):
             self._socket.settimeout(max(deadline - time.monotonic(), 0.001))
@@ -269,6 +274,7 @@ class LdapConnection:
                 raise ConnectionBroken("the response is too long")
             for message in self._decrypt(data):
                 messages += self._session.receive(message)
+
         self._bytes_left = bytes_left
         return messages
 

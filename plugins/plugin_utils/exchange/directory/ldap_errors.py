@@ -79,11 +79,13 @@ def from_ldap_error(error: OSError, uri: str, host: str, port: int, *, ldaps: bo
         what, remedy = certificate_problem
         remedy = f"{remedy[:1].upper()}{remedy[1:]}."
         return DirectoryError(f"the certificate of the domain controller at {uri} {what}", remedy=remedy)
+
     if isinstance(error, socket.gaierror):
         return DirectoryError(
             f"the name {host} of the directory at {uri} does not resolve",
             remedy="Correct uri (mailops_exchange_directory), or the control node's DNS.",
         )
+
     if isinstance(error, TlsFailed):
         if any(word in text for word in _TLS_VERSION_PHRASES):
             return DirectoryError(
@@ -100,6 +102,7 @@ def from_ldap_error(error: OSError, uri: str, host: str, port: int, *, ldaps: bo
             )
     elif not ldaps and "refused" not in text and (port in _TLS_PORTS or tls_probe.speaks_tls(host, port)):
         return NoLdapOnPort(f"{uri} requires TLS on this port", remedy=f"Use ldaps:// with port {port}.")
+
     error_class = NoLdapOnPort if isinstance(error, NoConnection) else DirectoryError
     return error_class(f"the directory at {uri} cannot be read: {text or 'no response'}", remedy=_CHECK_NETWORK)
 

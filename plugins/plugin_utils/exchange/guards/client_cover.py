@@ -54,6 +54,7 @@ class CoverGuard:
         if cover and not all(fault.is_stopped_service for fault in cover.faults) and not self.server["override"]:
             self.session.progress(f"it is {client_cover.describe_faults(cover.faults)}")
             cover = self._wait_for_cover(cover)
+
         if cover is None or cover.unread:
             unread = join_names(cover.unread) if cover else "its partners"
             self.session.caller.warnings.append(
@@ -61,6 +62,7 @@ class CoverGuard:
             )
         if cover is None:
             return None
+
         if cover.faults:
             words = client_cover.describe_faults(cover.faults)
             if not self.server["override"]:

@@ -112,16 +112,19 @@ class OutageGuard:
         host = self.session.host
         dag = self._read_dag()
         voters = self._read_voters(dag)
+
         members = list(dag.members if dag else voters)
         drained = [name for name in members if (is_drained(dag, name) if dag else voters[name] == PAUSED)]
         others = [name for name in members if name != self.name and in_batch(name)]
         if self.name in drained:
             # The playbook drains its members, so the others are skipped, or are refused by their own check.
             others = [name for name in others if name in drained]
+
         accepted = accepts_single_copies or self.name in drained or len(members) == 1
         if objections := _find_objections(dag, voters, [self.name, *others], accepts_single_copies=accepted):
             surely_down = [self.name] if is_conditional else [self.name, *others]
             caller.refuse(self._refusal(objections, others), self._find_expectation(dag, voters, surely_down))
+
         if dag is None:
             caller.warnings.append(
                 f"{host}: The copies of its databases were not checked: {self._cmdlet_problem.rstrip('.')}. See the "

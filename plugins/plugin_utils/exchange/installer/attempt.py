@@ -264,20 +264,24 @@ def _read_progress_of_operator(
     """Return what an operator's Setup has left if it can be judged, or else the status of its attempt."""
     if job.phase not in UNSTARTED_PHASES:
         return "void"
+
     # The programs come first, because Setup may log a failure and end between the two readings.
     has_programs = bool(installer_processes.running_programs(session, installer))
     evidence = read_evidence_of_operator(session, installer, attempt)
     is_new = shows_update_before_restart(installer.update, exchange) and not attempt.was_shown
     has_begun = is_new or evidence.log_was_written
+
     # Weeks after a call that nobody has answered, a setup.exe may be anybody's.
     if has_programs and (has_begun or operator_call.has_call(session, installer.folder)):
         return "running"
     if log_problems(installer.update, evidence.lines) or _has_setup_broken_off(installer, evidence):
         return evidence
+
     if attempt.was_shown and not has_begun and read_success_time(session, installer, attempt) is None:
         # Nobody has repeated Setup. That is needless after a manual repair, and after a reinstallation was given up.
         is_needless = installer.kind.is_security_update or marks.is_complete(session, installer, exchange)
         return "void" if is_needless else "waiting"
+
     if is_proved(session, installer, attempt, exchange):
         return evidence
     if is_new and has_open_installation(session):

@@ -158,15 +158,18 @@ def read_broken_update(session: Session, key: str, job: SetupJob, state: JobStat
     build_and_kb = _read_build_and_kb(key, job)
     if not build_and_kb:
         return None
+
     installed_build = _read_build(session)
     new_build = build_numbers(build_and_kb[0])
     if new_build and installed_build > new_build:
         return None
+
     last_result = windows_installer.find_last_result(
         windows_installer.read_results(session, events_count_since(job, state)), build_and_kb
     )
     if windows_installer.is_success(last_result):
         return None
+
     was_interrupted = state.phase == "interrupted"
     if not installed_build:
         half_installed = job.failure_report == HALF_INSTALLED
@@ -177,6 +180,7 @@ def read_broken_update(session: Session, key: str, job: SetupJob, state: JobStat
     else:
         # Without any of these, it was rolled back, and installed by other means before the event log begins.
         half_installed = was_interrupted or last_result is not None or job.failure_report == HALF_INSTALLED
+
     if not (half_installed or was_interrupted) or was_rolled_back_to_same_build(job, state):
         return None
     return {"update": key, "folder": job.job.folder, "half_installed": half_installed}

@@ -88,6 +88,7 @@ def _problems_in_log(
         return [make_problem(what, "Set package.path to Setup.exe on the new installation media.")]
     if run.result == "succeeded":
         return []
+
     problems = []
     for trouble in explain(run):
         remedy = trouble["remedy"]
@@ -96,6 +97,7 @@ def _problems_in_log(
         problems.append(make_problem(f"{trouble['explanation']} ({trouble['evidence']})", remedy))
     if not problems:
         return [make_problem("the Setup log does not show how Setup ended", _describe_next_run(update, after))]
+
     if run.result != "unfinished":
         problems[-1]["remedy"] += f" {manual_recovery_advice(run) or _describe_next_step(update, run, after)}"
     return problems

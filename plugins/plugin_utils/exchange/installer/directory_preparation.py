@@ -86,6 +86,7 @@ def prepare(
     pending = find_pending_preparation(update, read_directory())
     required_versions = {part: int(numbers_needed(update)[part]) for part in DIRECTORY_PARTS}
     before = dict(pending.lowest_numbers) if pending else required_versions
+
     state = setup.job.observe()
     if state.phase == "running":
         # A running setup may already have written everything that is needed.
@@ -93,10 +94,12 @@ def prepare(
         session.progress(f"continuing {_TITLE}, which was already started")
         _wait_until_ended(setup, state, limit)
         pending = find_pending_preparation(update, read_directory())
+
     if pending is None:
         stop_if_call_only(operator_options)
         clear(session)
         return {"changed": before != required_versions, "before": before, "after": required_versions, "problems": []}
+
     problems: list[dict[str, str]] = []
     if pending.parts and method == "person":
         _prepare_by_operator(session, pending, read_directory, source, limit, operator_options)
@@ -107,6 +110,7 @@ def prepare(
     stop_if_call_only(operator_options)
     if problems:
         return {"changed": False, "before": before, "after": before, "problems": problems}
+
     _wait_for_replication(session, update, read_directory, replication_timeout)
     clear(session)
     return {"changed": True, "before": before, "after": required_versions, "problems": []}
@@ -140,10 +144,12 @@ def _prepare_by_job(
     session = setup.session
     update = pending.update
     account, password = setup_account
+
     state = setup.resume()
     if state.phase == "interrupted":
         setup.forget()
         state = setup.job.observe()
+
     if state.phase in UNSTARTED_PHASES:
         running_programs = running_on(session, set(update["processes"]))
         if running_programs:
@@ -151,21 +157,25 @@ def _prepare_by_job(
                 f"{_TITLE} was not started: {', '.join(running_programs)} is running on {session.host}",
                 remedy="Wait until it finishes.",
             )
+
         # Only one copy is made, which the update's own setup uses, too.
         folder = session.run_path(str(update["id"]) if files else FOLDER)
         staging = medium.stage(session, update, source, folder, *share_account, files=files)
         path = staging["after"]["path"]
         medium.prove_again(session, update, str(path), folder)
+
         # In a command file, a literal percent sign is written twice.
         lines = [line.replace("%", "%%") for line in pending.commands(str(path))]
         session.progress(f"preparing Active Directory for {update['title']} as {account}: {' '.join(pending.switches)}")
         state = setup.start(lines, account, password, rights=f"a member of {pending.rights}", log=LOG_PATH)
+
     stop_if_call_only(operator_options)
     state = _wait_until_ended(setup, state, limit)
     _was_written, log_lines = setup.job.log_since(phrases())
     run = read_setup_log(log_lines)
     if state.phase == "finished" and state.exit_code == 0 and run is not None and run.result == "succeeded":
         return []
+
     setup.report(f"exit code {state.exit_code}")
     if state.phase != "finished" or run is None:
         return setup.problems(state) or [
@@ -174,6 +184,7 @@ def _prepare_by_job(
                 "remedy": "Check that the setup account can read the installation media (package.path).",
             }
         ]
+
     troubles = explain(run) or [{"explanation": f"Setup ended with exit code {state.exit_code}", "evidence": LOG_PATH}]
     problems = []
     for trouble in troubles:

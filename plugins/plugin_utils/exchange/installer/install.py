@@ -127,11 +127,13 @@ def observe(session: Session, update: Update, exchange: Exchange | None = None) 
     """
     if not kind_of(update).has_package:
         return task_update_progress.observe(session, update)
+
     installer = Installer(update, session.run_folder)
     setup = _setup_job(session, installer)
     state = _observe_job(setup, installer)
     if exchange is not None:
         state = finished_if_logged(setup, installer, state, exchange)
+
     is_installed = exchange is not None and shows_whole_update(installer.update, exchange)
     mark_text = None
     attempt_text = None
@@ -141,6 +143,7 @@ def observe(session: Session, update: Update, exchange: Exchange | None = None) 
     elif exchange is not None and session.is_legacy:
         # Since Exchange 2013, the guards see every installer that runs.
         attempt_text = session.read_text(attempt_file)
+
     is_marked = marks.is_mark(mark_text)
     reported = state.phase in ENDED_PHASES and setup.failure_report is not None
     is_on_host = not is_marked and (exchange is None or shows_update_or_pending_msu(installer.update, exchange))
@@ -151,6 +154,7 @@ def observe(session: Session, update: Update, exchange: Exchange | None = None) 
         "in_use": marks.parse_files_in_use(mark_text),
         "reported": reported,
     }
+
     if (
         exchange is not None
         and not is_installed
@@ -160,9 +164,11 @@ def observe(session: Session, update: Update, exchange: Exchange | None = None) 
         installation["superseded"] = True
     if exchange is None:
         return installation
+
     attempt = attempts.parse(attempt_text, attempt_file)
     if attempt and attempt.is_open:
         return installation | _describe_open_attempt(setup, update, attempt, state, exchange)
+
     if not reported and is_restart_due(session, installer, attempt, state, exchange):
         installation |= {"phase": "finished", "restart_pending": True}
     if is_installed and session.is_legacy and _folders_with_calls(session, installer):
@@ -193,6 +199,7 @@ def _describe_open_attempt(
     session = setup.session
     installer = Installer(with_log_folder(session, update), session.run_folder)
     status, outcome = read_status(setup, installer, attempt, job, exchange)
+
     changes: Installation = {"attempt": status}
     if status == "running":
         changes |= {"phase": "running", "restart_pending": False}
@@ -212,6 +219,7 @@ def _describe_open_attempt(
             changes |= {"phase": "finished", "restart_pending": outcome.restart_required}
     elif status == "void" and installer.kind.is_security_update:
         changes["unproven"] = False
+
     if scanners := mail_scanners.stopped_by_prompt(session, attempt, setup_runs=status == "running"):
         changes["scanners"] = scanners
     return changes
@@ -262,16 +270,19 @@ def install(
     """
     if method not in ("command", "operator"):
         raise Refused(f"{method} is not an installation method", remedy="Use command or operator.")
+
     task = _begin_task(session, update, timeout, database_timeout)
     task = replace(task, package=package, prove=prove, watch=watch, peers=peers)
     installer = task.installer
     options = operator_options or OperatorOptions()
     credentials = _job_account(task, (account, password), connection_account)
+
     state = _job_to_continue(task, again=again)
     attempt, status = _find_attempt(task, state)
     if attempt and status and status != "waiting":
         stop_if_call_only(options)
         return _result(installer, ManualInstall(task, replace(options, call=False)).resume(attempt, status))
+
     job = JobInstall(task, attempt, credentials, again=again)
     if state.phase in UNSTARTED_PHASES:
         if not again and marks.is_complete(session, installer, task.before):
@@ -282,6 +293,7 @@ def install(
         if status == "waiting":
             withdraw_call(session, installer.folder)
         state = job.start()
+
     # Only after a successful start. A run that continues the installation does the same.
     incomplete_recovery.reset_health_baseline(session)
     stop_if_call_only(options)
@@ -303,14 +315,17 @@ def evaluate(
             for folder in _folders_with_calls(session, installer):
                 withdraw_call(session, folder)
         return None
+
     state = _observe_job(task.setup, installer)
     status, outcome = read_status(task.setup, installer, attempt, state, task.before)
     if scanners := mail_scanners.stopped_by_prompt(session, attempt, setup_runs=status == "running"):
         interfering_services.add_to_state_file(session, scanners)
+
     if status == "void":
         discard(session, installer)
     if outcome is None:
         return None
+
     session.progress(f"Setup for {installer.title} has ended while no run was watching; checking its result")
     if attempt.stage == "operator":
         return _result(installer, ManualInstall(task, operator_options).resume(attempt, status))
@@ -463,10 +478,12 @@ def _result(installer: Installer, verdict: Verdict) -> InstallOutcome:
     outcome = verdict.outcome
     state = verdict.evidence.job
     log_was_written = verdict.evidence.log_was_written
+
     boot_time = verdict.after["boot_time"]
     if verdict.has_restarted and (state.started_boot or not outcome.restart_required):
         # No further restart is needed, neither for this installer nor for those before it.
         boot_time = boot_time_of(state.started_boot or verdict.before["boot_time"])
+
     return {
         "changed": True,
         "without_log": missing_log_warning(installer, log_was_written=log_was_written) if outcome.success else "",

@@ -100,6 +100,7 @@ def check_may_install(session: Session, installer: Installer, peers: Sequence[No
             session.caller.refuse(
                 error, Expected(f"the Cluster service of {session.host} is stopped", "cluster_service")
             )
+
     is_modern = installer.kind.is_shown_by_build or is_msu(installer.update)
     other_installers = MODERN_INSTALLERS if is_modern else CONFLICTING_PROGRAMS
     running_programs = running_on(session, {*other_installers, *installer.programs})

@@ -77,10 +77,12 @@ class JobInstall:
         session = self._session
         installer = self._installer
         task = self._task
+
         self._began_at = session.clock.now()
         installer_backup.save_services(session, installer)
         unattended_setup.check(installer, task.package, clustered=task.before["clustered"])
         lines = unattended_setup.job_lines(session, installer, task.prove_package())
+
         if session.is_legacy:
             MailScanners(session, installer).stop()
             self._attempt = describe_start(session, installer, task.before, "command")
@@ -89,6 +91,7 @@ class JobInstall:
             # The job takes the place of an operator who never came.
             discard(session, installer)
             self._attempt = None
+
         # Proving a package can take minutes, during which no installer is running.
         self._progress = InstallerProgress(session, installer.minutes, task.limit.remaining_seconds)
         if self._again:
@@ -101,9 +104,11 @@ class JobInstall:
         installer = self._installer
         setup = self._task.setup
         limit = self._task.limit
+
         watch = self._task.watch.poll if self._task.watch else None
         if installer.kind.result_source == "setup" and watch is None:
             watch = SetupProgress(session).poll
+
         try:
             state = setup.wait(state, limit, watch, self._progress)
             retry_limit = Deadline(session, min(_RETRY_TIMEOUT, limit.remaining_seconds))
@@ -135,6 +140,7 @@ class JobInstall:
         session = self._session
         installer = self._installer
         setup = self._task.setup
+
         state = wait_for_restart(session, installer, state)
         paths = [*map(setup.job.path, LOG_FILES), marks.path(installer)]
         installer_backup.prefetch(session, installer, lines=[read_line(path, session.token) for path in paths])
@@ -142,6 +148,7 @@ class JobInstall:
         self._wait_for_processes(state)
         if installer.kind.is_service_pack:
             answer_file.remove(session, installer)
+
         evidence = read_evidence_of_job(setup, installer, state)
         may_be_marked = session.is_legacy or marks.exists(session, installer)
         # Neither the next installer nor a restart may interrupt a store that is upgrading its databases.
@@ -149,6 +156,7 @@ class JobInstall:
         proved_state = finished_if_logged(setup, installer, state, after)
         if proved_state != state:
             return self._evaluate(proved_state)
+
         verdict = judge(session, installer, self._attempt, evidence, self._task.before, after)
         outcome = verdict.outcome
         if is_msu(installer.update):
@@ -156,10 +164,12 @@ class JobInstall:
             superseded.save(session, installer.update["result"]["hotfix"], superseded=bool(later_updates))
             if later_updates:
                 outcome = Outcome(success=True, restart_required=False)
+
         if may_be_marked or not outcome.success:
             outcome = marks.save(session, installer, outcome, evidence.lines, after)
         if not outcome.success:
             outcome = self._report_failure(outcome, state, evidence.lines, after)
+
         verdict = replace(verdict, outcome=outcome)
         close(session, installer, self._attempt, verdict)
         return verdict

@@ -49,6 +49,7 @@ def evaluate_job(
     interruption = ""
     if state.phase == "interrupted":
         interruption = "by a restart of the host" if state.restart_since else "without leaving an exit code"
+
     if installer.kind.result_source == "setup":
         return evaluate_setup(installer.update, state.exit_code, lines, after, interruption=interruption)
     outcome = evaluate_installation(
@@ -56,6 +57,7 @@ def evaluate_job(
     )
     if not interruption:
         return outcome
+
     if installer.is_repeated_on(after):
         remedy = "Check the System log for the cause. The next run installs the same package again."
     elif installer.kind.is_security_update:
@@ -65,6 +67,7 @@ def evaluate_job(
             "Read the installer log and the System log. Run the update manually until it finishes without errors, "
             f"and delete the folder {installer.folder} on the server."
         )
+
     problem = {"what": f"the installation was interrupted {interruption}", "remedy": remedy}
     # All other problems follow from the interruption, and end with it.
     consequences = [{**other, "remedy": remedy} for other in outcome.problems]

@@ -87,6 +87,7 @@ class ManualInstall:
         session = self._session
         installer = self._installer
         before = self._task.before
+
         if self._options.call:
             # A killed run may have left an answer file, which no operator needs.
             unattended_setup.forget(session, installer)
@@ -94,6 +95,7 @@ class ManualInstall:
             installer_backup.prepare_services(session, installer)
             # Reports on an earlier call say nothing about this one.
             forget_reports(session, self._options.terminal)
+
         attempt = replace(
             describe_start(session, installer, before, "operator"),
             terminal_services=self._logon.matters,
@@ -104,6 +106,7 @@ class ManualInstall:
         # The build of a security update that has broken off is not that of an earlier installation.
         if installer.kind.is_security_update and (not attempt.was_shown or (unanswered and unanswered.about)):
             attempt = replace(attempt, was_shown=False, about=broken_jobs.describe_job(installer.update))
+
         attempts.save(session, installer.key, attempt)
         if installer.kind.is_security_update:
             marks.mark_unproven(session, installer)
@@ -115,6 +118,7 @@ class ManualInstall:
         session = self._session
         installer = self._installer
         mark_paths = marks.find(session, installer, self._task.before) if needs_proof(installer, attempt) else []
+
         try:
             has_result = self._wait_for_result(attempt, watch, mark_paths)
             # WMI has shown that result, so it is only missing while Windows restarts.
@@ -128,6 +132,7 @@ class ManualInstall:
                 timeout.remedy = _STILL_RUNNING
                 timeout.details.update(ErrorDetails(goes_on=True))
                 raise
+
             if has_run:
                 with suppress(HostError):
                     log = describe_operators_log(session, installer)

@@ -74,6 +74,7 @@ def observe(session: Session, update: Update, source: str | None, folder: str) -
     path = _source_path(update, source)
     saved = _read_state_file(session, folder) if path else _SavedMedium()
     is_staged = saved.is_about(path) and saved.copy_state != _COPY_INCOMPLETE
+
     gets_copy = _gets_copy(session, update, path)
     setup_path = path
     if is_staged and saved.copy_state is not None:
@@ -84,6 +85,7 @@ def observe(session: Session, update: Update, source: str | None, folder: str) -
             setup_path = setup_of_copy
     elif update["package"].get("copy") and gets_copy:
         is_staged = False
+
     return {
         "needed": path is not None,
         "copied": gets_copy,
@@ -117,6 +119,7 @@ def stage(
     if planned_digest and before["sha256"] not in (None, planned_digest):
         # An earlier run has copied other files.
         before["staged"] = False
+
     if before["staged"]:
         return {"changed": False, "before": before, "after": before}
     if path is None:
@@ -124,6 +127,7 @@ def stage(
             f"no installation media is specified for {update['title']}",
             remedy="Set package.path in a catalogue file to the full path of its Setup.exe.",
         )
+
     session.make_dir(folder)
     # Such a path is on the control node.
     if path.startswith("/"):
@@ -133,6 +137,7 @@ def stage(
         _check_version(session, update, f"{folder}\\{_COPY_FOLDER}\\{_VERSION_FILE}", path)
         session.write_text(f"{folder}\\{STATE_FILE}", [path, _COPY_COMPLETE, *hashes])
         return {"changed": True, "before": before, "after": observe(session, update, source, folder)}
+
     copied_version_file = f"{folder}\\ExSetup.exe"
     with OpenedShare(session, path, share_user, share_password) as share:
         if share.read(lambda: session.file_size(path)) is None:
@@ -141,11 +146,13 @@ def stage(
                 remedy="Check the path and the share account.",
             )
         share.read(lambda: _check_hash(session, update, path))
+
         root = path.rpartition("\\")[0]
         origin = f"{root}\\{_VERSION_FILE}"
         line = command("copy", Raw("/y"), Raw("/b"), quote(origin), quote(copied_version_file))
         share.read(lambda: session.change(line, f"copying {origin} to read the version of the installation media"))
     _check_version(session, update, copied_version_file, path)
+
     state_file_lines = [path]
     if before["copied"]:
         with OpenedShare(session, path, share_user, share_password) as share, session.without_heartbeat():

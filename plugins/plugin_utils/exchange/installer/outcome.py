@@ -130,15 +130,18 @@ def evaluate_installation(
         meaning = update["exit_codes"].get(unsigned_code) or update["exit_codes"].get(exit_code)
         problems += _exit_code_problems(exit_code, meaning, log_path)
         installer_asks = bool(meaning and meaning["success"] and meaning["restart"])
+
     if exit_code is None or restarts_for_pending_files(update):
         has_new_pending_restart = bool(after.get("pending_restart")) and not before.get("pending_restart")
         installer_asks = installer_asks or has_new_pending_files or has_new_pending_restart
     needs_restart = restart_follows(update, installer_asks)
+
     is_shown = shows_update_or_pending_msu(update, after)
     problems_in_log = log_problems(update, log_lines)
     if problems_in_log and is_shown and not problems and not kind_of(update).is_shown_by_build:
         problems_in_log.append(_log_contradiction(update, log_lines))
     problems += problems_in_log
+
     # If wusa.exe has failed, the missing update is no second problem.
     if not is_shown and not (problems and is_msu(update)):
         problems.append(
@@ -155,6 +158,7 @@ def evaluate_installation(
                 "Read the installer log. The update has to be installed again, without errors.",
             )
         )
+
     return Outcome(success=not problems, restart_required=needs_restart and is_shown, problems=problems)
 
 
@@ -245,6 +249,7 @@ def log_problems(update: Update, lines: Iterable[str]) -> list[dict[str, str]]:
     """
     lines = list(lines)
     log = update["log"]
+
     open_errors: list[str] = []
     final_errors: list[str] = []
     for line in lines:
@@ -257,10 +262,12 @@ def log_problems(update: Update, lines: Iterable[str]) -> list[dict[str, str]]:
             final_errors.append(text)
         elif _is_failure(text, log["failure"]):
             open_errors.append(text)
+
     problems = [
         make_problem(f"a file was in use during the installation: {name}", _file_in_use_remedy(name, update["product"]))
         for name in files_in_use(update, lines)
     ]
+
     if open_errors and _logs_cause_before_code(update):
         open_errors[0] = _with_lines_before(open_errors[0], lines)
     problems += [

@@ -62,6 +62,7 @@ def observe(
     """
     if kind_of(update).is_cumulative_update:
         return medium.observe(session, update, source, folder)
+
     origin = source_path(update, source)
     path = _path_on_host(update, origin, folder)
     status: StagedPackage = {
@@ -74,9 +75,11 @@ def observe(
     }
     if path is None:
         return status
+
     if status["needed"] and (problem := name_problem(_file_name(str(origin)))):
         what = f"the package {printable.line(str(origin))} {problem}"
         return {**status, "path": origin, "problem": {"what": what, "remedy": "Rename the file."}}
+
     package = update["package"]
     # A file in the package folder of which only the name says that it is this update.
     unproved = package.get("unproved")
@@ -88,6 +91,7 @@ def observe(
             "what": f"the SHA-256 of the package for {update['id']} is unknown",
             "remedy": "Set package.sha256 in a catalogue file, or set package.verify to size.",
         }
+
     try:
         size = session.file_size(path)
     except CommandFailed as error:
@@ -97,6 +101,7 @@ def observe(
         what = f"the package {path} cannot be read: {error.message}"
         return {**status, "problem": {"what": what, "remedy": "Put it on a hard disk of the server, or on a share."}}
     status["size"] = size
+
     if size is None:
         if not status["needed"]:
             status["problem"] = {
@@ -106,6 +111,7 @@ def observe(
         return status
     if status["problem"] or package["size"] not in (None, size):
         return status
+
     if package["verify"] == "sha256" and not size_only:
         status["sha256"] = read_sha256(session, path, may_be_saved=for_facts)
         if status["sha256"] is None:
@@ -113,6 +119,7 @@ def observe(
             return status
         if status["sha256"] != str(package["sha256"]).lower():
             return status
+
     status["staged"] = True
     return status
 
@@ -163,11 +170,13 @@ def stage(
     origin = source_path(update, source)
     if kind_of(update).is_cumulative_update:
         return medium.stage(session, update, source, folder, share_user, share_password, timeout, files)
+
     # A session that can copy a file can also read it back, so the host's own programs do not matter.
     reader = files if files is not None and origin is not None and _is_on_control_node(origin) else session
     before = observe(reader, update, source, folder, for_facts=True)
     if before["staged"]:
         return {"changed": False, "before": before, "after": before}
+
     if origin is None:
         raise Refused(
             f"no package is specified for {update['id']}",
@@ -175,6 +184,7 @@ def stage(
         )
     if before["problem"]:
         raise Refused(before["problem"]["what"], remedy=before["problem"]["remedy"])
+
     path = str(before["path"])
     is_on_share = SHARE_PATH_PATTERN.match(origin) is not None
     control_node_share = None
@@ -189,10 +199,12 @@ def stage(
         if not after["staged"]:
             raise CommandFailed(f"the package {after['path']} does not match the catalogue after it was copied")
         return {"changed": True, "before": before, "after": after}
+
     if not is_on_share:
         # The package is on the host's own disk.
         _verify(session, update, path, None)
         return {"changed": False, "before": before, "after": observe(session, update, source, folder, for_facts=True)}
+
     partial_path = path + ".part"
     session.make_dir(folder)
     with OpenedShare(session, origin, share_user, share_password) as share:
@@ -202,11 +214,13 @@ def stage(
         _check_size(update, origin, source_size)
         with session.without_heartbeat():
             share.read(lambda: _copy_from_share(session, origin, partial_path, timeout))
+
     digest = _verify(session, update, partial_path, source_size)
     # A move within one folder is a rename, and replaces a wrong file of that name.
     session.change(command("move", Raw("/y"), quote(partial_path), quote(path)), f"renaming {partial_path} to {path}")
     if digest:
         session.save_hash(path, digest)
+
     # It was proved a moment ago, under its other name.
     return {
         "changed": True,
@@ -265,6 +279,7 @@ def _copy_from_control_node(
             f"the package {origin} is on the control node, and this connection cannot copy it to {session.host}",
             remedy="Use the connection mailops.exchange.rpc, or specify a file on a share.",
         )
+
     planned_digest = medium.planned_hash(update, origin)
     try:
         with limits.open_file(origin, limits.PACKAGE) as file:
@@ -277,9 +292,11 @@ def _copy_from_control_node(
             remedy="Check the path on the machine that runs ansible-playbook.",
         ) from None
     _check_size(update, origin, size)
+
     if planned_digest:
         # The file is opened again for the copy. This session can read it back, even if the host computes no hashes.
         update = {**update, "package": {**update["package"], "verify": "sha256", "sha256": planned_digest}}
+
     session.make_dir(folder)
     with session.without_heartbeat():
         _copy_verify_and_rename(files, update, path, size, lambda partial_path: files.put_file(origin, partial_path))

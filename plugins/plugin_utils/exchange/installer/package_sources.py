@@ -43,18 +43,21 @@ def packages_on_own_shares(
     """
     this_server = Server(session.host, registry.key(NAME_KEY).value("ComputerName", ""))
     shares = {name.casefold(): lines for name, lines in registry.key(SHARES_KEY).known_fields().items()}
+
     files: Files = {}
     for update in updates:
         origin = source_path(update, None) or ""
         parts = origin[2:].split("\\") if origin.startswith("\\\\") else []
         if len(parts) < 3:
             continue
+
         server, share, *path_below_share = parts
         if not same_server(server, this_server):
             continue
         folder = _folder_of_share(shares.get(share.casefold(), []))
         if folder is None:
             continue
+
         path = "\\".join([folder.rstrip("\\"), *path_below_share])
         size = session.file_size(path)
         package = update["package"]
@@ -71,6 +74,7 @@ def packages_on_control_node(updates: Iterable[Update]) -> Files:
         origin = source_path(update, None) or ""
         if not origin.startswith("/"):
             continue
+
         files[origin.casefold()] = {"size": None, "sha256": None}
         if kind_of(update).is_cumulative_update:
             # Its version is proved after it was copied. A given size is that of its Setup.exe.
@@ -79,6 +83,7 @@ def packages_on_control_node(updates: Iterable[Update]) -> Files:
                 if writable_file := find_world_writable(Path(origin)):
                     files[origin.casefold()]["open"] = str(writable_file)
             continue
+
         try:
             with limits.open_file(origin, limits.PACKAGE) as file:
                 digest = hashlib.file_digest(file, "sha256").hexdigest()

@@ -63,8 +63,10 @@ def read_success_time(session: Session, installer: Installer, attempt: Attempt) 
     if not attempt.called_at and not attempts.has_log_changed(session, attempt):
         # Without the time of the call, only the log shows that an event may be of this attempt.
         return None
+
     if installer.kind.is_security_update:
         return windows_installer.installed_at(session, installer.update, since)
+
     try:
         if installer.kind.is_service_pack or installer.kind.is_cumulative_update:
             events = session.events("Application", source="MSExchangeSetup", ids=[_SETUP_SUCCEEDED], since=since)

@@ -146,6 +146,7 @@ def _connect(session: Session, share: str, user: str, password: str | None) -> N
     except CommandFailed as error:
         code = error.exit_code
         raise _open_error(share, user, code, error.message, code or 0) from None
+
     line = command("net", "use", quote(share), secret(password or ""), Raw("/user:" + quote(user)))
     for attempt in (1, 2):
         output = session.retry_if_lost(
@@ -153,11 +154,13 @@ def _connect(session: Session, share: str, user: str, password: str | None) -> N
         )
         if output.exit_code == 0:
             return
+
         text = output.text.replace(password, "********") if password else output.text
         numbers_in_output = [int(number) for number in re.findall(r"\b\d{2,5}\b", text)]
         failed = _open_error(share, user, output.exit_code, text, *numbers_in_output)
         if attempt == 2 or isinstance(failed, PasswordRefused):
             raise failed
+
         # The connection may be left over from an earlier run, perhaps by another account (error 1219).
         close_share(session, share)
 

@@ -49,6 +49,7 @@ def isolate_package(session: Session, installer: Installer, package: str) -> str
         size = _size_if_readable(session, package) if _may_be_package(installer.update, name) else 0
         if not is_self_contained(installer.update, name, size):
             return package
+
         if not _has_room(session, size, f"{folder}\\{name}"):
             session.delete(f"{folder}\\{name}")
             session.caller.warnings.append(
@@ -56,10 +57,12 @@ def isolate_package(session: Session, installer: Installer, package: str) -> str
                 f"load any file beside it, so let only administrators write to {package_folder}."
             )
             return package
+
         # On drives other than C:, all users can usually write to an administrator's folders.
         session.make_dir(folder)
         line = command("copy", Raw("/y"), Raw("/b"), quote(package), quote(f"{folder}\\{name}"))
         session.change(line, f"copying {package} to {folder}", timeout=_COPY_TIMEOUT)
+
     names = session.file_names(folder) or []
     if names:
         remember_folder(session, folder)

@@ -35,6 +35,7 @@ def log_on(session: Session, account: str, password: str, updates: Iterable[Upda
     ]
     media_paths = [str(source_path(update, None) or "") for update in run_from_source]
     file = next((path for path in media_paths if SHARE_PATH_PATTERN.match(path)), None)
+
     result: AccountTrial = {"name": account, "file": file, "problem": "", "remedy": "", "exit_code": None}
     try:
         trial = session.starter(session.run_folder, _TASK).log_on(to_down_level_name(session, account), password, file)

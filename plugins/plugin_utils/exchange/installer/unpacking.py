@@ -36,8 +36,10 @@ def try_unpacking(session: Session, installer: Installer, package: str) -> list[
     files_folder = f"{installer.folder}\\files"
     delete_files = DELETE_FILES.format(folder=installer.folder)
     line = fill_command_line(str(update["extract"]), update, package, installer.folder)
+
     session.make_dir(installer.folder)
     session.change(delete_files, f"removing {files_folder}")
+
     session.progress(f"testing whether {package} unpacks")
     try:
         with session.without_heartbeat():
@@ -48,6 +50,7 @@ def try_unpacking(session: Session, installer: Installer, package: str) -> list[
             f"{package} did not unpack within {_TIMEOUT_MINUTES} minutes, and may be waiting at a hidden dialog box",
             remedy=f"End {program} on {session.host} if it is still running. {_remedy(installer)}",
         ) from None
+
     programs = [path[len(files_folder) + 1 :] for path in session.find_files(files_folder, "update.exe")]
     # A virus scanner may still have a file open. The job deletes the rest.
     session.run(delete_files, changes=True)

@@ -189,6 +189,7 @@ def _evidence(sign: _Sign, signs: Signs) -> list[str]:
     if "file" in sign:
         # The installer's log shows this, see ``recognise_file_in_use``.
         return []
+
     if "event" in sign:
         events = [
             event
@@ -198,11 +199,14 @@ def _evidence(sign: _Sign, signs: Signs) -> list[str]:
             and phrase in " ".join([event.text, *event.strings]).casefold()
         ]
         return [f"event {event.id} of {event.source}: {' '.join(event.text.split())[:300]}" for event in events]
+
     if "timeout" in sign:
         return [f"timed out: {signs.timeout}"] if signs.timeout == sign["timeout"] else []
+
     if "code" in sign:
         matches = signs.exit_code is not None and signs.exit_code & 0xFFFFFFFF == sign["code"]
         return [f"exit code 0x{sign['code']:08x}"] if matches else []
+
     line = next((line.strip() for line in signs.text.splitlines() if phrase in line.casefold()), "")
     return [f"output: {line[:300]}"] if line else []
 

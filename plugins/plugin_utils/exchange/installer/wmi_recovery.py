@@ -57,23 +57,28 @@ def wait_for_wmi_recovery(session: Session) -> bool:
     except Unreadable:
         # Report the first error instead.
         return False
+
     jobs = {}
     for name in _started_updates(session):
         installer = Installer(unknown_update(name), session.run_folder)
         jobs[name] = Job(session, installer.folder, installer.task)
+
     phases = {name: job.observe().phase for name, job in jobs.items()}
     running = [name for name, phase in phases.items() if phase == "running"]
     # A folder that another user has made contains no job.
     ended = [name for name, phase in phases.items() if phase in ENDED_PHASES]
+
     if session.read_only and running:
         raise SetupAtWork(_title(running[0]), computer_name(session), "is running")
     if session.read_only and ended:
         is_running = running_installers.read_installer(session) is not None
         state = "has ended, and another installer is running" if is_running else "has ended and left WMI stopped"
         raise SetupAtWork(_title(ended[0]), computer_name(session), state, is_running=is_running)
+
     for name in running:
         session.progress("Setup from an earlier run is still running on the server: waiting for it to finish")
         _wait_for_job(session, jobs[name], name)
+
     if not _wmi_is_running(session) and not session.read_only:
         service_snapshot.ServiceSnapshot(session).enable()
     return _wmi_is_running(session)

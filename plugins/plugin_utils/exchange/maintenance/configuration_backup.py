@@ -102,6 +102,7 @@ def find_settings_lost_in_setup(session: Session) -> list[str]:
     state_file = parse_state_file(session, session.read_text(path_of(session, STATE_FILE)))
     if state_file is None or state_file["told"]:
         return []
+
     backup_folder = rf"{state_file['place']}\{FOLDER}\{state_file['build']}"
     exchange_folder = "those of Exchange"
     try:

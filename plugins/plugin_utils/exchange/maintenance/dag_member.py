@@ -176,12 +176,14 @@ class Membership:
         replicated = {name for name, database in databases.items() if len(database.copies) > 1}
         without_users = {name for name, database in databases.items() if database.why_unused}
         own_copies = {name: database.copies[self.name] for name, database in databases.items()}
+
         unhealthy = set()
         for name, copy in own_copies.items():
             # A lagged copy has a long replay queue on purpose.
             without_lag = replace(copy, replay_queue=0) if copy.lag else copy
             if replication_obstacle(without_lag, name, self.name):
                 unhealthy.add(name)
+
         return {
             "group": self.dag_name,
             "policy": self.own_policy or self.policy,

@@ -107,17 +107,21 @@ def _read_once(
     groups = read_dag_rows(shell, names)
     if not groups:
         return {}
+
     members = sorted(short(name) for group in groups.values() for name in group["Servers"])
     is_single_dag = len(names) == 1
+
     # Without an identity, a cmdlet returns all servers of the organisation.
     queries = [{"Identity": name} for name in members] if is_single_dag else [{}]
     exchange_servers = {
         short(server["Name"]): server for query in queries for server in shell.read("Get-ExchangeServer", **query)
     }
     mailbox_servers = [server for query in queries for server in shell.read("Get-MailboxServer", **query)]
+
     # The members of several DAGs can be updated at once, and together would need too many shells.
     component_rows |= shell.for_each(members, read_component_rows, side_by_side=not is_single_dag)
     components = {member: component_facts(component_rows[member]) for member in members}
+
     dags = {}
     for name, group in groups.items():
         settings = {
@@ -125,6 +129,7 @@ def _read_once(
             for member in map(short, group["Servers"])
         }
         dags[name] = dag_without_databases(group, settings, components, dead)
+
     if is_single_dag:
         add_databases(dags, *databases_on(shell, members, members))
     else:
@@ -270,6 +275,7 @@ def dag_without_databases(
     running = {short(name) for name in group["OperationalServers"]}
     listed = {short(name) for name in group["ServersInMaintenance"] or []}
     dead_members = {short(name) for name in dead}
+
     members: dict[str, MemberFacts] = {}
     for name in sorted(short(server) for server in group["Servers"]):
         of_components = components[name]
@@ -280,6 +286,7 @@ def dag_without_databases(
             node = "paused"
         else:
             node = "up"
+
         member_settings = settings.get(name, MemberFacts())
         members[name] = {
             "up": node != "down",
@@ -291,6 +298,7 @@ def dag_without_databases(
         if name not in listed and not of_components["held"] and HIGH_AVAILABILITY in of_components.get("inactive", {}):
             # It serves clients, and Exchange counts it as in service.
             del members[name]["inactive"]
+
     witness_works = _WITNESS_HAS_VOTE.get(str(group.value("WitnessShareInUse")))
     return {
         "members": members,

@@ -43,8 +43,10 @@ def read(shell: ExchangeShell, servers: Collection[str]) -> dict[str, DatabaseSt
         if not servers:
             raise
         listed, copies = _read_by_name(shell, servers)
+
     recovery_databases = [database["Name"] for database in listed if database.value("Recovery")]
     rows = [row for row in copies if not is_among(row["DatabaseName"], recovery_databases)]
+
     wanted_servers = {short(name) for name in servers}
     databases: dict[str, DatabaseStatus] = {}
     for name, (active, mounted) in dags.active_copies(rows).items():

@@ -108,6 +108,7 @@ class EdgeMaintenance:
         state = self._transport_state()
         state_file = read_entry(self.session, MAINTENANCE)
         was_in_service = state == RUNNING
+
         if state_file is None:
             if state == PAUSED:
                 raise self._paused_by_others_error()
@@ -116,6 +117,7 @@ class EdgeMaintenance:
                 # Taking the snapshot may have started the service, if an older state file said that it ran. Then it has
                 # to be paused.
                 state = self._transport_state()
+
             state_file = {
                 "name": self.name,
                 "role": EDGE,
@@ -127,9 +129,11 @@ class EdgeMaintenance:
             if broken_off and was_in_service:
                 state_file["served_broken"] = True
             write_entries(self.session, {MAINTENANCE: state_file, SERVICES: services_before})
+
         changed = False
         if state == RUNNING:
             changed = services.pause(self.session, SERVICE, self.transport_timeout or self.timeout)
+
         was_offline = state_file.get("offline")
         messages_left = self._wait_for_empty_queues() if changed or not was_offline else 0
         if not was_offline:
@@ -145,21 +149,26 @@ class EdgeMaintenance:
         entries = read_record(self.session)
         state_file = entries.get(MAINTENANCE)
         last_recovery = IncompleteRecovery.read(entries.get(UNRECOVERED))
+
         state = None
         with suppress(Unreadable):
             state = self._transport_state()
         if state_file is None and state == PAUSED:
             raise self._paused_by_others_error()
+
         deferred = DeferredErrors()
         snapshot, has_started_services = default_start_types.start_services(self.session, deferred)
         if state_file is None and last_recovery.has_unrecovered and not retry:
             return {"changed": has_started_services, "served": state == RUNNING, "lifted": []}
+
         if state_file is not None and state_file.get("transport", True):
             deferred.attempt(self._resume_transport)
+
         stopped_services: list[str] = []
         deferred.attempt(lambda: stopped_services.extend(snapshot.wait(self.timeout if wait else 0)))
         stopped_services = snapshot.report_manual(self.name, stopped_services, deferred)
         deferred.add_services(self.name, stopped_services)
+
         unrecovered = IncompleteRecovery(
             tuple(stopped_services), before=last_recovery.before_installer, mail=last_recovery.mail
         )
@@ -167,6 +176,7 @@ class EdgeMaintenance:
         deferred.raise_if_any(
             f"{self.name} is back in service, but not everything was restored", no_mail=unrecovered.stops_mail
         )
+
         result: MaintenanceResult = {"changed": has_started_services, "served": state == RUNNING, "lifted": []}
         if state_file is not None:
             result["changed"] = True

@@ -108,6 +108,7 @@ def stop(
     to_stop, unstoppable = _find_services_to_stop(session, find, is_protected)
     later = [name for name in to_stop if is_among(name, until_setup)]
     left_running: dict[str, str] = {}
+
     state_file = read_state_file(session)
     if state_file:
         # Services that an earlier run has told to stop may still be stopping.
@@ -115,6 +116,7 @@ def stop(
             if service.state == "stop_pending":
                 with suppress(WaitTimeout):
                     session.stop_service(name, timeout)
+
     if to_stop:
         already_saved = state_file or {}
         automatic = [name for name, entry in to_stop.items() if entry["start_type"] == "auto"]
@@ -122,18 +124,22 @@ def stop(
         saved = _extend_saved(already_saved, to_stop, delayed_services(session, not_yet_saved))
         for name in later:
             saved[name]["until_setup"] = True
+
         if saved != state_file:
             if not session.is_legacy:
                 # By this time ``obsolete_state`` decides when the entries expire.
                 since = session.host_time()
                 saved = {name: {**entry, "since": since} for name, entry in saved.items()}
             write_entries(session, {OTHER_SERVICES: saved})
+
         refused = _stop_each(session, {name: to_stop[name] for name in to_stop if name not in later}, timeout)
         if refused:
             left_running = _leave_running(session, refused, saved)
+
     if left_running:
         # The preflight checks have reported the unstoppable ones.
         session.progress(running_services_message(left_running))
+
     left_running = {**unstoppable, **left_running}
     stopped = [name for name in to_stop if name not in (*left_running, *later)]
     return {
@@ -316,10 +322,12 @@ def _find_services_to_stop(
             return {}
         if needed_by is not None and dependents:
             needed_by[name] = dependents
+
         for dependent in dependents:
             is_active = dependent in services and services[dependent].state in ACTIVE_STATES
             if not is_active or dependent in (*ancestors, *order, *stopping):
                 continue
+
             dependent_entry = interfering.get(dependent) or _dependent_entry(services[dependent], name)
             if is_protected(dependent) or dependent in unstoppable:
                 dependent_order = {}

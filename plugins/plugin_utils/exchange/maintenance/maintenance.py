@@ -159,11 +159,13 @@ class Maintenance(MaintenanceBase):
         being_backed_up: list[str] = []
         if self.mailbox_server:
             mounted, being_backed_up = standalone_databases.databases_before_maintenance(self.shell, self.name)
+
         transport_ran = self.transport.is_running()
         services = service_snapshot.take_snapshot(self.session)
         if not transport_ran:
             # Taking the snapshot may have started the service, if an older state file said that it ran.
             transport_ran = self.transport.is_running()
+
         # A copy, because ``states`` changes with each request.
         components = {name: dict(states[name]) for name in MAINTENANCE_COMPONENTS if name in states}
         state_file: SavedMaintenance = {
@@ -179,6 +181,7 @@ class Maintenance(MaintenanceBase):
         if broken_off and INACTIVE not in states[SERVER_WIDE_OFFLINE].values():
             # It has served users with the broken installation, so it may return to service with it, too.
             state_file["served_broken"] = True
+
         changes: RecordChanges = {MAINTENANCE: state_file, SERVICES: services}
         if block_entry:
             # From now on the member's own policy is in ``saved_member``.

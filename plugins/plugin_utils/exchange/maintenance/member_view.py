@@ -47,11 +47,13 @@ def _read_once(shell: ExchangeShell, dag: str, member: str, dead: Sequence[str])
     (group,) = dags.read_dag_rows(shell, [dag]).values()
     names = sorted(short(server) for server in group["Servers"])
     databases, rows = dags.databases_on(shell, names, [member])
+
     unusual = _unusual_members(group, names, rows)
     components = {
         name: dags.component_facts(dags.read_component_rows(shell, name)) if name in unusual else MemberFacts(held={})
         for name in names
     }
+
     needing_settings = sorted(unusual | _switchover_candidates(member, rows))
     settings = {
         name: dags.settings_of(group, name, shell.read("Get-MailboxServer", Identity=name)) for name in needing_settings
@@ -60,6 +62,7 @@ def _read_once(shell: ExchangeShell, dag: str, member: str, dead: Sequence[str])
         if limits["max_active"] is not None or limits["max_preferred"] is not None:
             # A recovery database does not count towards that limit.
             databases += shell.read("Get-MailboxDatabase", Server=name)
+
     facts = dags.dag_without_databases(group, settings, components, dead)
     if any(member_settings["policy"] == "IntrasiteOnly" for member_settings in settings.values()):
         facts["members"] = with_sites_and_fqdns(shell, facts["members"])

@@ -186,12 +186,14 @@ def leave(session: Session, timeout: float, *, by_administrator: bool = False) -
     before = _require_nlb(session)
     started_at = session.clock.now()
     changed = False
+
     # A mode of 0 may come from an interrupted run, so the state file takes precedence. Any other value is the original
     # one.
     saved_modes = before.state_file or {}
     original_modes: dict[str, int | None] = {}
     for interface in before.interfaces:
         original_modes[interface.key] = saved_modes.get(interface.key, 0) if interface.mode == 0 else interface.mode
+
     if before.rotation != IN:
         by_administrator = before.by_administrator or before.state_file is None
     if before.state_file != original_modes or before.by_administrator != by_administrator:
@@ -200,10 +202,12 @@ def leave(session: Session, timeout: float, *, by_administrator: bool = False) -
             saved["by_administrator"] = True
         write_entries(session, {ROTATION: saved})
         changed = True
+
     for interface in before.interfaces:
         if interface.mode != 0:
             _set_mode(session, interface.key, 0)
             changed = True
+
     forced = False
     if before.rotation != OUT:
         changed = True
@@ -216,10 +220,12 @@ def leave(session: Session, timeout: float, *, by_administrator: bool = False) -
             session.progress("the drain timed out; closing the remaining connections")
             _run_wlbs(session, before, "stop")
             _wait_for(session, before, OUT, "Network Load Balancing to stop", _QUICK_COMMAND_SECONDS)
+
     if before.state != "suspended":
         changed = True
         _run_wlbs(session, before, "suspend")
         _wait_for(session, before, OUT, "Network Load Balancing to be suspended", _QUICK_COMMAND_SECONDS)
+
     return {
         "changed": changed,
         "before": {"rotation": before.rotation},
@@ -239,17 +245,20 @@ def join(session: Session, timeout: float) -> RotationResult:
     before = _require_nlb(session, returning=True)
     started_at = session.clock.now()
     changed = False
+
     current_modes = {interface.key: interface.mode for interface in before.interfaces}
     for key, mode in (before.state_file or {}).items():
         if key in current_modes and current_modes[key] != mode:
             _set_mode(session, key, mode)
             changed = True
+
     if before.rotation != IN:
         changed = True
         if before.rotation in (OUT, UNKNOWN):
             # If nothing is suspended, the command says so and does nothing.
             _run_wlbs(session, before, "resume")
         _run_wlbs(session, before, "start")
+
     if before.state != "converged":
         try:
             _wait_for(session, before, "converged", "the cluster to converge", timeout)
@@ -259,9 +268,11 @@ def join(session: Session, timeout: float) -> RotationResult:
                 remedy="Compare the settings of its hosts (`wlbs display` on each) and read their System logs (WLBS).",
                 **error.details,
             ) from error
+
     if before.state_file is not None:
         write_entries(session, {ROTATION: None})
         changed = True
+
     return {
         "changed": changed,
         "before": {"rotation": before.rotation},

@@ -297,6 +297,7 @@ def describe(session: Session, obsolete: ServerRecord, *, starts_transport: bool
         for name, saved in saved_services.items()
         if name in services and services[name].start_type == "disabled"
     }
+
     messages = []
     commands = [
         *service_commands(still_disabled),
@@ -310,6 +311,7 @@ def describe(session: Session, obsolete: ServerRecord, *, starts_transport: bool
         if commands:
             message += f" Unless it was changed on purpose, these commands restore the rest: {'; '.join(commands)}"
         messages.append(message)
+
     if DAG_LAYOUT in obsolete:
         messages.append(
             f"{session.host}: a run on {obsolete[DAG_LAYOUT]['dag']} was not completed for weeks. The databases stay "

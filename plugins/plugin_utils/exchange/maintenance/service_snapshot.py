@@ -137,16 +137,19 @@ class ServiceSnapshot:
         """Restore the start types of services that were disabled since. Return all services in their current state."""
         if self.state_file is None:
             return {}
+
         enable_wmi(self.session, self.state_file)
         services = self.session.all_services()
         if _disabled_since(services, self.state_file) and wait_before_return(self.session):
             enable_wmi(self.session, self.state_file)
             services = self.session.all_services()
+
         disabled = _disabled_since(services, self.state_file)
         disabled_after_return = [name for name in disabled if RETURNED_TO_SERVICE in self.state_file[name]]
         if disabled_after_return and not is_left_by_installer(services):
             self._forget_disabled(disabled_after_return)
             disabled = [name for name in disabled if name not in disabled_after_return]
+
         requests = [("config", quote(name), "start=", _sc_start_type(self.state_file[name])) for name in disabled]
         _run_sc(self.session, requests)
         if disabled:

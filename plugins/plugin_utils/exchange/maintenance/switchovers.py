@@ -111,9 +111,11 @@ class Moves:
         target = short(target)
         if self.active_server(database) == target and self.is_mounted(database):
             return False
+
         rows = (row for row in self._rows if _is_copy_of(row, database))
         indexed = indexed and not has_no_index(row.value("ContentIndexState") for row in rows)
         self._wait_until_ready(database, target, indexed)
+
         skipped_checks = {} if indexed else {"SkipClientExperienceChecks": True}
         if exceeds_preferred:
             skipped_checks[SKIP_PREFERRED_MAXIMUM] = True
@@ -123,6 +125,7 @@ class Moves:
             has_moved=lambda: self._is_mounted_on(database, target),
             failure=f"{database} was not switched over to {target}",
         )
+
         self.session.wait(
             lambda: True if self._is_mounted_on(database, target) else None,
             what=f"{database} to be mounted on {target}",
@@ -224,6 +227,7 @@ class Moves:
                 self.wait_for_arrival(database)
                 if has_moved():
                     return
+
                 if attempts_left == 0 or _MOVE_SUPPRESSED in error.reason:
                     raise _refusal(error, failure, database, parameters.get("ActivateOnServer", "")) from None
                 self.session.progress(f"{failure}, retrying: {innermost_reason(error)}")

@@ -121,6 +121,7 @@ def certificate_facts(
         if certificate is None:
             unread += 1
             continue
+
         services = list(dict.fromkeys([*(reported_services or []), *known.of(server, certificate.thumbprint)]))
         if services or reported_services is None:
             rows.append(

@@ -48,6 +48,7 @@ def list_servers(
         roles = [role.lower() for role in values.split_list(answer.value("ServerRole"))]
         if product is None or "edge" in roles:
             continue
+
         servers.append(
             {
                 **(inventory.get(name) or read_as(InventoryHost, {}, name)),

@@ -105,10 +105,12 @@ def read_exchange(session: Session) -> Exchange:
         "subkeys": flat_keys,
         "services": [*exchange_services(), CLUSTER_SERVICE],
     }
+
     modern_keys = [] if session.is_legacy else [REBOOT_KEY, *INSTALLED_KEYS]
     all_questions = {**questions, "values": [*questions["values"], *modern_keys]}
     session.ask_ahead([BOOT_TIME], **all_questions)
     answers = session.ask(**questions)
+
     exchange: Exchange = {**_describe(answers), "boot_time": session.boot_time()}
     if exchange["os"]["name"] in MODERN_SYSTEMS:
         dates = session.windows_update_dates()
@@ -117,6 +119,7 @@ def read_exchange(session: Session) -> Exchange:
         exchange["windows_updated"] = newest_installation(dates.values())
         exchange["pending_restart"] |= session.registry_key(REBOOT_KEY).exists
         exchange = _with_modern_exchange(session, exchange)
+
     store = _store_path(answers.registry) if exchange["installed"] else None
     if store:
         exchange["store_version"] = session.file_version(store)
@@ -132,18 +135,21 @@ def _with_modern_exchange(session: Session, exchange: Exchange) -> Exchange:
     version_facts = _with_modern_version(session, exchange)
     if version_facts is None:
         return exchange
+
     all_services = session.all_services()
     # The tools have no services. Services of Windows on such a computer have other purposes, and may be off on purpose.
     services = {} if version_facts["role"] == TOOLS else own_services(all_services)
     has_stopped = _SERVICE_HOST in services and services[_SERVICE_HOST].state == "stopped"
     if has_stopped and not version_facts["unfinished_setup"]:
         version_facts["unfinished_setup"] = modern_exchange.read_unfinished_setup(session)
+
     # On a healthy server, those that Windows starts on demand are stopped.
     expected_services = {
         name: service
         for name, service in services.items()
         if not is_among(name, ON_DEMAND_SERVICES) or service.start_type == "disabled"
     }
+
     return {
         **version_facts,
         "installed": True,
@@ -233,15 +239,18 @@ def _describe(answers: Answers) -> Exchange:
     registry = answers.registry
     services = answers.services
     windows = registry.key(WINDOWS_KEY)
+
     has_exchange_service = any(
         entry.get("evidence") and name in services for name, entry in exchange_services().items()
     )
     version_facts = _version_facts(registry, installed=has_exchange_service)
     product = version_facts["product"]
     build = int(version_facts["build"]) if version_facts["build"] else None
+
     cluster = services.get(CLUSTER_SERVICE)
     edition = _edition(registry.key(PRODUCT_OPTIONS_KEY).value("ProductSuite", []), services)
     renames, folders = pending_renames_and_folders(registry)
+
     return {
         "computer_name": registry.key(COMPUTER_NAME_KEY).value("ComputerName", "").upper() or None,
         "domain": registry.key(NETWORK_KEY).value("Domain", "").lower() or None,
@@ -324,6 +333,7 @@ def find_hotfixes(
     keys = _hotfix_keys()["updates"]
     exchange_folders = [folder.lower() for folder in keys["exchange"].get(product or "", [])]
     windows_folders = [folder.lower() for folder in keys["windows"]]
+
     installed: set[str] = set()
     earlier: set[str] = set()
     for key in updates:
@@ -331,6 +341,7 @@ def find_hotfixes(
         hotfix = next(filter(None, map(normal_hotfix, parts[1:])), None)
         if not hotfix:
             continue
+
         if parts[0].lower() in windows_folders:
             installed.add(hotfix)
         elif parts[0].lower() in exchange_folders:
@@ -340,6 +351,7 @@ def find_hotfixes(
                 earlier.add(hotfix)
             else:
                 installed.add(hotfix)
+
     for name in flat:
         hotfix = normal_hotfix(name)
         if hotfix and hotfix not in earlier:

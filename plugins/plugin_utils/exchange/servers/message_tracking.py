@@ -51,17 +51,20 @@ class Trail:
         if not self._servers:
             names = [short(service["Name"]) for service in self.shell.read("Get-TransportService")]
             self._servers = sorted(names, key=lambda name: name != short(self.first))
+
         servers_to_ask = list(self.visited or self._servers)
         asked_servers: set[str] = set()
         while servers_to_ask:
             name = servers_to_ask.pop(0)
             asked_servers.add(name)
             rows = self._read_log(name)
+
             if rows and name not in self.visited:
                 # The other servers need not be asked once one of them has had the message.
                 if not self.visited:
                     servers_to_ask = []
                 self.visited.append(name)
+
             if final := _final_result(rows):
                 return final
             if external_sends := [row for row in rows if row["EventId"].upper() == _SENT_EXTERNALLY]:
@@ -69,6 +72,7 @@ class Trail:
                     LEFT_ORGANIZATION,
                     f"handed to {short(external_sends[0].value('ServerHostname')) or 'a server elsewhere'}",
                 )
+
             next_hops = [short(row.value("ServerHostname")) for row in rows if row["EventId"].upper() == _SENT]
             for target in filter(None, next_hops):
                 if target not in self._servers:

@@ -201,10 +201,12 @@ def _read_components(shell: ExchangeShell, name: str) -> dict[str, ComponentFact
     rows = shell.read("Get-ServerComponentState", Identity=name)
     if not rows:
         raise NotKnown(f"Get-ServerComponentState returns nothing for {name}")
+
     for row in rows:
         in_registry = _restrictions(row["LocalStates"])
         in_directory = _restrictions(row["RemoteStates"])
         requests = {requester: state for requester, state in known_requesters(row).items() if state != ACTIVE}
+
         # If the whole server is offline, the other components are, too. List only those with a request of their own.
         is_inactive_by_itself = row["State"] != ACTIVE and (
             row["Component"] == SERVER_WIDE_OFFLINE or not row["ServerWideOfflineIsOffline"]
@@ -342,23 +344,28 @@ def problems_of(server: OrganizationServer, now: datetime) -> Iterator[Problem]:
             "what": f"{name}: {server['cumulative_update']} no longer receives security updates",
             "remedy": "install a newer cumulative update, or move its mailboxes to a newer server",
         }
+
     for component, facts in (server.get("components") or {}).items():
         yield _component_problem(name, component, facts)
+
     if stopped := server.get("services"):
         yield {
             "what": f"{name}: required services are not running: {', '.join(stopped)}",
             "remedy": "start them; if they are disabled, a failed update may have left them that way",
         }
+
     if unhealthy := server.get("health"):
         yield {
             "what": f"{name}: unhealthy: {', '.join(unhealthy)}",
             "remedy": f"Get-ServerHealth -Identity {quote(name)} -HealthSet {quote(unhealthy[0])} lists the monitors",
         }
+
     if unread := server.get("unread_certificates"):
         yield {
             "what": f"{name}: {unread} of its certificates cannot be read",
             "remedy": f"Get-ExchangeCertificate -Server {quote(name)}, in the Exchange Management Shell, shows them",
         }
+
     for certificate in server.get("certificates") or []:
         days_left = (datetime.fromisoformat(certificate["ends"]) - now).days
         # Servers keep certificates that expired long ago. If something had used one, its failure would have been

@@ -103,9 +103,11 @@ def read(session: Session, exchange: Exchange, updates: Sequence[Update]) -> Set
     answers = session.ask(**queries_to_prefetch())
     names, packages, patches, installer_folder, files, deleted = answers.outputs
     registry = answers.registry
+
     root = installation_folder(registry.key(SETUP_KEY)) if gets_cumulative_update else None
     system_files = {name.strip().lower() for name in files.stdout.split("\n")}
     titles = _values_by_code(session.host, names, "DisplayName")
+
     return {
         "framework": registry.key(FRAMEWORK_KEY).value("Release"),
         "found": [

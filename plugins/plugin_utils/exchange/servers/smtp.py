@@ -61,14 +61,17 @@ def submit_message(
         client.sock = connect(server, port, _CONNECT_TIMEOUT)
         client.sock.settimeout(_REPLY_TIMEOUT)
         _expect(client.getreply(), _SERVICE_READY)
+
         address = client.sock.getsockname()[0]
         client.local_hostname = f"[IPv6:{address}]" if ":" in address else f"[{address}]"
         client.ehlo_or_helo_if_needed()
+
         _expect(client.mail(recipient), *_ACCEPTED)
         _expect(client.rcpt(recipient), *_ACCEPTED)
         if mail is not None:
             client.sock.settimeout(max(receipt_timeout, _REPLY_TIMEOUT))
             _expect(client.data(mail.as_bytes()), *_ACCEPTED)
+
         client.sock.settimeout(_CONNECT_TIMEOUT)
         with suppress(smtplib.SMTPException, OSError):
             client.quit()

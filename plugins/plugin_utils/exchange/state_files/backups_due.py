@@ -125,6 +125,7 @@ def observe(
     state_file = read_state_file(session)
     if state_file is None:
         return None
+
     is_completed = state_file["installed_at"] is not None
     result: BackupDue = {"update": state_file["update"], "noted": is_completed}
     if not is_completed and not installed(state_file["update"]):
@@ -135,6 +136,7 @@ def observe(
         state_file = earlier
         result["update"] = state_file["update"]
         result["noted"] = True
+
     since = float(state_file["installed_at"] if state_file["installed_at"] is not None else state_file["begun_at"])
     backup_times: dict[str, float] = {}
     problem = None
@@ -146,10 +148,12 @@ def observe(
         raise
     except HostError as error:
         problem = error.message
+
     own_backup_times = dict(backup_times)
     for times_of_other_node in elsewhere:
         for file, moment in times_of_other_node.items():
             backup_times[file] = max(float(moment), backup_times.get(file, 0.0))
+
     backed_up_since = {file.casefold() for file, moment in backup_times.items() if moment > since}
     missing = [file for file in state_file["databases"] if file.casefold() not in backed_up_since]
     return {

@@ -221,6 +221,7 @@ def acquire(
     current = read(session)
     if held and (current is None or current.lock.run != run.run):
         raise LockLost(session.host, current)
+
     for unused in range(_ATTEMPTS):
         if current is not None and current.lock.run == run.run:
             renewed = replace(current.lock, alive=current.now, silent=silent)
@@ -228,15 +229,18 @@ def acquire(
             return None
         if current is not None and not is_obsolete(current):
             return current
+
         if current is not None:
             obsolete = current.plain()
             session.progress(describe_takeover("this server", obsolete["user"], obsolete["since"]))
             session.delete(path_of(session, STATE_FILE))
+
         if _write_new(session, run, out, silent):
             if current is None:
                 return None
             session.clock.sleep(_TAKEOVER_PAUSE)
         current = read(session)
+
     return current if current is not None and current.lock.run != run.run else None
 
 
@@ -301,9 +305,11 @@ class Heartbeat:
         # The clock stands still while a laptop sleeps.
         if max(now - self._sent_at, uptime - self._sent_at_uptime) < HEARTBEAT_INTERVAL and lasts is None:
             return
+
         self._sent_at = now
         self._sent_at_uptime = uptime
         had_mutated = session.mutated
+
         # The custom tasks for which the run may be silent can include tasks of this collection.
         silent = None
         if lasts is not None:
@@ -316,6 +322,7 @@ class Heartbeat:
             raise
         except HostError as error:
             session.trace(f"the heartbeat failed: {error}")
+
         # A heartbeat does not count as a change by the task.
         session.mutated = had_mutated
 
