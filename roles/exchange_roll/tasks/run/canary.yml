@@ -3,7 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# For the canary of this run, and for that of an earlier run which has not passed.
+# Compares the canary, the first updated server of its kind, with the plan. A difference stops the run.
+# after_server.yml imports this file, and so does the role exchange_recovery for an earlier run's canary.
 
 - name: Check the canary
   when:
@@ -17,7 +18,7 @@
         services: "{{ exchange_roll_facts.exchange.services }}"
 
   rescue:
-    - name: Name the way past this check
+    - name: Report how to override this check
       ansible.builtin.debug:
         msg: "The other servers wait for the canary. {{ inventory_hostname | mailops.exchange.way_past_checks }}"
       vars:

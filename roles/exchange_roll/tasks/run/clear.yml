@@ -3,20 +3,21 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# After the last hook, and only if nothing has failed: until then a rerun needs this to skip what is done.
+# Removes the files that the run has kept on the server, so that a rerun could skip what is done.
+# final_status.yml and cleanup.yml include this file after the last hook, and only if nothing has failed.
 
-- name: Remove the progress of the run
+- name: Remove the files that only a rerun would need
   block:
     - name: Remove the approved plan that was left on the server
       mailops.exchange.approved_plan:
         state: absent
-      when: exchange_roll_saves_plan
+      when: exchange_roll_saves_plan # Only a job of AWX saves it.
 
     - name: Remove the files that the installations left behind
       mailops.exchange.update_install:
         update: "{{ item }}"
         state: cleared
-      loop: "{{ exchange_roll_due_at_end.jobs }}"
+      loop: "{{ exchange_roll_due_at_end.jobs }}" # The updates whose installers have ended
 
   rescue:
     - name: Record what went wrong

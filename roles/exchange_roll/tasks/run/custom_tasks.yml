@@ -3,15 +3,20 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# The one way to run a site's own task files: hooks, replaced steps, load-balancer tasks and the files of an update. The
-# including task sets exchange_roll_files, and names their place in exchange_roll_place. Other roles include this file by
-# its path, because Ansible looks for the includes of custom tasks in the current role first.
+# Runs a site's own task files, and then their handlers. All custom tasks run through this file: hooks, replaced steps,
+# load-balancer tasks and the task files of an update. Other roles include it by its path, because Ansible looks for the
+# includes of custom tasks in the current role first.
+# Parameters:
+#   exchange_roll_files  the full paths of the task files
+#   exchange_roll_place  where in the run they are, such as "hook after_turn" or "step restart_host"
 
 - name: Announce that the run will send no heartbeat for a while
   ansible.builtin.import_tasks: ../lock_check.yml
   vars:
     exchange_roll_silent: true
 
+# exchange_roll_state.custom lists the places whose tasks have begun and not returned. `meta: end_play` in a custom task
+# skips even `always`, so its place stays in that list.
 - name: Record that the custom tasks begin
   ansible.builtin.set_fact:
     exchange_roll_state: "{{ exchange_roll_state | default({}) | mailops.exchange.host_after('custom_begun', exchange_roll_place) }}"
@@ -24,31 +29,36 @@
         place: "{{ exchange_roll_place }}"
         content: "{{ exchange_roll_current.content | default([]) }}"
       register: exchange_roll_compared
+      # The plan has hashes of custom tasks, or this is a user's own play.
       when: >-
         exchange_roll_current.content | default([]) | selectattr('kind', 'eq', 'custom tasks') | list | length > 0
         or exchange_roll_play | default({}) | length > 0
 
-    # Each item holds the host's whole list. Ansible merges equal items of several hosts, in the order of the first host.
-    # Ansible's own setting decides whether results are hidden, which the plays override for the collection's tasks.
+    # Each item is [file, all files of this host]: Ansible merges equal items of several hosts, in the first's order.
+    # Tasks that have ended a play are not run again, because they would also end the play that restores the server.
     - name: Run the custom tasks
       ansible.builtin.include_tasks:
         file: "{{ exchange_roll_item[0] }}"
         apply:
+          # The plays turn no_log off for the collection's tasks. Custom tasks get the site's setting back.
           no_log: "{{ lookup('ansible.builtin.config', 'DEFAULT_NO_LOG') }}"
+          # The filter notices a custom task that was unreachable. The remaining ones are skipped, and `always` fails.
           ignore_unreachable: "{{ (inventory_hostname | mailops.exchange.unreachable_task is not none) | int }}"
           when: not inventory_hostname | mailops.exchange.unreachable_task
       vars:
+        # The check above may have replaced a changed file with the run's own copy.
         exchange_roll_included: "{{ exchange_roll_compared.files | default(exchange_roll_files) }}"
       loop: "{{ exchange_roll_included | product([exchange_roll_included]) | map('list') | list }}"
       loop_control:
         loop_var: exchange_roll_item
         label: "{{ exchange_roll_place }}: {{ exchange_roll_item[0] }}"
-      when: exchange_roll_place not in exchange_roll_state.custom[:-1] # Restoring a server must not end a play again.
+      when: exchange_roll_place not in exchange_roll_state.custom[:-1] # The last entry is this call.
 
     # Otherwise they would run at the end of the play, and might restart a server that is in service again. Ansible can
     # only run all handlers, also those of a user's play. The place is compared, because custom tasks can be nested.
     - name: Run their handlers
       ansible.builtin.meta: flush_handlers
+      # Skipped if the check above has found that these task files notify no handler.
       when: &may_notify exchange_roll_compared.no_handlers_in | default('') != exchange_roll_place
 
   always:

@@ -3,7 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# The custom tasks that replace verify_host. Their failure also stops each rerun, so it names the way past them.
+# Runs the custom tasks that replace the step verify_host. If they fail, they stop each rerun, too, so the operator is
+# told how to override them. custom_step.yml includes this file.
 
 - name: Verify the server with custom tasks
   block:
@@ -11,7 +12,7 @@
       ansible.builtin.import_tasks: custom_tasks.yml
 
   rescue:
-    - name: Name the way past this check
+    - name: Report how to override this check
       ansible.builtin.debug:
         msg: "Each rerun repeats verify_host. {{ inventory_hostname | mailops.exchange.way_past_checks }}"
       vars:

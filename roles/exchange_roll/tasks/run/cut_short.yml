@@ -3,7 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# For a playbook without the end of apply. Without this, `meta: end_play` in a custom task would give it exit code 0.
+# Fails the playbook if a custom task has ended one of its plays with `meta: end_play`, which would give exit code 0.
+# Playbooks such as plan, verify and maintenance import this file at their end. In apply, final_status.yml does it.
 
 - name: Fail if a custom task has ended a play
   ansible.builtin.fail:

@@ -3,7 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# On the one server that prepares Active Directory; see prepare.yml.
+# Prepares Active Directory for a cumulative update, unless the maintenance window has ended. prepare.yml includes this
+# file on the one server that does so for all.
 
 - name: Record that Active Directory stays unprepared, because the maintenance window has ended
   ansible.builtin.set_fact:
@@ -11,5 +12,5 @@
   when: exchange_roll_window_closed
 
 - name: Prepare Active Directory
-  ansible.builtin.include_tasks: "{{ exchange_roll_step_file }}"
+  ansible.builtin.include_tasks: "{{ exchange_roll_step_file }}" # steps/prepare_directory.yml, or custom tasks
   when: not exchange_roll_state.directory_left

@@ -3,23 +3,26 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# Runs the task files of finish_run inside a user's play, on one server. The other servers are in other batches, or have left
-# the role, so their tasks are delegated.
+# Ends a stopped run inside a user's own play: fails back, cleans up, releases the locks and reports. That is the work
+# of the playbook finish_run, which Ansible may not reach after the failure.
+# run/stop.yml includes this file on one server. The others are in other batches, or have left the role, so it delegates
+# their tasks through run/end_other.yml.
 
 - name: End the run
   vars:
-    exchange_roll_alone: true
+    exchange_roll_alone: true # No other host reaches the end of the run.
     exchange_roll_all_servers: "{{ hostvars['localhost']['exchange_roll_remaining'] | default(ansible_play_hosts_all) }}"
     exchange_roll_others: "{{ [] if exchange_roll_check_mode else exchange_roll_all_servers | reject('eq', inventory_hostname) | list }}"
-    exchange_roll_finishers: "{{ exchange_roll_current.finish.values() | map(attribute='by') | list }}"
+    # For each DAG or cluster, the server that the plan has chosen to make its failback
+    exchange_roll_failback_hosts: "{{ exchange_roll_current.finish.values() | map(attribute='by') | list }}"
   block:
     - name: Fail back in the DAG or cluster of this server, if that had to wait
       ansible.builtin.include_tasks: failback.yml
-      when: exchange_roll_begun_by_start_run and inventory_hostname in exchange_roll_finishers
+      when: exchange_roll_begun_by_start_run and inventory_hostname in exchange_roll_failback_hosts
 
     - name: Fail back in the other DAGs and clusters that had to wait
       ansible.builtin.include_tasks: run/end_other.yml
-      loop: "{{ exchange_roll_others | select('in', exchange_roll_finishers) | list }}"
+      loop: "{{ exchange_roll_others | select('in', exchange_roll_failback_hosts) | list }}"
       loop_control: &as_other
         loop_var: exchange_roll_other
       vars:
@@ -49,7 +52,7 @@
       delegate_to: "{{ item }}"
       delegate_facts: true
 
-    - name: Leave nothing to finish_run but to fail
+    - name: Tell finish_run that no work is left, and which servers it has to fail
       ansible.builtin.set_fact:
         exchange_roll_failed_servers: "{{ exchange_roll_due_at_end.failing_hosts }}"
         exchange_roll_remaining: []

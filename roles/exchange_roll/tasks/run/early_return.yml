@@ -3,7 +3,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# Before the wait for the maintenance window. The health checks follow only with the update, which may be a week away.
+# Returns a server to service that an earlier run has left in maintenance mode, or has kept out of its pool.
+# before_window.yml includes this file before the wait for the maintenance window. The full health checks follow only
+# with the update, which may be a week away.
 
 - name: Restore mail service after an interrupted run
   ansible.builtin.include_tasks: run/interrupted_server.yml
@@ -12,7 +14,7 @@
 - name: Read the server again
   ansible.builtin.include_tasks: facts.yml
 
-- name: Report the pages that have failed since the update
+- name: Report the web pages of Exchange that have failed since the update
   mailops.exchange.pool_check:
     in_service: true
   register: exchange_roll_ignored

@@ -3,14 +3,16 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# Runs one part of the end for this server. If it ends the run alone (early_end.yml), it first does so for all others.
-# Parameters: exchange_roll_others, exchange_roll_part.
+# Runs one task file of the end of a run for this server. final_status.yml and run/incomplete.yml include this file.
+# Parameters:
+#   exchange_roll_part    the task file, such as run/end_read.yml
+#   exchange_roll_others  further servers to run it for. Empty, unless this one ends the run for all (run/early_end.yml)
 
-- name: Run this part of the end for the other servers
+- name: Run the task file for the other servers
   ansible.builtin.include_tasks: run/end_other.yml
   loop: "{{ exchange_roll_others }}"
   loop_control:
     loop_var: exchange_roll_other
 
-- name: Run this part of the end for this server
+- name: Run the task file for this server
   ansible.builtin.include_tasks: "{{ exchange_roll_part }}"

@@ -3,14 +3,15 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# The member that has failed back has removed only its own state file.
-# Parameters: exchange_roll_subject.
+# Removes the saved database layout from a member of an updated DAG. The member that has made the failback has removed
+# only its own. cleanup.yml and run/early_end.yml run this file at the end of a run.
+# Parameters: exchange_roll_subject (the member: this server, or one to which run/end_other.yml delegates).
 
 - name: Remove the state file with the original database layout, if the DAG is finished
   mailops.exchange.dag_hold:
     state: released
     dag: "{{ item.object }}"
     step: "{{ item }}"
-  loop: "{{ exchange_roll_due_at_end.dag_files }}"
+  loop: "{{ exchange_roll_due_at_end.dag_files }}" # The planned step that removes it, if that is due
   loop_control:
     label: "{{ item.object }}"

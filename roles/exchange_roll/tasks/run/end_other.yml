@@ -3,24 +3,32 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# Runs one part of the end for another server, with the state and the settings of that server. Facts are set there, but
-# results are registered here.
-# Parameters: exchange_roll_other, exchange_roll_part.
+# Runs a task file on behalf of another server. After a failure in a user's own play, one server has to end the run for
+# all, because the others run no more tasks. run/early_end.yml and run/end_each.yml include this file for each of them.
+# Facts are set on the other server, but results are registered on this one.
+# Parameters:
+#   exchange_roll_other  the other server
+#   exchange_roll_part   the task file, such as failback.yml
 
-- name: Stand in for another server
+- name: Delegate to the other server
   delegate_to: "{{ exchange_roll_other }}"
   delegate_facts: true
   block:
-    - name: Run this part of the end
+    - name: Run the task file with the variables of the other server
       ansible.builtin.include_tasks: "{{ exchange_roll_part }}"
+      # A delegated task still sees this server's variables, so these are replaced with those of the other server.
       vars:
+        # Its name, and its progress in the run
         exchange_roll_subject: "{{ exchange_roll_other }}"
         exchange_roll_state: "{{ hostvars[exchange_roll_other].exchange_roll_state }}"
+        # Its load balancer's pool, the kind of load balancer, and its port for clients
         exchange_roll_load_balanced: "{{ hostvars[exchange_roll_other].exchange_roll_rotation.set | default('', true) }}"
         exchange_roll_rotation_method: "{{ hostvars[exchange_roll_other].exchange_roll_rotation.method | default('auto', true) }}"
         exchange_roll_web_port: "{{ exchange_roll_other | mailops.exchange.host_setting('web_port') }}"
+        # The steps that custom tasks replace on it. Those cannot be delegated, so a failback with one is postponed.
         exchange_roll_step_tasks: "{{ exchange_roll_other | mailops.exchange.host_setting('step_tasks') }}"
         exchange_roll_impossible_steps: "{{ exchange_roll_step_tasks | list }}"
+        # How it runs Exchange's cmdlets, on which servers, and with which account
         exchange_roll_cmdlets: "{{ exchange_roll_other | mailops.exchange.host_setting('cmdlets') }}"
         exchange_roll_shell: >-
           {{ exchange_roll_shell_servers

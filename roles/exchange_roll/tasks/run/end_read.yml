@@ -3,8 +3,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# Reads a server for the end of the change record.
-# Parameters: exchange_roll_subject.
+# Reads a server once more after a run with problems, so that the last lines and the change record say whether it is in
+# service. final_status.yml runs this file after the locks are released.
+# Parameters: exchange_roll_subject (the server: this one, or one to which run/end_other.yml delegates).
 
 # The same reading as at the beginning of a run, so that the next run finds the state that this one reports.
 - name: Read a server again that may be out of service
@@ -19,7 +20,7 @@
   register: exchange_roll_last_reading
   failed_when: false # What the run knows of the server counts then.
   ignore_unreachable: true
-  when: exchange_roll_due_at_end.reads_again
+  when: exchange_roll_due_at_end.reads_again # It was out of service at the start, or something has failed on it.
 
 - name: Read the current state of the server
   mailops.exchange.host_status:
@@ -30,8 +31,9 @@
   register: exchange_roll_last_status
   ignore_errors: true # The run has yet to report why it has stopped.
   ignore_unreachable: true
-  when: exchange_roll_due_at_end.reads_status
+  when: exchange_roll_due_at_end.reads_status # The run has begun, and is not complete.
 
+# With delegation, `register` sets its variable on this server. A fact goes to the other one.
 - name: Record both readings for the other server
   ansible.builtin.set_fact:
     exchange_roll_last_reading: "{{ exchange_roll_last_reading }}"

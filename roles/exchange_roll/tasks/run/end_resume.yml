@@ -3,20 +3,22 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# The next run pauses the automatic failback again. After a kill nothing would resume it until then.
-# Parameters: exchange_roll_subject.
+# Resumes the automatic failback (PreferenceMoveFrequency) of a DAG that the run leaves unfinished, so that it does not
+# stay paused until the rerun. That pauses it again. run/incomplete.yml runs this file for each member.
+# Parameters: exchange_roll_subject (the member: this server, or one to which run/end_other.yml delegates).
 
 - name: Resume the automatic failback of an unfinished DAG
-  when: exchange_roll_due_at_end.resumes_failback
+  when: exchange_roll_due_at_end.resumes_failback # No other run has taken over a member.
   block:
     - name: Resume the automatic failback if it was paused, and unblock a member whose switchovers have stopped
       mailops.exchange.dag_hold:
         state: released
         dag: "{{ exchange_roll_due_at_end.unfinished_dag }}"
-        keep_note: true
+        keep_note: true # The rerun needs the saved database layout.
       register: exchange_roll_result
       ignore_errors: true # Each member tries it, and one that cannot still has to report its status.
 
+    # With delegation, `register` sets its variable on this server. A fact goes to the member.
     - name: Record the result for that member
       ansible.builtin.set_fact:
         exchange_roll_resumed: "{{ exchange_roll_result }}"

@@ -3,16 +3,17 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# The rare tasks of start.yml. If they fail on one server, none is changed.
+# Deals with what earlier runs have left on the server, and runs pre_run.yml, which has the hook before_run. If this
+# fails on one server, none is updated. start.yml includes this file after it has locked the servers, if needed.
 
 - name: Start the run
-  when: not exchange_roll_run.refusal
+  when: not exchange_roll_run.refusal # A run is refused if it cannot lock the servers.
   block:
     - name: Record that the run starts
       ansible.builtin.set_fact:
         exchange_roll_state: "{{ exchange_roll_state | mailops.exchange.host_after('starts') }}"
 
-    - name: Evaluate a Setup that no run has watched
+    - name: Check the result of a Setup whose end no run has seen
       mailops.exchange.update_install:
         update: "{{ item }}"
         state: evaluated
@@ -46,7 +47,7 @@
       ansible.builtin.set_fact:
         exchange_roll_state: "{{ exchange_roll_state | mailops.exchange.host_after('problem', exchange_roll_failure) }}"
 
-    # The end of the run returns a server with Exchange 2013 or later.
+    # Only up to Exchange 2003, and for a server in the plan. The end of the run returns one with a later version.
     - name: Restore what was stopped for a Setup that has failed
       ansible.builtin.include_tasks: run/restore.yml
       when:

@@ -3,7 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# What follows a run that has started, and is not complete.
+# Ends a run that has left a part of its plan undone: the state files stay for the rerun, and each unfinished DAG gets
+# back its automatic failback, which the run has paused. final_status.yml and cleanup.yml include this file.
 
 - name: Leave all state files in place, because the run is not complete
   ansible.builtin.debug:
@@ -15,6 +16,7 @@
   loop: [run/end_lock.yml, run/end_resume.yml]
   loop_control:
     loop_var: exchange_roll_part
+  # Only if the plan has DAG members
   when: exchange_roll_current.members | length > 0 and not exchange_roll_check_mode
 
 - name: Report that no member could resume it

@@ -3,20 +3,23 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# Returns a server to service that an earlier run has left, although this run does not update it: it is refused, has stopped
-# elsewhere, or has yet to wait for its maintenance window. Health checks, hooks and failback follow with the update.
+# Returns a server to service that an interrupted run has left out of service, without continuing its update. Users must
+# not wait because this run is refused, has stopped elsewhere, or has yet to wait for its maintenance window.
+# Health checks, hooks and failback follow with the update.
+# The roles preflight and exchange_recovery use this file, as do no_plan.yml, passed_over.yml and early_return.yml.
 
 - name: Lock the server
   mailops.exchange.server_lock:
   register: exchange_roll_return_lock
 
 - name: Return the server to service
-  # The maintenance of another server may have locked this one, too. That is no living run.
+  # No other run has the lock. Or the playbook maintenance had left it before the facts were read, because it keeps
+  # another server (`out`) in maintenance mode. No run is at work then.
   when: >-
     exchange_roll_return_lock.other is not mapping
     or (exchange_roll_return_lock.other.out | length > 0 and exchange_roll_return_lock.other.run == exchange_roll_facts.at_work.run | default(''))
   vars:
-    exchange_roll_in_turn: true
+    exchange_roll_in_turn: true # An unreachable server counts as failed, so that `always` runs.
   block:
     - name: Wait for the installer that is running, or resume an interrupted Setup
       mailops.exchange.update_install:
@@ -29,11 +32,12 @@
     - name: Wait for any other installation
       mailops.exchange.exchange_info:
         unfinished_work: wait
+        # No second wait if the previous task has waited.
         timeout: "{{ 0 if exchange_roll_server.to_finish else mailops_exchange_install_timeout | default(none) | mailops.exchange.setting('install_timeout') }}"
-      failed_when: false # The way back reports what is left.
+      failed_when: false # The next task reports what is left.
       when: exchange_roll_is_2013_or_later
 
-    - name: Take the way back
+    - name: Put the server back into its pool if only that is missing, or else restore it as its version requires
       ansible.builtin.include_role:
         name: mailops.exchange.exchange_roll
         tasks_from: >-
@@ -43,9 +47,10 @@
       vars:
         exchange_roll_return:
           occasion: interruption
-          tell_only: [databases, copies]
+          tell_only: [databases, copies] # Problems with these cause only a warning.
           joins_pool: "{{ exchange_roll_rotation.state | default('in') in ['out', 'draining'] }}"
-          # Only a plan shows that custom tasks are approved.
+          # Custom tasks replace steps only if they are approved: the plan neither differs from the approved one nor is
+          # refused. Without a plan, they run only if no approved plan was specified.
           custom_steps: >-
             {{ exchange_roll_step_tasks | length > 0 and exchange_roll_planned.differences is undefined and exchange_roll_current.refusal is undefined
             and (exchange_roll_current | length > 0 or exchange_roll_approved_plan in [omit, '', none]) }}
@@ -57,4 +62,4 @@
       register: exchange_roll_ignored
       ignore_errors: true # The lock expires after a while.
       ignore_unreachable: true
-      when: inventory_hostname not in exchange_roll_run.locked
+      when: inventory_hostname not in exchange_roll_run.locked # Otherwise the end of the run releases it.

@@ -3,7 +3,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# Copies the packages for which an interrupted server was not to wait.
+# Copies the packages that prepare.yml has left for later. A rerun first finishes the servers that were left out of
+# service, so that their users do not wait for the copies to the other servers.
+# The playbook apply runs this file between two waves. main.yml includes it for a server whose wave comes before that.
 
 - name: Copy the packages, unless this server will not be updated
   when: exchange_roll_progress.gets_late_copies and not exchange_roll_postponed

@@ -3,7 +3,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# Nothing is saved on an excluded server, so the test is repeated until a run includes it.
+# Repeats the failed mail test of an updated server that --limit excludes. If it fails again, the other servers do not
+# get that update. pre_run.yml includes this file before the first change.
+# Nothing is saved on an excluded server, so every run repeats the test until one includes that server.
 # Parameters: exchange_roll_excluded_host.
 
 - name: Repeat the mail test of an excluded server
@@ -18,7 +20,7 @@
       when: exchange_roll_mail_test | length > 0
 
   rescue:
-    - name: Keep the same update off the other servers
+    - name: Record the failure, so that no other server gets the same update
       ansible.builtin.set_fact:
         exchange_roll_state: >-
           {{ exchange_roll_state | mailops.exchange.host_after('not_recovered', exchange_roll_failure, exchange_roll_gates, exchange_roll_excluded_host) }}

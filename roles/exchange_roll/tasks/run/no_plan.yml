@@ -3,7 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# Users must not wait until the cause of a refused plan is removed.
+# Restores mail service after an interrupted run, although this run has no plan: users must not wait until the cause is
+# removed. plan.yml includes this file if the plan is refused, or if Active Directory or the DAGs cannot be read.
 
 - name: Return a server to service that an interrupted run has left
   ansible.builtin.include_tasks: run/interrupted_server.yml

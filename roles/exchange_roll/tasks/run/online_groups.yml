@@ -3,7 +3,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# Ansible also loads the module of a task that it skips, and this one needs the code for old versions.
+# Checks at the end of a run that the virtual servers of an Exchange 5.5 cluster are online.
+# cleanup.yml includes this file.
+# The task has its own file because Ansible loads even a skipped task's module, and with it the code for old versions.
 
 - name: Check that Exchange is still online in its cluster
   mailops.exchange.cluster_info:

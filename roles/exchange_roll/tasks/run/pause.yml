@@ -3,8 +3,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# Waits for exchange_roll_pause seconds, once for all servers. Each item is an event of the job, because AWX loses jobs in
-# some clusters of Kubernetes that report nothing for five minutes (https://github.com/ansible/awx/issues/12530).
+# Waits for exchange_roll_pause seconds, once for all servers. window.yml uses this file to wait for the maintenance
+# window, and the role preflight before it repeats its checks.
+# The wait is a loop of three-minute items, each of which is an event of the job. In some clusters of Kubernetes, AWX
+# loses jobs that report nothing for five minutes (https://github.com/ansible/awx/issues/12530).
 
 # The clock ends the wait: a week has 3,360 items, and each takes a little longer than its timeout.
 - name: Record when the wait ends
@@ -14,7 +16,7 @@
 
 - name: Wait on the control node
   ansible.builtin.wait_for:
-    timeout: "{{ [[exchange_roll_pause_left | int + 1, 1] | max, 180] | min }}"
+    timeout: "{{ [[exchange_roll_pause_left | int + 1, 1] | max, 180] | min }}" # What is left, from 1 to 180 seconds
   loop: "{{ range(0, exchange_roll_pause | int, 180) | list }}"
   loop_control:
     break_when: now().timestamp() >= exchange_roll_pause_end | float
@@ -22,7 +24,7 @@
   run_once: true
   vars:
     exchange_roll_pause_left: "{{ exchange_roll_pause_end | float - now().timestamp() }}"
-    # group_vars/all may have the variables of Windows, against which keywords lose.
+    # group_vars/all may set these for Windows, and variables take precedence over task keywords.
     ansible_connection: local
     ansible_become: false
     ansible_shell_type: sh

@@ -3,23 +3,25 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# The update of an Exchange 2003 pool has stopped. If no member has changed, the pool returns to service (run/pool_return.py).
-# All members run these tasks together. No host fails here.
+# Puts the front-ends of an Exchange 2003 pool back into it after their update has stopped, if Setup has changed none of
+# them. KB 328839 keeps the whole pool out only so that users do not meet two versions.
+# main.yml and cleanup.yml include this file, on all members together. No host fails here.
 
-- name: Start what an earlier run has stopped, if this one has not come to the update
+- name: Start the services that an earlier run has stopped, if this run has not drained every member
   ansible.builtin.include_tasks: run/restore.yml
   when: exchange_roll_turn.mates | mailops.exchange.hosts_without(hostvars, 'exchange2003_frontend_left') | length > 0
 
 - name: Return the pool to service, if it is unchanged
   vars:
     exchange_roll_return: {occasion: failure, custom_steps: true}
+    # Which members return (joining), and what to do about the others (advice): see plugin_utils/run/pool_return.py.
     exchange_roll_pool: >-
       {{ exchange_roll_current | mailops.exchange.progress(inventory_hostname, hostvars, ansible_play_hosts_all, ansible_play_hosts, due='pool') }}
   block:
     - name: Check that this run still has the lock
       ansible.builtin.import_tasks: ../lock_check.yml
 
-    - name: Withdraw the call for an operator, and read what Setup has changed
+    - name: Withdraw the prompt to run Setup, and read what Setup has changed
       mailops.exchange.pool_check:
         updates: "{{ exchange_roll_updates }}"
       register: exchange_roll_pool_member

@@ -3,18 +3,21 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# Before the wait for the maintenance window, or else between plan and lock. Only the first of these places in a command
-# can ask, because nobody may be watching later.
+# Asks at the terminal whether the update may start (mailops_exchange_ask).
+# The playbook start_run imports this file twice: before the wait for the maintenance window, and after the plan. Only
+# the first one that runs can ask, because nobody may be watching later.
 
 - name: Ask before anything is changed
   mailops.exchange.start_question:
     hosts: "{{ exchange_roll_estate.hosts }}"
+    # Whether this run has already returned an interrupted server to service
     returned: "{{ (ansible_play_hosts_all | mailops.exchange.of_hosts(hostvars, 'exchange_roll_way', {})).values() is any }}"
     updates: "{{ exchange_roll_updates }}"
     planned: "{{ exchange_roll_planned }}"
     approved_digest: "{{ exchange_roll_approved_plan }}"
     always: "{{ mailops_exchange_ask | default(none) | mailops.exchange.setting('ask') == 'always' }}"
-    settled: "{{ exchange_roll_question.settled | default(false) }}"
+    settled: "{{ exchange_roll_question.settled | default(false) }}" # An earlier import has dealt with the question.
+  # The callbacks read these, and report a "no" as a declined run.
   vars:
     ends_playbook: true
     stop_cause: declined

@@ -3,9 +3,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# The one beginning of a playbook. Facts and registered results last as long as the command, and none can be deleted. So
-# this empties those that a task may read before the run has set them. Test them for their content, never with
-# `is defined`.
+# Clears what an earlier playbook of the same ansible-playbook command has left.
+# settings.yml imports this file when a playbook begins.
+# Facts and registered results last as long as the command, and none can be deleted. So this empties those that a task
+# may read before the run has set them. Test them for their content, never with `is defined`.
 # Parameters: exchange_roll_asks_if_ready, exchange_roll_update_needed.
 
 - name: Forget the plan of an earlier playbook of this command
@@ -21,8 +22,9 @@
   delegate_facts: true
   run_once: true
 
-- name: Forget the rest of that playbook, and resolve the maintenance window # noqa: var-naming[no-role-prefix]
+- name: Forget the facts and results of that playbook, and resolve the maintenance window # noqa: var-naming[no-role-prefix]
   ansible.builtin.set_fact:
+    # A playbook that needs no update, such as maintenance, has no maintenance window.
     exchange_roll_run: "{{ exchange_roll_new_run if exchange_roll_update_needed | default(true) else {} | mailops.exchange.run_after('begins') }}"
     exchange_roll_state: "{{ {} | mailops.exchange.host_after('begins') }}"
     exchange_roll_planned: {}

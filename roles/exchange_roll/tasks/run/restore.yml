@@ -3,8 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# Returns a server to service whose update has failed, or was cut short by a custom task. A front-end of Exchange 2000
-# or 2003 does not join its pool here: see pool_return.yml.
+# Returns a server to service whose update has failed, or was cut short by a custom task. main.yml includes this file in
+# its rescue. cleanup.yml, run/first_tasks.yml and run/pool_return.yml include it where that rescue has not run.
 
 # The failure may be due to the work of another run.
 - name: Check that this run still has the lock
@@ -18,6 +18,8 @@
   block:
     - name: Restore what was stopped for this server's update
       ansible.builtin.include_role:
+        # put_back.yml of the server's topology, such as exchange_dag. A front-end of Exchange 2000 or 2003 gets that of
+        # this role, which only starts services. It does not join its pool here: see run/pool_return.yml.
         name: "mailops.exchange.{{ 'exchange_roll' if exchange_roll_parallel else exchange_roll_turn.role }}"
         tasks_from: put_back
         rolespec_validate: false

@@ -3,7 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# If the start or the preparations have failed, the group stays empty, so that no task of the user's play runs.
+# Fills the group exchange_servers_to_update, on which a user's own play runs. The playbook start_run ends with this
+# file. If the start or the preparations have failed, the group stays empty, so that no task of the user's play runs.
 
 - name: Add the servers to the group, in the order of the plan
   ansible.builtin.add_host:

@@ -3,8 +3,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# Stops the run in a user's play. The role cannot know whether its failure is rescued. If it is not, no later play runs,
-# so the role ends the run first. If it is, the handlers keep the next batch from beginning.
+# Stops the run in a user's own play. standalone.yml includes this file if an update has failed, or the play is refused.
+# The role fails, and cannot know whether the user's play rescues that. If not, no later play runs, so one server first
+# ends the run for all (run/early_end.yml). If so, handlers/stop.yml keeps the next batch from beginning.
 
 - name: End the play at once, because only a later one can restore a server whose update was cut short
   ansible.builtin.meta: end_play
@@ -12,13 +13,14 @@
 
 - name: End the run, and fail
   vars:
+    # True on one server only, when the whole batch has left the role
     exchange_roll_ends_run: "{{ exchange_roll_stop_in_wave.ends_run and exchange_roll_run | mailops.exchange.is_first_to_end(inventory_hostname) }}"
   block:
     - name: End the run, if the role has no more work on any server
       ansible.builtin.include_tasks: run/early_end.yml
       when: exchange_roll_ends_run and not exchange_roll_play.overrides | default({})
 
-    - name: End the run in spite of the keyword for which the play is refused
+    - name: End the run without the play's check_mode or delegate_to, if the play is refused for these
       ansible.builtin.include_tasks:
         file: run/early_end.yml
         apply:
@@ -31,11 +33,11 @@
         msg: "{{ exchange_roll_stop_in_wave.why }}"
       vars:
         listed_in_last_lines: true
-      when: exchange_roll_stop_in_wave.why | length > 0
+      when: exchange_roll_stop_in_wave.why | length > 0 # Empty if this server is done, and another one has failed
 
   # Not earlier, because the hooks of the end may run all handlers.
   always:
-    - name: Make this batch the last one
+    - name: Notify the handler that makes this batch the last one
       ansible.builtin.assert:
         that: true
         quiet: true

@@ -3,7 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# Read-only. No run can upgrade an add-on of Exchange 5.5 without its files. That is a follow-up task, and no unfinished update.
+# Keeps the playbook verify from failing for an old add-on of Exchange 5.5 whose new files were not supplied. No run can
+# upgrade it, so it is a follow-up task, and no unfinished update. verify.yml includes this file. It changes no server.
 
 - name: List the old add-ons whose files were not supplied
   mailops.exchange.exchange_addon:
@@ -16,8 +17,9 @@
   ignore_unreachable: true
   register: exchange_roll_old_addons
 
-- name: Leave them out of the comparison with the updates
+- name: Record in the facts that their upgrade is not due
   ansible.builtin.set_fact:
     exchange_roll_facts: &exchange_roll_facts "{{ exchange_roll_facts | combine({'exchange55': {'addons': {item: {'due': false}}}}, recursive=true) }}"
     exchange_roll_found: *exchange_roll_facts # Its released name
+  # A result has `due`, its follow-up tasks, only if the files are missing.
   loop: "{{ exchange_roll_old_addons.results | selectattr('due', 'defined') | map(attribute='item') }}"

@@ -3,19 +3,20 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# The step verify_host of a server that has not passed it since its update. The plan no longer has that step.
-# Parameters: exchange_roll_read_only.
+# Repeats the step verify_host for a server that an earlier run has updated, and that has not passed it. The new plan no
+# longer has that step. before_server.yml, after_server.yml and the role exchange_recovery use this file.
+# Parameters: exchange_roll_read_only (true in the playbook verify, which runs no replaced step).
 
 - name: Check that the files of Exchange have the version that the registry shows
   ansible.builtin.fail:
-    msg: "{{ exchange_roll_not_verified }}"
+    msg: "{{ exchange_roll_verification_failure }}"
   vars:
-    exchange_roll_not_verified: >-
+    exchange_roll_verification_failure: >-
       {{ inventory_hostname | mailops.exchange.verification_failure(exchange_roll_facts,
       omits_custom_tasks='verify_host' in exchange_roll_step_tasks and exchange_roll_read_only | default(false)) }}
-  when: exchange_roll_not_verified | length > 0
+  when: exchange_roll_verification_failure | length > 0
 
-- name: Run the site's own step verify_host
+- name: Run the custom tasks that replace the step verify_host
   ansible.builtin.include_role:
     name: mailops.exchange.exchange_roll
     tasks_from: custom_step

@@ -3,7 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# Read-only. What is wrong is recorded for the verdict on the server.
+# Checks the services, the backup and the databases of a server that has all its updates, and changes nothing.
+# verify.yml includes this file, and gives the server its verdict from the problems that are recorded here.
 
 - name: Check the services and the backup
   block:

@@ -3,14 +3,17 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# The one way back into service for a server with Exchange 2013 or later, apart from the steps of its plan: after a failure,
-# after an interruption, and in the playbook maintenance. The including task sets exchange_roll_return:
-#   occasion      see run/way_back.py
-#   tell_only     what does not fail the return: databases, copies
+# Returns a server with Exchange 2013 or later to service outside of its plan: makes a pending restart, starts the
+# agents, ends maintenance mode, and joins the pool. The server stays out if an installer runs or has broken off.
+# The role exchange_mailbox_server includes this file after a failure, run/interrupted_server.yml after an interruption,
+# and the role exchange_maintenance for the playbook maintenance.
+# Parameters: exchange_roll_return, with these keys:
+#   occasion      failure or interruption; in the playbook maintenance: left, restarted or maintenance_failed
+#   tell_only     the problems that cause only a warning: databases, copies
 #   joins_pool    whether the server goes back into its load balancer's pool; pool_role and pool_tasks may say how
-#   custom_steps  whether the site's replacements of the steps run
+#   custom_steps  whether the custom tasks that replace steps run (mailops_exchange_step_tasks)
 
-- name: Check whether an installer is still running, has broken off, or has left a restart
+- name: Check whether an installer is still running, has broken off, or has asked for a restart
   mailops.exchange.exchange_info:
     updates: "{{ exchange_roll_updates if exchange_roll_returns_from_update else omit }}"
     unfinished_work: report
@@ -18,6 +21,7 @@
   ignore_errors: true # A server that does not respond is returned to service, too.
   ignore_unreachable: true
 
+# WayBack in plugin_utils/run/way_back.py describes the keys of the result.
 - name: Decide how the server returns
   ansible.builtin.set_fact:
     exchange_roll_way: >-
@@ -48,6 +52,7 @@
         tasks_from: "{{ 'custom_step' if 'restart_host' in exchange_roll_return_custom else 'steps/restart_host' }}"
         rolespec_validate: false
       vars:
+        # No plan has these steps, so each is built here, for its task file and for the change record.
         exchange_roll_steps:
           - >-
             {{ exchange_roll_return_step
@@ -64,9 +69,9 @@
         replaces_failure: true
 
 - name: Restore what was stopped
-  when: not exchange_roll_way.untouched
+  when: not exchange_roll_way.untouched # Nothing is started while an installer may be at work.
   block:
-    - name: Run the site's own step start_services
+    - name: Run any custom tasks that replace the step start_services
       ansible.builtin.include_tasks: run/way_back_step.yml
       vars:
         exchange_roll_steps: ["{{ exchange_roll_return_step | combine({'step': 'start_services'}) }}"]
@@ -80,9 +85,9 @@
       ignore_errors: true # They may need Exchange's services. The last task tries it again.
 
     - name: Return the server to service
-      when: exchange_roll_way.stays | length == 0
+      when: exchange_roll_way.stays | length == 0 # It has no reason to stay in maintenance mode.
       block:
-        - name: Run the site's own step end_maintenance
+        - name: Run any custom tasks that replace the step end_maintenance
           ansible.builtin.include_tasks: run/way_back_step.yml
           vars:
             exchange_roll_steps: ["{{ exchange_roll_return_step | combine({'step': 'end_maintenance'}) }}"]

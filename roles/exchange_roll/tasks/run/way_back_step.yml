@@ -3,7 +3,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# Runs the site's replacement of a step on the way back, if it has one. Its failure must not keep the server out of service.
+# Runs the custom tasks that replace one step (mailops_exchange_step_tasks), if there are any, while a server returns to
+# service outside of its plan. Their failure must not keep the server out of service, so it is only reported.
+# The other run/way_back*.yml files include this one right before their own task for that step.
 # Parameters: exchange_roll_step.
 
 - name: Run the custom tasks for this step
@@ -28,4 +30,5 @@
           step. Complete their work. {{ exchange_roll_failure }}
       vars:
         follow_up_task: true
+        # The change record lists this message as a follow-up task, instead of the failure.
         replaces_failure: true

@@ -3,12 +3,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# Returns a server to service whose Setup has not started. It needs no plan, and moves no group.
-# Parameters: exchange_roll_return.
+# Returns a server with Exchange 2003 or earlier to service, if a run was interrupted before its Setup had started. It
+# needs no plan, and moves no cluster group. run/interrupted_server.yml includes this file.
+# Each `step` is built here, for the change record.
+# Parameters: exchange_roll_return (why and how the server returns; see run/way_back.yml).
 
 - name: Restore what was stopped
   block:
-    - name: Run the site's own step start_services
+    - name: Run any custom tasks that replace the step start_services
       ansible.builtin.include_tasks: run/way_back_step.yml
       vars:
         exchange_roll_steps: ["{{ exchange_roll_return_step | combine({'step': 'start_services'}) }}"]
@@ -25,7 +27,7 @@
       mailops.exchange.exchange_services:
         state: restored
         step: "{{ exchange_roll_return_step | combine({'step': 'start_exchange'}) }}"
-      when: exchange_roll_facts.exchange55.note | default(none) is mapping
+      when: exchange_roll_facts.exchange55.note | default(none) is mapping # A state file lists the services that ran.
 
     - name: Start the Cluster service again
       mailops.exchange.cluster_service:
@@ -35,6 +37,7 @@
 
     - name: Put the front-end back into its pool, unless that has another version
       ansible.builtin.include_tasks: run/way_back_pool.yml
+      # The preflight checks list the front-ends that may join.
       when: inventory_hostname in exchange_roll_gates | map(attribute='joins_pool', default=[]) | flatten
 
   always:

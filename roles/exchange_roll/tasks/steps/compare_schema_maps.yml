@@ -2,7 +2,9 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Parameters: exchange_roll_steps.
+# Reports what the upgrade of Active Directory Connector has changed in its schema maps. connector.yml includes this
+# file after that upgrade.
+# Parameters: exchange_roll_steps (from the plan).
 
 - name: Compare the schema maps with those from before the upgrade
   mailops.exchange.adc_schema_maps:

@@ -2,7 +2,10 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Parameters: exchange_roll_calls_only, exchange_roll_step.
+# Installs one update on the server: with its installer, or with its task files if it has none, as for Windows updates.
+# install.yml includes this file. With an attention hook, notify_operator.yml includes it first, only to prompt the
+# operator without waiting.
+# Parameters: exchange_roll_calls_only, exchange_roll_step (from the plan). A step's `object` is the update.
 
 # If the installer is already running, the module waits for it instead of starting it again.
 - name: Install the update
@@ -10,8 +13,10 @@
     update: "{{ exchange_roll_step.object }}"
     verify: "{{ exchange_roll_verify_package }}"
     proof: "{{ exchange_roll_proofs[exchange_roll_step.object] | default(omit, true) }}"
+    # What the other nodes of an Exchange 5.5 cluster are doing. Setup does not start while one of them installs.
     peers: "{{ exchange_roll_peer_results | selectattr('node', 'defined') | map(attribute='node') | list if exchange_roll_peer_results else omit }}"
     call: "{{ exchange_roll_call }}"
+    # Return early if the server stops responding, so that the next task can page somebody.
     pages: "{{ exchange_roll_pages and not exchange_roll_only_calls_operator }}"
     step: "{{ omit if exchange_roll_only_calls_operator else exchange_roll_step }}"
   vars:
@@ -20,14 +25,14 @@
       {{ exchange_roll_proved.results | default([]) | selectattr('proof', 'defined') | items2dict(key_name='item', value_name='proof') }}
     exchange_roll_peer_results: "{{ exchange_roll_peer_states.results | default([]) }}"
   register: exchange_roll_installed
-  when: exchange_roll_step.tasks is undefined
+  when: exchange_roll_step.tasks is undefined # The update has an installer.
 
 - name: Page somebody if the server does not respond, and continue to wait
   ansible.builtin.include_tasks: notify_operator.yml
   vars:
     exchange_roll_already_called: true
   when:
-    - exchange_roll_installed.call is defined
+    - exchange_roll_installed.call is defined # The module has returned early, with a prompt for an operator.
     - not exchange_roll_only_calls_operator
 
 - name: Run the tasks of an update that has no installer

@@ -2,13 +2,15 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
+# Puts a server back into its load balancer's pool. The role of its topology includes this file after the update, and
+# run/way_back_pool.yml after a failure or an interruption.
 # Parameters: exchange_roll_return, exchange_roll_step, exchange_roll_steps.
 
 - name: Check that clients can reach the server
   ansible.builtin.include_tasks: run/pool_check.yml
   when:
-    - not exchange_roll_on_way_back # The way back has checked it.
-    - exchange_roll_step.phase | default('') != 'put_back' # A front-end returns as it has left.
+    - not exchange_roll_on_way_back # Otherwise run/way_back_pool.yml has made this check.
+    - exchange_roll_step.phase | default('') != 'put_back' # An unchanged front-end needs no check.
 
 - name: Put the server back into its load balancer's pool
   ansible.builtin.import_role:
@@ -16,6 +18,6 @@
     tasks_from: join
     rolespec_validate: false
   vars:
-    load_balancing_found: "{{ exchange_roll_rotation }}"
+    load_balancing_found: "{{ exchange_roll_rotation }}" # Its state in the pool when the run began
     load_balancing_steps: "{{ exchange_roll_steps }}"
     load_balancing_check_mode: "{{ exchange_roll_check_mode }}"

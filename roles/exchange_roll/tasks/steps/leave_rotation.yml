@@ -2,7 +2,9 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Parameters: exchange_roll_steps.
+# Takes a server out of its load balancer's pool, and waits until its connections have ended. The roles
+# exchange_mailbox_server and exchange2003_frontend include this file before the update.
+# Parameters: exchange_roll_steps (from the plan).
 
 - name: Take the server out of its load balancer's pool
   ansible.builtin.import_role:
@@ -10,8 +12,8 @@
     tasks_from: leave
     rolespec_validate: false
   vars:
-    load_balancing_found: "{{ exchange_roll_rotation }}"
+    load_balancing_found: "{{ exchange_roll_rotation }}" # Its state in the pool when the run began
     load_balancing_steps: "{{ exchange_roll_steps }}"
-    load_balancing_together: "{{ exchange_roll_turn.role == 'exchange2003_frontend' }}"
-    load_balancing_restarts: "{{ exchange_roll_turn.install }}"
+    load_balancing_together: "{{ exchange_roll_turn.role == 'exchange2003_frontend' }}" # The whole pool leaves at once.
+    load_balancing_restarts: "{{ exchange_roll_turn.install }}" # An installation follows, so the server may restart.
     load_balancing_check_mode: "{{ exchange_roll_check_mode }}"

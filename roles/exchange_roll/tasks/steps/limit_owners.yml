@@ -2,7 +2,9 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Parameters: exchange_roll_steps.
+# Removes the cluster nodes without the update from the possible owners of a virtual server.
+# Only custom tasks (mailops_exchange_step_tasks) include this file. The roles call the module themselves.
+# Parameters: exchange_roll_steps (from the plan).
 
 # From now on, the virtual server must not move to a node without the update. A failover there would fail with event
 # 1025.

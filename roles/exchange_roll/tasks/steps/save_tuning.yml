@@ -2,7 +2,9 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Parameters: exchange_roll_steps.
+# Saves the tuning of an Exchange 5.5 server next to the change record.
+# prepare.yml includes this file before the update.
+# Parameters: exchange_roll_steps (from the plan).
 
 - name: Save the values that the Performance Optimizer of Exchange 5.5 overwrites
   mailops.exchange.performance_optimizer:

@@ -2,7 +2,10 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Parameters: exchange_roll_steps.
+# Copies the packages of the updates to the server, and installs nothing. An update that consists of task files (its
+# step has `tasks`) has no package, and runs its own preparation instead.
+# prepare.yml and run/late_copies.yml include this file before the server's update.
+# Parameters: exchange_roll_steps (from the plan). A step's `object` is the update.
 
 - name: Copy the packages to the server
   mailops.exchange.update_package:
@@ -16,13 +19,13 @@
   register: exchange_roll_result
   when: not exchange_roll_postponed # The maintenance window may end between two packages.
 
-# Ansible runs equal items for all hosts together. So these are the keys of the updates, and not the steps.
+# Ansible runs equal loop items for all hosts together. So the items are the keys of the updates, and not the steps.
 - name: Prepare the updates that are task files
   ansible.builtin.include_role:
     name: mailops.exchange.update_tasks
     rolespec_validate: false
   vars:
-    exchange_roll_step: "{{ exchange_roll_steps | selectattr('object', 'eq', exchange_roll_key) | first }}"
+    exchange_roll_step: "{{ exchange_roll_steps | selectattr('object', 'eq', exchange_roll_update_key) | first }}"
   loop: "{{ [] if exchange_roll_postponed else exchange_roll_steps | selectattr('tasks', 'defined') | map(attribute='object') | list }}"
   loop_control:
-    loop_var: exchange_roll_key
+    loop_var: exchange_roll_update_key

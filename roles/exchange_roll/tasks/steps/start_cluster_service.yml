@@ -2,11 +2,14 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Parameters: exchange_roll_steps.
+# Starts the Cluster service after a node's update, and waits until the node has joined the cluster.
+# Only custom tasks (mailops_exchange_step_tasks) include this file. The roles call the module themselves.
+# Parameters: exchange_roll_steps (from the plan).
 
 - name: Start the Cluster service on the updated node (KB 328839, clusters)
   mailops.exchange.cluster_service:
     state: started
+    # The service is not started while the installer of one of these is running.
     updates: "{{ exchange_roll_turn.steps | selectattr('step', 'eq', 'install_update') | map(attribute='object') | list }}"
     step: "{{ item }}"
   loop: "{{ exchange_roll_steps }}"

@@ -2,7 +2,9 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Parameters: exchange_roll_steps.
+# Stops the Cluster service on a node that owns no virtual server, before an installer runs. before_install.yml includes
+# this file between two updates, and custom tasks (mailops_exchange_step_tasks) can include it, too.
+# Parameters: exchange_roll_steps (from the plan).
 
 - name: Stop the Cluster service (KB 328839, clusters)
   mailops.exchange.cluster_service:

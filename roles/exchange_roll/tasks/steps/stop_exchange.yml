@@ -2,10 +2,13 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Parameters: exchange_roll_steps.
+# Stops the services of Exchange 5.5 before its service pack.
+# Only custom tasks (mailops_exchange_step_tasks) include this file. The roles call the module themselves.
+# Parameters: exchange_roll_steps (from the plan).
 
 - name: Save which Exchange services run, and stop them for an unattended service pack (Q235978)
   mailops.exchange.exchange_services:
+    # An operator who runs Setup by hand stops them, too. Then their state is only saved ('noted').
     state: "{{ 'noted' if item.by_hand is defined and 'install_update' not in exchange_roll_step_tasks else 'stopped' }}"
     step: "{{ item }}"
   loop: "{{ exchange_roll_steps }}"

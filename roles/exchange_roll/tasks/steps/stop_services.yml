@@ -2,9 +2,10 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Parameters: exchange_roll_steps.
+# Stops the services that would disturb the installer, with their dependent services, and saves their state.
+# Only custom tasks (mailops_exchange_step_tasks) include this file. The roles call the module themselves.
+# Parameters: exchange_roll_steps (from the plan).
 
-# Their state is saved, and they are stopped together with their dependent services.
 - name: Stop antivirus and backup agents
   mailops.exchange.interfering_services:
     state: stopped

@@ -2,7 +2,9 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Parameters: exchange_roll_steps.
+# Takes the Exchange resources of a virtual server offline for its update (up to Exchange 2003).
+# Only custom tasks (mailops_exchange_step_tasks) include this file. The roles call the module themselves.
+# Parameters: exchange_roll_steps (from the plan). A step's `object` is a cluster group.
 
 - name: Take every resource offline except IP Address, Network Name and Physical Disk (KB 328839, clusters)
   mailops.exchange.cluster_resource:

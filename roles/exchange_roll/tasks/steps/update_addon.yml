@@ -2,7 +2,10 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Parameters: exchange_roll_calls_only, exchange_roll_step.
+# Upgrades an add-on of Exchange 5.5 that the service pack leaves out.
+# Custom tasks (mailops_exchange_step_tasks) can include this file. With an attention hook, notify_operator.yml includes
+# it, only to prompt the operator without waiting.
+# Parameters: exchange_roll_calls_only, exchange_roll_step (from the plan). A step's `object` is the add-on.
 
 - name: Upgrade Mailbox Manager or InterOrg Replication (KB 328839, Exchange 5.5)
   mailops.exchange.exchange_addon:

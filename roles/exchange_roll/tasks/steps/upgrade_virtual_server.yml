@@ -2,7 +2,10 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Parameters: exchange_roll_calls_only, exchange_roll_step.
+# Runs "Upgrade Exchange Virtual Server" in an Exchange 2003 cluster, by an operator or by a custom command.
+# Custom tasks (mailops_exchange_step_tasks) can include this file. With an attention hook, notify_operator.yml includes
+# it, only to prompt the operator without waiting.
+# Parameters: exchange_roll_calls_only, exchange_roll_step (from the plan). A step's `object` is a cluster group.
 
 # The upgrade has to run on the node that owns the virtual server (otherwise it fails with c1037b44). That is not the
 # current node if only another updated node is a possible owner.

@@ -2,7 +2,9 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Parameters: exchange_roll_step.
+# Checks the version and the services of a server after its update.
+# Only custom tasks (mailops_exchange_step_tasks) include this file. The roles call the modules themselves.
+# Parameters: exchange_roll_step (from the plan).
 
 # Since Exchange 2013, the end of maintenance mode does this.
 - name: Start the Exchange services that ran before, and did not come back

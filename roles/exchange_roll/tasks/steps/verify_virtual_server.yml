@@ -2,10 +2,12 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Parameters: exchange_roll_steps.
+# Checks a virtual server of Exchange 5.5 or 2003 after its update. Exchange 2000 has verify_upgraded.yml.
+# Only custom tasks (mailops_exchange_step_tasks) include this file. The roles call the module themselves.
+# Parameters: exchange_roll_steps (from the plan). A step's `object` is a cluster group.
 
-# With Exchange 5.5, only the node itself shows its level. With Exchange 2003, the upgrade of the virtual server has
-# already checked it.
+# With Exchange 5.5, only the owning node (node_host) shows the version. With Exchange 2003, the upgrade of the virtual
+# server has already checked it.
 - name: Check that the virtual server is online on the updated node
   mailops.exchange.cluster_info:
     expect:
