@@ -19,7 +19,8 @@
 # skips even `always`, so its place stays in that list.
 - name: Record that the custom tasks begin
   ansible.builtin.set_fact:
-    exchange_roll_state: "{{ exchange_roll_state | default({}) | mailops.exchange.host_after('custom_begun', exchange_roll_place) }}"
+    exchange_roll_state: >-
+      {{ exchange_roll_state | default({}) | mailops.exchange.host_after('custom_begun', exchange_roll_place) }}
 
 - name: Run the custom tasks and their handlers
   block:
@@ -73,8 +74,12 @@
     # Ansible would run no rescue for an unreachable host, also if only the task's delegate is.
     - name: Fail if a custom task was unreachable, or has ended an earlier play
       ansible.builtin.fail:
-        msg: "{{ inventory_hostname | mailops.exchange.unreachable_task or 'Custom tasks that have ended a play are not run again.' }}"
-      when: inventory_hostname | mailops.exchange.unreachable_task is ansible.builtin.truthy or exchange_roll_place in exchange_roll_state.custom
+        msg: >-
+          {{ inventory_hostname | mailops.exchange.unreachable_task
+             or 'Custom tasks that have ended a play are not run again.' }}
+      when: >-
+        inventory_hostname | mailops.exchange.unreachable_task is ansible.builtin.truthy
+        or exchange_roll_place in exchange_roll_state.custom
 
 - name: Check that this run still has the lock
   ansible.builtin.import_tasks: ../lock_check.yml

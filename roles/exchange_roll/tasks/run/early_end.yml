@@ -11,8 +11,11 @@
 - name: End the run
   vars:
     exchange_roll_alone: true # No other host reaches the end of the run.
-    exchange_roll_all_servers: "{{ hostvars['localhost']['exchange_roll_remaining'] | default(ansible_play_hosts_all) }}"
-    exchange_roll_others: "{{ [] if exchange_roll_check_mode else exchange_roll_all_servers | reject('eq', inventory_hostname) | list }}"
+    exchange_roll_all_servers: >-
+      {{ hostvars['localhost']['exchange_roll_remaining'] | default(ansible_play_hosts_all) }}
+    exchange_roll_others: >-
+      {{ [] if exchange_roll_check_mode
+         else exchange_roll_all_servers | reject('eq', inventory_hostname) | list }}
     # For each DAG or cluster, the server that the plan has chosen to make its failback
     exchange_roll_failback_hosts: "{{ exchange_roll_current.finish.values() | map(attribute='by') | list }}"
   block:
@@ -42,12 +45,14 @@
     - name: Run the always hook, release the locks, and report the status
       ansible.builtin.include_tasks: final_status.yml
       vars:
-        exchange_roll_survey: "{{ exchange_roll_all_servers | mailops.exchange.survey(hostvars, exchange_roll_servers) }}"
+        exchange_roll_survey: >-
+          {{ exchange_roll_all_servers | mailops.exchange.survey(hostvars, exchange_roll_servers) }}
 
   always:
     - name: Tell all servers that the run has ended
       ansible.builtin.set_fact:
-        exchange_roll_run: "{{ exchange_roll_run | mailops.exchange.run_after('stopped', exchange_roll_due_at_end.all_problems) }}"
+        exchange_roll_run: >-
+          {{ exchange_roll_run | mailops.exchange.run_after('stopped', exchange_roll_due_at_end.all_problems) }}
       loop: "{{ exchange_roll_all_servers }}"
       delegate_to: "{{ item }}"
       delegate_facts: true

@@ -21,21 +21,31 @@
         # Its name, and its progress in the run
         exchange_roll_subject: "{{ exchange_roll_other }}"
         exchange_roll_state: "{{ hostvars[exchange_roll_other].exchange_roll_state }}"
+
         # Its load balancer's pool, the kind of load balancer, and its port for clients
-        exchange_roll_load_balanced: "{{ hostvars[exchange_roll_other].exchange_roll_rotation.set | default('', true) }}"
-        exchange_roll_rotation_method: "{{ hostvars[exchange_roll_other].exchange_roll_rotation.method | default('auto', true) }}"
+        exchange_roll_load_balanced: >-
+          {{ hostvars[exchange_roll_other].exchange_roll_rotation.set | default('', true) }}
+        exchange_roll_rotation_method: >-
+          {{ hostvars[exchange_roll_other].exchange_roll_rotation.method | default('auto', true) }}
         exchange_roll_web_port: "{{ exchange_roll_other | mailops.exchange.host_setting('web_port') }}"
+
         # The steps that custom tasks replace on it. Those cannot be delegated, so a failback with one is postponed.
         exchange_roll_step_tasks: "{{ exchange_roll_other | mailops.exchange.host_setting('step_tasks') }}"
         exchange_roll_impossible_steps: "{{ exchange_roll_step_tasks | list }}"
+
         # How it runs Exchange's cmdlets, on which servers, and with which account
         exchange_roll_cmdlets: "{{ exchange_roll_other | mailops.exchange.host_setting('cmdlets') }}"
         exchange_roll_shell: >-
-          {{ exchange_roll_shell_servers
-          | mailops.exchange.remote_shell(hostvars[exchange_roll_other].get('mailops_exchange_shell', mailops_exchange_shell | default(none)),
-          ansible_user | default(none), ansible_password | default(none), exchange_roll_turn.shells | default([]), host=hostvars[exchange_roll_other]) }}
+          {{ exchange_roll_shell_servers | mailops.exchange.remote_shell(
+               hostvars[exchange_roll_other].get('mailops_exchange_shell', mailops_exchange_shell | default(none)),
+               ansible_user | default(none),
+               ansible_password | default(none),
+               exchange_roll_turn.shells | default([]),
+               host=hostvars[exchange_roll_other]) }}
 
   rescue:
     - name: Record what went wrong
       ansible.builtin.set_fact:
-        exchange_roll_state: "{{ hostvars[exchange_roll_other].exchange_roll_state | mailops.exchange.host_after('problem', exchange_roll_failure) }}"
+        exchange_roll_state: >-
+          {{ hostvars[exchange_roll_other].exchange_roll_state
+             | mailops.exchange.host_after('problem', exchange_roll_failure) }}

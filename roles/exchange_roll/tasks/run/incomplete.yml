@@ -13,7 +13,9 @@
 
 - name: Resume the DAG's automatic failback until the rerun
   ansible.builtin.include_tasks: run/end_each.yml
-  loop: [run/end_lock.yml, run/end_resume.yml]
+  loop:
+    - run/end_lock.yml
+    - run/end_resume.yml
   loop_control:
     loop_var: exchange_roll_part
   # Only if the plan has DAG members

@@ -17,7 +17,8 @@
   # another server (`out`) in maintenance mode. No run is at work then.
   when: >-
     exchange_roll_return_lock.other is not mapping
-    or (exchange_roll_return_lock.other.out | length > 0 and exchange_roll_return_lock.other.run == exchange_roll_facts.at_work.run | default(''))
+    or (exchange_roll_return_lock.other.out | length > 0
+        and exchange_roll_return_lock.other.run == exchange_roll_facts.at_work.run | default(''))
   vars:
     exchange_roll_in_turn: true # An unreachable server counts as failed, so that `always` runs.
   block:
@@ -33,7 +34,9 @@
       mailops.exchange.exchange_info:
         unfinished_work: wait
         # No second wait if the previous task has waited.
-        timeout: "{{ 0 if exchange_roll_server.to_finish else mailops_exchange_install_timeout | default(none) | mailops.exchange.setting('install_timeout') }}"
+        timeout: >-
+          {{ 0 if exchange_roll_server.to_finish
+             else mailops_exchange_install_timeout | default(none) | mailops.exchange.setting('install_timeout') }}
       failed_when: false # The next task reports what is left.
       when: exchange_roll_is_2013_or_later
 
@@ -42,7 +45,8 @@
         name: mailops.exchange.exchange_roll
         tasks_from: >-
           {{ 'run/way_back_pool' if exchange_roll_server.kept_out
-          else 'run/way_back' if exchange_roll_is_2013_or_later else 'run/way_back_up_to_2003' }}
+             else 'run/way_back' if exchange_roll_is_2013_or_later
+             else 'run/way_back_up_to_2003' }}
         rolespec_validate: false
       vars:
         exchange_roll_return:
@@ -52,8 +56,10 @@
           # Custom tasks replace steps only if they are approved: the plan neither differs from the approved one nor is
           # refused. Without a plan, they run only if no approved plan was specified.
           custom_steps: >-
-            {{ exchange_roll_step_tasks | length > 0 and exchange_roll_planned.differences is undefined and exchange_roll_current.refusal is undefined
-            and (exchange_roll_current | length > 0 or exchange_roll_approved_plan in [omit, '', none]) }}
+            {{ exchange_roll_step_tasks | length > 0
+               and exchange_roll_planned.differences is undefined
+               and exchange_roll_current.refusal is undefined
+               and (exchange_roll_current | length > 0 or exchange_roll_approved_plan in [omit, '', none]) }}
 
   always:
     - name: Release the lock

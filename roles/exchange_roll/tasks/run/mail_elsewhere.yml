@@ -23,4 +23,8 @@
     - name: Record the failure, so that no other server gets the same update
       ansible.builtin.set_fact:
         exchange_roll_state: >-
-          {{ exchange_roll_state | mailops.exchange.host_after('not_recovered', exchange_roll_failure, exchange_roll_gates, exchange_roll_excluded_host) }}
+          {{ exchange_roll_state | mailops.exchange.host_after(
+               'not_recovered',
+               exchange_roll_failure,
+               exchange_roll_gates,
+               exchange_roll_excluded_host) }}

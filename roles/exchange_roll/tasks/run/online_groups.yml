@@ -9,6 +9,8 @@
 
 - name: Check that Exchange is still online in its cluster
   mailops.exchange.cluster_info:
-    expect: {group: "{{ item }}", state: online}
+    expect:
+      group: "{{ item }}"
+      state: online
     settle: "{{ exchange_roll_group_timeout }}"
   loop: "{{ exchange_roll_due_at_end.online_groups }}"

@@ -10,7 +10,9 @@
 
 - name: Check that clients can reach the server before it joins its pool
   mailops.exchange.pool_check:
-    members: "{{ groups[exchange_roll_group] | mailops.exchange.pool_members(hostvars, inventory_hostname, exchange_roll_load_balanced) }}"
+    members: >-
+      {{ groups[exchange_roll_group]
+         | mailops.exchange.pool_members(hostvars, inventory_hostname, exchange_roll_load_balanced) }}
     # A failed check fails the task in a planned step, and with maintenance=restarted. After a failure or an
     # interruption, the run has another problem to report, so the result only says `kept_out`.
     refuse: "{{ not exchange_roll_on_way_back or exchange_roll_return.occasion == 'restarted' }}"

@@ -13,10 +13,17 @@
 
 - name: Return the pool to service, if it is unchanged
   vars:
-    exchange_roll_return: {occasion: failure, custom_steps: true}
+    exchange_roll_return:
+      occasion: failure
+      custom_steps: true
     # Which members return (joining), and what to do about the others (advice): see plugin_utils/run/pool_return.py.
     exchange_roll_pool: >-
-      {{ exchange_roll_current | mailops.exchange.progress(inventory_hostname, hostvars, ansible_play_hosts_all, ansible_play_hosts, due='pool') }}
+      {{ exchange_roll_current | mailops.exchange.progress(
+           inventory_hostname,
+           hostvars,
+           ansible_play_hosts_all,
+           ansible_play_hosts,
+           due='pool') }}
   block:
     - name: Check that this run still has the lock
       ansible.builtin.import_tasks: ../lock_check.yml
@@ -42,4 +49,6 @@
   rescue:
     - name: Report that the front-end has not returned
       ansible.builtin.debug:
-        msg: "{{ inventory_hostname }} has not returned to the pool {{ exchange_roll_turn.set }}: {{ exchange_roll_failure }}"
+        msg: >-
+          {{ inventory_hostname }} has not returned to the pool {{ exchange_roll_turn.set }}:
+          {{ exchange_roll_failure }}

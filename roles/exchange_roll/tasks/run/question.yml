@@ -11,7 +11,8 @@
   mailops.exchange.start_question:
     hosts: "{{ exchange_roll_estate.hosts }}"
     # Whether this run has already returned an interrupted server to service
-    returned: "{{ (ansible_play_hosts_all | mailops.exchange.of_hosts(hostvars, 'exchange_roll_way', {})).values() is any }}"
+    returned: >-
+      {{ (ansible_play_hosts_all | mailops.exchange.of_hosts(hostvars, 'exchange_roll_way', {})).values() is any }}
     updates: "{{ exchange_roll_updates }}"
     planned: "{{ exchange_roll_planned }}"
     approved_digest: "{{ exchange_roll_approved_plan }}"

@@ -25,7 +25,9 @@
 - name: Forget the facts and results of that playbook, and resolve the maintenance window # noqa: var-naming[no-role-prefix]
   ansible.builtin.set_fact:
     # A playbook that needs no update, such as maintenance, has no maintenance window.
-    exchange_roll_run: "{{ exchange_roll_new_run if exchange_roll_update_needed | default(true) else {} | mailops.exchange.run_after('begins') }}"
+    exchange_roll_run: >-
+      {{ exchange_roll_new_run if exchange_roll_update_needed | default(true)
+         else {} | mailops.exchange.run_after('begins') }}
     exchange_roll_state: "{{ {} | mailops.exchange.host_after('begins') }}"
     exchange_roll_planned: {}
     exchange_roll_current: {}

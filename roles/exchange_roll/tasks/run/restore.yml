@@ -24,7 +24,9 @@
         tasks_from: put_back
         rolespec_validate: false
       when: not exchange_roll_taken_over
+
   rescue:
     - name: Report that not everything is restored
       ansible.builtin.debug:
-        msg: "Not everything that was stopped on {{ inventory_hostname }} could be restored: {{ exchange_roll_failure }}"
+        msg: >-
+          Not everything that was stopped on {{ inventory_hostname }} could be restored: {{ exchange_roll_failure }}

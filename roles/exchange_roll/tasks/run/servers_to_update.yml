@@ -11,7 +11,9 @@
     name: "{{ item }}"
     groups: exchange_servers_to_update
   # Interrupted servers that are back in service, and need nothing more, come first.
-  loop: "{{ ansible_play_hosts_all | reject('in', exchange_roll_current.turns) | list + exchange_roll_current.waves | flatten }}"
+  loop: >-
+    {{ ansible_play_hosts_all | reject('in', exchange_roll_current.turns) | list
+       + exchange_roll_current.waves | flatten }}
   changed_when: false
   when: exchange_roll_progress.failed_earlier | length == 0
 

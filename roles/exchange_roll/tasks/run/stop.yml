@@ -14,7 +14,9 @@
 - name: End the run, and fail
   vars:
     # True on one server only, when the whole batch has left the role
-    exchange_roll_ends_run: "{{ exchange_roll_stop_in_wave.ends_run and exchange_roll_run | mailops.exchange.is_first_to_end(inventory_hostname) }}"
+    exchange_roll_ends_run: >-
+      {{ exchange_roll_stop_in_wave.ends_run
+         and exchange_roll_run | mailops.exchange.is_first_to_end(inventory_hostname) }}
   block:
     - name: End the run, if the role has no more work on any server
       ansible.builtin.include_tasks: run/early_end.yml

@@ -19,7 +19,8 @@
 
 - name: Record in the facts that their upgrade is not due
   ansible.builtin.set_fact:
-    exchange_roll_facts: &exchange_roll_facts "{{ exchange_roll_facts | combine({'exchange55': {'addons': {item: {'due': false}}}}, recursive=true) }}"
+    exchange_roll_facts: &exchange_roll_facts >-
+      {{ exchange_roll_facts | combine({'exchange55': {'addons': {item: {'due': false}}}}, recursive=true) }}
     exchange_roll_found: *exchange_roll_facts # Its released name
   # A result has `due`, its follow-up tasks, only if the files are missing.
   loop: "{{ exchange_roll_old_addons.results | selectattr('due', 'defined') | map(attribute='item') }}"

@@ -12,8 +12,9 @@
     msg: "{{ exchange_roll_verification_failure }}"
   vars:
     exchange_roll_verification_failure: >-
-      {{ inventory_hostname | mailops.exchange.verification_failure(exchange_roll_facts,
-      omits_custom_tasks='verify_host' in exchange_roll_step_tasks and exchange_roll_read_only | default(false)) }}
+      {{ inventory_hostname | mailops.exchange.verification_failure(
+           exchange_roll_facts,
+           omits_custom_tasks='verify_host' in exchange_roll_step_tasks and exchange_roll_read_only | default(false)) }}
   when: exchange_roll_verification_failure | length > 0
 
 - name: Run the custom tasks that replace the step verify_host
@@ -22,5 +23,6 @@
     tasks_from: custom_step
     rolespec_validate: false
   vars:
-    exchange_roll_steps: ["{{ exchange_roll_checks.step }}"]
+    exchange_roll_steps:
+      - "{{ exchange_roll_checks.step }}"
   when: "'verify_host' in exchange_roll_step_tasks"

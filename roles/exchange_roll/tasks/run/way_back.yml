@@ -25,8 +25,11 @@
 - name: Decide how the server returns
   ansible.builtin.set_fact:
     exchange_roll_way: >-
-      {{ exchange_roll_unfinished | mailops.exchange.way_back(exchange_roll_return.occasion, before=exchange_roll_facts | default({}),
-      installed=exchange_roll_installed | default({}), restart_due=exchange_roll_state.restart_due) }}
+      {{ exchange_roll_unfinished | mailops.exchange.way_back(
+           exchange_roll_return.occasion,
+           before=exchange_roll_facts | default({}),
+           installed=exchange_roll_installed | default({}),
+           restart_due=exchange_roll_state.restart_due) }}
 
 - name: Report why the server stays in maintenance mode
   ansible.builtin.debug:
@@ -37,7 +40,9 @@
 
 - name: Report that a restart is pending
   ansible.builtin.debug:
-    msg: "{{ inventory_hostname }} needs a restart, which maintenance=left does not make. {{ exchange_roll_restart_later }}"
+    msg: >-
+      {{ inventory_hostname }} needs a restart, which maintenance=left does not make.
+      {{ exchange_roll_restart_later }}
   vars:
     follow_up_task: true
   when: exchange_roll_way.reports_restart
@@ -55,14 +60,16 @@
         # No plan has these steps, so each is built here, for its task file and for the change record.
         exchange_roll_steps:
           - >-
-            {{ exchange_roll_return_step
-            | combine({'step': 'restart_host', 'before': {'restart_pending': true, 'boot_time': exchange_roll_way.boot_time}}) }}
+            {{ exchange_roll_return_step | combine({
+                 'step': 'restart_host',
+                 'before': {'restart_pending': true, 'boot_time': exchange_roll_way.boot_time}}) }}
 
   rescue:
     - name: Report that the restart is still pending
       ansible.builtin.debug:
         msg: >-
-          {{ inventory_hostname }} needs a restart after its update, which could not be made. {{ exchange_roll_failure }}
+          {{ inventory_hostname }} needs a restart after its update, which could not be made.
+          {{ exchange_roll_failure }}
           {{ exchange_roll_restart_later }}
       vars:
         follow_up_task: true
@@ -74,13 +81,17 @@
     - name: Run any custom tasks that replace the step start_services
       ansible.builtin.include_tasks: run/way_back_step.yml
       vars:
-        exchange_roll_steps: ["{{ exchange_roll_return_step | combine({'step': 'start_services'}) }}"]
+        exchange_roll_steps:
+          - "{{ exchange_roll_return_step | combine({'step': 'start_services'}) }}"
       when: exchange_roll_return.custom_steps
 
     - name: Start antivirus and backup agents, before the server takes mail
       mailops.exchange.interfering_services: &start_agents
         state: restored
-        step: "{{ exchange_roll_return_step | combine({'step': 'start_services'}) if exchange_roll_returns_from_update else omit }}"
+        step: >-
+          {{ exchange_roll_return_step | combine({'step': 'start_services'})
+             if exchange_roll_returns_from_update
+             else omit }}
       register: exchange_roll_agents
       ignore_errors: true # They may need Exchange's services. The last task tries it again.
 
@@ -90,7 +101,8 @@
         - name: Run any custom tasks that replace the step end_maintenance
           ansible.builtin.include_tasks: run/way_back_step.yml
           vars:
-            exchange_roll_steps: ["{{ exchange_roll_return_step | combine({'step': 'end_maintenance'}) }}"]
+            exchange_roll_steps:
+              - "{{ exchange_roll_return_step | combine({'step': 'end_maintenance'}) }}"
           when: exchange_roll_return.custom_steps and not exchange_roll_tools_only
 
         # On a computer with only the management tools, this starts the services that the installer has left stopped.
@@ -103,7 +115,8 @@
             tell_only: "{{ exchange_roll_return.tell_only }}"
             step: >-
               {{ exchange_roll_return_step | combine({'step': 'end_maintenance'})
-              if exchange_roll_returns_from_update and not exchange_roll_tools_only else omit }}
+                 if exchange_roll_returns_from_update and not exchange_roll_tools_only
+                 else omit }}
 
         - name: Put the server back into its load balancer's pool, if clients can reach it
           ansible.builtin.include_tasks: run/way_back_pool.yml

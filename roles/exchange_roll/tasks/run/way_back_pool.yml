@@ -18,8 +18,10 @@
     # No plan has this step, so it is built here, for its task file and for the change record.
     exchange_roll_steps:
       - >-
-        {{ exchange_roll_return_step
-        | combine({'step': 'join_rotation', 'object': exchange_roll_load_balanced, 'before': {'rotation': 'out'}}) }}
+        {{ exchange_roll_return_step | combine({
+             'step': 'join_rotation',
+             'object': exchange_roll_load_balanced,
+             'before': {'rotation': 'out'}}) }}
   block:
     - name: Run any custom tasks that replace the step join_rotation
       ansible.builtin.include_tasks: run/way_back_step.yml

@@ -26,8 +26,8 @@
     - name: Report that the custom tasks have failed
       ansible.builtin.debug:
         msg: >-
-          {{ inventory_hostname }}: Your tasks for the step {{ exchange_roll_step.step }} have failed, so the run has used the original
-          step. Complete their work. {{ exchange_roll_failure }}
+          {{ inventory_hostname }}: Your tasks for the step {{ exchange_roll_step.step }} have failed,
+          so the run has used the original step. Complete their work. {{ exchange_roll_failure }}
       vars:
         follow_up_task: true
         # The change record lists this message as a follow-up task, instead of the failure.

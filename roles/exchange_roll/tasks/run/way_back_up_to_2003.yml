@@ -13,7 +13,8 @@
     - name: Run any custom tasks that replace the step start_services
       ansible.builtin.include_tasks: run/way_back_step.yml
       vars:
-        exchange_roll_steps: ["{{ exchange_roll_return_step | combine({'step': 'start_services'}) }}"]
+        exchange_roll_steps:
+          - "{{ exchange_roll_return_step | combine({'step': 'start_services'}) }}"
       when: exchange_roll_return.custom_steps
 
     - name: Start antivirus and backup agents, before the server takes mail
@@ -32,7 +33,10 @@
     - name: Start the Cluster service again
       mailops.exchange.cluster_service:
         state: started
-        step: "{{ exchange_roll_return_step | combine({'step': 'start_cluster_service', 'object': exchange_roll_facts.exchange.computer_name}) }}"
+        step: >-
+          {{ exchange_roll_return_step | combine({
+               'step': 'start_cluster_service',
+               'object': exchange_roll_facts.exchange.computer_name}) }}
       when: exchange_roll_facts.exchange.clustered
 
     - name: Put the front-end back into its pool, unless that has another version

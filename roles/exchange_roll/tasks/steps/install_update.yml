@@ -14,7 +14,10 @@
     verify: "{{ exchange_roll_verify_package }}"
     proof: "{{ exchange_roll_proofs[exchange_roll_step.object] | default(omit, true) }}"
     # What the other nodes of an Exchange 5.5 cluster are doing. Setup does not start while one of them installs.
-    peers: "{{ exchange_roll_peer_results | selectattr('node', 'defined') | map(attribute='node') | list if exchange_roll_peer_results else omit }}"
+    peers: >-
+      {{ exchange_roll_peer_results | selectattr('node', 'defined') | map(attribute='node') | list
+         if exchange_roll_peer_results
+         else omit }}
     call: "{{ exchange_roll_call }}"
     # Return early if the server stops responding, so that the next task can page somebody.
     pages: "{{ exchange_roll_pages and not exchange_roll_only_calls_operator }}"
@@ -22,7 +25,9 @@
   vars:
     # Packages that were verified before anything was stopped
     exchange_roll_proofs: >-
-      {{ exchange_roll_proved.results | default([]) | selectattr('proof', 'defined') | items2dict(key_name='item', value_name='proof') }}
+      {{ exchange_roll_proved.results | default([])
+         | selectattr('proof', 'defined')
+         | items2dict(key_name='item', value_name='proof') }}
     exchange_roll_peer_results: "{{ exchange_roll_peer_states.results | default([]) }}"
   register: exchange_roll_installed
   when: exchange_roll_step.tasks is undefined # The update has an installer.

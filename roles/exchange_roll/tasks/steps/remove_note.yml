@@ -24,7 +24,9 @@
     that: exchange_roll_unreachable | length == 0
     quiet: true
     fail_msg: >-
-      {{ exchange_roll_unreachable | map(attribute='item.host') | join(', ') }} is unreachable, so its state file with the saved group owners was not
-      removed. The next run removes it. {{ exchange_roll_unreachable | map(attribute='msg') | join(' ') }}
+      {{ exchange_roll_unreachable | map(attribute='item.host') | join(', ') }} is unreachable,
+      so its state file with the saved group owners was not removed. The next run removes it.
+      {{ exchange_roll_unreachable | map(attribute='msg') | join(' ') }}
   vars:
-    exchange_roll_unreachable: "{{ exchange_roll_removal.results | selectattr('unreachable', 'defined') | selectattr('unreachable') | list }}"
+    exchange_roll_unreachable: >-
+      {{ exchange_roll_removal.results | selectattr('unreachable', 'defined') | selectattr('unreachable') | list }}

@@ -12,17 +12,20 @@
   mailops.exchange.host_restart:
     reason: "{{ exchange_roll_step.get('update') or exchange_roll_step.reason }}"
     required: >-
-      {{ exchange_roll_state.restart_due or exchange_roll_installed.restart_required | default(false)
-      if exchange_roll_step.get('update') else exchange_roll_step.before.restart_pending }}
+      {{ (exchange_roll_state.restart_due or exchange_roll_installed.restart_required | default(false))
+         if exchange_roll_step.get('update')
+         else exchange_roll_step.before.restart_pending }}
     # A server that has restarted since this time is not restarted again.
     boot_time: >-
       {{ exchange_roll_installed.boot_time | default(omit)
-      if exchange_roll_step.get('update') else exchange_roll_step.before.boot_time | default(omit, true) }}
+         if exchange_roll_step.get('update')
+         else exchange_roll_step.before.boot_time | default(omit, true) }}
     step: "{{ exchange_roll_step }}"
   register: exchange_roll_restarted
   # Windows updates may have made the restart between two of their rounds. That counts as this step's change, if the
   # plan was sure of a restart.
   changed_when: >-
     exchange_roll_restarted is changed
-    or ('update' in exchange_roll_step and not exchange_roll_step.get('unpredictable')
-    and exchange_roll_installed.after.restarts | default(0) > 0)
+    or ('update' in exchange_roll_step
+        and not exchange_roll_step.get('unpredictable')
+        and exchange_roll_installed.after.restarts | default(0) > 0)

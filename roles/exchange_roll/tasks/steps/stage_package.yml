@@ -26,6 +26,8 @@
     rolespec_validate: false
   vars:
     exchange_roll_step: "{{ exchange_roll_steps | selectattr('object', 'eq', exchange_roll_update_key) | first }}"
-  loop: "{{ [] if exchange_roll_postponed else exchange_roll_steps | selectattr('tasks', 'defined') | map(attribute='object') | list }}"
+  loop: >-
+    {{ [] if exchange_roll_postponed
+       else exchange_roll_steps | selectattr('tasks', 'defined') | map(attribute='object') | list }}
   loop_control:
     loop_var: exchange_roll_update_key

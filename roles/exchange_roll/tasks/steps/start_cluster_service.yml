@@ -10,7 +10,8 @@
   mailops.exchange.cluster_service:
     state: started
     # The service is not started while the installer of one of these is running.
-    updates: "{{ exchange_roll_turn.steps | selectattr('step', 'eq', 'install_update') | map(attribute='object') | list }}"
+    updates: >-
+      {{ exchange_roll_turn.steps | selectattr('step', 'eq', 'install_update') | map(attribute='object') | list }}
     step: "{{ item }}"
   loop: "{{ exchange_roll_steps }}"
   loop_control:

@@ -9,7 +9,9 @@
 - name: Save which Exchange services run, and stop them for an unattended service pack (Q235978)
   mailops.exchange.exchange_services:
     # An operator who runs Setup by hand stops them, too. Then their state is only saved ('noted').
-    state: "{{ 'noted' if item.by_hand is defined and 'install_update' not in exchange_roll_step_tasks else 'stopped' }}"
+    state: >-
+      {{ 'noted' if item.by_hand is defined and 'install_update' not in exchange_roll_step_tasks
+         else 'stopped' }}
     step: "{{ item }}"
   loop: "{{ exchange_roll_steps }}"
   loop_control:

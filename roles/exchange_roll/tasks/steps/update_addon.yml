@@ -10,7 +10,8 @@
 - name: Upgrade Mailbox Manager or InterOrg Replication (KB 328839, Exchange 5.5)
   mailops.exchange.exchange_addon:
     name: "{{ exchange_roll_step.object }}"
-    updates: ["{{ exchange_roll_step['update'] }}"]
+    updates:
+      - "{{ exchange_roll_step['update'] }}"
     command: "{{ exchange_roll_addon_commands[exchange_roll_step.object] | default(omit) }}"
     verify: "{{ exchange_roll_verify_package }}"
     call: "{{ exchange_roll_call }}"

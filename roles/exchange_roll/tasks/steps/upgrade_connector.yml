@@ -11,12 +11,17 @@
   mailops.exchange.adc_upgrade:
     updates: "{{ exchange_roll_updates }}"
     # Whether the operator has confirmed or overridden the preflight check of the connector's maps
-    maps_stated: "{{ (exchange_roll_connector_check.statement or exchange_roll_connector_check.overridden) is ansible.builtin.truthy }}"
+    maps_stated: >-
+      {{ (exchange_roll_connector_check.statement or exchange_roll_connector_check.overridden)
+         is ansible.builtin.truthy }}
     verify: "{{ exchange_roll_verify_package }}"
     call: "{{ exchange_roll_call }}"
     step: "{{ omit if exchange_roll_only_calls_operator else exchange_roll_step }}"
   vars:
     exchange_roll_connector_check: >-
-      {{ exchange_roll_gates | selectattr('id', 'eq', 'connector') | selectattr('host', 'eq', inventory_hostname)
-      | first | default({'statement': none, 'overridden': none}) }}
+      {{ exchange_roll_gates
+         | selectattr('id', 'eq', 'connector')
+         | selectattr('host', 'eq', inventory_hostname)
+         | first
+         | default({'statement': none, 'overridden': none}) }}
   register: exchange_roll_asked
