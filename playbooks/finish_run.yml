@@ -35,7 +35,7 @@
       ansible.builtin.fail:
         msg: "{{ exchange_roll_state.problems | join(' ') }}{{ ansible_play_hosts_all | mailops.exchange.last_lines(hostvars) }}"
 
-# The last server of a DAG or cluster fails back. This play retries where that has failed.
+# The last server of a DAG or cluster (`by` in the plan) fails back. This play retries where that has failed.
 - name: Fail back in the DAGs and clusters that had to wait
   hosts: >-
     {{ [] if hostvars['localhost']['exchange_roll_failed_servers'] | default([])

@@ -1,7 +1,6 @@
 ---
 # For maintenance of one server with Exchange 2013 or later, without an update: puts it into maintenance mode, restarts
-# it,
-# and returns it to service.
+# it, and returns it to service.
 #   ansible-playbook mailops.exchange.maintenance --limit ex1
 # With -e maintenance=entered it stays in maintenance mode until -e maintenance=left.
 

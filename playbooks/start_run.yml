@@ -94,6 +94,7 @@
         - ansible_play_batch | length == 0
         - "'updating' not in ansible_play_hosts_all | map('extract', hostvars, ['exchange_roll_state', 'status'])"
 
+# The plan's `finish` has the failback of each DAG or cluster: the server that runs it (`by`), and after which wave.
 - name: Fail back where an earlier run has updated all servers
   hosts: "{{ (hostvars['localhost']['exchange_roll_plan']['finish'] | default({})).values() | selectattr('wave', 'none') | map(attribute='by') | list }}"
   strategy: ansible.builtin.free

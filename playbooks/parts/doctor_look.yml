@@ -1,5 +1,5 @@
 ---
-# Only the doctor.
+# The playbook doctor without -e capture=FILE: checks the servers, and saves none of their responses.
 
 - name: Check the connection to each server
   hosts: "{{ mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts') | mailops.exchange.with_servers(groups) }}"

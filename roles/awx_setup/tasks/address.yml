@@ -1,7 +1,9 @@
 ---
 # Internal task file.
-# The modules of awx.awx follow redirects, and send the token and the content of credentials along. Only they know other
-# ways to name the address of AWX.
+# Before any object is created: checks the address of AWX in CONTROLLER_HOST, and finds out where its API is.
+
+# The modules of awx.awx follow redirects, and send the token and the content of credentials along. If they get the address
+# in another way than by CONTROLLER_HOST, this file cannot see it, and is skipped.
 - name: Check whether AWX redirects requests
   ansible.builtin.uri:
     url: "{{ awx_setup_address }}"

@@ -1,5 +1,7 @@
 ---
 # Internal task file.
+# Checks the value of each variable in defaults/main.yml, before anything is changed.
+
 - name: Check the form of the variables
   ansible.builtin.assert:
     that: awx_setup_mistakes | length == 0

@@ -1,6 +1,6 @@
 ---
 # Internal task file.
-# Creates or updates the objects of awx_setup_objects.
+# Creates or updates the objects in AWX. awx_setup_objects in vars/main.yml describes them.
 
 # AWX rejects any change to the inputs of a type that is in use, even a label [V, awx/api/serializers.py:
 # CredentialTypeSerializer]. So only a new type gets them.
@@ -142,6 +142,8 @@
     label: "{{ item.item.name }}"
   when: "'Playbook not found' in item.msg | default('', true)"
 
+# The workflow's description ends with the teams to which this role has granted roles, as a JSON list. A team that is
+# listed there, but no longer in awx_setup_teams, loses its roles below.
 - name: Find the teams that are no longer in awx_setup_teams
   ansible.builtin.set_fact:
     awx_setup_former_teams: "{{ awx_setup_earlier_teams | reject('in', awx_setup_named_teams) if awx_setup_listed else [] }}"

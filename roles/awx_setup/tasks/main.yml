@@ -1,10 +1,12 @@
 ---
+# Configures AWX. With awx_setup_project_folder or awx_setup_export_file it only writes files, and does not contact AWX.
+
 - name: Check the variables
   ansible.builtin.import_tasks: check.yml
 
 - name: Work on the control node
   vars:
-    # group_vars/all may have the variables of Windows, against which keywords lose.
+    # group_vars/all may have connection variables for Windows, which would override task keywords.
     ansible_connection: local
     ansible_become: false
     ansible_shell_type: sh

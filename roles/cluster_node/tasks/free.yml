@@ -2,6 +2,9 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
+# For your own playbook, on a node of an Exchange 2000 or 2003 cluster: runs only the planned steps that empty the node.
+# update.yml follows it.
+
 - name: Move every group off the node, and stop its Cluster service
   ansible.builtin.include_role:
     name: mailops.exchange.exchange_roll

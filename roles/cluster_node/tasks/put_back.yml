@@ -3,6 +3,7 @@
 # can run its version. Nothing is installed or upgraded. If an installer is still running, it continues, and its node
 # stays out of the cluster, because cluster_service refuses to start then. If a virtual server could not upgrade itself,
 # the cluster has already moved it back to its previous node.
+# exchange_roll_turn is this server's part of the plan. `step` describes a task for the change record.
 
 - name: Restore the services and groups that this server's update has stopped
   block:
@@ -35,6 +36,7 @@
       loop_control:
         label: "{{ item.group }}"
 
+    # A failed health check names these in `move_back`, each with its node.
     - name: Return a virtual server to where an administrator had moved it, if its stores still fail here
       mailops.exchange.cluster_group:
         name: "{{ item.key }}"

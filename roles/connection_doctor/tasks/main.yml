@@ -1,5 +1,7 @@
 ---
-# The updates are often chosen later than the accounts.
+# Checks the connection to each server, prints one report for all, and fails for each server that has a problem.
+
+# No update has to be specified yet: the accounts are often set up first.
 - name: Check the settings
   ansible.builtin.import_role:
     name: mailops.exchange.exchange_roll
@@ -16,6 +18,7 @@
     web_port: "{{ exchange_roll_web_port }}"
     show_problems: false
   register: connection_doctor_checked
+  # A check that does not pass fails the last task, after the report.
   failed_when: connection_doctor_checked.checks is not defined
 
 - name: Report on all servers

@@ -2,6 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
+# After the preflight checks: writes what they have read into an estate file, from which the lab simulates the servers.
 # This only runs on the control node, also in check mode.
 
 - name: Write a model of the servers

@@ -2,6 +2,8 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
+# Runs the planned update on simulated servers, on the control node. estate.yml has written their model before.
+
 - name: Rehearse the update on the model
   mailops.exchange.dress_rehearsal:
     estate: "{{ dress_rehearsal_estate.path }}"
@@ -9,11 +11,11 @@
     schedule: "{{ exchange_roll_planned.schedule }}"
     start_after: "{{ exchange_roll_run.start_after }}"
     stop_after: "{{ exchange_roll_run.stop_after }}"
-    gates: "{{ preflight_judged.gates | default([]) }}"
+    gates: "{{ preflight_judged.gates | default([]) }}" # the results of the preflight checks
     not_modelled: "{{ dress_rehearsal_estate.not_modelled }}"
     hooks: "{{ exchange_roll_hooks }}"
     faults: "{{ dress_rehearsal_faults }}"
-    mishaps: "{{ dress_rehearsal_mishaps }}"
+    mishaps: "{{ dress_rehearsal_mishaps }}" # the number of further runs, each with a random fault
     seed: "{{ dress_rehearsal_seed }}"
   delegate_to: localhost
   register: dress_rehearsal_played

@@ -3,8 +3,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# One Exchange virtual server (EVS). No upgrade is started by hand: it moves online, its System Attendant upgrades it on
-# the updated node, and then the store upgrades the databases, which can take hours.
+# Moves one Exchange virtual server (EVS) to the node that was just updated. No upgrade is started by hand: it moves
+# online, its System Attendant upgrades it there, and then the store upgrades the databases, which can take hours.
+# exchange2000_cluster_evs has its planned steps by name. A task runs only if its step is there.
 
 - name: Allow the virtual server on the updated node, if an earlier run has restricted it
   mailops.exchange.cluster_owners:

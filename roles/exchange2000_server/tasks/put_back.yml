@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# After a failure.
+# After a failed update: starts the services that were stopped for it, unless an installer is still running.
 
 - name: Restore what was stopped for this server's update
   ansible.builtin.import_role:

@@ -3,7 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# After the last node of a cluster, also of Exchange 2000. One of Exchange 5.5 has no failover test.
+# After the last node of a cluster is updated: tests the failover, and moves each group to its preferred node. Clusters
+# of Exchange 2000 and 5.5 use this file, too; 5.5 has no failover test. A task runs if the plan has its step.
 # Parameters: exchange_roll_todo.
 
 - name: Allow the virtual servers on all their nodes again
@@ -43,7 +44,7 @@
     exchange_roll_steps: "{{ exchange_roll_todo.remove_note }}"
   when: exchange_roll_todo.remove_note is defined
 
-# These moves are the first to mount them on the node that was updated last.
+# The moves above are the first to mount them on the node that was updated last. `look` is the reading from before.
 - name: Check that the stores have mounted again
   mailops.exchange.server_check:
     only_databases: true

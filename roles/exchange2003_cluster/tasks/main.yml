@@ -6,7 +6,7 @@
 # A task runs if the plan has its step for this server (exchange_roll_todo), so a rerun skips what is done.
 # After a failure: put_back.yml. After the last node: failback.yml.
 
-# Only if your own playbook calls this role: exchange_roll calls it again, with the steps of the plan.
+# If your own playbook calls this role, it has no steps yet. exchange_roll then calls it again, with those of the plan.
 - name: Add the lock, the health checks and the rescue
   ansible.builtin.include_role:
     name: mailops.exchange.exchange_roll

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# After a failure.
+# After a failed update: returns the node to the cluster, and brings its virtual servers online.
 
 - name: Restore the services and groups that this server's update has stopped
   ansible.builtin.import_role:

@@ -3,7 +3,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# One Exchange virtual server (EVS). Its users have no mail from the first task until its resources are online.
+# Moves one Exchange virtual server (EVS) to the node that was just updated, and upgrades it there. Its users have no
+# mail from the first task until its resources are online.
+# exchange2003_cluster_evs has its planned steps by name. A task runs only if its step is there.
 
 - name: Take every resource offline except IP Address, Network Name and Physical Disk
   mailops.exchange.cluster_resource:

@@ -6,7 +6,7 @@
 # A task runs if the plan has its step for this server (exchange_roll_todo), so a rerun skips what is done.
 # After a failure: put_back.yml.
 
-# Only if your own playbook calls this role: exchange_roll calls it again, with the steps of the plan.
+# If your own playbook calls this role, it has no steps yet. exchange_roll then calls it again, with those of the plan.
 - name: Add the lock, the health checks and the rescue
   ansible.builtin.include_role:
     name: mailops.exchange.exchange_roll
@@ -25,7 +25,8 @@
     update: "{{ exchange_roll_todo.backup_due }}"
   when: exchange_roll_todo.backup_due is defined
 
-# While an operator is awaited, mail flows, and so its scanner runs.
+# Mail flows while the run waits for an operator, so a mail scanner (`until_setup`) runs until Setup begins. If custom
+# tasks replace the installation, it is stopped now.
 - name: Stop antivirus and backup agents
   mailops.exchange.interfering_services:
     state: stopped
@@ -43,7 +44,7 @@
     loop_var: exchange_roll_installation
     label: "{{ exchange_roll_installation.label }}"
 
-# The restart may have returned it to the pool, where other members are not updated.
+# The restart may have returned it to its load balancer's pool (`set`), where other members are not updated.
 - name: Check that a front-end is still out of its pool
   ansible.builtin.include_role:
     name: mailops.exchange.load_balancing

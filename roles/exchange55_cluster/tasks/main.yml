@@ -8,7 +8,7 @@
 # A task runs if the plan has its step for this server (exchange_roll_todo), so a rerun skips what is done.
 # After a failure: put_back.yml.
 
-# Only if your own playbook calls this role: exchange_roll calls it again, with the steps of the plan.
+# If your own playbook calls this role, it has no steps yet. exchange_roll then calls it again, with those of the plan.
 - name: Add the lock, the health checks and the rescue
   ansible.builtin.include_role:
     name: mailops.exchange.exchange_roll
@@ -20,6 +20,7 @@
   ansible.builtin.meta: end_role
   when: exchange_roll_todo is undefined
 
+# Custom tasks can split the procedure into several calls of this role. `begins` marks the first one.
 - name: Start the agents that an interrupted run has left stopped on the node where Exchange will come online (hotfix)
   mailops.exchange.interfering_services:
     state: restored

@@ -1,6 +1,7 @@
 ---
 # After a failure: returns the node to the cluster, and brings the group of Exchange online. Nothing is installed. If an
 # installer is still running, the group stays as it is, and the next run continues.
+# `step` describes a task for the change record.
 
 - name: Start the other services that were stopped
   ansible.builtin.include_role:

@@ -3,7 +3,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# The group of Exchange. After a service pack it is only checked, because Setup has brought it online.
+# After the last hotfix: brings the cluster group of Exchange online on its original node, and checks it. After a
+# service pack it is only checked, because Setup has brought it online.
+# exchange55_cluster_evs has its planned steps by name. A task runs only if its step is there.
 
 - name: Take Exchange offline, because the group moves only offline
   mailops.exchange.cluster_resource:

@@ -3,6 +3,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
+# After a service pack: upgrades Mailbox Manager or InterOrg Replication. exchange55_server_addon is the planned step,
+# and its `object` is the name of the add-on.
+
 - name: Page the operator, if the add-on is upgraded by hand
   ansible.builtin.include_role:
     name: mailops.exchange.exchange_roll

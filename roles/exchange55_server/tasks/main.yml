@@ -6,7 +6,7 @@
 # A task runs if the plan has its step for this server (exchange_roll_todo), so a rerun skips what is done.
 # After a failure: put_back.yml.
 
-# Only if your own playbook calls this role: exchange_roll calls it again, with the steps of the plan.
+# If your own playbook calls this role, it has no steps yet. exchange_roll then calls it again, with those of the plan.
 - name: Add the lock, the health checks and the rescue
   ansible.builtin.include_role:
     name: mailops.exchange.exchange_roll
@@ -31,7 +31,8 @@
     step: "{{ exchange_roll_todo.resume_optimize }}"
   when: exchange_roll_todo.resume_optimize is defined
 
-# While an operator is awaited, mail flows, and so its scanner runs.
+# Mail flows while the run waits for an operator, so a mail scanner (`until_setup`) runs until Setup begins. If custom
+# tasks replace the installation, it is stopped now.
 - name: Stop antivirus and backup agents
   mailops.exchange.interfering_services:
     state: stopped
@@ -45,7 +46,8 @@
     update: "{{ exchange_roll_todo.optimizer_due }}"
   when: exchange_roll_todo.optimizer_due is defined and not exchange_roll_check_mode
 
-# An operator stops them right before Setup (Q235978), so that mail runs until somebody is there.
+# `noted` only saves them: an operator stops them right before Setup (Q235978), so that mail runs until somebody is
+# there.
 - name: Save which Exchange services run, and stop them for an unattended service pack
   mailops.exchange.exchange_services:
     state: "{{ 'noted' if exchange_roll_todo.stop_exchange.by_hand is defined and 'install_update' not in exchange_roll_step_tasks else 'stopped' }}"

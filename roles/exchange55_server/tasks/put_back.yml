@@ -1,13 +1,14 @@
 ---
 # After a failure: starts Exchange, including Key Management Server, then the other stopped services. A service that
 # does not start does not prevent the others. If an installer is still running, the server stays as it is, and the next
-# run continues.
+# run continues. `step` describes a task for the change record.
 
 - name: Check whether the installer is still running
   mailops.exchange.exchange_info:
     updates: "{{ exchange_roll_updates }}"
   register: exchange55_server_left
 
+# Only if no installer is running, or about to start (`armed`).
 - name: Restore what can be restored
   when: exchange55_server_left.installations.values() | select | selectattr('phase', 'in', ['armed', 'running']) | length == 0
   block:

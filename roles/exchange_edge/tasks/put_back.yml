@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# After a failure.
+# After a failed update: takes the Edge Transport server out of maintenance mode, like a Mailbox server.
 
 - name: Return the server to service
   ansible.builtin.import_role:

@@ -3,6 +3,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
+# Right before maintenance mode, if the site has custom tasks or a load balancer: runs the hooks, and takes the server
+# out of its pool.
+
+# The last result is that of this server. If it is in maintenance mode already, the hooks are not repeated.
 - name: Record that the run has begun, unless the server is in maintenance mode already
   ansible.builtin.set_fact:
     exchange_maintenance_begun: "{{ not (exchange_maintenance_seen.results | last).maintenance.offline | default(false) }}"

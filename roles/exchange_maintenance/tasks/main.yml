@@ -1,4 +1,11 @@
 ---
+# Maintenance of one server with Exchange 2013 or later, without an update. exchange_maintenance_state is one of:
+#   restarted: put it into maintenance mode, restart it, and take it out again
+#   entered:   put it into maintenance mode, and leave it there
+#   left:      take it out of maintenance mode
+# The tasks check the request, lock the server and those that cover for it (exchange_maintenance_taken), and then do the
+# work. After a failure, a server that they have put into maintenance mode returns to service.
+
 # The modules refuse this, too. But the site's hooks run before them.
 - name: Check that mailops_exchange_rehearsal is not mistaken for check mode
   ansible.builtin.assert:
@@ -98,6 +105,7 @@
   ignore_errors: true # An unreachable server does not prevent the maintenance of another one.
   ignore_unreachable: true
 
+# maintenance=entered has left them in place.
 - name: Release the locks of this server's maintenance
   mailops.exchange.server_lock:
     state: released
@@ -127,7 +135,7 @@
   ignore_unreachable: true
   when:
     - not ansible_check_mode
-    - exchange_maintenance_living | length == 0
+    - exchange_maintenance_living | length == 0 # No other run holds one of these locks.
 
 - name: Perform maintenance on the server
   block:

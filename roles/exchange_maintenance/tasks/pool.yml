@@ -3,7 +3,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# Takes the server out of its pool or puts it back, as exchange_maintenance_wanted says: out or in.
+# Takes the server out of its load balancer's pool or puts it back, as exchange_maintenance_wanted says: out or in.
+# exchange_maintenance_rotation is the method. With `hook`, the site's custom tasks control the load balancer, and
+# report the state of the server in mailops_exchange_rotation_state.
 
 - name: Ask the load balancer for the state of the server
   ansible.builtin.include_role:
@@ -23,6 +25,7 @@
     exchange_maintenance_place_in_pool: >-
       {{ exchange_maintenance_balancing.rotation
       | combine({'state': exchange_maintenance_balancing.rotation.state or mailops_exchange_rotation_state}) }}
+    # The first reading is kept, so that a failure does not return a server that was out of the pool before.
     exchange_maintenance_pool_found: >-
       {{ exchange_maintenance_pool_found or exchange_maintenance_balancing.rotation.state or mailops_exchange_rotation_state }}
 

@@ -3,7 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# Facts last as long as the command, in which maintenance=left may follow maintenance=entered.
+# Clears this role's facts before each maintenance. They last as long as ansible-playbook runs, and a playbook may call
+# the role twice: with maintenance=entered, and later with maintenance=left.
 
 - name: Forget an earlier maintenance
   ansible.builtin.set_fact:

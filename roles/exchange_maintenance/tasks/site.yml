@@ -3,7 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# As in an update: if an Active Directory site has several Mailbox servers, one of them stays in service.
+# Before maintenance mode: stops if the Active Directory site has several Mailbox servers, and this is the last one in
+# service. An update has the same rule. The check needs a server with a remote shell.
 
 - name: Check the other Mailbox servers of the site
   when: exchange_maintenance_shell.servers | length > 0
@@ -36,6 +37,7 @@
       when:
         - exchange_maintenance_peers | length > 0
         - exchange_maintenance_peers | intersect(exchange_maintenance_serving) | length == 0
+        # The server itself is still in service: `components` has only those that are not active.
         - exchange_maintenance_site_servers.organization.servers[exchange_maintenance_name].components.ServerWideOffline is undefined
 
     - name: Report that the site has no other Mailbox server

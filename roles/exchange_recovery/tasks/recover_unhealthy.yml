@@ -2,8 +2,12 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# The server has its update, so the plan has nothing to install on it. If it does not recover, the run reports that at its
-# end, and skips the servers that the preflight check earlier_health has named.
+# For a server that an earlier run has updated, but that has not passed its checks: starts the missing services, mounts
+# the databases, and repeats the checks. Runs at the start of a run, and read-only in the playbook verify.
+# If the server does not recover, the run reports that at its end, and skips the servers that the preflight check
+# earlier_health has named.
+# exchange_roll_facts.unwell is what the earlier run has saved about the server's health. exchange_roll_checks has the
+# checks that are still `due`, and whether they run now (`at_start`).
 # Parameters: exchange_roll_read_only.
 
 - name: Restore the services and databases that ran before the update
@@ -30,6 +34,7 @@
         state: left
         databases: false
         copies_timeout: 60
+        # These only cause a warning if they do not recover.
         tell_only: "{{ ['databases', 'copies'] | difference(exchange_roll_stop_on) }}"
       register: exchange_recovery_repaired
       when: exchange_roll_server.modern # Earlier versions have no maintenance mode. The next task starts their services.
@@ -66,9 +71,9 @@
       when:
         - exchange_recovery_repairs
         - inventory_hostname not in exchange_roll_current.turns
-        - not exchange_roll_checks.accepted
+        - not exchange_roll_checks.accepted # An override has only skipped them.
 
-    # Only in a run that changes nothing.
+    # Only in a run that changes nothing. There, `changed` means that a service or database is still down.
     - name: Check that nothing is missing
       ansible.builtin.assert:
         that: not ((ansible_check_mode or exchange_roll_read_only | default(false)) and exchange_recovery_repaired.changed)

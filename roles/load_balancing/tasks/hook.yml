@@ -1,7 +1,7 @@
 ---
-# A task file of the operator, by load_balancing_hook: state, leave or join. It runs for the server, and can use
-# load_balancing_pool and load_balancing_drain_timeout. The state tasks also run in check mode. They set
-# mailops_exchange_rotation_state to in, out or draining.
+# Runs one of the site's three task files for its load balancer, as load_balancing_hook says: state, leave or join. The
+# file runs for the server, and can use load_balancing_pool and load_balancing_drain_timeout. The state tasks also run
+# in check mode. They set mailops_exchange_rotation_state to in, out or draining.
 
 - name: Run the custom tasks for the load balancer
   ansible.builtin.include_tasks: ../../exchange_roll/tasks/run/custom_tasks.yml

@@ -1,7 +1,8 @@
 ---
-# If a server was out of the pool before, the run keeps it out. Otherwise a restart could return one that an operator,
-# or
-# an interrupted run, has taken out.
+# Takes the server out of its load balancer's pool: with the site's custom tasks (leave_by_hook.yml), or else in Windows
+# Network Load Balancing (switch_out.yml).
+# load_balancing_steps is empty if an operator or an interrupted run has taken it out already. A restart could return
+# such a server to the pool, so still_out.yml keeps it out.
 
 - name: Take the server out of the pool
   ansible.builtin.include_tasks:

@@ -2,6 +2,8 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
+# Takes the server out of the pool with the site's custom tasks. The last task only checks and records their result.
+
 - name: Run the custom tasks
   ansible.builtin.include_tasks: hook.yml
   vars:

@@ -1,6 +1,6 @@
 ---
-# Reads the state of a front-end in its pool before the front-end itself is read. The operator's tasks set
-# it in mailops_exchange_rotation_state. For Network Load Balancing, the next task reads it from the host.
+# Runs the site's custom tasks that report whether the server is in its load balancer's pool. They set
+# mailops_exchange_rotation_state. Windows Network Load Balancing needs none: its state is read from the server.
 
 - name: Ask the load balancer
   ansible.builtin.include_tasks: hook.yml

@@ -1,4 +1,6 @@
 ---
+# Keeps a server out of its pool around a restart, because Network Load Balancing may return it when Windows starts.
+
 - name: Check that the server is out of the pool
   mailops.exchange.nlb_node:
     state: out

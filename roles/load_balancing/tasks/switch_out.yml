@@ -2,6 +2,11 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
+# Takes the server out of its pool in Windows Network Load Balancing. With the method `hook`, custom tasks have done
+# that in the site's load balancer, and the module only checks and records it: `found` is the state before them, and
+# `said` the state that they report.
+# load_balancing_steps has the step of the plan. The playbook maintenance has no plan, and gives an item without `step`.
+
 - name: Take the server out of the pool after its connections have drained
   mailops.exchange.nlb_node:
     state: out

@@ -3,7 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# Ansible includes this file for all possible readings at once. Those after the end of the backups are skipped here.
+# One round of the wait for running backups. results.yml includes all possible rounds at once, so each one checks
+# whether the preflight checks still ask for a wait.
 
 - name: Wait, and repeat the preflight checks
   ansible.builtin.include_tasks: repeat.yml

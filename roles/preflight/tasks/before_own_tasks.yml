@@ -3,8 +3,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# Before start_run reads the servers for its plan, if a user's play follows. A failure there can end the playbook, and most
-# of the user's tasks expect a server that is in service.
+# Returns the servers to service that an interrupted run has left out of service. start_run does this before it makes
+# its plan, if a user's own play follows: most of its tasks expect a server in service, and their failure can end the
+# playbook.
+# exchange_roll_way is the result of a server's return. Its `failure` is that of an interrupted reinstall.
 
 - name: Change nothing in check mode
   ansible.builtin.meta: end_play

@@ -3,7 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# Before apply waits for its maintenance window. A failing check is only reported, because there is time to mend it.
+# Runs the preflight checks early, before a run waits for its maintenance window. A failed check is only reported,
+# because there is time to mend it. A server that is out of service cannot wait: it returns now, or the run stops.
 
 - name: Return interrupted servers to service, and stop if a server is out of service
   ansible.builtin.import_role:

@@ -1,5 +1,6 @@
 ---
-# Read-only. An unreachable domain controller proves nothing, so the check asks for a confirmation.
+# Reads the backups of a domain controller for the preflight checks, and changes nothing. If it is unreachable, the
+# check asks the operator to confirm the backup.
 
 - name: Read the backups of the domain controller
   mailops.exchange.preflight_facts:

@@ -4,6 +4,7 @@
 ---
 # Internal task file.
 # Reads what concerns all servers, and evaluates the preflight checks. judge.yml acts on the result.
+# A failed reading stops nothing here: the last task gets its error (`*_problem`, `*_remedy`), and a check reports it.
 # Parameters: exchange_roll_before_window.
 
 - name: Read Active Directory and the DAGs
@@ -23,6 +24,7 @@
 - name: Read the Exchange organization
   ansible.builtin.import_tasks: organization.yml
 
+# Each server reads itself. The first one also reads those that --limit excludes (exchange_roll_absent).
 - name: Read again the health checks that an updated server has not passed
   mailops.exchange.health_recheck:
     tests_mail: "{{ exchange_roll_mail_test | length > 0 and exchange_roll_mail_failure == 'stop' }}"
@@ -71,7 +73,7 @@
     show_problems: "{{ preflight_show_problems | default(true) }}"
     failures_follow: "{{ preflight_asks_if_ready | default(false) }}"
     refusal_follows: "{{ not preflight_only_judges | default(false) and not exchange_roll_interrupted | default(false) }}"
-    # `stated` would confirm nothing for the run in the window.
+    # The playbook ready does not suggest -e stated=..., because that confirms nothing for the later run.
     suggest_stated: "{{ not preflight_asks_if_ready | default(false) }}"
     may_wait: "{{ preflight_waits | default(false) }}"
     before_window: "{{ exchange_roll_before_window | default(false) }}"

@@ -1,6 +1,7 @@
 ---
 # Internal task file.
-# Read-only. The preflight checks report errors. Exchange 2003 and earlier have none of these cmdlets.
+# Reads the Exchange organization for the preflight checks, and changes nothing. One server (preflight_speaker) runs the
+# cmdlets for all with Exchange 2013 or later (preflight_today). Exchange 2003 and earlier have no cmdlets.
 
 - name: Read components, certificates and backups of Exchange 2013 and later
   mailops.exchange.organization_info:

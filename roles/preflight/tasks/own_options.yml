@@ -3,8 +3,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# One task evaluates the checks for all servers, and would see only the variables of the first one.
-# It reads the settings that have Reader.CHECKS in plugin_utils/settings/table.py by itself.
+# Saves settings that can differ by server as a fact of each one. A single task evaluates the preflight checks for all
+# servers, and would otherwise see only the variables of the first.
+# Settings with Reader.CHECKS in plugin_utils/settings/table.py need no entry here: that task reads them by itself.
 
 - name: Record the settings of this server for the preflight checks
   ansible.builtin.set_fact:

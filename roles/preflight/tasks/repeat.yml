@@ -3,7 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# Everything is read again, because the plan needs the servers as they are after the wait.
+# While backups are running: pauses once, and repeats the preflight checks. Everything is read again, because the plan
+# needs the servers as they are after the wait.
 
 - name: Wait for the backups
   ansible.builtin.import_role:

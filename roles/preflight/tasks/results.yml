@@ -3,7 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# Gets the results of the preflight checks on which the run acts.
+# Evaluates the preflight checks, and repeats them while only running backups keep the run from starting.
+# preflight_judged has the outcome: `gates` are the checks, and `wait.readings` is the most repetitions allowed.
 
 - name: Evaluate the preflight checks
   ansible.builtin.import_tasks: evaluate.yml

@@ -2,8 +2,10 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Read-only. A server in maintenance mode waits for no search: the result that the interrupted run has saved counts for
-# it, and in the same night also for the others.
+# Some updates are task files instead of packages, such as windows-updates. While a server's facts are read, this runs
+# the `check` file of each, which changes nothing and says whether the server needs the update.
+# After an interrupted run, no server in maintenance mode should wait for a search. So the saved result replaces the
+# check on such a server (`maintained`), and on the others if it is `recent`.
 
 - name: Find out whether the server needs the updates that are task files
   ansible.builtin.include_tasks: check_one.yml

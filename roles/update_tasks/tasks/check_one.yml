@@ -2,6 +2,9 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
+# Runs the `check` file of one update (update_tasks_key), and adds its answer to the facts of the server. The file
+# answers by setting the facts that the first task clears, above all update_tasks_needed.
+
 - name: Clear the result of the previous update's check
   ansible.builtin.set_fact:
     update_tasks_needed: ""

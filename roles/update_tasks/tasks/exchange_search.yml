@@ -2,8 +2,9 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Read-only. Asks Windows Update once for updates of Exchange, although windows-updates is not specified. If that fails,
-# only the catalogue counts.
+# For the playbooks ready and verify, if windows-updates is not specified: asks Windows Update whether it offers updates
+# of Exchange. It borrows the check of that update, and installs nothing. A failed search is not repeated: then only the
+# catalogue counts.
 
 - name: Add the search to the facts of the server # noqa: var-naming[no-role-prefix]
   ansible.builtin.set_fact:

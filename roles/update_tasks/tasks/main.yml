@@ -2,7 +2,8 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# One step of an update that is a task file (exchange_roll_step). In check mode the plan predicts it, and no file runs.
+# Runs one planned step (exchange_roll_step) of an update that is a task file instead of a package, such as
+# windows-updates. The module returns the file to run in `next`. In check mode it returns none.
 
 - name: Begin the step
   mailops.exchange.update_tasks:

@@ -2,7 +2,9 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Runs the task file once, and includes itself if the tasks ask for that. The module update_tasks limits how often.
+# Runs the task file of an update once. update_tasks_result.next has the file, and whether a restart comes first. The
+# file reports by setting the facts of the first task. If it asks to run again, this file includes itself; the module
+# update_tasks limits how often.
 
 - name: Set the default results of the tasks
   ansible.builtin.set_fact:

@@ -2,7 +2,8 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Searches, downloads or installs (update_tasks_windows_goal), until that is done or needs a restart.
+# Lets Windows Update search, download or install (update_tasks_windows_goal), until that is done or needs a restart.
+# The module windows_update_calls returns each call to make in `next`, and at the end the `report`.
 
 - name: Choose the first call of Windows Update
   mailops.exchange.windows_update_calls:

@@ -4,6 +4,7 @@
 ---
 # Calls Windows Update once, and includes itself while the module windows_update_calls asks for a further call.
 
+# `client` is the task file that makes the call, normally win_updates.yml. It registers update_tasks_windows.
 - name: Call Windows Update
   ansible.builtin.include_tasks:
     file: "{{ exchange_roll_facts.update_tasks[update_tasks_key].client }}"

@@ -2,6 +2,8 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
+# The download of the built-in update windows-updates. round.yml runs it while the server is still in service.
+
 - name: Download the Windows updates
   ansible.builtin.import_tasks: windows.yml
   vars:

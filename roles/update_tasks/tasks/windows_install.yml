@@ -2,6 +2,8 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
+# The installation of the built-in update windows-updates. round.yml runs it, and again after a restart.
+
 - name: Install the Windows updates
   ansible.builtin.import_tasks: windows.yml
   vars:
