@@ -5,7 +5,11 @@
 #   ansible-playbook mailops.exchange.confirm -e backup=system_state    # or databases, controllers; asks for your name
 
 - name: Check that the inventory has Exchange servers
-  hosts: "{{ 'localhost' | mailops.exchange.start_check(groups, mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts')) }}"
+  hosts: >-
+    {{ 'localhost'
+       | mailops.exchange.start_check(
+           groups,
+           mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts')) }}
   strategy: ansible.builtin.linear
   <<: &fixed # A site's ansible.cfg must not change how a run behaves.
     gather_facts: false
@@ -17,11 +21,16 @@
     timeout: 0
   tasks:
     - name: Check that the inventory has Exchange servers
-      ansible.builtin.import_role: {name: mailops.exchange.exchange_roll, tasks_from: check_inventory, rolespec_validate: false}
+      ansible.builtin.import_role:
+        name: mailops.exchange.exchange_roll
+        tasks_from: check_inventory
+        rolespec_validate: false
 
 # The servers' settings name the package folder.
 - name: Store the confirmation
-  hosts: "{{ mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts') | mailops.exchange.with_servers(groups) }}"
+  hosts: >-
+    {{ mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts')
+       | mailops.exchange.with_servers(groups) }}
   strategy: ansible.builtin.linear
   <<: *fixed
   tasks:

@@ -4,8 +4,11 @@
 
 - name: Check that the inventory has Exchange servers
   hosts: >-
-    {{ 'localhost' | mailops.exchange.start_check(groups, mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts'))
-    | mailops.exchange.recorded(capture | default('')) }}
+    {{ 'localhost'
+       | mailops.exchange.start_check(
+           groups,
+           mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts'))
+       | mailops.exchange.recorded(capture | default('')) }}
   strategy: ansible.builtin.linear
   gather_facts: false
   any_errors_fatal: false

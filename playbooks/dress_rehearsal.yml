@@ -3,7 +3,11 @@
 # in the lab, and installs the same updates there. The real servers are not changed.
 
 - name: Check that the inventory has Exchange servers
-  hosts: "{{ 'localhost' | mailops.exchange.start_check(groups, mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts')) }}"
+  hosts: >-
+    {{ 'localhost'
+       | mailops.exchange.start_check(
+           groups,
+           mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts')) }}
   strategy: ansible.builtin.linear
   <<: &fixed # A site's ansible.cfg must not change how a run behaves.
     gather_facts: false
@@ -21,7 +25,9 @@
         rolespec_validate: false
 
 - name: Check the settings
-  hosts: "{{ mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts') | mailops.exchange.with_servers(groups) }}"
+  hosts: >-
+    {{ mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts')
+       | mailops.exchange.with_servers(groups) }}
   strategy: ansible.builtin.linear
   <<: *fixed
   tasks:
@@ -36,7 +42,9 @@
 - name: Read the domain controllers
   hosts: >-
     {{ groups[mailops_exchange_controllers | default(none) | mailops.exchange.setting('controllers')] | default([])
-    if mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts') | mailops.exchange.with_servers(groups) else [] }}
+       if mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts')
+          | mailops.exchange.with_servers(groups)
+       else [] }}
   strategy: ansible.builtin.linear
   <<: *fixed
   check_mode: true
@@ -50,7 +58,9 @@
 
 # Unreachable servers stay in this play. The preflight checks report them.
 - name: Read the servers, run the preflight checks and make the plan
-  hosts: "{{ mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts') | mailops.exchange.with_servers(groups) }}"
+  hosts: >-
+    {{ mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts')
+       | mailops.exchange.with_servers(groups) }}
   strategy: ansible.builtin.linear
   <<: *fixed
   check_mode: true
@@ -97,7 +107,9 @@
 
 # A custom task can end the play above without a failure.
 - name: Check that the playbook has reached its end
-  hosts: "{{ mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts') | mailops.exchange.with_servers(groups) }}"
+  hosts: >-
+    {{ mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts')
+       | mailops.exchange.with_servers(groups) }}
   strategy: ansible.builtin.linear
   <<: *fixed
   tasks:

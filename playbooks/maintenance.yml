@@ -5,7 +5,11 @@
 # With -e maintenance=entered it stays in maintenance mode until -e maintenance=left.
 
 - name: Check that the inventory has Exchange servers
-  hosts: "{{ 'localhost' | mailops.exchange.start_check(groups, mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts')) }}"
+  hosts: >-
+    {{ 'localhost'
+       | mailops.exchange.start_check(
+           groups,
+           mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts')) }}
   strategy: ansible.builtin.linear
   <<: &fixed # A site's ansible.cfg must not change how a run behaves.
     gather_facts: false
@@ -25,7 +29,9 @@
 # The other servers are read, too, so a wrong password would be tried on all of them. No other invalid setting blocks
 # maintenance=left.
 - name: Check the settings
-  hosts: "{{ mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts') | mailops.exchange.with_servers(groups) }}"
+  hosts: >-
+    {{ mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts')
+       | mailops.exchange.with_servers(groups) }}
   strategy: ansible.builtin.linear
   <<: *fixed
   tasks:
@@ -37,12 +43,17 @@
       vars:
         exchange_roll_begins: true
         exchange_roll_update_needed: false
-        exchange_roll_settings_of: "{{ [] if exchange_maintenance_state | default(maintenance | default('')) == 'left' else ansible_play_hosts_all }}"
+        exchange_roll_settings_of: >-
+          {{ []
+             if exchange_maintenance_state | default(maintenance | default('')) == 'left'
+             else ansible_play_hosts_all }}
         exchange_roll_accounts_of: "{{ ansible_play_hosts_all + exchange_roll_absent }}"
 
 # One after the other, until the first failure.
 - name: Perform maintenance on one server at a time
-  hosts: "{{ mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts') | mailops.exchange.with_servers(groups) }}"
+  hosts: >-
+    {{ mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts')
+       | mailops.exchange.with_servers(groups) }}
   serial: 1
   strategy: ansible.builtin.linear
   <<: *fixed
@@ -60,7 +71,9 @@
 
 # A custom task can end the play above without a failure.
 - name: Check that the playbook has reached its end
-  hosts: "{{ mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts') | mailops.exchange.with_servers(groups) }}"
+  hosts: >-
+    {{ mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts')
+       | mailops.exchange.with_servers(groups) }}
   strategy: ansible.builtin.linear
   <<: *fixed
   tasks:

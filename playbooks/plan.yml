@@ -3,7 +3,11 @@
 # next to the change record, as plan.md, plan.html and plan.json.
 
 - name: Check that the inventory has Exchange servers
-  hosts: "{{ 'localhost' | mailops.exchange.start_check(groups, mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts')) }}"
+  hosts: >-
+    {{ 'localhost'
+       | mailops.exchange.start_check(
+           groups,
+           mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts')) }}
   strategy: ansible.builtin.linear
   <<: &fixed # A site's ansible.cfg must not change how a run behaves.
     gather_facts: false
@@ -21,7 +25,9 @@
         rolespec_validate: false
 
 - name: Read the servers and make the plan
-  hosts: "{{ mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts') | mailops.exchange.with_servers(groups) }}"
+  hosts: >-
+    {{ mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts')
+       | mailops.exchange.with_servers(groups) }}
   strategy: ansible.builtin.linear
   <<: *fixed
   check_mode: true
@@ -50,8 +56,8 @@
     - name: Skip the approval of an AWX workflow
       ansible.builtin.fail:
         msg: >-
-          Nothing to install, so there is nothing to approve. This job fails on purpose: only then AWX skips the approval.
-          The verification decides how the workflow ends.
+          Nothing to install, so there is nothing to approve. This job fails on purpose: only then AWX skips the
+          approval. The verification decides how the workflow ends.
       vars:
         expected_failure: true # The callbacks report no problem.
       run_once: true
@@ -71,7 +77,9 @@
 
 # A custom task can end the play above without a failure.
 - name: Check that the playbook has reached its end
-  hosts: "{{ mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts') | mailops.exchange.with_servers(groups) }}"
+  hosts: >-
+    {{ mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts')
+       | mailops.exchange.with_servers(groups) }}
   strategy: ansible.builtin.linear
   <<: *fixed
   tasks:

@@ -3,7 +3,11 @@
 # Unreachable servers stay in the plays, so that the checks can report them.
 
 - name: Check that the inventory has Exchange servers
-  hosts: "{{ 'localhost' | mailops.exchange.start_check(groups, mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts')) }}"
+  hosts: >-
+    {{ 'localhost'
+       | mailops.exchange.start_check(
+           groups,
+           mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts')) }}
   strategy: ansible.builtin.linear
   <<: &fixed # A site's ansible.cfg must not change how a run behaves.
     gather_facts: false
@@ -21,7 +25,9 @@
         rolespec_validate: false
 
 - name: Check the settings
-  hosts: "{{ mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts') | mailops.exchange.with_servers(groups) }}"
+  hosts: >-
+    {{ mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts')
+       | mailops.exchange.with_servers(groups) }}
   strategy: ansible.builtin.linear
   <<: *fixed
   tasks:
@@ -62,7 +68,9 @@
 - name: Read the domain controllers
   hosts: >-
     {{ groups[mailops_exchange_controllers | default(none) | mailops.exchange.setting('controllers')] | default([])
-    if mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts') | mailops.exchange.with_servers(groups) else [] }}
+       if mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts')
+          | mailops.exchange.with_servers(groups)
+       else [] }}
   strategy: ansible.builtin.linear
   <<: *fixed
   check_mode: true
@@ -75,7 +83,9 @@
         rolespec_validate: false
 
 - name: Read the servers and run the preflight checks
-  hosts: "{{ mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts') | mailops.exchange.with_servers(groups) }}"
+  hosts: >-
+    {{ mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts')
+       | mailops.exchange.with_servers(groups) }}
   strategy: ansible.builtin.linear
   <<: *fixed
   check_mode: true
@@ -105,7 +115,9 @@
 
 # A custom task can end the play above without a failure.
 - name: Check that the playbook has reached its end
-  hosts: "{{ mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts') | mailops.exchange.with_servers(groups) }}"
+  hosts: >-
+    {{ mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts')
+       | mailops.exchange.with_servers(groups) }}
   strategy: ansible.builtin.linear
   <<: *fixed
   tasks:

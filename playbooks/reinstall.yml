@@ -7,4 +7,5 @@
 #   ansible-playbook mailops.exchange.reinstall --limit ex1
 - name: Install the security update again
   ansible.builtin.import_playbook: apply.yml
-  vars: {exchange_roll_reinstall: true}
+  vars:
+    exchange_roll_reinstall: true

@@ -3,7 +3,11 @@
 # specified updates, and lists full backups that are still due after a service pack. Changes nothing.
 
 - name: Check that the inventory has Exchange servers
-  hosts: "{{ 'localhost' | mailops.exchange.start_check(groups, mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts')) }}"
+  hosts: >-
+    {{ 'localhost'
+       | mailops.exchange.start_check(
+           groups,
+           mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts')) }}
   strategy: ansible.builtin.linear
   <<: &fixed # A site's ansible.cfg must not change how a run behaves.
     gather_facts: false
@@ -21,7 +25,9 @@
         rolespec_validate: false
 
 - name: Verify the updates
-  hosts: "{{ mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts') | mailops.exchange.with_servers(groups) }}"
+  hosts: >-
+    {{ mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts')
+       | mailops.exchange.with_servers(groups) }}
   strategy: ansible.builtin.linear
   <<: *fixed
   check_mode: true
@@ -48,7 +54,9 @@
 
 # A custom task can end the play above without a failure.
 - name: Check that the playbook has reached its end
-  hosts: "{{ mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts') | mailops.exchange.with_servers(groups) }}"
+  hosts: >-
+    {{ mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts')
+       | mailops.exchange.with_servers(groups) }}
   strategy: ansible.builtin.linear
   <<: *fixed
   tasks:

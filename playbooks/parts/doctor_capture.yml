@@ -3,7 +3,9 @@
 # and the file is always written.
 
 - name: Check the connection to each server
-  hosts: "{{ mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts') | mailops.exchange.with_servers(groups) }}"
+  hosts: >-
+    {{ mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts')
+       | mailops.exchange.with_servers(groups) }}
   strategy: ansible.builtin.linear
   gather_facts: false
   any_errors_fatal: false
@@ -24,7 +26,9 @@
 - name: Read the domain controllers as preflight does
   hosts: >-
     {{ groups[mailops_exchange_controllers | default(none) | mailops.exchange.setting('controllers')] | default([])
-    if mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts') | mailops.exchange.with_servers(groups) else [] }}
+       if mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts')
+          | mailops.exchange.with_servers(groups)
+       else [] }}
   strategy: ansible.builtin.linear
   gather_facts: false
   any_errors_fatal: false
@@ -44,7 +48,9 @@
         rolespec_validate: false
 
 - name: Read the servers as preflight and plan do
-  hosts: "{{ mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts') | mailops.exchange.with_servers(groups) }}"
+  hosts: >-
+    {{ mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts')
+       | mailops.exchange.with_servers(groups) }}
   strategy: ansible.builtin.linear
   gather_facts: false
   any_errors_fatal: false

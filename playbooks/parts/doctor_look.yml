@@ -2,7 +2,9 @@
 # The playbook doctor without -e capture=FILE: checks the servers, and saves none of their responses.
 
 - name: Check the connection to each server
-  hosts: "{{ mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts') | mailops.exchange.with_servers(groups) }}"
+  hosts: >-
+    {{ mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts')
+       | mailops.exchange.with_servers(groups) }}
   strategy: ansible.builtin.linear
   gather_facts: false
   any_errors_fatal: false

@@ -2,8 +2,8 @@
 # Internal task file.
 # Before any object is created: checks the address of AWX in CONTROLLER_HOST, and finds out where its API is.
 
-# The modules of awx.awx follow redirects, and send the token and the content of credentials along. If they get the address
-# in another way than by CONTROLLER_HOST, this file cannot see it, and is skipped.
+# The modules of awx.awx follow redirects, and send the token and the content of credentials along. If they get the
+# address in another way than by CONTROLLER_HOST, this file cannot see it, and is skipped.
 - name: Check whether AWX redirects requests
   ansible.builtin.uri:
     url: "{{ awx_setup_address }}"
@@ -16,10 +16,12 @@
 
 - name: Check that the token is not sent to another host
   ansible.builtin.assert:
-    that: (awx_setup_there | ansible.builtin.urlsplit('hostname')) == (awx_setup_answer.url | ansible.builtin.urlsplit('hostname'))
+    that: >-
+      (awx_setup_there | ansible.builtin.urlsplit('hostname'))
+      == (awx_setup_answer.url | ansible.builtin.urlsplit('hostname'))
     fail_msg: >-
-      {{ awx_setup_answer.url }} redirects to the host {{ awx_setup_there | ansible.builtin.urlsplit('hostname') }}, which would
-      receive your token. Set CONTROLLER_HOST to the address of AWX itself.
+      {{ awx_setup_answer.url }} redirects to the host {{ awx_setup_there | ansible.builtin.urlsplit('hostname') }},
+      which would receive your token. Set CONTROLLER_HOST to the address of AWX itself.
   when: awx_setup_there | length > 0
   vars:
     awx_setup_there: "{{ awx_setup_answer.location | default('') }}"

@@ -130,13 +130,15 @@
   # A project of an earlier release lacks these playbooks.
   failed_when:
     - awx_setup_made is failed
-    - item.playbook not in ['maintenance.yml', 'ready.yml', 'reinstall.yml'] or 'Playbook not found' not in awx_setup_made.msg
+    - >-
+      item.playbook not in ['maintenance.yml', 'ready.yml', 'reinstall.yml']
+      or 'Playbook not found' not in awx_setup_made.msg
 
 - name: Report missing playbooks
   ansible.builtin.debug:
     msg: >-
-      The template {{ item.item.name }} was not created, because the project has no {{ item.item.playbook }}. Run this playbook with
-      awx_setup_project_folder to add the file, push it, and rerun.
+      The template {{ item.item.name }} was not created, because the project has no {{ item.item.playbook }}. Run this
+      playbook with awx_setup_project_folder to add the file, push it, and rerun.
   loop: "{{ awx_setup_made.results }}"
   loop_control:
     label: "{{ item.item.name }}"
@@ -146,24 +148,38 @@
 # listed there, but no longer in awx_setup_teams, loses its roles below.
 - name: Find the teams that are no longer in awx_setup_teams
   ansible.builtin.set_fact:
-    awx_setup_former_teams: "{{ awx_setup_earlier_teams | reject('in', awx_setup_named_teams) if awx_setup_listed else [] }}"
+    awx_setup_former_teams: >-
+      {{ awx_setup_earlier_teams | reject('in', awx_setup_named_teams)
+         if awx_setup_listed
+         else [] }}
   vars:
-    awx_setup_earlier_teams: "{{ awx_setup_all_teams | map('to_json', ensure_ascii=false) | select('in', awx_setup_listed) | map('from_json') }}"
-    awx_setup_filter: {organization__name: "{{ awx_setup_organization }}"}
+    awx_setup_earlier_teams: >-
+      {{ awx_setup_all_teams | map('to_json', ensure_ascii=false) | select('in', awx_setup_listed) | map('from_json') }}
+    awx_setup_filter:
+      organization__name: "{{ awx_setup_organization }}"
     awx_setup_found: >-
-      {{ query('awx.awx.controller_api', awx_setup_api_path ~ 'workflow_job_templates',
-      query_params=awx_setup_filter | combine({'name': awx_setup_workflow_name})) }}
+      {{ query('awx.awx.controller_api',
+               awx_setup_api_path ~ 'workflow_job_templates',
+               query_params=awx_setup_filter | combine({'name': awx_setup_workflow_name})) }}
     # With the heading, because ansible-core 2.18 would turn the names alone into a list.
-    awx_setup_listed: "{{ (awx_setup_found | map(attribute='description') | join).partition(awx_setup_teams_heading)[1:] | join }}"
+    awx_setup_listed: >-
+      {{ (awx_setup_found | map(attribute='description') | join).partition(awx_setup_teams_heading)[1:] | join }}
     awx_setup_all_teams: >-
-      {{ query('awx.awx.controller_api', awx_setup_api_path ~ 'teams', query_params=awx_setup_filter, return_all=true, max_objects=100000)
-      | map(attribute='name') | list }}
+      {{ query('awx.awx.controller_api',
+               awx_setup_api_path ~ 'teams',
+               query_params=awx_setup_filter,
+               return_all=true,
+               max_objects=100000)
+         | map(attribute='name')
+         | list }}
 
 - name: Create the workflow
   awx.awx.workflow_job_template:
     name: "{{ item.name }}"
     # Former teams stay in the list until their roles are revoked.
-    description: "{{ item.description ~ (awx_setup_teams_heading ~ awx_setup_managed | to_json(ensure_ascii=false) if awx_setup_managed else '') }}"
+    description: >-
+      {{ item.description
+         ~ (awx_setup_teams_heading ~ awx_setup_managed | to_json(ensure_ascii=false) if awx_setup_managed else '') }}
     organization: "{{ item.organization }}"
     allow_simultaneous: "{{ item.allow_simultaneous }}"
     ask_limit_on_launch: "{{ item.ask_limit_on_launch }}"
@@ -175,10 +191,14 @@
     notification_templates_approvals: "{{ item.notification_templates_approvals | default(omit) }}"
     # This module reports a change for an approval at every run, so the next task fills in that node.
     workflow_nodes: >-
-      {{ item.workflow_nodes | rejectattr('identifier', 'eq', 'approval') | list + [awx_setup_node | combine(awx_setup_no_template)] }}
+      {{ item.workflow_nodes | rejectattr('identifier', 'eq', 'approval') | list
+         + [awx_setup_node | combine(awx_setup_no_template)] }}
   vars:
     awx_setup_node: "{{ item.workflow_nodes | selectattr('identifier', 'eq', 'approval') | first }}"
-    awx_setup_no_template: {unified_job_template: {name: "", type: ""}}
+    awx_setup_no_template:
+      unified_job_template:
+        name: ""
+        type: ""
     awx_setup_managed: "{{ awx_setup_named_teams + awx_setup_former_teams }}"
   loop: "{{ awx_setup_objects.controller_workflows }}"
   loop_control:
@@ -206,7 +226,10 @@
     role: "{{ item.role }}"
     state: "{{ item.state }}"
     workflows: "{{ item.workflows | default(omit) }}"
-    job_templates: "{{ item.job_templates | reject('in', awx_setup_missing) | list if item.job_templates is defined else omit }}"
+    job_templates: >-
+      {{ item.job_templates | reject('in', awx_setup_missing) | list
+         if item.job_templates is defined
+         else omit }}
     lookup_organization: "{{ item.lookup_organization }}"
   vars:
     awx_setup_missing: "{{ awx_setup_made.results | rejectattr('id', 'defined') | map(attribute='item.name') | list }}"
@@ -220,10 +243,11 @@
 - name: Report the roles that could not be set
   ansible.builtin.fail:
     msg: >-
-      The templates are ready, but the roles of the teams could not be set: {{ awx_setup_refused | first }} Correct the names in
-      awx_setup_teams, or assign the roles manually as described in docs/awx.md ("Permissions").
+      The templates are ready, but the roles of the teams could not be set: {{ awx_setup_refused | first }} Correct the
+      names in awx_setup_teams, or assign the roles manually as described in docs/awx.md ("Permissions").
   vars:
-    awx_setup_refused: "{{ awx_setup_given.results | selectattr('failed', 'defined') | selectattr('failed') | map(attribute='msg') }}"
+    awx_setup_refused: >-
+      {{ awx_setup_given.results | selectattr('failed', 'defined') | selectattr('failed') | map(attribute='msg') }}
   when: awx_setup_given is failed
 
 - name: Remove the former teams from the workflow's description
@@ -232,5 +256,7 @@
     organization: "{{ awx_setup_organization }}"
     description: >-
       {{ awx_setup_workflow.description
-      ~ (awx_setup_teams_heading ~ awx_setup_named_teams | to_json(ensure_ascii=false) if awx_setup_named_teams else '') }}
+         ~ (awx_setup_teams_heading ~ awx_setup_named_teams | to_json(ensure_ascii=false)
+            if awx_setup_named_teams
+            else '') }}
   when: awx_setup_former_teams | length > 0

@@ -46,9 +46,11 @@
   vars:
     awx_setup_next:
       - >-
-        {{ awx_setup_project_folder and 'The playbooks for AWX are in ' ~ awx_setup_project_folder ~ '. Existing files were not changed.
-        Commit and push, then rerun this playbook without awx_setup_project_folder.' }}
+        {{ awx_setup_project_folder
+           and 'The playbooks for AWX are in ' ~ awx_setup_project_folder
+               ~ '. Existing files were not changed. Commit and push, then rerun this playbook without awx_setup_project_folder.' }}
       - >-
-        {{ awx_setup_export_file and 'The objects are in ' ~ awx_setup_export_file ~ '. AWX was not contacted. Apply the file with the
-        role infra.aap_configuration.dispatch.' }}
+        {{ awx_setup_export_file
+           and 'The objects are in ' ~ awx_setup_export_file
+               ~ '. AWX was not contacted. Apply the file with the role infra.aap_configuration.dispatch.' }}
     awx_setup_done: AWX is configured. To update the servers, launch the workflow "{{ awx_setup_workflow_name }}".

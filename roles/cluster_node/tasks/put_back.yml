@@ -18,8 +18,10 @@
     - name: Start the Cluster service again
       mailops.exchange.cluster_service:
         state: started
-        updates: "{{ exchange_roll_turn.steps | selectattr('step', 'eq', 'install_update') | map(attribute='object') | list }}"
-        step: "{{ exchange_roll_put_back | combine({'step': 'start_cluster_service', 'object': exchange_roll_turn.node}) }}"
+        updates: >-
+          {{ exchange_roll_turn.steps | selectattr('step', 'eq', 'install_update') | map(attribute='object') | list }}
+        step: >-
+          {{ exchange_roll_put_back | combine({'step': 'start_cluster_service', 'object': exchange_roll_turn.node}) }}
 
     - name: Bring the virtual servers back online
       mailops.exchange.virtual_server: &cluster_node_serving
@@ -28,10 +30,13 @@
         update: "{{ exchange_roll_cluster_update }}"
         fallback_node: "{{ item.back | default(omit, true) }}"
         timeout: "{{ cluster_node_online_timeout }}"
-        step: "{{ exchange_roll_put_back | combine({'step': 'bring_online', 'object': item.group, 'nodes': cluster_node_updated_nodes}) }}"
+        step: >-
+          {{ exchange_roll_put_back
+             | combine({'step': 'bring_online', 'object': item.group, 'nodes': cluster_node_updated_nodes}) }}
       vars: &cluster_node_restriction
         # If it is upgraded, it is kept on the nodes of the planned step limit_owners.
-        cluster_node_updated_nodes: "{{ item.steps | selectattr('step', 'eq', 'limit_owners') | map(attribute='nodes') | flatten }}"
+        cluster_node_updated_nodes: >-
+          {{ item.steps | selectattr('step', 'eq', 'limit_owners') | map(attribute='nodes') | flatten }}
       loop: "{{ exchange_roll_turn.virtual_servers }}"
       loop_control:
         label: "{{ item.group }}"

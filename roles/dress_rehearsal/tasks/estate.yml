@@ -12,7 +12,10 @@
     hosts: "{{ preflight_observed }}"
     controllers: "{{ preflight_observed_controllers }}"
     directory: "{{ exchange_roll_directory_info.directory | default(omit) }}"
-    organization: "{{ preflight_organization.organization | default({}) | combine({'routes': exchange_roll_layout.routes | default(none)}) }}"
+    organization: >-
+      {{ preflight_organization.organization
+         | default({})
+         | combine({'routes': exchange_roll_layout.routes | default(none)}) }}
     dags: "{{ exchange_roll_layout.dags | default(omit, true) }}"
     gates: "{{ preflight_judged.gates | default([]) }}"
   register: dress_rehearsal_estate

@@ -75,7 +75,8 @@
 - name: Start the Cluster service
   mailops.exchange.cluster_service:
     state: started
-    updates: "{{ exchange_roll_turn.steps | selectattr('step', 'eq', 'install_update') | map(attribute='object') | list }}"
+    updates: >-
+      {{ exchange_roll_turn.steps | selectattr('step', 'eq', 'install_update') | map(attribute='object') | list }}
     step: "{{ exchange_roll_todo.start_cluster_service }}"
   when: exchange_roll_todo.start_cluster_service is defined
 

@@ -3,7 +3,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 exchange2003_frontend_leave: "{{ exchange_roll_turn.steps | selectattr('step', 'eq', 'leave_rotation') | list }}"
+
 # Members of the pool (`mates`) that have not left it, and those that are not updated. A host that has dropped out of the
 # run never sets these facts.
-exchange2003_frontend_staying: "{{ exchange_roll_turn.mates | mailops.exchange.hosts_without(hostvars, 'exchange2003_frontend_left') }}"
-exchange2003_frontend_behind: "{{ exchange_roll_turn.mates | mailops.exchange.hosts_without(hostvars, 'exchange2003_frontend_updated') }}"
+exchange2003_frontend_staying: >-
+  {{ exchange_roll_turn.mates | mailops.exchange.hosts_without(hostvars, 'exchange2003_frontend_left') }}
+exchange2003_frontend_behind: >-
+  {{ exchange_roll_turn.mates | mailops.exchange.hosts_without(hostvars, 'exchange2003_frontend_updated') }}

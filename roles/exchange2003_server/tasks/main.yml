@@ -30,7 +30,10 @@
 - name: Stop antivirus and backup agents
   mailops.exchange.interfering_services:
     state: stopped
-    until_setup: "{{ omit if 'install_update' in exchange_roll_step_tasks else exchange_roll_todo.stop_services.until_setup | default(omit) }}"
+    until_setup: >-
+      {{ omit
+         if 'install_update' in exchange_roll_step_tasks
+         else exchange_roll_todo.stop_services.until_setup | default(omit) }}
     step: "{{ exchange_roll_todo.stop_services }}"
   when: exchange_roll_todo.stop_services is defined
 
@@ -53,7 +56,10 @@
   vars:
     load_balancing_found: "{{ exchange_roll_rotation }}"
     load_balancing_check_mode: "{{ exchange_roll_check_mode }}"
-  when: exchange_roll_todo.installations is defined and exchange_roll_turn.install and exchange_roll_turn.set is ansible.builtin.truthy
+  when: >-
+    exchange_roll_todo.installations is defined
+    and exchange_roll_turn.install
+    and exchange_roll_turn.set is ansible.builtin.truthy
 
 # A scanner may need a running store, so exchange_roll repeats a failed start when one runs here.
 - name: Start antivirus and backup agents now, unless another installer follows (interfering_services)

@@ -27,7 +27,10 @@
   delegate_to: "{{ exchange_roll_turn.starts_agents_of | default(omit) }}"
   register: exchange55_cluster_agents
   ignore_errors: true # They may need the store. The plan has a step for them afterwards.
-  when: exchange_roll_turn.starts_agents_of is defined and exchange_roll_todo.begins is defined and not exchange_roll_check_mode
+  when: >-
+    exchange_roll_turn.starts_agents_of is defined
+    and exchange_roll_todo.begins is defined
+    and not exchange_roll_check_mode
 
 - name: Move the other groups off the passive node (service pack)
   mailops.exchange.cluster_group:
@@ -92,7 +95,8 @@
 - name: Start the Cluster service
   mailops.exchange.cluster_service:
     state: started
-    updates: "{{ exchange_roll_turn.steps | selectattr('step', 'eq', 'install_update') | map(attribute='object') | list }}"
+    updates: >-
+      {{ exchange_roll_turn.steps | selectattr('step', 'eq', 'install_update') | map(attribute='object') | list }}
     step: "{{ exchange_roll_todo.start_cluster_service }}"
   when: exchange_roll_todo.start_cluster_service is defined
 

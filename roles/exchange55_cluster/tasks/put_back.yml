@@ -20,8 +20,8 @@
 - name: Report that an installer is still running
   ansible.builtin.debug:
     msg: >-
-      {{ exchange55_cluster_own.node.installing | join(', ') }} is running on {{ inventory_hostname }}, so the Exchange cluster group is left as it
-      is. Check the host, and wait until the installer has ended.
+      {{ exchange55_cluster_own.node.installing | join(', ') }} is running on {{ inventory_hostname }}, so the Exchange
+      cluster group is left as it is. Check the host, and wait until the installer has ended.
   when: exchange55_cluster_own.node.installing | length > 0
 
 - name: Return the node to the cluster, and mail to its users
@@ -30,7 +30,8 @@
     - name: Start the Cluster service again
       mailops.exchange.cluster_service:
         state: started
-        step: "{{ exchange_roll_put_back | combine({'step': 'start_cluster_service', 'object': exchange_roll_turn.node}) }}"
+        step: >-
+          {{ exchange_roll_put_back | combine({'step': 'start_cluster_service', 'object': exchange_roll_turn.node}) }}
       register: exchange55_cluster_joined
 
     - name: Bring the Exchange group back online

@@ -36,7 +36,10 @@
 - name: Stop antivirus and backup agents
   mailops.exchange.interfering_services:
     state: stopped
-    until_setup: "{{ omit if 'install_update' in exchange_roll_step_tasks else exchange_roll_todo.stop_services.until_setup | default(omit) }}"
+    until_setup: >-
+      {{ omit
+         if 'install_update' in exchange_roll_step_tasks
+         else exchange_roll_todo.stop_services.until_setup | default(omit) }}
     step: "{{ exchange_roll_todo.stop_services }}"
   when: exchange_roll_todo.stop_services is defined
 
@@ -50,7 +53,10 @@
 # there.
 - name: Save which Exchange services run, and stop them for an unattended service pack
   mailops.exchange.exchange_services:
-    state: "{{ 'noted' if exchange_roll_todo.stop_exchange.by_hand is defined and 'install_update' not in exchange_roll_step_tasks else 'stopped' }}"
+    state: >-
+      {{ 'noted'
+         if exchange_roll_todo.stop_exchange.by_hand is defined and 'install_update' not in exchange_roll_step_tasks
+         else 'stopped' }}
     step: "{{ exchange_roll_todo.stop_exchange }}"
   when: exchange_roll_todo.stop_exchange is defined
 

@@ -10,7 +10,11 @@
 
 # Only if no installer is running, or about to start (`armed`).
 - name: Restore what can be restored
-  when: exchange55_server_left.installations.values() | select | selectattr('phase', 'in', ['armed', 'running']) | length == 0
+  when: >-
+    exchange55_server_left.installations.values()
+    | select
+    | selectattr('phase', 'in', ['armed', 'running'])
+    | length == 0
   block:
     - name: Start the Exchange services again
       mailops.exchange.exchange_services:

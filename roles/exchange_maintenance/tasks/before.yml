@@ -9,7 +9,8 @@
 # The last result is that of this server. If it is in maintenance mode already, the hooks are not repeated.
 - name: Record that the run has begun, unless the server is in maintenance mode already
   ansible.builtin.set_fact:
-    exchange_maintenance_begun: "{{ not (exchange_maintenance_seen.results | last).maintenance.offline | default(false) }}"
+    exchange_maintenance_begun: >-
+      {{ not (exchange_maintenance_seen.results | last).maintenance.offline | default(false) }}
 
 - name: Report that no step is replaced here
   ansible.builtin.debug:

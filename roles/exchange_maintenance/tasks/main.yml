@@ -12,16 +12,17 @@
     that: ansible_check_mode or not mailops_exchange_rehearsal | default(none) | mailops.exchange.setting('rehearsal')
     quiet: true
     fail_msg: >-
-      mailops_exchange_rehearsal is true, but this playbook needs --check for check mode. Nothing was changed. Add --check,
-      or -e mailops_exchange_rehearsal=false to change the server.
+      mailops_exchange_rehearsal is true, but this playbook needs --check for check mode. Nothing was changed. Add
+      --check, or -e mailops_exchange_rehearsal=false to change the server.
 
 - name: Check that a server is specified
   ansible.builtin.assert:
     that: ansible_limit is defined or exchange_maintenance_named | length > 0
     quiet: true
     fail_msg: >-
-      Specify the server for the maintenance {{ 'in the survey (maintenance_server)' if awx_job_id is defined else 'with --limit' }},
-      for example {{ '' if awx_job_id is defined else '--limit ' }}{{ inventory_hostname }}.
+      Specify the server for the maintenance
+      {{ 'in the survey (maintenance_server)' if awx_job_id is defined else 'with --limit' }}, for example
+      {{ '' if awx_job_id is defined else '--limit ' }}{{ inventory_hostname }}.
 
 - name: Check the names of the servers
   ansible.builtin.assert:
@@ -42,7 +43,8 @@
   ansible.builtin.assert:
     that: exchange_maintenance_state in ['restarted', 'entered', 'left']
     quiet: true
-    fail_msg: "maintenance is '{{ exchange_maintenance_state }}'; expected restarted, entered or left. Nothing was changed."
+    fail_msg: >-
+      maintenance is '{{ exchange_maintenance_state }}'; expected restarted, entered or left. Nothing was changed.
 
 - name: Check that the maintenance window is open
   ansible.builtin.assert:
@@ -54,12 +56,17 @@
       The current time is outside the maintenance window ({{ exchange_maintenance_start or 'any time' }} to
       {{ [exchange_maintenance_stop or 'any time', exchange_maintenance_window.length] | select | join(', ') }}).
       Nothing was changed. Wait for the window, or
-      {{ 'answer "Ignore the maintenance window" with yes' if awx_job_id is defined
-      else 'add -e mailops_exchange_start_after= -e mailops_exchange_stop_after= to ignore it' }}. maintenance=left works at any time.
+      {{ 'answer "Ignore the maintenance window" with yes'
+         if awx_job_id is defined
+         else 'add -e mailops_exchange_start_after= -e mailops_exchange_stop_after= to ignore it'
+      }}. maintenance=left works at any time.
   vars:
     exchange_maintenance_window: >-
-      {{ mailops_exchange_start_after | default(none) | mailops.exchange.window(mailops_exchange_stop_after | default(none), length=true,
-      replaced_start=exchange_roll_settings.replaced_start | default('')) }}
+      {{ mailops_exchange_start_after | default(none)
+         | mailops.exchange.window(
+             mailops_exchange_stop_after | default(none),
+             length=true,
+             replaced_start=exchange_roll_settings.replaced_start | default('')) }}
     exchange_maintenance_start: "{{ exchange_maintenance_window.start_after }}"
     exchange_maintenance_stop: "{{ exchange_maintenance_window.stop_after }}"
   when: exchange_maintenance_state != 'left' and not ansible_check_mode
@@ -81,7 +88,8 @@
     msg: "{{ exchange_maintenance_refusal }}"
   vars:
     exchange_maintenance_refusal: >-
-      {{ exchange_maintenance_exchange | mailops.exchange.maintenance_refusal(inventory_hostname, exchange_maintenance_state) }}
+      {{ exchange_maintenance_exchange
+         | mailops.exchange.maintenance_refusal(inventory_hostname, exchange_maintenance_state) }}
   when: exchange_maintenance_refusal | length > 0
 
 # The other members of its DAG cover for it, and must not enter maintenance mode now.
@@ -147,8 +155,8 @@
     - name: Stop if a run has left another member of the DAG out of service
       ansible.builtin.fail:
         msg: >-
-          {{ inventory_hostname }} stays in service, because {{ exchange_maintenance_members_out | join(', ') }} of the same DAG has to
-          return to service first. Nothing was changed.
+          {{ inventory_hostname }} stays in service, because {{ exchange_maintenance_members_out | join(', ') }} of the
+          same DAG has to return to service first. Nothing was changed.
       when: exchange_maintenance_members_out | length > 0 and not ansible_check_mode
 
     - name: Check that another Mailbox server of the site is in service
@@ -192,8 +200,10 @@
     - name: Report the status of the server
       ansible.builtin.debug:
         msg: >-
-          {{ inventory_hostname }} {{ {'restarted': 'was restarted, and is back in service', 'left': 'is back in service',
-          'entered': 'stays in maintenance mode until maintenance=left'}[exchange_maintenance_state] }}.
+          {{ inventory_hostname }}
+          {{ {'restarted': 'was restarted, and is back in service',
+              'left': 'is back in service',
+              'entered': 'stays in maintenance mode until maintenance=left'}[exchange_maintenance_state] }}.
       when: not ansible_check_mode
 
     - name: Record that the maintenance succeeded
@@ -203,7 +213,8 @@
   rescue:
     - name: Record what went wrong
       ansible.builtin.set_fact:
-        exchange_maintenance_failure: "{{ exchange_maintenance_failed.msg }} {{ exchange_maintenance_failed.remedy | default('') }}"
+        exchange_maintenance_failure: >-
+          {{ exchange_maintenance_failed.msg }} {{ exchange_maintenance_failed.remedy | default('') }}
       vars:
         exchange_maintenance_failed: "{{ ansible_failed_result | mailops.exchange.failed_item }}"
 

@@ -24,10 +24,12 @@
   ansible.builtin.set_fact:
     exchange_maintenance_place_in_pool: >-
       {{ exchange_maintenance_balancing.rotation
-      | combine({'state': exchange_maintenance_balancing.rotation.state or mailops_exchange_rotation_state}) }}
+         | combine({'state': exchange_maintenance_balancing.rotation.state or mailops_exchange_rotation_state}) }}
     # The first reading is kept, so that a failure does not return a server that was out of the pool before.
     exchange_maintenance_pool_found: >-
-      {{ exchange_maintenance_pool_found or exchange_maintenance_balancing.rotation.state or mailops_exchange_rotation_state }}
+      {{ exchange_maintenance_pool_found
+         or exchange_maintenance_balancing.rotation.state
+         or mailops_exchange_rotation_state }}
 
 - name: Run the tasks of the load balancer
   ansible.builtin.include_role:
@@ -36,6 +38,7 @@
     rolespec_validate: false
   vars:
     load_balancing_found: "{{ exchange_maintenance_place_in_pool }}"
-    load_balancing_steps: "{{ [{'object': exchange_maintenance_pool, 'before': {'rotation': exchange_maintenance_place_in_pool.state}}] }}"
+    load_balancing_steps: >-
+      {{ [{'object': exchange_maintenance_pool, 'before': {'rotation': exchange_maintenance_place_in_pool.state}}] }}
     load_balancing_check_mode: false
   when: exchange_maintenance_place_in_pool.state != exchange_maintenance_wanted and not ansible_check_mode

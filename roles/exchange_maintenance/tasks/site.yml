@@ -11,8 +11,11 @@
   vars:
     exchange_maintenance_listed: "{{ exchange_maintenance_organization.organization.servers }}"
     exchange_maintenance_site: "{{ exchange_maintenance_listed[exchange_maintenance_name].site | default('', true) }}"
-    exchange_maintenance_dead: "{{ mailops_exchange_dead_members | default(none) | mailops.exchange.setting('dead_members') }}"
-    exchange_maintenance_peers: "{{ exchange_maintenance_listed | mailops.exchange.site_peers(exchange_maintenance_name, exchange_maintenance_dead) }}"
+    exchange_maintenance_dead: >-
+      {{ mailops_exchange_dead_members | default(none) | mailops.exchange.setting('dead_members') }}
+    exchange_maintenance_peers: >-
+      {{ exchange_maintenance_listed
+         | mailops.exchange.site_peers(exchange_maintenance_name, exchange_maintenance_dead) }}
   block:
     - name: Read the sites of the servers
       mailops.exchange.organization_info:
@@ -29,20 +32,24 @@
     - name: Stop if this is the last of them
       ansible.builtin.fail:
         msg: >-
-          {{ inventory_hostname }} is the last Mailbox server in service in the site {{ exchange_maintenance_site }}. The others
-          ({{ exchange_maintenance_peers | join(', ') }}) are in maintenance mode, or do not respond. Nothing was changed.
-          Return one of them to service first, or list those that will not return in mailops_exchange_dead_members.
+          {{ inventory_hostname }} is the last Mailbox server in service in the site {{ exchange_maintenance_site }}.
+          The others ({{ exchange_maintenance_peers | join(', ') }}) are in maintenance mode, or do not respond. Nothing
+          was changed. Return one of them to service first, or list those that will not return in
+          mailops_exchange_dead_members.
       vars:
-        exchange_maintenance_serving: "{{ exchange_maintenance_site_servers.organization.servers | mailops.exchange.in_service }}"
+        exchange_maintenance_serving: >-
+          {{ exchange_maintenance_site_servers.organization.servers | mailops.exchange.in_service }}
       when:
         - exchange_maintenance_peers | length > 0
         - exchange_maintenance_peers | intersect(exchange_maintenance_serving) | length == 0
         # The server itself is still in service: `components` has only those that are not active.
-        - exchange_maintenance_site_servers.organization.servers[exchange_maintenance_name].components.ServerWideOffline is undefined
+        - >-
+          exchange_maintenance_site_servers.organization.servers[exchange_maintenance_name].components.ServerWideOffline
+          is undefined
 
     - name: Report that the site has no other Mailbox server
       ansible.builtin.debug:
         msg: >-
-          {{ inventory_hostname }} is the only Mailbox server of the site {{ exchange_maintenance_site }}. While it is in maintenance mode, the site
-          has none in service.
+          {{ inventory_hostname }} is the only Mailbox server of the site {{ exchange_maintenance_site }}. While it is
+          in maintenance mode, the site has none in service.
       when: exchange_maintenance_site | length > 0 and exchange_maintenance_peers | length == 0

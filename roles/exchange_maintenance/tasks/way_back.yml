@@ -18,9 +18,13 @@
       occasion: "{{ 'maintenance_failed' if exchange_maintenance_failure else exchange_maintenance_state }}"
       tell_only: [] # A database or copy that does not recover is an error, not a warning.
       # After a failure, it returns to the pool only if this maintenance has taken it out.
-      joins_pool: "{{ exchange_maintenance_left_pool if exchange_maintenance_failure else exchange_maintenance_in_pool }}"
+      joins_pool: >-
+        {{ exchange_maintenance_left_pool
+           if exchange_maintenance_failure
+           else exchange_maintenance_in_pool }}
       pool_role: exchange_maintenance
       pool_tasks: pool
       # Custom tasks that replace steps run only if an update has left the server out of service, to undo their work.
       custom_steps: >-
-        {{ exchange_maintenance_state == 'left' and inventory_hostname in exchange_maintenance_seen | mailops.exchange.left_by_run }}
+        {{ exchange_maintenance_state == 'left'
+           and inventory_hostname in exchange_maintenance_seen | mailops.exchange.left_by_run }}

@@ -76,17 +76,25 @@
     # Only in a run that changes nothing. There, `changed` means that a service or database is still down.
     - name: Check that nothing is missing
       ansible.builtin.assert:
-        that: not ((ansible_check_mode or exchange_roll_read_only | default(false)) and exchange_recovery_repaired.changed)
+        that: >-
+          not ((ansible_check_mode or exchange_roll_read_only | default(false))
+               and exchange_recovery_repaired.changed)
         quiet: true
         fail_msg: >-
           {{ inventory_hostname }} is updated, but these have not recovered:
-          {{ (exchange_roll_facts.unwell.services + exchange_roll_facts.unwell.databases) | join(', ') }}. The next update tries to start them.
+          {{ (exchange_roll_facts.unwell.services + exchange_roll_facts.unwell.databases) | join(', ') }}. The next
+          update tries to start them.
 
   rescue:
     - name: Record what went wrong # noqa: var-naming[no-role-prefix]
       ansible.builtin.set_fact:
         exchange_roll_state: >-
-          {{ exchange_roll_state | mailops.exchange.host_after('not_recovered', exchange_roll_failure, exchange_roll_gates, inventory_hostname) }}
+          {{ exchange_roll_state
+             | mailops.exchange.host_after(
+                 'not_recovered',
+                 exchange_roll_failure,
+                 exchange_roll_gates,
+                 inventory_hostname) }}
 
   always:
     - name: Release the lock

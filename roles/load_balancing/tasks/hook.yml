@@ -7,7 +7,8 @@
   ansible.builtin.include_tasks: ../../exchange_roll/tasks/run/custom_tasks.yml
   vars:
     exchange_roll_place: load balancer, {{ load_balancing_hook }}
-    exchange_roll_files: ["{{ load_balancing_files[load_balancing_hook] | mailops.exchange.control_file(load_balancing_setting) }}"]
+    exchange_roll_files:
+      - "{{ load_balancing_files[load_balancing_hook] | mailops.exchange.control_file(load_balancing_setting) }}"
     load_balancing_setting: "mailops_exchange_rotation_{{ load_balancing_hook }}_tasks"
     load_balancing_pool: "{{ load_balancing_set }}"
     # The released names of these variables
@@ -19,6 +20,6 @@
     that: mailops_exchange_rotation_state | default('') in ['in', 'out', 'draining']
     quiet: true
     fail_msg: >-
-      {{ load_balancing_files.state }} set mailops_exchange_rotation_state to {{ mailops_exchange_rotation_state | default('nothing') }}; it must be
-      in, out or draining.
+      {{ load_balancing_files.state }} set mailops_exchange_rotation_state to
+      {{ mailops_exchange_rotation_state | default('nothing') }}; it must be in, out or draining.
   when: load_balancing_hook == 'state'

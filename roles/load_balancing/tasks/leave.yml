@@ -7,6 +7,6 @@
 - name: Take the server out of the pool
   ansible.builtin.include_tasks:
     file: >-
-      {{ 'still_out.yml' if load_balancing_steps | length == 0 and load_balancing_restarts else
-      'leave_by_hook.yml' if load_balancing_steps | length > 0 and load_balancing_by_hook else
-      'switch_out.yml' }}
+      {{ 'still_out.yml' if load_balancing_steps | length == 0 and load_balancing_restarts
+         else 'leave_by_hook.yml' if load_balancing_steps | length > 0 and load_balancing_by_hook
+         else 'switch_out.yml' }}

@@ -32,7 +32,8 @@
   rescue:
     - name: Leave the server to the preflight checks and the plan
       ansible.builtin.debug:
-        msg: "{{ inventory_hostname }}: {{ exchange_roll_failure }} The preflight checks decide whether the run continues."
+        msg: >-
+          {{ inventory_hostname }}: {{ exchange_roll_failure }} The preflight checks decide whether the run continues.
       when: not exchange_roll_way.failure | default('')
 
 # The plan cannot see that any more, because the server is in service again.

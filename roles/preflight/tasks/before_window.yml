@@ -25,8 +25,8 @@
 - name: Stop if --limit excludes a server that an interrupted run has left out of service
   ansible.builtin.fail:
     msg: >-
-      The run does not wait for its maintenance window: {{ preflight_left_by_run | join(', ') }} has to return to service first,
-      but --limit excludes it.
+      The run does not wait for its maintenance window: {{ preflight_left_by_run | join(', ') }} has to return to
+      service first, but --limit excludes it.
   vars:
     preflight_left_by_run: "{{ exchange_roll_excluded | mailops.exchange.left_by_run }}"
   when: preflight_left_by_run | length > 0

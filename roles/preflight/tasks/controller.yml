@@ -16,5 +16,6 @@
 - name: Save the facts of the domain controller
   ansible.builtin.set_fact:
     preflight_found: >-
-      {{ {'facts': preflight_facts.facts} if preflight_facts.facts is defined
-      else {'unreachable': preflight_facts.msg, 'remedy': preflight_facts.remedy | default('')} }}
+      {{ {'facts': preflight_facts.facts}
+         if preflight_facts.facts is defined
+         else {'unreachable': preflight_facts.msg, 'remedy': preflight_facts.remedy | default('')} }}

@@ -20,7 +20,9 @@
 - name: Save the facts of these domain controllers
   ansible.builtin.set_fact:
     preflight_found: >-
-      {{ {'facts': item.facts} if item.facts is defined else {'unreachable': item.msg, 'remedy': item.remedy | default('')} }}
+      {{ {'facts': item.facts}
+         if item.facts is defined
+         else {'unreachable': item.msg, 'remedy': item.remedy | default('')} }}
   delegate_to: "{{ item.item }}"
   delegate_facts: true
   loop: "{{ preflight_elsewhere.results | default([]) }}"

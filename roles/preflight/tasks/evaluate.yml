@@ -32,14 +32,18 @@
     own_verification: "{{ 'verify_host' in item | mailops.exchange.host_setting('step_tasks') }}"
   # Jinja evaluates each variable that an expression names. With the lookup, only one host collects the facts of all.
   loop: >-
-    {{ inventory_hostname | mailops.exchange.to_recheck(exchange_roll_facts,
-    lookup('ansible.builtin.vars', 'exchange_roll_estate') if preflight_reads_excluded else none) }}
+    {{ inventory_hostname
+       | mailops.exchange.to_recheck(
+           exchange_roll_facts,
+           lookup('ansible.builtin.vars', 'exchange_roll_estate') if preflight_reads_excluded else none) }}
   delegate_to: "{{ item if item != inventory_hostname else omit }}"
   register: preflight_health
   ignore_errors: true # A reading that has failed proves nothing.
   ignore_unreachable: true
   vars:
-    preflight_reads_excluded: "{{ inventory_hostname == ansible_play_hosts | first and exchange_roll_absent | length > 0 }}"
+    preflight_reads_excluded: >-
+      {{ inventory_hostname == ansible_play_hosts | first
+         and exchange_roll_absent | length > 0 }}
 
 - name: Test the setup account and the packages
   ansible.builtin.import_tasks: trial.yml
@@ -51,16 +55,22 @@
     hosts: "{{ preflight_observed }}"
     controllers: "{{ preflight_observed_controllers }}"
     directory: "{{ preflight_directory_read.directory | default(omit) }}"
-    directory_problem: "{{ (preflight_directory_read.directory is defined) | ternary(omit, preflight_directory_read.msg | default(omit)) }}"
+    directory_problem: >-
+      {{ (preflight_directory_read.directory is defined)
+         | ternary(omit, preflight_directory_read.msg | default(omit)) }}
     directory_remedy: "{{ preflight_directory_read.remedy | default(omit) }}"
     directory_given: "{{ preflight_directory.uri is defined }}"
     organization: "{{ preflight_organization.organization | default(omit) }}"
-    organization_problem: "{{ (preflight_organization.organization is defined) | ternary(omit, preflight_organization.msg | default(omit)) }}"
+    organization_problem: >-
+      {{ (preflight_organization.organization is defined) | ternary(omit, preflight_organization.msg | default(omit)) }}
     organization_remedy: "{{ preflight_organization.remedy | default(omit) }}"
     dags: "{{ exchange_roll_dags | default(omit, true) }}"
     dags_problem: "{{ preflight_dags_told.msg | default(omit) }}"
     dags_remedy: "{{ preflight_dags_told.remedy | default(omit) }}"
-    health: "{{ ansible_play_hosts_all | mailops.exchange.of_hosts(hostvars, 'preflight_health', {}) | mailops.exchange.without_skipped }}"
+    health: >-
+      {{ ansible_play_hosts_all
+         | mailops.exchange.of_hosts(hostvars, 'preflight_health', {})
+         | mailops.exchange.without_skipped }}
     clients: "{{ exchange_roll_layout.clients | default([]) }}"
     statements: "{{ preflight_statements }}"
     overrides: "{{ preflight_overrides }}"
@@ -72,7 +82,9 @@
     languages: "{{ preflight_languages }}"
     show_problems: "{{ preflight_show_problems | default(true) }}"
     failures_follow: "{{ preflight_asks_if_ready | default(false) }}"
-    refusal_follows: "{{ not preflight_only_judges | default(false) and not exchange_roll_interrupted | default(false) }}"
+    refusal_follows: >-
+      {{ not preflight_only_judges | default(false)
+         and not exchange_roll_interrupted | default(false) }}
     # The playbook ready does not suggest -e stated=..., because that confirms nothing for the later run.
     suggest_stated: "{{ not preflight_asks_if_ready | default(false) }}"
     may_wait: "{{ preflight_waits | default(false) }}"

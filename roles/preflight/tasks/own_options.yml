@@ -13,9 +13,12 @@
   vars: # As expressions, because ansible-core 2.18 would turn numbers and none into text in a YAML mapping.
     preflight_own_packages: >-
       {{ {'catalogue': mailops_exchange_catalogue | default(none) | mailops.exchange.setting('catalogue'),
-      'setup_account': mailops_exchange_setup_user | default(none) | mailops.exchange.setting('setup_user'),
-      'verify': preflight_verify_package, 'setup_account_complete': preflight_setup_account_complete,
-      'connector_by_job': preflight_connector_by_job} }}
+          'setup_account': mailops_exchange_setup_user | default(none) | mailops.exchange.setting('setup_user'),
+          'verify': preflight_verify_package,
+          'setup_account_complete': preflight_setup_account_complete,
+          'connector_by_job': preflight_connector_by_job} }}
     preflight_own_services: >-
-      {{ {'interfering_services': mailops_exchange_interfering_services | default(none) | mailops.exchange.setting('interfering_services'),
-      'keep_services': mailops_exchange_keep_services | default(none) | mailops.exchange.setting('keep_services')} }}
+      {{ {'interfering_services':
+            mailops_exchange_interfering_services | default(none) | mailops.exchange.setting('interfering_services'),
+          'keep_services':
+            mailops_exchange_keep_services | default(none) | mailops.exchange.setting('keep_services')} }}

@@ -10,7 +10,8 @@
     verify: "{{ preflight_verify_package }}"
     found: "{{ exchange_roll_facts }}"
     # A password that the domain has refused would only lock the account.
-    try_account: "{{ (preflight_directory_read.directory | default({}, true)).account.accepted | default(none) is not false }}"
+    try_account: >-
+      {{ (preflight_directory_read.directory | default({}, true)).account.accepted | default(none) is not false }}
     connector_by_job: "{{ preflight_connector_by_job }}"
   register: preflight_trial
   ignore_errors: true # The preflight checks report what was not tested, and why.

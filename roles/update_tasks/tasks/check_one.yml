@@ -37,8 +37,10 @@
     # A failed check must not keep another server in maintenance mode, if an earlier run has saved a result.
     update_tasks_found: >-
       {{ {'not_checked': update_tasks_problem}
-      if update_tasks_problem and exchange_roll_facts.update_tasks[update_tasks_key].saved and exchange_roll_interrupted
-      else {'answer': update_tasks_answer | combine(update_tasks_details)} }}
+         if update_tasks_problem
+            and exchange_roll_facts.update_tasks[update_tasks_key].saved
+            and exchange_roll_interrupted
+         else {'answer': update_tasks_answer | combine(update_tasks_details)} }}
     update_tasks_answer:
       needed: "{{ update_tasks_needed }}"
       articles: "{{ update_tasks_articles }}"

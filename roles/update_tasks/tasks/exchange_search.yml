@@ -9,7 +9,8 @@
 - name: Add the search to the facts of the server # noqa: var-naming[no-role-prefix]
   ansible.builtin.set_fact:
     exchange_roll_facts: &exchange_roll_facts >-
-      {{ exchange_roll_facts | combine({'update_tasks': {'windows-updates': exchange_roll_host_info.exchange_search}}, recursive=true) }}
+      {{ exchange_roll_facts
+         | combine({'update_tasks': {'windows-updates': exchange_roll_host_info.exchange_search}}, recursive=true) }}
     exchange_roll_found: *exchange_roll_facts # Its released name
 
 - name: Search for updates of Exchange

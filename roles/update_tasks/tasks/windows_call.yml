@@ -17,7 +17,8 @@
   mailops.exchange.windows_update_calls:
     goal: "{{ update_tasks_windows_goal }}"
     calls: "{{ update_tasks_windows_calls.calls }}"
-    result: "{{ update_tasks_windows | dict2items | selectattr('key', 'in', update_tasks_windows_results) | items2dict }}"
+    result: >-
+      {{ update_tasks_windows | dict2items | selectattr('key', 'in', update_tasks_windows_results) | items2dict }}
     timed_out: "{{ update_tasks_windows is timedout }}"
     repeat: "{{ not update_tasks_optional | default(false) }}"
   register: update_tasks_windows_calls
