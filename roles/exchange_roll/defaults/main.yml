@@ -1,9 +1,10 @@
 ---
 # The operator's settings (mailops_exchange_*) under the names of the roles. Only meta/argument_specs.yml describes them
-# and their defaults.
+# and their defaults. The filter `setting` checks a value, and returns that default for a missing one.
 exchange_roll_update: "{{ mailops_exchange_update | default(none) | mailops.exchange.setting('update') }}"
 exchange_roll_directory: "{{ mailops_exchange_directory | default(none) | mailops.exchange.setting('directory') }}"
-# The survey reads the facts of all servers. As a plain name it would be evaluated even where `or` does not need it.
+# How to reach the Exchange Management Shell. The survey reads the facts of all servers, hence the lookup: as a plain
+# name it would be evaluated even where `or` does not need it.
 exchange_roll_shell: >-
   {{ (exchange_roll_shell_servers or lookup('ansible.builtin.vars', 'exchange_roll_survey').shells)
   | mailops.exchange.remote_shell(mailops_exchange_shell | default(none), ansible_user | default(none), ansible_password | default(none),

@@ -3,6 +3,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
+# Runs the last checks of a server that has just been updated, and then the site's hook after_turn. A failure here keeps
+# the next server from beginning. update_server.yml includes this after the health check.
+# exchange_roll_checks says which checks are due, including those that an earlier run has not finished.
+
+# That run has stopped before the step verify_host passed. 'last': it is repeated here, not in before_server.yml.
 - name: Verify a server that an earlier run has updated
   ansible.builtin.include_tasks: run/verify_again.yml
   when: exchange_roll_checks.verifies == 'last'
@@ -10,10 +15,11 @@
 - name: Send a test message through the server
   ansible.builtin.import_tasks: mail.yml
 
-# Any difference from the plan stops the run before a second server of the kind is changed.
+# That server is the canary. Any difference from the plan stops the run before a second one is changed.
 - name: Check that the first server of its kind is as planned
   ansible.builtin.import_tasks: run/canary.yml
 
+# `leads_to` has the owner and state that the plan expects for each cluster group after the canary's update.
 - name: Check that every group of its cluster is as planned
   mailops.exchange.cluster_info:
     expect:
@@ -29,7 +35,7 @@
   mailops.exchange.checks_passed:
   when:
     - exchange_roll_checks.due | length > 0
-    - not exchange_roll_checks.accepted
+    - not exchange_roll_checks.accepted # Checks that the operator has overridden stay open.
     - not exchange_roll_check_mode
 
 - name: Run the custom tasks after this server

@@ -1,7 +1,10 @@
 ---
 # Internal task file.
-# Checks whether the full backup that is due after a service pack (KB 328839) was made, after the servers were read.
-# `exchange_roll_backup_state`: due only reports it; seen also removes the state file when the event log shows the backup.
+# Reminds the operator of two follow-up tasks of a service pack (KB 328839): the full backup and, with Exchange 5.5, a
+# manual run of the Performance Optimizer. A state file on the server lists them until they are done. cleanup.yml and
+# run/verify_health.yml include this.
+# Parameters: exchange_roll_backup_state. `due` only reports; `seen` also removes the state file when the event log
+# shows the backup.
 
 # A virtual server is backed up on its current node, so all nodes of a cluster are considered together.
 - name: Check whether the full backup after the service pack is still due
@@ -17,11 +20,11 @@
   register: exchange_roll_backup_seen
   when:
     - exchange_roll_facts.backup_due is mapping or exchange_roll_facts.optimizer_by_hand is mapping
-    - not exchange_roll_server.without_store
+    - not exchange_roll_server.without_store # A front-end with a disabled store needs no backup.
 
 - name: List the follow-up tasks
   ansible.builtin.debug:
     msg: "{{ exchange_roll_backup_seen.due }}"
   vars:
-    listed_in_last_lines: true
+    listed_in_last_lines: true # For the callback: the summary at the end of the run shows this.
   when: exchange_roll_backup_seen.due is defined

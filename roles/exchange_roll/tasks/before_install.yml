@@ -3,13 +3,17 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# What may have to come before an installer; see install.yml.
-# Parameters: exchange_roll_this_update.
+# Runs right before one update is installed: stops if another server has failed meanwhile, runs the site's hook
+# before_installation, and pages the operator for a manual Setup. install.yml includes this.
+# Parameters: exchange_roll_this_update, which has this server's steps for that update. A key is there only if it
+# applies: without `install_update` only a restart is left, and `first` marks the server's first update.
 
-- name: Record whether the previous Setup has asked for the restart that follows this one
+- name: Remember the restart that the previous Setup has asked for, if both updates share one
   ansible.builtin.set_fact:
     exchange_roll_state: "{{ exchange_roll_state | mailops.exchange.host_after('restart_due') }}"
-  when: exchange_roll_this_update.shares_restart is defined and exchange_roll_installed.restart_required | default(false, true)
+  when:
+    - exchange_roll_this_update.shares_restart is defined
+    - exchange_roll_installed.restart_required | default(false, true)
 
 # Other hosts of the wave may have failed since this one began. A running installer is waited for in any case.
 - name: Stop if another server has failed
@@ -17,7 +21,9 @@
     msg: >-
       {{ inventory_hostname }} is not updated in this run, because of {{ exchange_roll_progress.failed_or_dropped_out | join(', ') }}.
   when:
-    - exchange_roll_this_update.first is defined and exchange_roll_turn.install and not exchange_roll_under_way
+    - exchange_roll_this_update.first is defined
+    - exchange_roll_turn.install
+    - not exchange_roll_under_way # An update that an earlier run has begun is finished.
     - exchange_roll_current.waves[exchange_roll_turn.wave] | length > 1
     - exchange_roll_progress.failed_or_dropped_out | length > 0
 
@@ -33,13 +39,18 @@
       {{ exchange_roll_this_update.install_update.object }} was not started on {{ inventory_hostname }}, because of
       {{ exchange_roll_progress.failed_in_pool | join(', ') }}.
   when:
-    - exchange_roll_this_update.install_update is defined and exchange_roll_updated_with_pool and not exchange_roll_under_way
+    - exchange_roll_this_update.install_update is defined
+    - exchange_roll_updated_with_pool
+    - not exchange_roll_under_way
     - exchange_roll_progress.failed_in_pool | length > 0
 
 - name: Save the pending after_installation hook, in case of an interruption
   mailops.exchange.hook_state:
     pending: ["after_installation {{ exchange_roll_this_update.install_update.object }}"]
-  when: exchange_roll_this_update.install_update is defined and 'after_installation' in exchange_roll_hooks and not exchange_roll_check_mode
+  when:
+    - exchange_roll_this_update.install_update is defined
+    - "'after_installation' in exchange_roll_hooks"
+    - not exchange_roll_check_mode
 
 - name: Run the custom tasks before the installation
   ansible.builtin.include_tasks: hook.yml
@@ -48,6 +59,7 @@
     exchange_roll_steps: ["{{ exchange_roll_this_update.install_update }}"]
   when: exchange_roll_this_update.install_update is defined and 'before_installation' in exchange_roll_hooks
 
+# `beside` lists the nodes whose work could interfere with this Setup. It is empty for all other versions.
 - name: Read what the other nodes of an Exchange 5.5 cluster are doing
   mailops.exchange.update_install:
     update: "{{ exchange_roll_this_update.install_update.object }}"
@@ -62,4 +74,7 @@
   ansible.builtin.include_tasks: notify_operator.yml
   vars:
     exchange_roll_steps: ["{{ exchange_roll_this_update.install_update }}"]
-  when: exchange_roll_this_update.install_update is defined and exchange_roll_pages and 'install_update' not in exchange_roll_step_tasks
+  when:
+    - exchange_roll_this_update.install_update is defined
+    - exchange_roll_pages
+    - "'install_update' not in exchange_roll_step_tasks"

@@ -3,18 +3,20 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# A wrong password must not cost the maintenance window, and users without mail must not wait for it.
+# Reads each server before the run waits for its maintenance window. It returns servers to service that an interrupted
+# run has left, and stops now for what would stop the run later: a wrong password must not cost the window, and users
+# without mail must not wait for it. window.yml and the role preflight include this.
 
 - name: Log on, and read the server
   ansible.builtin.import_tasks: facts.yml
   ignore_unreachable: true
 
-- name: Return a server to service that a run has left, or has kept out of its pool
+- name: Return a server to service that an earlier run has left in maintenance mode or out of its pool
   ansible.builtin.include_tasks: run/early_return.yml
   when: exchange_roll_server.must_return or exchange_roll_server.kept_out
 
 # Each server fails by itself, so that the change record has the reason of each.
-- name: Stop if only the rest of its update returns the server to service
+- name: Stop if the server can only return to service by finishing its interrupted update
   ansible.builtin.fail:
     msg: >-
       {{ inventory_hostname }}: An interrupted run has left it out of service, and Exchange 2003 or earlier returns only by finishing
@@ -31,13 +33,13 @@
       | mailops.exchange.last_lines(hostvars) }}
   when: exchange_roll_server.cannot_wait | length > 0
 
-- name: Name a server that is out of service, and that no run has to return
+- name: Report a server that is out of service for another reason than an interrupted run
   ansible.builtin.debug:
     msg: "{{ inventory_hostname }} is OUT OF SERVICE, and the run leaves it alone. {{ exchange_roll_server.left_alone }}"
   when: exchange_roll_server.left_alone | length > 0
 
-# A failed host would be missing from the later plays, and the plan would refuse harmful custom tasks. Up to Exchange 2003,
-# only the plan shows where those run.
+# A failed host (`dropped_out`) would be missing from the later plays. The plan would refuse `unusable` catalogue files
+# and `harmful` custom tasks. Up to Exchange 2003, only the plan shows where those tasks run.
 - name: Stop now instead of at the start of the maintenance window
   ansible.builtin.fail:
     msg: >-
@@ -48,6 +50,7 @@
     or (exchange_roll_settings.harmful | default([]) | length > 0 and exchange_roll_any_2013_or_later)
   run_once: true
 
+# `slips` maps each such restriction to its remedy.
 - name: Stop if a restriction on the command line has no effect
   ansible.builtin.fail:
     msg: "{{ exchange_roll_settings.slips.items() | map('join', ' ') | join(' ') }}"

@@ -1,6 +1,7 @@
 ---
 # Internal task file.
-# Without this, a run without any server would succeed, with only a warning from Ansible.
+# Fails if the inventory has no Exchange server. The playbooks import this in their first play, because a run without
+# any server would succeed, with only a warning from Ansible.
 
 - name: Check that the inventory has Exchange servers
   ansible.builtin.assert:
@@ -9,9 +10,11 @@
     # Ansible also evaluates this if the check passes. The hint would then parse the whole inventory again.
     fail_msg: >-
       The inventory has no server for {{ exchange_roll_group }}, so nothing was checked.
-      {{ '' if exchange_roll_has_servers else exchange_roll_group | mailops.exchange.inventory_hint(groups) or
-      'Put the servers into the group exchange_servers (mailops.exchange.begin writes a first inventory), or specify another '
-      ~ 'group or pattern ' ~ ('in the variables of the job template: mailops_exchange_hosts: NAME.' if awx_job_id is defined
-      else 'with -e mailops_exchange_hosts=NAME.') }}
+      {{ '' if exchange_roll_has_servers else exchange_roll_group | mailops.exchange.inventory_hint(groups) or exchange_roll_general_hint }}
   vars:
+    exchange_roll_general_hint: >-
+      Put the servers into the group exchange_servers (mailops.exchange.begin writes a first inventory), or specify
+      another group or pattern
+      {{ 'in the variables of the job template: mailops_exchange_hosts: NAME.' if awx_job_id is defined
+         else 'with -e mailops_exchange_hosts=NAME.' }}
     exchange_roll_has_servers: "{{ lookup('ansible.builtin.inventory_hostnames', exchange_roll_group) | length > 0 }}"

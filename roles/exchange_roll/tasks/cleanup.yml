@@ -1,10 +1,16 @@
 ---
-# The first part of the end of a run. A custom task can end a play, so nothing essential follows a hook in this file.
+# Runs on all servers after the last wave and the failback: returns servers that are still out of service, checks the
+# versions, and runs the site's hooks after_wave and after_run. The playbook finish_run imports this, and then
+# last_hook.yml and final_status.yml. A custom task can end a play, so nothing essential follows a hook here.
+# exchange_roll_due_at_end says what is due on this server. An empty value means that there is nothing to do.
 
 # `meta: end_host` and `meta: end_play` in a custom task run neither `rescue` nor `always`. Only a later play can repair that.
+#   restore        such a task has cut this server's update short
+#   returns        an earlier run has left the server out of service, and this one has not got to it
+#   pool_left_out  the update of its pool of Exchange 2003 front-ends has stopped
 - name: Return a server to service whose update was cut short, in this run or in an earlier one
   ansible.builtin.include_tasks: "{{ exchange_roll_file }}"
-  loop: >- # As in main.yml
+  loop: >- # The files to include, usually none
     {{ (['run/restore.yml'] if exchange_roll_due_at_end.restore else ['run/passed_over.yml'] if exchange_roll_due_at_end.returns else [])
     + (['run/pool_return.yml'] if exchange_roll_due_at_end.pool_left_out else []) }}
   loop_control:
@@ -30,7 +36,10 @@
         expect: "{{ exchange_roll_due_at_end.in_directory }}"
       delegate_to: "{{ exchange_roll_domain_host if exchange_roll_domain_host not in ['', inventory_hostname] else omit }}"
       run_once: true
-      when: exchange_roll_directory.uri is defined and exchange_roll_due_at_end.in_directory | length > 0 and not exchange_roll_check_mode
+      when:
+        - exchange_roll_directory.uri is defined
+        - exchange_roll_due_at_end.in_directory | length > 0
+        - not exchange_roll_check_mode
 
     - name: Check whether the backup after an earlier service pack has been made
       ansible.builtin.include_tasks: backups.yml
@@ -41,7 +50,10 @@
     # The failover test and the final moves came after the last message.
     - name: Send a test message through the virtual servers on their current nodes
       ansible.builtin.import_tasks: mail.yml
-      when: exchange_roll_cluster | length > 0 and exchange_roll_cluster in exchange_roll_current.finish and exchange_roll_due_at_end.complete
+      when:
+        - exchange_roll_cluster | length > 0
+        - exchange_roll_cluster in exchange_roll_current.finish
+        - exchange_roll_due_at_end.complete
 
     # These two run once, on the first server.
     - name: Run the custom tasks after the last wave
@@ -66,6 +78,8 @@
       ansible.builtin.set_fact:
         exchange_roll_state: "{{ exchange_roll_state | mailops.exchange.host_after('problem', exchange_roll_failure) }}"
 
-- name: Remove the progress or leave it for the rerun, because your own playbook may end here
+- name: Remove the state files or leave them for the rerun, because your own playbook may end here
   ansible.builtin.include_tasks: run/{{ 'clear' if exchange_roll_due_at_end.clears else 'incomplete' }}.yml
-  when: not exchange_roll_begun_by_start_run and (exchange_roll_due_at_end.clears or exchange_roll_due_at_end.incomplete | length > 0)
+  when:
+    - not exchange_roll_begun_by_start_run
+    - exchange_roll_due_at_end.clears or exchange_roll_due_at_end.incomplete | length > 0

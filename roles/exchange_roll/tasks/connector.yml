@@ -2,8 +2,9 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# A service pack does not include Active Directory Connector. It is upgraded by its own Setup from the service pack, and
-# then its schema maps are compared with their export.
+# Upgrades Active Directory Connector, which a service pack's Setup leaves out, and compares its schema maps with their
+# earlier export. The roles for Exchange 5.5 to 2003 include this after the service pack.
+# exchange_roll_step_file is steps/STEP.yml, or runs the site's own tasks if they replace that step.
 
 - name: Page the operator for the upgrade of Active Directory Connector
   ansible.builtin.include_tasks: notify_operator.yml

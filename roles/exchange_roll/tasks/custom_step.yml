@@ -3,11 +3,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# A step with custom task files (mailops_exchange_step_tasks). They find the step in exchange_roll_step, and can include
-# the collection's own file for it.
-# Parameters: exchange_roll_return, exchange_roll_step, exchange_roll_steps.
+# Runs the site's own task files in place of one step of the plan (the setting mailops_exchange_step_tasks), after the
+# safety check that the original step would make. It is included wherever such a step is due. The site's files find the
+# step in exchange_roll_step, and can include the original, steps/STEP.yml.
+# Parameters: exchange_roll_step, exchange_roll_steps.
 
-- name: Check that the server may be restarted by other means
+- name: Check that it is safe for the custom tasks to restart the server
   mailops.exchange.host_restart:
     reason: custom tasks
     only_check: true
@@ -20,7 +21,7 @@
       exchange_roll_is_2013_or_later
       or exchange_roll_facts.exchange.services.MSExchangeIS.state | default('') == 'start_pending'
 
-- name: Check that the server may return to service by other means
+- name: Check that no installation is unfinished before the custom tasks end maintenance mode
   mailops.exchange.exchange_info:
     unfinished_work: wait
   when: exchange_roll_step.step | default('') == 'end_maintenance' and not exchange_roll_check_mode
@@ -29,8 +30,8 @@
   ansible.builtin.include_tasks: run/pool_check.yml
   when:
     - exchange_roll_step.step | default('') == 'join_rotation'
-    - not exchange_roll_on_way_back # The way back has checked it.
-    - exchange_roll_step.phase | default('') != 'put_back' # A front-end returns as it has left.
+    - not exchange_roll_on_way_back # run/way_back_pool.yml has its own check.
+    - exchange_roll_step.phase | default('') != 'put_back' # A front-end that was not updated needs none.
 
 - name: Run the custom tasks for this step
   ansible.builtin.include_tasks:
@@ -41,7 +42,7 @@
       {{ [exchange_roll_step_tasks[exchange_roll_step.step]] | flatten | map('mailops.exchange.control_file', 'mailops_exchange_step_tasks') }}
   when: exchange_roll_steps | length > 0
 
-# When the role continues, its skipped task overwrites the result.
+# steps/verify_host.yml registers exchange_roll_verified. The topology's role overwrites it when it skips its own check.
 - name: Record that the version has been checked
   ansible.builtin.set_fact:
     exchange_roll_state: "{{ exchange_roll_state | mailops.exchange.host_after('version_checked') }}"

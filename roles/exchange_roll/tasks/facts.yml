@@ -1,7 +1,9 @@
 ---
-# Read-only. There is no other state than the result, from which an interrupted run is continued. If the play sets
-# ignore_unreachable, an unreachable server stays in it, and the result says so. exchange_roll_lookback has the hours of
-# the event log that the preflight checks need.
+# Reads one server into exchange_roll_facts: Exchange, its cluster, its services, and the state files of earlier runs.
+# It changes nothing. The preflight checks and the plan rest on these facts, also to continue an interrupted run. The
+# role preflight and the playbooks plan and verify begin with this.
+# If the play sets ignore_unreachable, an unreachable server stays in it, and its facts say so.
+# Parameters: exchange_roll_lookback, the hours of the event log that the preflight checks need.
 
 - name: Ask the load balancer for the state of the server
   ansible.builtin.include_role:
@@ -18,9 +20,9 @@
     updates: "{{ exchange_roll_updates }}"
     verify: "{{ exchange_roll_verify_package }}"
     settle: "{{ exchange_roll_group_timeout }}"
-    set: "{{ exchange_roll_load_balanced }}"
+    set: "{{ exchange_roll_load_balanced }}" # The name of its pool
     method: "{{ exchange_roll_rotation_method }}"
-    said: "{{ mailops_exchange_rotation_state | default(omit) }}"
+    said: "{{ mailops_exchange_rotation_state | default(omit) }}" # The load balancer's answer
     front_end: "{{ omit if exchange_roll_front_end in [none, ''] else exchange_roll_front_end }}"
     leave_connector: "{{ exchange_roll_connector == 'leave' }}"
     lookback: "{{ exchange_roll_lookback | default(omit) }}"
@@ -33,7 +35,7 @@
       {{ exchange_roll_host_info.found if exchange_roll_host_info.found is defined
       else {'unreachable': exchange_roll_host_info.msg | default('it told nothing'),
       'remedy': exchange_roll_host_info.remedy | default('')} }}
-    exchange_roll_found: *exchange_roll_facts # Its released name
+    exchange_roll_found: *exchange_roll_facts # The name that custom tasks know
     exchange_roll_rotation: "{{ exchange_roll_host_info.rotation | default(none) }}"
 
 - name: Find out whether the server needs the updates that are task files

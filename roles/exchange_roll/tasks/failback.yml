@@ -1,7 +1,9 @@
 ---
-# Fails back in a DAG or cluster, on the host that the plan names in `finish` (`by`). Normally its last server has done
-# that already. This file is for those that an earlier run has left, and for those that had to wait.
-# Parameters: exchange_roll_impossible_steps, exchange_roll_subject.
+# Moves databases or cluster groups back to their preferred servers, where that is still open. Normally the last server
+# of a DAG or cluster does it right after its update. The playbook start_run imports this for a failback that an earlier
+# run has left, and finish_run for one that had to wait. It runs on one member of each DAG or cluster.
+# Parameters, only if run/end_other.yml runs this for another server: exchange_roll_impossible_steps,
+# exchange_roll_subject.
 
 - name: Report that the failback is postponed
   ansible.builtin.debug:

@@ -3,8 +3,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# The next server only begins if mail flows, because the update would have the same effect there. A server that accepted
-# no mail before the update (a firewall, a front-end for the web alone) stops nothing.
+# Sends a test message through an updated server, if the operator has given a test address. after_server.yml imports
+# this, and so does cleanup.yml after a cluster's failback. The next server only begins if mail flows, because the
+# update would have the same effect there.
 
 - name: Send a test message, and wait until it arrives
   mailops.exchange.mail_test:
@@ -12,6 +13,7 @@
     failure: "{{ exchange_roll_mail_failure }}"
     updates: "{{ exchange_roll_turn.updates | default([]) }}"
     queues: "{{ exchange_roll_servers.keys() | mailops.exchange.of_hosts(exchange_roll_servers, 'queues', []) }}"
+    # A server that accepted no mail before the update (a firewall, a front-end for the web alone) stops nothing.
     closed: "{{ exchange_roll_progress.refusing_mail }}"
     shell: "{{ exchange_roll_shell if exchange_roll_shell.servers else omit }}"
   when:

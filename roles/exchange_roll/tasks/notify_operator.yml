@@ -3,9 +3,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# Calls the operator for the current step without waiting, so that custom tasks (the hook attention) can page somebody
-# before the step waits. If they fail, the run continues, because the terminal and the server show the call, too.
-# Parameters: exchange_roll_already_called, exchange_roll_step.
+# Pages the operator through the site's hook `attention`. It is included before a step that may need work by hand, such
+# as a manual Setup. A module that waits cannot run a hook, so the step first runs here only to show its prompt (the
+# call). If the hook fails, the run continues, because the terminal and the server show the prompt, too.
+# Parameters: exchange_roll_step. steps/install_update.yml also sets exchange_roll_already_called, if it has interrupted
+# its wait to page somebody. The last task then resumes that wait.
 
 - name: Call the operator, if the step needs one
   ansible.builtin.include_tasks: "steps/{{ exchange_roll_step.step }}.yml"

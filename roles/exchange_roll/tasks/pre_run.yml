@@ -1,4 +1,8 @@
 ---
+# Runs after the servers are locked, and before the first update: tries the test address, runs the site's hook
+# before_run, and catches up on what earlier runs have left open. start.yml includes this through run/first_tasks.yml.
+# exchange_roll_current is the plan, and exchange_roll_turn this server's part of it.
+
 # No message is sent. A server that refuses mail now is no failure after its update.
 - name: Check whether the servers accept mail for the test address
   mailops.exchange.mail_test:
@@ -32,12 +36,14 @@
   when:
     - exchange_roll_unhealthy_since_update
     - exchange_roll_turn.steps | length == 0 # It has no part in the plan, or only joins its pool.
-    # A node or a front-end that has a wave is checked there, when its virtual servers are online or it joins its pool.
+    # Up to Exchange 2003, a member of a cluster or pool (`set`) that has a wave is checked in that wave instead, when
+    # its virtual servers are online or it joins its pool.
     - >-
       exchange_roll_is_2013_or_later or inventory_hostname not in exchange_roll_current.waves | flatten
       or not (exchange_roll_turn.cluster | default('', true) or exchange_roll_turn.set | default('', true))
       or exchange_roll_checks.at_start
 
+# The preflight checks (`gates`) have chosen the server of the run that repeats each test.
 - name: Repeat the failed mail tests of servers that --limit excludes
   ansible.builtin.include_tasks: run/mail_elsewhere.yml
   loop: "{{ exchange_roll_gates | selectattr('tested_by', 'defined') | selectattr('tested_by', 'eq', inventory_hostname) | map(attribute='host') }}"
@@ -45,12 +51,12 @@
     loop_var: exchange_roll_excluded_host
   when: not exchange_roll_check_mode
 
-- name: Return an interrupted server to service without the update that it must not get
+- name: Return an interrupted server to service, if a failed health check blocks its update
   ansible.builtin.include_tasks: run/passed_over.yml
   when: exchange_roll_due_at_start.returns
 
-# On the first and the last server. The rest of an interrupted plan is another plan, and does not replace the
-# approved one.
+# A new job of AWX has no files of this one, so the first and the last server keep the plan. The rest of an interrupted
+# plan has another digest, and does not replace the approved one.
 - name: Save the approved plan for a job that continues it
   mailops.exchange.approved_plan:
     state: present

@@ -2,9 +2,12 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# After a failure, in every topology: starts the services that were stopped for the update. If an installer is still
-# running, they stay stopped until the next run has seen its end. No planned step is needed, so this can run at any time.
-# Parameters: exchange_roll_agents_may_fail, exchange_roll_installer_ended.
+# Starts the antivirus and backup agents again after a server's update has failed. If an installer is still running,
+# they stay stopped until the next run has seen its end. The roles for Exchange 5.5 to 2003 include this in their own
+# put_back.yml, which restores the rest. No planned step is needed, so this can run at any time.
+# Parameters, both optional:
+#   exchange_roll_installer_ended  the caller has checked that no installer is running
+#   exchange_roll_agents_may_fail  the caller repeats a failed start of the agents
 
 - name: Check whether the installer is still running
   mailops.exchange.exchange_info:
@@ -22,8 +25,8 @@
       register: exchange_roll_agents
       ignore_errors: "{{ exchange_roll_agents_may_fail | default(false) }}"
 
-    # The databases of a virtual server are upgraded with it, not with the node. Then the state file stays unfinished,
-    # and the next run completes it.
+    # Not in a cluster whose virtual servers get a service pack: their databases are upgraded with them, not with the
+    # node. The next run completes the state file there.
     - name: Record that a full backup is due, if the service pack was installed
       mailops.exchange.backup_due:
         state: noted
@@ -35,8 +38,9 @@
       when: not exchange_roll_current.virtual_servers[exchange_roll_turn.cluster | default('', true)] | default('', true)
 
   always:
-    # A restart would stop the manual ones again. After a timeout, an operator may still run Setup.
-    - name: Save which Exchange services have not come back, and forget the others
+    # A state file lists the services that ran before the update, for the rerun to start. The whole list stays if they
+    # may stop again: in a pending restart, or in a Setup that an operator starts after the timeout.
+    - name: Remove the Exchange services that run again from the list of those to start
       mailops.exchange.service_start:
         after_rescue: true
       register: exchange_roll_ignored

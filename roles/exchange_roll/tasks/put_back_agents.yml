@@ -3,7 +3,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# After a failure on a cluster node, when the virtual servers are online again: repeats the starts that have failed.
+# Retries the antivirus and backup agents that could not start without the Information Store, on each node where their
+# first start has failed. The cluster roles include this after a failed update, when the virtual servers are online
+# again.
 
 - name: Start the agents that need the store
   mailops.exchange.interfering_services:
@@ -11,6 +13,7 @@
     step: "{{ exchange_roll_put_back | combine({'step': 'start_services', 'host': item, 'object': item}) }}"
   delegate_to: "{{ item }}"
   loop: "{{ [inventory_hostname] + exchange_roll_cluster_peers }}"
+  # put_back.yml has registered the first start on this node, and start_agents.yml a failed one on the others.
   when: >-
     (item == inventory_hostname and exchange_roll_agents.failed | default(false))
     or (item != inventory_hostname and hostvars[item].exchange_roll_failed_start | default({}) | length > 0)

@@ -3,11 +3,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# Follows the preflight checks in the playbook ready. The answer comes also if the plan is refused.
+# Tells whether an update could start now, without changing anything. The playbook ready runs this after the preflight
+# checks, whose results are in preflight_judged. The answer comes also if the plan is refused.
 
 - name: Make the plan, and look for updates that it lacks
   block:
-    # If a failed check protects a rule of the plan, the plan would only repeat it.
+    # A failed check with a `rule` is one that the planner makes, too. It would only refuse with the same reason.
     - name: Make the plan
       ansible.builtin.include_tasks: plan.yml
       vars:

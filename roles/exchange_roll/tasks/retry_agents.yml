@@ -3,8 +3,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# Repeats the starts that have failed in start_agents.yml, now that a store runs on these hosts. A failure stops the run.
-# Parameters: exchange_roll_agents_of.
+# Retries the antivirus and backup agents that have failed in start_agents.yml, now that the Information Store runs on
+# their hosts. This time a failure stops the run. update.yml and failback_steps.yml include this.
+# Parameters: exchange_roll_agents_of, those hosts. Each has its failed step, if any, in exchange_roll_failed_start.
 
 - name: Start the agents that need the store on other nodes
   mailops.exchange.interfering_services:

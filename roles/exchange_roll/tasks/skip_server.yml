@@ -4,14 +4,14 @@
 ---
 # Internal task file.
 # Skips a server because of a failure elsewhere, a failed preflight check or the end of the maintenance window, or
-# because that applies to another member of its pool.
+# because that applies to another member of its pool. main.yml includes this in place of update_server.yml.
 
 - name: Put the server back into service as it is
   ansible.builtin.include_role:
     name: "mailops.exchange.{{ exchange_roll_turn.role }}"
     tasks_from: put_back
     rolespec_validate: false
-  when: exchange_roll_state.put_back
+  when: exchange_roll_state.put_back # It is out of service, and must not stay so.
 
 - name: Report why the server is skipped
   ansible.builtin.debug:

@@ -2,7 +2,9 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# For your own playbook, if it calls the role of a topology. If the update of the server fails, this fails, too.
+# Updates one server from a play of your own. The role of a topology (exchange_dag, exchange2003_cluster ...) includes
+# this when your play calls it directly. It wraps main.yml, which only records a failure: here the run ends, and the
+# role fails like any other. The file's name has nothing to do with standalone servers.
 
 - name: Update the server from your own play
   # As in the plays of apply, whatever your play or ansible.cfg says.
@@ -21,10 +23,13 @@
       ansible.builtin.include_tasks: main.yml
       when:
         - not exchange_roll_stop_in_wave.stops
+        # The plan has work for this server. If there is no plan, main.yml says so.
         - exchange_roll_current.turns is undefined or inventory_hostname in exchange_roll_current.turns
         - exchange_roll_state.status not in ['updated', 'skipped', 'postponed'] # A play may list several roles.
 
-    - name: Keep the servers in the run after a missing include # See playbooks/start_run.yml.
+    # If a custom task includes a missing file, Ansible keeps the host as failed in spite of the rescue. If that is the
+    # whole batch, it would skip the remaining plays.
+    - name: Keep the servers in the run after a missing include
       ansible.builtin.meta: clear_host_errors
       when:
         - exchange_roll_begun_by_start_run

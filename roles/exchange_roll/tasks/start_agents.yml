@@ -3,8 +3,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# The first of two tries to start the agents, before the store runs. retry_agents.yml has the second.
-# Parameters: exchange_roll_step, exchange_roll_todo.
+# Starts the antivirus and backup agents after an update, before the Information Store runs. Some agents need the store,
+# so a failure is only recorded, and retry_agents.yml tries again later. The roles for Exchange 5.5 to 2003 include
+# this.
+# Parameters: exchange_roll_todo (this server's steps by name), exchange_roll_step (follows from exchange_roll_steps
+# below).
 
 - name: Try to start antivirus and backup agents
   vars:
@@ -14,6 +17,7 @@
       ansible.builtin.include_tasks: "{{ exchange_roll_step_file }}"
 
   rescue:
+    # Another node may make the second try (`retry_by`), but a site's own tasks for this step cannot be delegated.
     - name: Stop if another node would have to repeat this one's custom tasks
       ansible.builtin.fail:
         msg: "{{ exchange_roll_failure }}"
@@ -27,4 +31,4 @@
       ansible.builtin.debug:
         msg: An agent on {{ inventory_hostname }} has not started, and may need the store. The run tries again when the store runs there.
       vars:
-        replaces_failure: true
+        replaces_failure: true # For the callback: this message takes the place of the failure.

@@ -1,14 +1,16 @@
 ---
 # Internal task file.
-# Tasks see the facts of other hosts as they were when the task was queued, so each check is a task of its own.
-# Parameters: exchange_roll_wave_interval.
+# Waits until the first server of the wave has run the site's hooks before that wave. before_server.yml includes this on
+# the wave's other servers. The file includes itself instead of using `until`, because a task sees the facts of other
+# hosts as they were when it was queued.
+# Parameters: exchange_roll_wave_interval, the seconds between two checks.
 
 - name: Wait for the custom tasks before the wave
   ansible.builtin.wait_for:
     timeout: "{{ exchange_roll_wave_interval | default(5) }}"
   delegate_to: localhost
   vars:
-    # group_vars/all may have the variables of Windows, against which keywords lose.
+    # group_vars/all may have connection variables for Windows, and those would override task keywords.
     ansible_connection: local
     ansible_become: false
     ansible_shell_type: sh

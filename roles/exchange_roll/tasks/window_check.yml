@@ -1,6 +1,9 @@
 ---
 # Internal task file.
-# Fails now, so that nobody approves or waits for an update that would be refused in its maintenance window.
+# Fails now if the update would be refused in its maintenance window, for example because the backup that the operator
+# has confirmed (`stated`) will be too old by then. So nobody approves it or waits for it in vain. window.yml and the
+# playbook preflight import this.
+
 - name: Check that the update can start in its maintenance window
   ansible.builtin.assert:
     that: exchange_roll_problem | length == 0
