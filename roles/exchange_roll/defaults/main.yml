@@ -7,14 +7,21 @@ exchange_roll_directory: "{{ mailops_exchange_directory | default(none) | mailop
 # name it would be evaluated even where `or` does not need it.
 exchange_roll_shell: >-
   {{ (exchange_roll_shell_servers or lookup('ansible.builtin.vars', 'exchange_roll_survey').shells)
-  | mailops.exchange.remote_shell(mailops_exchange_shell | default(none), ansible_user | default(none), ansible_password | default(none),
-  exchange_roll_turn.shells | default([]), host=hostvars[inventory_hostname]) }}
+     | mailops.exchange.remote_shell(
+         mailops_exchange_shell | default(none),
+         ansible_user | default(none),
+         ansible_password | default(none),
+         exchange_roll_turn.shells | default([]),
+         host=hostvars[inventory_hostname]) }}
 exchange_roll_verify_package: "{{ mailops_exchange_verify_package | default(none) | mailops.exchange.setting('verify_package') }}"
 exchange_roll_upgrade_method: "{{ mailops_exchange_upgrade_method | default(none) | mailops.exchange.setting('upgrade_method') }}"
-exchange_roll_upgrade_command: "{{ mailops_exchange_upgrade_command | default(none) | mailops.exchange.setting('upgrade_command') | default(omit, true) }}"
+exchange_roll_upgrade_command: >-
+  {{ mailops_exchange_upgrade_command | default(none) | mailops.exchange.setting('upgrade_command')
+     | default(omit, true) }}
 exchange_roll_approved_plan: >-
   {{ (approved_plan | default(none) | mailops.exchange.setting('approved_plan')
-  or mailops_exchange_approved_plan | default(none) | mailops.exchange.setting('approved_plan')) | default(omit, true) }}
+      or mailops_exchange_approved_plan | default(none) | mailops.exchange.setting('approved_plan'))
+     | default(omit, true) }}
 exchange_roll_connector: "{{ mailops_exchange_connector | default(none) | mailops.exchange.setting('connector') }}"
 exchange_roll_connector_maps: "{{ mailops_exchange_connector_maps | default(none) | mailops.exchange.setting('connector_maps') }}"
 exchange_roll_addon_commands: "{{ mailops_exchange_addon_commands | default(none) | mailops.exchange.setting('addon_commands') }}"
@@ -29,10 +36,11 @@ exchange_roll_start_after: "{{ mailops_exchange_start_after | default(none) | ma
 exchange_roll_stop_after: "{{ mailops_exchange_stop_after | default(none) | mailops.exchange.setting('stop_after') | default('', true) }}"
 exchange_roll_statements: >-
   {{ mailops_exchange_statements | default(none) | mailops.exchange.setting('statements')
-  | mailops.exchange.with_stated(stated | default('', true), stated_at | default(exchange_roll_run.began, true)) }}
+     | mailops.exchange.with_stated(stated | default('', true), stated_at | default(exchange_roll_run.began, true)) }}
 exchange_roll_mail_test: >-
   {{ (mail_test | default(none) | mailops.exchange.setting('mail_test')
-  or mailops_exchange_mail_test | default(none) | mailops.exchange.setting('mail_test')) | default('', true) }}
+      or mailops_exchange_mail_test | default(none) | mailops.exchange.setting('mail_test'))
+     | default('', true) }}
 exchange_roll_mail_failure: "{{ mailops_exchange_mail_failure | default(none) | mailops.exchange.setting('mail_failure') }}"
 exchange_roll_web_failure: "{{ mailops_exchange_web_failure | default(none) | mailops.exchange.setting('web_failure') }}"
 exchange_roll_databases_failure: "{{ mailops_exchange_databases_failure | default(none) | mailops.exchange.setting('databases_failure') }}"

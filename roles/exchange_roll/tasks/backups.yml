@@ -12,7 +12,10 @@
     state: "{{ exchange_roll_backup_state | default('due') }}"
     elsewhere: "{{ exchange_roll_peers | map(attribute='backup_due') | select | map(attribute='newest') }}"
     statements: "{{ exchange_roll_statements }}"
-    optimizer_ran: "{{ exchange_roll_peers | selectattr('optimizer_by_hand') | map(attribute='optimizer_by_hand.ran') is ansible.builtin.any }}"
+    optimizer_ran: >-
+      {{ exchange_roll_peers
+         | selectattr('optimizer_by_hand')
+         | map(attribute='optimizer_by_hand.ran') is ansible.builtin.any }}
     cluster: "{{ exchange_roll_cluster | default(omit, true) }}"
     reach_timeout: "{{ exchange_roll_reach_timeout }}"
   vars:

@@ -19,7 +19,8 @@
 - name: Stop if another server has failed
   ansible.builtin.fail:
     msg: >-
-      {{ inventory_hostname }} is not updated in this run, because of {{ exchange_roll_progress.failed_or_dropped_out | join(', ') }}.
+      {{ inventory_hostname }} is not updated in this run, because of
+      {{ exchange_roll_progress.failed_or_dropped_out | join(', ') }}.
   when:
     - exchange_roll_this_update.first is defined
     - exchange_roll_turn.install
@@ -64,7 +65,10 @@
   mailops.exchange.update_install:
     update: "{{ exchange_roll_this_update.install_update.object }}"
     state: observed
-  loop: "{{ exchange_roll_turn.beside if exchange_roll_this_update.install_update is defined and not exchange_roll_check_mode else [] }}"
+  loop: >-
+    {{ exchange_roll_turn.beside
+       if exchange_roll_this_update.install_update is defined and not exchange_roll_check_mode
+       else [] }}
   register: exchange_roll_peer_states
   delegate_to: "{{ item }}"
   ignore_errors: true # If one of them does not respond, update_install refuses to start.

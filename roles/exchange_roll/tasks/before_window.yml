@@ -19,9 +19,9 @@
 - name: Stop if the server can only return to service by finishing its interrupted update
   ansible.builtin.fail:
     msg: >-
-      {{ inventory_hostname }}: An interrupted run has left it out of service, and Exchange 2003 or earlier returns only by finishing
-      that update. So the run does not wait for its maintenance window.{{ ansible_play_hosts_all
-      | mailops.exchange.last_lines(hostvars, 'must_finish') }}
+      {{ inventory_hostname }}: An interrupted run has left it out of service, and Exchange 2003 or earlier returns
+      only by finishing that update. So the run does not wait for its maintenance window.{{
+        ansible_play_hosts_all | mailops.exchange.last_lines(hostvars, 'must_finish') }}
   vars:
     stop_cause: must_finish
   when: exchange_roll_server.must_finish
@@ -29,13 +29,15 @@
 - name: Stop if the server cannot be read, or a run has left it out of service
   ansible.builtin.fail:
     msg: >-
-      {{ inventory_hostname }}: {{ exchange_roll_server.cannot_wait }}{{ ansible_play_hosts_all
-      | mailops.exchange.last_lines(hostvars) }}
+      {{ inventory_hostname }}: {{ exchange_roll_server.cannot_wait }}{{
+        ansible_play_hosts_all | mailops.exchange.last_lines(hostvars) }}
   when: exchange_roll_server.cannot_wait | length > 0
 
 - name: Report a server that is out of service for another reason than an interrupted run
   ansible.builtin.debug:
-    msg: "{{ inventory_hostname }} is OUT OF SERVICE, and the run leaves it alone. {{ exchange_roll_server.left_alone }}"
+    msg: >-
+      {{ inventory_hostname }} is OUT OF SERVICE, and the run leaves it alone.
+      {{ exchange_roll_server.left_alone }}
   when: exchange_roll_server.left_alone | length > 0
 
 # A failed host (`dropped_out`) would be missing from the later plays. The plan would refuse `unusable` catalogue files
@@ -43,10 +45,13 @@
 - name: Stop now instead of at the start of the maintenance window
   ansible.builtin.fail:
     msg: >-
-      {{ 'The run does not wait for its maintenance window, because of ' ~ exchange_roll_progress.dropped_out | join(', ') ~ '.'
-      if exchange_roll_progress.dropped_out else (exchange_roll_settings.unusable + exchange_roll_settings.harmful) | join(' ') }}
+      {{ 'The run does not wait for its maintenance window, because of '
+         ~ exchange_roll_progress.dropped_out | join(', ') ~ '.'
+         if exchange_roll_progress.dropped_out
+         else (exchange_roll_settings.unusable + exchange_roll_settings.harmful) | join(' ') }}
   when: >-
-    exchange_roll_progress.dropped_out | length > 0 or exchange_roll_settings.unusable | default([]) | length > 0
+    exchange_roll_progress.dropped_out | length > 0
+    or exchange_roll_settings.unusable | default([]) | length > 0
     or (exchange_roll_settings.harmful | default([]) | length > 0 and exchange_roll_any_2013_or_later)
   run_once: true
 

@@ -10,7 +10,8 @@
     # Ansible also evaluates this if the check passes. The hint would then parse the whole inventory again.
     fail_msg: >-
       The inventory has no server for {{ exchange_roll_group }}, so nothing was checked.
-      {{ '' if exchange_roll_has_servers else exchange_roll_group | mailops.exchange.inventory_hint(groups) or exchange_roll_general_hint }}
+      {{ '' if exchange_roll_has_servers
+         else exchange_roll_group | mailops.exchange.inventory_hint(groups) or exchange_roll_general_hint }}
   vars:
     exchange_roll_general_hint: >-
       Put the servers into the group exchange_servers (mailops.exchange.begin writes a first inventory), or specify

@@ -11,8 +11,10 @@
 - name: Return a server to service whose update was cut short, in this run or in an earlier one
   ansible.builtin.include_tasks: "{{ exchange_roll_file }}"
   loop: >- # The files to include, usually none
-    {{ (['run/restore.yml'] if exchange_roll_due_at_end.restore else ['run/passed_over.yml'] if exchange_roll_due_at_end.returns else [])
-    + (['run/pool_return.yml'] if exchange_roll_due_at_end.pool_left_out else []) }}
+    {{ (['run/restore.yml'] if exchange_roll_due_at_end.restore
+        else ['run/passed_over.yml'] if exchange_roll_due_at_end.returns
+        else [])
+       + (['run/pool_return.yml'] if exchange_roll_due_at_end.pool_left_out else []) }}
   loop_control:
     loop_var: exchange_roll_file
 
@@ -34,7 +36,8 @@
     - name: Check the version in the directory (KB 328839)
       mailops.exchange.directory_info:
         expect: "{{ exchange_roll_due_at_end.in_directory }}"
-      delegate_to: "{{ exchange_roll_domain_host if exchange_roll_domain_host not in ['', inventory_hostname] else omit }}"
+      delegate_to: >-
+        {{ exchange_roll_domain_host if exchange_roll_domain_host not in ['', inventory_hostname] else omit }}
       run_once: true
       when:
         - exchange_roll_directory.uri is defined

@@ -39,7 +39,9 @@
   vars:
     exchange_roll_place: step {{ exchange_roll_step.step }}
     exchange_roll_files: >-
-      {{ [exchange_roll_step_tasks[exchange_roll_step.step]] | flatten | map('mailops.exchange.control_file', 'mailops_exchange_step_tasks') }}
+      {{ [exchange_roll_step_tasks[exchange_roll_step.step]]
+         | flatten
+         | map('mailops.exchange.control_file', 'mailops_exchange_step_tasks') }}
   when: exchange_roll_steps | length > 0
 
 # steps/verify_host.yml registers exchange_roll_verified. The topology's role overwrites it when it skips its own check.

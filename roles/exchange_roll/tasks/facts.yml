@@ -32,9 +32,10 @@
 - name: Record what was found
   ansible.builtin.set_fact:
     exchange_roll_facts: &exchange_roll_facts >-
-      {{ exchange_roll_host_info.found if exchange_roll_host_info.found is defined
-      else {'unreachable': exchange_roll_host_info.msg | default('it told nothing'),
-      'remedy': exchange_roll_host_info.remedy | default('')} }}
+      {{ exchange_roll_host_info.found
+         if exchange_roll_host_info.found is defined
+         else {'unreachable': exchange_roll_host_info.msg | default('it told nothing'),
+               'remedy': exchange_roll_host_info.remedy | default('')} }}
     exchange_roll_found: *exchange_roll_facts # The name that custom tasks know
     exchange_roll_rotation: "{{ exchange_roll_host_info.rotation | default(none) }}"
 

@@ -39,14 +39,19 @@
     # Up to Exchange 2003, a member of a cluster or pool (`set`) that has a wave is checked in that wave instead, when
     # its virtual servers are online or it joins its pool.
     - >-
-      exchange_roll_is_2013_or_later or inventory_hostname not in exchange_roll_current.waves | flatten
+      exchange_roll_is_2013_or_later
+      or inventory_hostname not in exchange_roll_current.waves | flatten
       or not (exchange_roll_turn.cluster | default('', true) or exchange_roll_turn.set | default('', true))
       or exchange_roll_checks.at_start
 
 # The preflight checks (`gates`) have chosen the server of the run that repeats each test.
 - name: Repeat the failed mail tests of servers that --limit excludes
   ansible.builtin.include_tasks: run/mail_elsewhere.yml
-  loop: "{{ exchange_roll_gates | selectattr('tested_by', 'defined') | selectattr('tested_by', 'eq', inventory_hostname) | map(attribute='host') }}"
+  loop: >-
+    {{ exchange_roll_gates
+       | selectattr('tested_by', 'defined')
+       | selectattr('tested_by', 'eq', inventory_hostname)
+       | map(attribute='host') }}
   loop_control:
     loop_var: exchange_roll_excluded_host
   when: not exchange_roll_check_mode

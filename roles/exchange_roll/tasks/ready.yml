@@ -44,5 +44,6 @@
         excluded: "{{ exchange_roll_lock.results | default([]) }}"
         statements: "{{ exchange_roll_statements }}"
         overrides: "{{ mailops_exchange_overrides | default(none) | mailops.exchange.setting('overrides') }}"
-      vars: {ends_playbook: true}
+      vars:
+        ends_playbook: true
       run_once: true

@@ -38,7 +38,8 @@
 
     - name: Record that the role has no more work on this server
       ansible.builtin.set_fact:
-        exchange_roll_state: "{{ exchange_roll_state | mailops.exchange.host_after('left_role', exchange_roll_stop_in_wave.why) }}"
+        exchange_roll_state: >-
+          {{ exchange_roll_state | mailops.exchange.host_after('left_role', exchange_roll_stop_in_wave.why) }}
 
     - name: Stop the run, if an update has failed or this play is refused
       ansible.builtin.include_role:

@@ -29,6 +29,8 @@
 
     - name: Report that the start will be repeated
       ansible.builtin.debug:
-        msg: An agent on {{ inventory_hostname }} has not started, and may need the store. The run tries again when the store runs there.
+        msg: >-
+          An agent on {{ inventory_hostname }} has not started, and may need the store.
+          The run tries again when the store runs there.
       vars:
         replaces_failure: true # For the callback: this message takes the place of the failure.

@@ -15,7 +15,12 @@
     name: "mailops.exchange.{{ 'exchange_roll' if exchange_roll_section.custom else exchange_roll_topology_role }}"
     tasks_from: "{{ 'custom_step' if exchange_roll_section.custom else 'main' }}"
     rolespec_validate: false
-  loop: "{{ exchange_roll_turns | mailops.exchange.role_steps(exchange_roll_step_tasks, exchange_roll_facts, exchange_roll_stage | default('')) }}"
+  loop: >-
+    {{ exchange_roll_turns
+       | mailops.exchange.role_steps(
+           exchange_roll_step_tasks,
+           exchange_roll_facts,
+           exchange_roll_stage | default('')) }}
   loop_control:
     loop_var: exchange_roll_section
     label: "{{ exchange_roll_turn.role }}"
@@ -26,7 +31,8 @@
     # This server's part of the plan. Front-ends that are updated in parallel all need the same loop, so they get all.
     exchange_roll_turns: >-
       {{ exchange_roll_current.waves[exchange_roll_turn.wave] | map('extract', exchange_roll_current.turns) | list
-      if exchange_roll_parallel else [exchange_roll_turn] }}
+         if exchange_roll_parallel
+         else [exchange_roll_turn] }}
 
 - name: Retry the antivirus and backup agents that could not start without the Information Store
   ansible.builtin.include_tasks: retry_agents.yml

@@ -11,6 +11,10 @@
     fail_msg: "{{ exchange_roll_problem }}"
   vars:
     exchange_roll_problem: >-
-      {{ stated | default('', true) | mailops.exchange.window_problem(exchange_roll_run.start_after, exchange_roll_run.stop_after,
-      mailops_exchange_backup_age | default(none) | mailops.exchange.setting('backup_age'), stated_at | default(0)) }}
+      {{ stated | default('', true)
+         | mailops.exchange.window_problem(
+             exchange_roll_run.start_after,
+             exchange_roll_run.stop_after,
+             mailops_exchange_backup_age | default(none) | mailops.exchange.setting('backup_age'),
+             stated_at | default(0)) }}
   run_once: true
