@@ -1,5 +1,5 @@
 ---
-# Reads one server into exchange_roll_facts: Exchange, its cluster, its services, and the state files of earlier runs.
+# Reads one server into exchange_roll_facts (Exchange, its cluster, its services, the state files of earlier runs).
 # It changes nothing. The preflight checks and the plan rest on these facts, also to continue an interrupted run. The
 # role preflight and the playbooks plan and verify begin with this.
 # If the play sets ignore_unreachable, an unreachable server stays in it, and its facts say so.
