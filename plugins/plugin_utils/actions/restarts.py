@@ -24,7 +24,7 @@ from ..formats.windows_start import WindowsStart
 from ..hosts.boot_times import boot_epoch, has_boot_time_changed
 from ..hosts.errors import HostError, Unreachable, Unreadable, WaitTimeout
 from ..hosts.own_events import own_events
-from ..hosts.restart import RESTART_SECONDS, SETTLE_SECONDS, SHUTDOWN_SECONDS, settle
+from ..hosts.restart import NODE_LOST_SECONDS, RESTART_SECONDS, SETTLE_SECONDS, SHUTDOWN_SECONDS, settle
 from ..hosts.session import Session
 from .folders import own_folder
 from .reachability import file_name_of, read_when_reachable
@@ -37,6 +37,8 @@ _SHUTDOWN_SOURCE = "User32"
 _SHUTDOWN_EVENT = 1074
 """Event of a shutdown that a program has requested. It is logged before anything is stopped [V, its message]."""
 _PAUSE = 10.0
+_STEPS_WITHOUT_MAIL = ("take_offline", "move_group", "upgrade_virtual_server")
+"""Steps in which a virtual server is offline, and the rescue can still bring it online on its previous node."""
 
 
 def remember_restart(address: str, boot_time: str) -> None:
@@ -63,19 +65,21 @@ def may_restart_again() -> bool:
     return False
 
 
-def wait_after_restart(session: Session, address: str) -> bool:
+def wait_after_restart(session: Session, address: str, step: str = "") -> bool:
     """Return whether Windows has restarted by itself since its last known start, or is about to. Wait until it is back.
 
-    Raises Unreachable if the host does not come back, and WaitTimeout if it restarts too often.
+    ``step``: the name of the planned step that has failed. Raises Unreachable if the host does not come back, and
+    WaitTimeout if it restarts too often.
     """
     boot_times = _read_boot_times(address)
     if not boot_times:
         return False
 
+    seconds = NODE_LOST_SECONDS if step in _STEPS_WITHOUT_MAIL else RESTART_SECONDS
     started = session.clock.now()
     while True:
         try:
-            boot_time = read_when_reachable(session, lambda: _boot_time(session), RESTART_SECONDS, starting=True)
+            boot_time = read_when_reachable(session, lambda: _boot_time(session), seconds, starting=True)
         except Unreachable:
             # Do not wait for the host a second time.
             forget_restart(address)

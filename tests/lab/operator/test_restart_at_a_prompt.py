@@ -73,6 +73,34 @@ def test_the_rescue_returns_mail_if_the_restarted_node_does_not_join(
         assert played.type("apply").run.outcome == "done"
 
 
+@pytest.mark.parametrize(
+    ("moment", "comes_back", "most_minutes"),
+    [("move", False, 35), ("upgrade", False, 20), ("prompt", False, 20), ("move", True, 15)],
+)
+def test_mail_does_not_wait_for_a_node_that_is_lost_after_its_restart(
+    tmp_path: Path, moment: str, comes_back: bool, most_minutes: int
+) -> None:
+    with window(tmp_path, ESTATES["2003_cluster"], upgrades_virtual_servers=True) as played:
+        node = played.world.hosts["ex2"]
+        group = played.world.clusters["mail"].groups["EVS1"]
+        lost = []
+
+        def lose_node(_kill: object) -> None:
+            if lost or group.state == "online" or (moment != "move" and group.owner != "EX2"):
+                return
+            lost.append(played.histories["ex2"].restarts_since_setup)
+            if moment == "prompt":
+                played.at_the_prompt(lambda _host: played.world.clock.after(10, lambda: node.crash(comes_back=False)))
+            else:
+                node.crash(comes_back=comes_back)
+
+        run = played.lab.run(between=lose_node)
+        assert lost == [1]
+        assert run.outcome == ("done" if comes_back else "stopped")
+        assert group.state == "online"
+        assert 0 < sum(minutes_of(run.record["virtual_servers"]["mail/EVS1"])) < most_minutes
+
+
 @pytest.mark.parametrize("name", ["5.5", "2003"])
 def test_the_wait_after_a_restart_is_scanned_and_is_no_outage(tmp_path: Path, name: str) -> None:
     estate = copy.deepcopy(ESTATES[name])

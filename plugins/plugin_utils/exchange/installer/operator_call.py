@@ -24,7 +24,7 @@ from ...hosts.process_names import running_on
 from ...hosts.session import Session
 from ...hosts.timeouts import at_least
 from ...wording.durations import format_wait
-from .preparations import Preparations
+from .preparations import MailStaysOffline, Preparations
 
 T = TypeVar("T")
 
@@ -177,7 +177,7 @@ def wait_for_operator(
 
     ``folder``: on the host, for the file with the call. ``programs``: programs that must have ended then.
     ``tolerate``: transient errors of ``find_proof``. ``absence``: seconds after which the run gives up an unreachable
-    host, if the work does not restart it. ``interval``: seconds between the first checks, if not the usual ones.
+    host, if mail is offline meanwhile. ``interval``: seconds between the first checks, if not the usual ones.
     ``keeps_files``: the caller deletes the call and the reports, which are evidence until it has saved a verdict.
     ``preparations``: those that are repeated once ``find_proof`` has found a restart. ``on_silence``: called after a
     check that has failed or was late, for a ``find_proof`` that does not read the host.
@@ -226,7 +226,7 @@ def wait_for_operator(
             on_silence()
             silent_seconds = session.clock.now() - answered_at
             if absence is not None and silent_seconds > absence:
-                raise CommandFailed(
+                raise MailStaysOffline(
                     f"{call.computer} has not responded for {format_wait(silent_seconds)} while waiting for an "
                     f"operator to {call.task}",
                     remedy="Check its console and bring it back online.",
@@ -236,6 +236,7 @@ def wait_for_operator(
             on_silence()
             _raise_if_reported_failed(session, terminal, call)
             raise
+
         if proof is None and session.clock.now() - shown_at >= REMINDER_SECONDS and limit.remaining_seconds > 60:
             shown_at = session.clock.now()
             terminal.show(call_lines(call, format_deadline(limit, shown_at), report_files, again=True), again=True)

@@ -23,7 +23,7 @@ FAILURES = (CommandFailed, Refused, Unreadable, WaitTimeout)
 
 
 class MailStaysOffline(CommandFailed):
-    """A preparation has failed while mail is offline for the prompt. So the wait ends, and the rescue begins."""
+    """The node is lost or cannot be prepared while mail is offline for a prompt. So the rescue begins at once."""
 
 
 class Work(Enum):

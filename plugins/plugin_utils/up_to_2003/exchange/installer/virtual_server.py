@@ -37,6 +37,7 @@ from ....hosts.console.commands import check_name
 from ....hosts.deadline import Deadline
 from ....hosts.errors import CommandFailed, HostError, Refused, WaitTimeout
 from ....hosts.logs import line_counts, new_lines
+from ....hosts.restart import NODE_LOST_SECONDS
 from ....hosts.session import Session
 from ....updates.procedures import procedure_for
 from ...cluster.configuration import SYSTEM_ATTENDANT
@@ -52,8 +53,6 @@ SETUP_LOG = r"C:\Exchange Server Setup Progress.log"
 _DTC_TYPE = "Distributed Transaction Coordinator"
 _REPLICATION_SECONDS = 900.0
 """Seconds to wait for the directory after a tool has succeeded, as it may have changed another domain controller."""
-_NODE_LOST_SECONDS = 300.0
-"""Seconds without a response after which a node counts as lost while an operator works on it."""
 _POLL_SECONDS = 2.0
 """Seconds between the first checks of the directory. Mail is offline until one shows the upgrade."""
 _OUTPUT_FILE = "output.txt"
@@ -232,7 +231,7 @@ def _wait_for_upgrade(
         limit,
         operator_options,
         tolerate=(DirectoryError,),
-        absence=_NODE_LOST_SECONDS,
+        absence=NODE_LOST_SECONDS,
         interval=min(session.poll_interval, _POLL_SECONDS),
         preparations=preparations,
         on_silence=restarts.follow_silence,
