@@ -30,6 +30,7 @@ build_ignore:
   - .ci
   - .coverage*
   - .git
+  - .git-blame-ignore-revs
   - .gitattributes
   - .github
   - .gitignore
