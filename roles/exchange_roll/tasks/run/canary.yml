@@ -8,13 +8,13 @@
 
 - name: Check the canary
   when:
-    - "'canary' in exchange_roll_checks.due"
+    - "'canary' in exchange_roll_checks.due" # This server is a canary whose check is still due.
     - not exchange_roll_check_mode
   block:
     - name: Check that the first server of its kind is as planned
       mailops.exchange.exchange_info:
         updates: "{{ exchange_roll_updates }}"
-        expect: "{{ exchange_roll_checks.step.after }}"
+        expect: "{{ exchange_roll_checks.step.after }}" # The state that the plan predicts after the update
         services: "{{ exchange_roll_facts.exchange.services }}"
 
   rescue:
@@ -22,7 +22,7 @@
       ansible.builtin.debug:
         msg: "The other servers wait for the canary. {{ inventory_hostname | mailops.exchange.way_past_checks }}"
       vars:
-        follow_up_task: true
+        follow_up_task: true # The change record lists this message as a follow-up task.
 
     - name: Stop with the failure of the check
       ansible.builtin.fail:

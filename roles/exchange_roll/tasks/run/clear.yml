@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# Removes the files that the run has kept on the server, so that a rerun could skip what is done.
+# Removes the files in which the run has saved its progress on the server. Only a rerun would need them.
 # final_status.yml and cleanup.yml include this file after the last hook, and only if nothing has failed.
 
 - name: Remove the files that only a rerun would need
@@ -11,7 +11,7 @@
     - name: Remove the approved plan that was left on the server
       mailops.exchange.approved_plan:
         state: absent
-      when: exchange_roll_saves_plan # Only a job of AWX saves it.
+      when: exchange_roll_saves_plan # Only a job of AWX saves its plan on the servers.
 
     - name: Remove the files that the installations left behind
       mailops.exchange.update_install:

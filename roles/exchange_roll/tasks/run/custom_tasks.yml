@@ -10,7 +10,7 @@
 #   exchange_roll_files  the full paths of the task files
 #   exchange_roll_place  where in the run they are, such as "hook after_turn" or "step restart_host"
 
-- name: Announce that the run will send no heartbeat for a while
+- name: Note in the server's lock that the run sends no heartbeat during the custom tasks
   ansible.builtin.import_tasks: ../lock_check.yml
   vars:
     exchange_roll_silent: true
@@ -30,36 +30,39 @@
         place: "{{ exchange_roll_place }}"
         content: "{{ exchange_roll_current.content | default([]) }}"
       register: exchange_roll_compared
-      # The plan has hashes of custom tasks, or this is a user's own play.
-      when: >-
-        exchange_roll_current.content | default([]) | selectattr('kind', 'eq', 'custom tasks') | list | length > 0
-        or exchange_roll_play | default({}) | length > 0
+      vars:
+        exchange_roll_plan_has_task_hashes: >-
+          {{ exchange_roll_current.content | default([]) | selectattr('kind', 'eq', 'custom tasks') | list | length > 0 }}
+        exchange_roll_called_by_users_play: "{{ exchange_roll_play | default({}) | length > 0 }}"
+      when: exchange_roll_plan_has_task_hashes or exchange_roll_called_by_users_play
 
-    # Each item is [file, all files of this host]: Ansible merges equal items of several hosts, in the first's order.
-    # Tasks that have ended a play are not run again, because they would also end the play that restores the server.
-    - name: Run the custom tasks
+    # Custom tasks that have ended a play would also end the play that restores the server.
+    - name: Run the custom tasks, unless they have ended an earlier play
       ansible.builtin.include_tasks:
         file: "{{ exchange_roll_item[0] }}"
         apply:
           # The plays turn no_log off for the collection's tasks. Custom tasks get the site's setting back.
           no_log: "{{ lookup('ansible.builtin.config', 'DEFAULT_NO_LOG') }}"
-          # The filter notices a custom task that was unreachable. The remaining ones are skipped, and `always` fails.
+          # Once a custom task was unreachable, the filter unreachable_task returns its error. The remaining custom
+          # tasks are then skipped, and the last task of `always` fails with that error.
+          # The filter returns none if no callback watches the tasks. Ignoring would then hide the error.
           ignore_unreachable: "{{ (inventory_hostname | mailops.exchange.unreachable_task is not none) | int }}"
           when: not inventory_hostname | mailops.exchange.unreachable_task
       vars:
         # The check above may have replaced a changed file with the run's own copy.
         exchange_roll_included: "{{ exchange_roll_compared.files | default(exchange_roll_files) }}"
+      # Each item is [file, all files of this host]. With the file alone, Ansible would merge the includes of hosts that
+      # list the same files in different orders.
       loop: "{{ exchange_roll_included | product([exchange_roll_included]) | map('list') | list }}"
       loop_control:
         loop_var: exchange_roll_item
         label: "{{ exchange_roll_place }}: {{ exchange_roll_item[0] }}"
-      when: exchange_roll_place not in exchange_roll_state.custom[:-1] # The last entry is this call.
+      when: exchange_roll_place not in exchange_roll_state.custom[:-1] # [:-1] omits the entry just recorded.
 
-    # Otherwise they would run at the end of the play, and might restart a server that is in service again. Ansible can
-    # only run all handlers, also those of a user's play. The place is compared, because custom tasks can be nested.
-    - name: Run their handlers
+    # At the end of the play, a handler might restart a server that is in service again.
+    - name: Run all pending handlers now, if the custom tasks can notify any
       ansible.builtin.meta: flush_handlers
-      # Skipped if the check above has found that these task files notify no handler.
+      # The check above returns the place as `no_handlers_in` if its task files notify no handler.
       when: &may_notify exchange_roll_compared.no_handlers_in | default('') != exchange_roll_place
 
   always:
@@ -71,7 +74,7 @@
       ansible.builtin.meta: flush_handlers
       when: *may_notify
 
-    # Ansible would run no rescue for an unreachable host, also if only the task's delegate is.
+    # Ansible would run no rescue for an unreachable host or delegate, so this task makes an ordinary failure of it.
     - name: Fail if a custom task was unreachable, or has ended an earlier play
       ansible.builtin.fail:
         msg: >-

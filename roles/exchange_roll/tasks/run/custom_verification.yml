@@ -3,8 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# Runs the custom tasks that replace the step verify_host. If they fail, they stop each rerun, too, so the operator is
-# told how to override them. custom_step.yml includes this file.
+# Runs the custom tasks that replace the step verify_host. Their failure would stop every rerun, too, so the operator
+# is told how to override the check. custom_step.yml includes this file.
 
 - name: Verify the server with custom tasks
   block:
@@ -16,7 +16,7 @@
       ansible.builtin.debug:
         msg: "Each rerun repeats verify_host. {{ inventory_hostname | mailops.exchange.way_past_checks }}"
       vars:
-        follow_up_task: true
+        follow_up_task: true # The change record lists this message as a follow-up task.
 
     - name: Stop with the failure of the check
       ansible.builtin.fail:

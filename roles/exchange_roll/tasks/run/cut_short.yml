@@ -4,10 +4,10 @@
 ---
 # Internal task file.
 # Fails the playbook if a custom task has ended one of its plays with `meta: end_play`, which would give exit code 0.
-# Playbooks such as plan, verify and maintenance import this file at their end. In apply, final_status.yml does it.
+# Playbooks such as plan, verify and maintenance import this file at their end.
 
 - name: Fail if a custom task has ended a play
   ansible.builtin.fail:
-    msg: "{{ exchange_roll_due_at_end.cut_short }}"
+    msg: "{{ exchange_roll_due_at_end.cut_short }}" # Names those custom tasks. Empty if there are none.
   when: exchange_roll_due_at_end.cut_short | length > 0
   run_once: true

@@ -4,7 +4,7 @@
 ---
 # Internal task file.
 # Prepares Active Directory for a cumulative update, unless the maintenance window has ended. prepare.yml includes this
-# file on the one server that does so for all.
+# file on the one server that prepares Active Directory for the whole organization.
 
 - name: Record that Active Directory stays unprepared, because the maintenance window has ended
   ansible.builtin.set_fact:
@@ -13,4 +13,4 @@
 
 - name: Prepare Active Directory
   ansible.builtin.include_tasks: "{{ exchange_roll_step_file }}" # steps/prepare_directory.yml, or custom tasks
-  when: not exchange_roll_state.directory_left
+  when: not exchange_roll_state.directory_left # Set by the previous task: Active Directory is left unprepared.

@@ -5,12 +5,12 @@
 # Internal task file.
 # Ends a stopped run inside a user's own play: fails back, cleans up, releases the locks and reports. That is the work
 # of the playbook finish_run, which Ansible may not reach after the failure.
-# run/stop.yml includes this file on one server. The others are in other batches, or have left the role, so it delegates
-# their tasks through run/end_other.yml.
+# run/stop.yml includes this file on one server. The other servers run no more tasks of the role, so this server
+# acts for them by delegation: run/end_other.yml runs the task file exchange_roll_part for exchange_roll_other.
 
 - name: End the run
   vars:
-    exchange_roll_alone: true # No other host reaches the end of the run.
+    exchange_roll_alone: true # Tells the included files that this server ends the run for all servers.
     exchange_roll_all_servers: >-
       {{ hostvars['localhost']['exchange_roll_remaining'] | default(ansible_play_hosts_all) }}
     exchange_roll_others: >-
@@ -19,11 +19,12 @@
     # For each DAG or cluster, the server that the plan has chosen to make its failback
     exchange_roll_failback_hosts: "{{ exchange_roll_current.finish.values() | map(attribute='by') | list }}"
   block:
-    - name: Fail back in the DAG or cluster of this server, if that had to wait
+    # A playbook that has not begun with start_run imports the failback and the cleanup itself.
+    - name: Make the pending failback in the DAG or cluster of this server
       ansible.builtin.include_tasks: failback.yml
       when: exchange_roll_begun_by_start_run and inventory_hostname in exchange_roll_failback_hosts
 
-    - name: Fail back in the other DAGs and clusters that had to wait
+    - name: Make the pending failbacks in the other DAGs and clusters
       ansible.builtin.include_tasks: run/end_other.yml
       loop: "{{ exchange_roll_others | select('in', exchange_roll_failback_hosts) | list }}"
       loop_control: &as_other
@@ -35,7 +36,7 @@
       ansible.builtin.include_tasks: cleanup.yml
       when: exchange_roll_begun_by_start_run
 
-    - name: Clean up the other DAG members
+    - name: Remove the saved database layout from the other members of updated DAGs
       ansible.builtin.include_tasks: run/end_other.yml
       loop: "{{ exchange_roll_others | select('in', exchange_roll_current.members) | list }}"
       loop_control: *as_other
@@ -45,6 +46,7 @@
     - name: Run the always hook, release the locks, and report the status
       ansible.builtin.include_tasks: final_status.yml
       vars:
+        # The summary of the servers' facts has to cover the whole run, not only this play.
         exchange_roll_survey: >-
           {{ exchange_roll_all_servers | mailops.exchange.survey(hostvars, exchange_roll_servers) }}
 

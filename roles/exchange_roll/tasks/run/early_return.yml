@@ -9,15 +9,18 @@
 
 - name: Restore mail service after an interrupted run
   ansible.builtin.include_tasks: run/interrupted_server.yml
-  when: exchange_roll_server.kept_out or inventory_hostname in exchange_roll_survey.to_return
+  vars:
+    exchange_roll_was_left_out_of_service: "{{ inventory_hostname in exchange_roll_survey.to_return }}"
+    exchange_roll_was_kept_out_of_pool: "{{ exchange_roll_server.kept_out }}"
+  when: exchange_roll_was_kept_out_of_pool or exchange_roll_was_left_out_of_service
 
 - name: Read the server again
   ansible.builtin.include_tasks: facts.yml
 
 - name: Report the web pages of Exchange that have failed since the update
   mailops.exchange.pool_check:
-    in_service: true
+    in_service: true # Only report. The server stays in service.
   register: exchange_roll_ignored
-  ignore_errors: true # A reading that has failed proves nothing.
+  ignore_errors: true # A report that cannot be made must not stop the run.
   ignore_unreachable: true
   when: exchange_roll_server.state == 'in_service'

@@ -3,10 +3,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# Runs one task file of the end of a run for this server. final_status.yml and run/incomplete.yml include this file.
+# Runs a task file at the end of a run: for this server, and by delegation for servers that run no more tasks.
+# final_status.yml and run/incomplete.yml include this file.
 # Parameters:
 #   exchange_roll_part    the task file, such as run/end_read.yml
-#   exchange_roll_others  further servers to run it for. Empty, unless this one ends the run for all (run/early_end.yml)
+#   exchange_roll_others  those other servers. Empty unless the run has stopped inside a user's own play
 
 - name: Run the task file for the other servers
   ansible.builtin.include_tasks: run/end_other.yml

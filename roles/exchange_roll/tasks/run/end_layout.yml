@@ -3,8 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# Removes the saved database layout from a member of an updated DAG. The member that has made the failback has removed
-# only its own. cleanup.yml and run/early_end.yml run this file at the end of a run.
+# Removes a DAG member's state file, which says where the databases were active before the update. The failback removes
+# that file from one member only. cleanup.yml and run/early_end.yml run this file at the end of a run.
 # Parameters: exchange_roll_subject (the member: this server, or one to which run/end_other.yml delegates).
 
 - name: Remove the state file with the original database layout, if the DAG is finished
@@ -12,6 +12,6 @@
     state: released
     dag: "{{ item.object }}"
     step: "{{ item }}"
-  loop: "{{ exchange_roll_due_at_end.dag_files }}" # The planned step that removes it, if that is due
+  loop: "{{ exchange_roll_due_at_end.dag_files }}" # The planned step. Empty while the DAG is unfinished.
   loop_control:
     label: "{{ item.object }}"

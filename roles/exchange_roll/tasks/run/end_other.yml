@@ -29,7 +29,7 @@
           {{ hostvars[exchange_roll_other].exchange_roll_rotation.method | default('auto', true) }}
         exchange_roll_web_port: "{{ exchange_roll_other | mailops.exchange.host_setting('web_port') }}"
 
-        # The steps that custom tasks replace on it. Those cannot be delegated, so a failback with one is postponed.
+        # Its steps that custom tasks replace. Custom tasks cannot be delegated, so a failback that needs them waits.
         exchange_roll_step_tasks: "{{ exchange_roll_other | mailops.exchange.host_setting('step_tasks') }}"
         exchange_roll_impossible_steps: "{{ exchange_roll_step_tasks | list }}"
 

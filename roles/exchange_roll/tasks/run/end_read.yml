@@ -3,28 +3,28 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# Reads a server once more after a run with problems, so that the last lines and the change record say whether it is in
-# service. final_status.yml runs this file after the locks are released.
+# Reads a server once more after a run with problems, so that the final summary and the change record say whether it is
+# in service. final_status.yml runs this file after the locks are released.
 # Parameters: exchange_roll_subject (the server: this one, or one to which run/end_other.yml delegates).
 
-# The same reading as at the beginning of a run, so that the next run finds the state that this one reports.
+# A run also begins with host_info, so the next run will find the same state that is reported here.
 - name: Read a server again that may be out of service
   mailops.exchange.host_info:
     updates: "{{ exchange_roll_updates }}"
-    verify: size
-    set: "{{ exchange_roll_load_balanced }}"
+    verify: size # Check packages by their size only.
+    set: "{{ exchange_roll_load_balanced }}" # Its load balancer's pool
     method: "{{ exchange_roll_rotation_method }}"
     front_end: "{{ hostvars[exchange_roll_subject].exchange_roll_facts.front_end | default(omit) }}"
-    reach_timeout: 0
+    reach_timeout: 0 # Do not wait for an unreachable server.
     only_state: true
   register: exchange_roll_last_reading
-  failed_when: false # What the run knows of the server counts then.
+  failed_when: false # After a failed reading, the report uses the last known state.
   ignore_unreachable: true
-  when: exchange_roll_due_at_end.reads_again # It was out of service at the start, or something has failed on it.
+  when: exchange_roll_due_at_end.reads_again # The server was out of service at the start, or has had a failure.
 
-- name: Read the current state of the server
+- name: Read the status of the server for the change record
   mailops.exchange.host_status:
-    set: "{{ exchange_roll_load_balanced }}"
+    set: "{{ exchange_roll_load_balanced }}" # Its load balancer's pool
     method: "{{ exchange_roll_rotation_method }}"
     shell: "{{ exchange_roll_shell if exchange_roll_shell.servers else omit }}"
     web_port: "{{ exchange_roll_web_port }}"
@@ -33,7 +33,7 @@
   ignore_unreachable: true
   when: exchange_roll_due_at_end.reads_status # The run has begun, and is not complete.
 
-# With delegation, `register` sets its variable on this server. A fact goes to the other one.
+# Under delegation, `register` stores a result on the delegating server. set_fact stores it on the delegate.
 - name: Record both readings for the other server
   ansible.builtin.set_fact:
     exchange_roll_last_reading: "{{ exchange_roll_last_reading }}"

@@ -4,21 +4,21 @@
 ---
 # Internal task file.
 # Resumes the automatic failback (PreferenceMoveFrequency) of a DAG that the run leaves unfinished, so that it does not
-# stay paused until the rerun. That pauses it again. run/incomplete.yml runs this file for each member.
+# stay paused until the rerun. The rerun pauses it again. run/incomplete.yml runs this file for each member.
 # Parameters: exchange_roll_subject (the member: this server, or one to which run/end_other.yml delegates).
 
 - name: Resume the automatic failback of an unfinished DAG
   when: exchange_roll_due_at_end.resumes_failback # No other run has taken over a member.
   block:
-    - name: Resume the automatic failback if it was paused, and unblock a member whose switchovers have stopped
+    - name: Resume the automatic failback, and allow database activation on a member whose switchovers have stopped
       mailops.exchange.dag_hold:
         state: released
         dag: "{{ exchange_roll_due_at_end.unfinished_dag }}"
-        keep_note: true # The rerun needs the saved database layout.
+        keep_note: true # Keep the state file: the rerun needs the original database layout.
       register: exchange_roll_result
-      ignore_errors: true # Each member tries it, and one that cannot still has to report its status.
+      ignore_errors: true # Another member may succeed, and this member still has to report its status.
 
-    # With delegation, `register` sets its variable on this server. A fact goes to the member.
+    # Under delegation, `register` stores a result on the delegating server. set_fact stores it on the delegate.
     - name: Record the result for that member
       ansible.builtin.set_fact:
         exchange_roll_resumed: "{{ exchange_roll_result }}"

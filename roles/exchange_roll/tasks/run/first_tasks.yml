@@ -4,7 +4,7 @@
 ---
 # Internal task file.
 # Deals with what earlier runs have left on the server, and runs pre_run.yml, which has the hook before_run. If this
-# fails on one server, none is updated. start.yml includes this file after it has locked the servers, if needed.
+# fails on one server, no server is updated. start.yml includes this file after it has locked the servers.
 
 - name: Start the run
   when: not exchange_roll_run.refusal # A run is refused if it cannot lock the servers.
@@ -13,7 +13,7 @@
       ansible.builtin.set_fact:
         exchange_roll_state: "{{ exchange_roll_state | mailops.exchange.host_after('starts') }}"
 
-    - name: Check the result of a Setup whose end no run has seen
+    - name: Check the result of each Setup that an earlier run has started but not evaluated
       mailops.exchange.update_install:
         update: "{{ item }}"
         state: evaluated
@@ -22,7 +22,7 @@
         break_when: exchange_roll_evaluated is failed
       register: exchange_roll_evaluated
 
-    # The preflight checks and the plan have ignored all of this.
+    # `leftovers` are obsolete remains of interrupted runs. The plan does not depend on them.
     - name: Delete obsolete state files, ended jobs and their scheduled tasks
       mailops.exchange.stale_state:
         jobs: "{{ exchange_roll_facts.leftovers.jobs }}"
@@ -47,13 +47,17 @@
       ansible.builtin.set_fact:
         exchange_roll_state: "{{ exchange_roll_state | mailops.exchange.host_after('problem', exchange_roll_failure) }}"
 
-    # Only up to Exchange 2003, and for a server in the plan. The end of the run returns one with a later version.
+    # A server with Exchange 2013 or later is restored at the end of the run instead.
     - name: Restore what was stopped for a Setup that has failed
       ansible.builtin.include_tasks: run/restore.yml
+      vars:
+        exchange_roll_earlier_setup_has_failed: "{{ exchange_roll_evaluated | default({}) is failed }}"
+        exchange_roll_plan_updates_this_server: "{{ exchange_roll_turn.role is defined }}"
       when:
-        - exchange_roll_evaluated | default({}) is failed
-        - exchange_roll_turn.role is defined and not exchange_roll_is_2013_or_later
+        - exchange_roll_earlier_setup_has_failed
+        - exchange_roll_plan_updates_this_server and not exchange_roll_is_2013_or_later
 
-- name: End the run of your own playbook here, if it has not started
+# A user's playbook that imports the task files one by one may never reach its last play after a failure.
+- name: Release the locks and report now, if the start has failed in a user's own playbook
   ansible.builtin.include_tasks: final_status.yml
   when: exchange_roll_due_at_start.stops

@@ -6,24 +6,25 @@
 # Ends a run that has left a part of its plan undone: the state files stay for the rerun, and each unfinished DAG gets
 # back its automatic failback, which the run has paused. final_status.yml and cleanup.yml include this file.
 
-- name: Leave all state files in place, because the run is not complete
+- name: Report that all state files stay in place, because the run is not complete
   ansible.builtin.debug:
     msg: "{{ exchange_roll_due_at_end.incomplete }}"
   run_once: true
 
 - name: Resume the DAG's automatic failback until the rerun
-  ansible.builtin.include_tasks: run/end_each.yml
+  ansible.builtin.include_tasks: run/end_each.yml # Runs the task file exchange_roll_part.
   loop:
-    - run/end_lock.yml
-    - run/end_resume.yml
+    - run/end_lock.yml # Checks that no other run has taken over the member.
+    - run/end_resume.yml # Resumes the failback.
   loop_control:
     loop_var: exchange_roll_part
-  # Only if the plan has DAG members
-  when: exchange_roll_current.members | length > 0 and not exchange_roll_check_mode
+  vars:
+    exchange_roll_plan_lists_dag_members: "{{ exchange_roll_current.members | length > 0 }}"
+  when: exchange_roll_plan_lists_dag_members and not exchange_roll_check_mode
 
-- name: Report that no member could resume it
+- name: Report that no member could resume the automatic failback
   ansible.builtin.debug:
     msg: "{{ exchange_roll_due_at_end.failback_paused }}"
   vars:
-    follow_up_task: true
+    follow_up_task: true # The change record lists this message as a follow-up task.
   when: exchange_roll_due_at_end.failback_paused | length > 0

@@ -12,23 +12,24 @@
   mailops.exchange.server_lock:
   register: exchange_roll_return_lock
 
-- name: Return the server to service
-  # No other run has the lock. Or the playbook maintenance had left it before the facts were read, because it keeps
-  # another server (`out`) in maintenance mode. No run is at work then.
-  when: >-
-    exchange_roll_return_lock.other is not mapping
-    or (exchange_roll_return_lock.other.out | length > 0
-        and exchange_roll_return_lock.other.run == exchange_roll_facts.at_work.run | default(''))
+- name: Return the server to service, unless another run is at work on it
+  when: exchange_roll_no_other_run_has_lock or exchange_roll_other_lock_is_idle
   vars:
+    exchange_roll_no_other_run_has_lock: "{{ exchange_roll_return_lock.other is not mapping }}"
+    # The playbook maintenance leaves its lock behind while a server (`out`) stays in maintenance mode. Such a lock
+    # counts as idle if it was already there when this run read the facts (`at_work`).
+    exchange_roll_other_lock_is_idle: >-
+      {{ exchange_roll_return_lock.other.out | length > 0
+         and exchange_roll_return_lock.other.run == exchange_roll_facts.at_work.run | default('') }}
     exchange_roll_in_turn: true # An unreachable server counts as failed, so that `always` runs.
   block:
     - name: Wait for the installer that is running, or resume an interrupted Setup
       mailops.exchange.update_install:
         update: "{{ item }}"
         verify: "{{ exchange_roll_verify_package }}"
-      loop: "{{ exchange_roll_server.to_finish }}"
+      loop: "{{ exchange_roll_server.to_finish }}" # The updates with such an installer
       register: exchange_roll_ignored
-      ignore_errors: true # After a rollback the server can return to service, too.
+      ignore_errors: true # An installer that fails may roll back, and the server can then return to service.
 
     - name: Wait for any other installation
       mailops.exchange.exchange_info:
@@ -37,10 +38,11 @@
         timeout: >-
           {{ 0 if exchange_roll_server.to_finish
              else mailops_exchange_install_timeout | default(none) | mailops.exchange.setting('install_timeout') }}
-      failed_when: false # The next task reports what is left.
+      failed_when: false # The next task reports an installer that is still running.
       when: exchange_roll_is_2013_or_later
 
-    - name: Put the server back into its pool if only that is missing, or else restore it as its version requires
+    # A server that is `kept_out` works, and only has to rejoin its load balancer's pool.
+    - name: Restore the server with the task file for its state and version
       ansible.builtin.include_role:
         name: mailops.exchange.exchange_roll
         tasks_from: >-
@@ -53,8 +55,11 @@
           occasion: interruption
           tell_only: [databases, copies] # Problems with these cause only a warning.
           joins_pool: "{{ exchange_roll_rotation.state | default('in') in ['out', 'draining'] }}"
-          # Custom tasks replace steps only if they are approved: the plan neither differs from the approved one nor is
-          # refused. Without a plan, they run only if no approved plan was specified.
+          # The site's replacements for steps run only if they are approved. The four lines say:
+          # - the site has replacements,
+          # - the plan (exchange_roll_current) does not differ from the approved plan,
+          # - the plan is not refused,
+          # - a plan exists, or no approved plan was specified.
           custom_steps: >-
             {{ exchange_roll_step_tasks | length > 0
                and exchange_roll_planned.differences is undefined
@@ -68,4 +73,4 @@
       register: exchange_roll_ignored
       ignore_errors: true # The lock expires after a while.
       ignore_unreachable: true
-      when: inventory_hostname not in exchange_roll_run.locked # Otherwise the end of the run releases it.
+      when: inventory_hostname not in exchange_roll_run.locked # A lock for the whole run stays until its end.

@@ -3,11 +3,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# Copies the packages that prepare.yml has left for later. A rerun first finishes the servers that were left out of
-# service, so that their users do not wait for the copies to the other servers.
-# The playbook apply runs this file between two waves. main.yml includes it for a server whose wave comes before that.
+# Copies the update packages to a server whose copy was deferred. A rerun first finishes the servers that were left out
+# of service, so that their users do not wait while packages are copied to the other servers.
+# The playbook apply runs this file between two waves. main.yml includes it for a server that needs its packages sooner.
 
-- name: Copy the packages, unless this server will not be updated
+- name: Make the deferred copy of the packages, if this server will still be updated
+  # A server is postponed if the maintenance window has ended before its update has begun.
   when: exchange_roll_progress.gets_late_copies and not exchange_roll_postponed
   block:
     - name: Copy the packages (update_package)
@@ -16,10 +17,11 @@
         exchange_roll_steps: "{{ exchange_roll_current.late_copies.steps[inventory_hostname] }}"
 
   rescue:
-    - name: Record that the copy has failed, so that nothing new begins
+    - name: Record that the copy has failed, so that no further update begins
       ansible.builtin.set_fact:
         exchange_roll_state: "{{ exchange_roll_state | mailops.exchange.host_after('failed', exchange_roll_failure) }}"
 
-- name: Record that the server is still in the run
+# A server that became unreachable never gets here, which tells the run that it has dropped out.
+- name: Record that the deferred copy has ended
   ansible.builtin.set_fact:
     exchange_roll_state: "{{ exchange_roll_state | mailops.exchange.host_after('late_copies_ended') }}"

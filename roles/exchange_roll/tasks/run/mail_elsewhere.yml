@@ -5,7 +5,7 @@
 # Internal task file.
 # Repeats the failed mail test of an updated server that --limit excludes. If it fails again, the other servers do not
 # get that update. pre_run.yml includes this file before the first change.
-# Nothing is saved on an excluded server, so every run repeats the test until one includes that server.
+# Nothing is saved on an excluded server, so every run repeats the test for as long as the server is excluded.
 # Parameters: exchange_roll_excluded_host.
 
 - name: Repeat the mail test of an excluded server
@@ -14,14 +14,16 @@
       mailops.exchange.mail_test:
         recipient: "{{ exchange_roll_mail_test }}"
         failure: stop
+        # The queue folder of each server, from Active Directory
         queues: "{{ exchange_roll_servers.keys() | mailops.exchange.of_hosts(exchange_roll_servers, 'queues', []) }}"
         shell: "{{ exchange_roll_shell if exchange_roll_shell.servers else omit }}"
       delegate_to: "{{ exchange_roll_excluded_host }}"
-      when: exchange_roll_mail_test | length > 0
+      when: exchange_roll_mail_test | length > 0 # A recipient for test messages is set.
 
   rescue:
     - name: Record the failure, so that no other server gets the same update
       ansible.builtin.set_fact:
+        # exchange_roll_gates holds the results of the preflight checks.
         exchange_roll_state: >-
           {{ exchange_roll_state | mailops.exchange.host_after(
                'not_recovered',

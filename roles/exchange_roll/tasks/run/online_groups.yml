@@ -5,7 +5,7 @@
 # Internal task file.
 # Checks at the end of a run that the virtual servers of an Exchange 5.5 cluster are online.
 # cleanup.yml includes this file.
-# The task has its own file because Ansible loads even a skipped task's module, and with it the code for old versions.
+# Ansible loads the module even of a skipped task. A separate file spares other runs the code for old Exchange versions.
 
 - name: Check that Exchange is still online in its cluster
   mailops.exchange.cluster_info:

@@ -8,7 +8,7 @@
 # The wait is a loop of three-minute items, each of which is an event of the job. In some clusters of Kubernetes, AWX
 # loses jobs that report nothing for five minutes (https://github.com/ansible/awx/issues/12530).
 
-# The clock ends the wait: a week has 3,360 items, and each takes a little longer than its timeout.
+# Each item takes a little longer than its timeout. Over days that adds up, so the loop stops at a fixed time.
 - name: Record when the wait ends
   ansible.builtin.set_fact:
     exchange_roll_pause_end: "{{ now().timestamp() + exchange_roll_pause | int }}"

@@ -6,15 +6,18 @@
 # Checks client access before a server joins its pool. A load balancer without health probes would send users to a
 # server whose web clients the update has broken.
 # steps/join_rotation.yml, custom_step.yml and run/way_back_pool.yml include this file.
-# Parameters: exchange_roll_return (not set in a planned step; see run/way_back.yml).
+# Parameters: exchange_roll_return (why the server returns to service; not set in a planned step).
 
 - name: Check that clients can reach the server before it joins its pool
   mailops.exchange.pool_check:
     members: >-
       {{ groups[exchange_roll_group]
          | mailops.exchange.pool_members(hostvars, inventory_hostname, exchange_roll_load_balanced) }}
-    # A failed check fails the task in a planned step, and with maintenance=restarted. After a failure or an
-    # interruption, the run has another problem to report, so the result only says `kept_out`.
-    refuse: "{{ not exchange_roll_on_way_back or exchange_roll_return.occasion == 'restarted' }}"
+    # `refuse` makes a failed check fail the task. After a failure or an interruption, the run has another problem to
+    # report, so the task succeeds and returns `kept_out: true`.
+    refuse: "{{ exchange_roll_joins_as_planned or exchange_roll_joins_after_maintenance_restart }}"
+  vars:
+    exchange_roll_joins_as_planned: "{{ not exchange_roll_on_way_back }}"
+    exchange_roll_joins_after_maintenance_restart: "{{ exchange_roll_return.occasion == 'restarted' }}"
   register: exchange_roll_pool_check
   when: not exchange_roll_check_mode

@@ -7,16 +7,22 @@
 # them. KB 328839 keeps the whole pool out only so that users do not meet two versions.
 # main.yml and cleanup.yml include this file, on all members together. No host fails here.
 
-- name: Start the services that an earlier run has stopped, if this run has not drained every member
+- name: Start any services that an earlier run has stopped, if this run stopped before the whole pool was drained
   ansible.builtin.include_tasks: run/restore.yml
-  when: exchange_roll_turn.mates | mailops.exchange.hosts_without(hostvars, 'exchange2003_frontend_left') | length > 0
+  vars:
+    # `mates` are the members of the pool. Each sets the fact exchange2003_frontend_left when it has left the pool.
+    exchange_roll_some_member_is_not_drained: >-
+      {{ exchange_roll_turn.mates | mailops.exchange.hosts_without(hostvars, 'exchange2003_frontend_left') | length > 0 }}
+  when: exchange_roll_some_member_is_not_drained
 
 - name: Return the pool to service, if it is unchanged
   vars:
-    exchange_roll_return:
+    exchange_roll_return: # The parameter of run/way_back_pool.yml
       occasion: failure
-      custom_steps: true
-    # Which members return (joining), and what to do about the others (advice): see plugin_utils/run/pool_return.py.
+      custom_steps: true # Custom tasks that replace a step run here, too.
+    # The filter compares the readings that the members register below (exchange_roll_pool_member), and returns:
+    #   joining  the members that a run has taken out of the pool. Empty if Setup has changed any member
+    #   advice   a message about the members that stay out
     exchange_roll_pool: >-
       {{ exchange_roll_current | mailops.exchange.progress(
            inventory_hostname,
@@ -28,7 +34,7 @@
     - name: Check that this run still has the lock
       ansible.builtin.import_tasks: ../lock_check.yml
 
-    - name: Withdraw the prompt to run Setup, and read what Setup has changed
+    - name: Withdraw the request that an operator run Setup, and read what Setup has changed
       mailops.exchange.pool_check:
         updates: "{{ exchange_roll_updates }}"
       register: exchange_roll_pool_member
@@ -39,7 +45,7 @@
       ansible.builtin.debug:
         msg: "{{ exchange_roll_pool.advice }}"
       vars:
-        follow_up_task: true
+        follow_up_task: true # The change record lists this message as a follow-up task.
       when: exchange_roll_pool.advice | length > 0
 
     - name: Put the front-end back into its pool, if clients can reach it

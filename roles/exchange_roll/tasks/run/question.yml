@@ -4,13 +4,13 @@
 ---
 # Internal task file.
 # Asks at the terminal whether the update may start (mailops_exchange_ask).
-# The playbook start_run imports this file twice: before the wait for the maintenance window, and after the plan. Only
-# the first one that runs can ask, because nobody may be watching later.
+# The playbook start_run imports this file twice: before the wait for the maintenance window, and after the plan. The
+# question is asked at most once, at the first opportunity, because nobody may be watching later.
 
 - name: Ask before anything is changed
   mailops.exchange.start_question:
-    hosts: "{{ exchange_roll_estate.hosts }}"
-    # Whether this run has already returned an interrupted server to service
+    hosts: "{{ exchange_roll_estate.hosts }}" # The facts of each server
+    # Whether this run has already returned an interrupted server to service. Such a server has exchange_roll_way set.
     returned: >-
       {{ (ansible_play_hosts_all | mailops.exchange.of_hosts(hostvars, 'exchange_roll_way', {})).values() is any }}
     updates: "{{ exchange_roll_updates }}"
@@ -18,10 +18,9 @@
     approved_digest: "{{ exchange_roll_approved_plan }}"
     always: "{{ mailops_exchange_ask | default(none) | mailops.exchange.setting('ask') == 'always' }}"
     settled: "{{ exchange_roll_question.settled | default(false) }}" # An earlier import has dealt with the question.
-  # The callbacks read these, and report a "no" as a declined run.
   vars:
-    ends_playbook: true
-    stop_cause: declined
+    ends_playbook: true # For the callback: the summary at the end of the run reports this failure.
+    stop_cause: declined # The change record reports the answer "no" as a declined run.
   register: exchange_roll_question
   run_once: true
   when:

@@ -5,9 +5,11 @@
 # Internal task file.
 # Clears what an earlier playbook of the same ansible-playbook command has left.
 # settings.yml imports this file when a playbook begins.
-# Facts and registered results last as long as the command, and none can be deleted. So this empties those that a task
-# may read before the run has set them. Test them for their content, never with `is defined`.
-# Parameters: exchange_roll_asks_if_ready, exchange_roll_update_needed.
+# Facts and registered results last as long as the command, and none can be deleted. So this file empties the variables
+# that a task may read before the run has set them. Test them for their content, never with `is defined`.
+# Parameters:
+#   exchange_roll_update_needed  false in a playbook that installs nothing, such as maintenance
+#   exchange_roll_asks_if_ready  true in the playbook `ready`; exchange_roll_new_run reads it for the window's start
 
 - name: Forget the plan of an earlier playbook of this command
   ansible.builtin.set_fact:
@@ -24,11 +26,11 @@
 
 - name: Forget the facts and results of that playbook, and resolve the maintenance window # noqa: var-naming[no-role-prefix]
   ansible.builtin.set_fact:
-    # A playbook that needs no update, such as maintenance, has no maintenance window.
+    # The initial state of the run: with the maintenance window, or without it if the playbook installs nothing
     exchange_roll_run: >-
       {{ exchange_roll_new_run if exchange_roll_update_needed | default(true)
          else {} | mailops.exchange.run_after('begins') }}
-    exchange_roll_state: "{{ {} | mailops.exchange.host_after('begins') }}"
+    exchange_roll_state: "{{ {} | mailops.exchange.host_after('begins') }}" # The initial state of a server
     exchange_roll_planned: {}
     exchange_roll_current: {}
     exchange_roll_turn: {}

@@ -10,14 +10,15 @@
   ansible.builtin.add_host:
     name: "{{ item }}"
     groups: exchange_servers_to_update
-  # Interrupted servers that are back in service, and need nothing more, come first.
-  loop: >-
-    {{ ansible_play_hosts_all | reject('in', exchange_roll_current.turns) | list
-       + exchange_roll_current.waves | flatten }}
+  vars:
+    # These were interrupted earlier, are back in service, and need nothing more.
+    exchange_roll_servers_without_steps: "{{ ansible_play_hosts_all | reject('in', exchange_roll_current.turns) | list }}"
+    exchange_roll_servers_in_plan_order: "{{ exchange_roll_current.waves | flatten }}"
+  loop: "{{ exchange_roll_servers_without_steps + exchange_roll_servers_in_plan_order }}"
   changed_when: false
-  when: exchange_roll_progress.failed_earlier | length == 0
+  when: exchange_roll_progress.failed_earlier | length == 0 # No server has failed so far.
 
-- name: Record the batch sizes that keep each pool of front-ends together
+- name: Record the batch sizes for the play's serial keyword, which keep each pool of front-ends together
   ansible.builtin.set_fact:
     exchange_roll_batches: "{{ exchange_roll_current | mailops.exchange.smallest_batches(ansible_play_hosts_all) }}"
   delegate_to: localhost

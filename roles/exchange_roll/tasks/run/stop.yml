@@ -4,44 +4,50 @@
 ---
 # Internal task file.
 # Stops the run in a user's own play. standalone.yml includes this file if an update has failed, or the play is refused.
-# The role fails, and cannot know whether the user's play rescues that. If not, no later play runs, so one server first
-# ends the run for all (run/early_end.yml). If so, handlers/stop.yml keeps the next batch from beginning.
+# The role is about to fail, and has to prepare for two cases:
+# - The user's play has no rescue. No later play will run, so one server first releases all locks and reports.
+# - The user's play rescues the failure. A handler then keeps the next batch from beginning.
 
-- name: End the play at once, because only a later one can restore a server whose update was cut short
+# Only a later play can restore a server whose update was cut short. After a failure, no later play would run.
+- name: End the play without failing, if custom tasks have cut the update of another server short
   ansible.builtin.meta: end_play
   when: exchange_roll_stop_in_wave.needs_later_play
 
 - name: End the run, and fail
   vars:
-    # True on one server only, when the whole batch has left the role
+    # True when the role has no more work on any server, and only on the first server that gets here then
     exchange_roll_ends_run: >-
       {{ exchange_roll_stop_in_wave.ends_run
          and exchange_roll_run | mailops.exchange.is_first_to_end(inventory_hostname) }}
+    # A play is refused if it sets its own check_mode or delegate_to. `overrides` then holds the run's check mode.
+    exchange_roll_play_keywords_are_accepted: "{{ not exchange_roll_play.overrides | default({}) }}"
+    exchange_roll_play_keywords_are_refused: "{{ exchange_roll_play.overrides | default({}) | length > 0 }}"
   block:
-    - name: End the run, if the role has no more work on any server
+    - name: End the run for all servers
       ansible.builtin.include_tasks: run/early_end.yml
-      when: exchange_roll_ends_run and not exchange_roll_play.overrides | default({})
+      when: exchange_roll_ends_run and exchange_roll_play_keywords_are_accepted
 
-    - name: End the run without the play's check_mode or delegate_to, if the play is refused for these
+    - name: End the run for all servers, overriding the play's check_mode and delegate_to
       ansible.builtin.include_tasks:
         file: run/early_end.yml
         apply:
           check_mode: "{{ exchange_roll_play.overrides.check_mode }}"
           delegate_to: "{{ inventory_hostname }}"
-      when: exchange_roll_ends_run and exchange_roll_play.overrides | default({}) | length > 0
+      when: exchange_roll_ends_run and exchange_roll_play_keywords_are_refused
 
     - name: Stop the run with the reason
       ansible.builtin.fail:
         msg: "{{ exchange_roll_stop_in_wave.why }}"
       vars:
-        listed_in_last_lines: true
-      when: exchange_roll_stop_in_wave.why | length > 0 # Empty if this server is done, and another one has failed
+        listed_in_last_lines: true # For the callback: the summary at the end of the run shows this.
+      when: exchange_roll_stop_in_wave.why | length > 0 # Empty if only another server has failed
 
-  # Not earlier, because the hooks of the end may run all handlers.
+  # The handler is notified last: run/early_end.yml runs the site's hooks, which may flush all handlers.
   always:
     - name: Notify the handler that makes this batch the last one
       ansible.builtin.assert:
         that: true
         quiet: true
       changed_when: true
+      # `section` is where the user's play calls the role: pre_tasks, tasks or post_tasks.
       notify: The Exchange run stops after {{ exchange_roll_play.section | default('tasks') }}

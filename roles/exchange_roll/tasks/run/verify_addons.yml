@@ -4,7 +4,7 @@
 ---
 # Internal task file.
 # Keeps the playbook verify from failing for an old add-on of Exchange 5.5 whose new files were not supplied. No run can
-# upgrade it, so it is a follow-up task, and no unfinished update. verify.yml includes this file. It changes no server.
+# upgrade such an add-on, so it counts only as a follow-up task. verify.yml includes this file. It changes no server.
 
 - name: List the old add-ons whose files were not supplied
   mailops.exchange.exchange_addon:
@@ -13,14 +13,14 @@
   loop: "{{ exchange_roll_server.old_addons }}"
   check_mode: true
   changed_when: false
-  failed_when: false # Then the plan decides.
+  failed_when: false # An add-on that cannot be checked keeps its facts as they are.
   ignore_unreachable: true
   register: exchange_roll_old_addons
 
-- name: Record in the facts that their upgrade is not due
+- name: Record in the facts that no upgrade is due for the add-ons without files
   ansible.builtin.set_fact:
     exchange_roll_facts: &exchange_roll_facts >-
       {{ exchange_roll_facts | combine({'exchange55': {'addons': {item: {'due': false}}}}, recursive=true) }}
-    exchange_roll_found: *exchange_roll_facts # Its released name
-  # A result has `due`, its follow-up tasks, only if the files are missing.
+    exchange_roll_found: *exchange_roll_facts # A copy of the facts, under the name that custom tasks use
+  # The module returns follow-up tasks (the key `due`) only for an add-on whose files are missing.
   loop: "{{ exchange_roll_old_addons.results | selectattr('due', 'defined') | map(attribute='item') }}"

@@ -8,9 +8,9 @@
 
 - name: Check the services and the backup
   block:
-    - name: Check that the Exchange services are running
+    - name: Wait up to a minute for the Exchange services that were found stopped
       mailops.exchange.exchange_info:
-        expect: "{{ exchange_roll_current.predicted.hosts[inventory_hostname] }}"
+        expect: "{{ exchange_roll_current.predicted.hosts[inventory_hostname] }}" # The state that the plan predicts
         timeout: 60
       when: exchange_roll_server.stopped_services | length > 0
 

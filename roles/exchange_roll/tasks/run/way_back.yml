@@ -4,14 +4,18 @@
 ---
 # Internal task file.
 # Returns a server with Exchange 2013 or later to service outside of its plan: makes a pending restart, starts the
-# agents, ends maintenance mode, and joins the pool. The server stays out if an installer runs or has broken off.
+# antivirus and backup agents, ends maintenance mode, and joins the load balancer's pool.
+# The server stays out if an installer runs or has broken off.
 # The role exchange_mailbox_server includes this file after a failure, run/interrupted_server.yml after an interruption,
 # and the role exchange_maintenance for the playbook maintenance.
 # Parameters: exchange_roll_return, with these keys:
 #   occasion      failure or interruption; in the playbook maintenance: left, restarted or maintenance_failed
 #   tell_only     the problems that cause only a warning: databases, copies
-#   joins_pool    whether the server goes back into its load balancer's pool; pool_role and pool_tasks may say how
+#   joins_pool    whether the server goes back into its load balancer's pool
+#   pool_role, pool_tasks  optional: another role and task file for joining the pool
 #   custom_steps  whether the custom tasks that replace steps run (mailops_exchange_step_tasks)
+# The plan has no steps for this work. So the tasks build their own, for the change record, by adding the step's name to
+# exchange_roll_return_step (the host and the reason). exchange_roll_return_custom lists the replaced steps.
 
 - name: Check whether an installer is still running, has broken off, or has asked for a restart
   mailops.exchange.exchange_info:
@@ -21,7 +25,12 @@
   ignore_errors: true # A server that does not respond is returned to service, too.
   ignore_unreachable: true
 
-# WayBack in plugin_utils/run/way_back.py describes the keys of the result.
+# The keys of the result drive the rest of this file:
+#   stays            why the server stays in maintenance mode. Empty if it returns to service
+#   untouched        an installer may be at work, so no service may be started
+#   restarts         a restart is pending, and this run makes it
+#   reports_restart  a restart is pending, and is left to the operator (maintenance=left)
+#   failure          the error of an interrupted reinstall, or empty
 - name: Decide how the server returns
   ansible.builtin.set_fact:
     exchange_roll_way: >-
@@ -35,7 +44,7 @@
   ansible.builtin.debug:
     msg: "{{ inventory_hostname }} stays in maintenance mode: {{ exchange_roll_way.stays }}"
   vars:
-    follow_up_task: true
+    follow_up_task: true # The change record lists this message as a follow-up task.
   when: exchange_roll_way.stays | length > 0
 
 - name: Report that a restart is pending
@@ -44,10 +53,11 @@
       {{ inventory_hostname }} needs a restart, which maintenance=left does not make.
       {{ exchange_roll_restart_later }}
   vars:
-    follow_up_task: true
+    follow_up_task: true # The change record lists this message as a follow-up task.
   when: exchange_roll_way.reports_restart
 
-# Without it the server would run on files that are only partly replaced. That is still better than no mail.
+# Until the restart, Exchange's files are only partly replaced. If the restart fails, the server still returns to
+# service, which is better than no mail.
 - name: Make the restart that Windows or an installer has asked for
   when: exchange_roll_way.restarts
   block:
@@ -57,7 +67,7 @@
         tasks_from: "{{ 'custom_step' if 'restart_host' in exchange_roll_return_custom else 'steps/restart_host' }}"
         rolespec_validate: false
       vars:
-        # No plan has these steps, so each is built here, for its task file and for the change record.
+        # With boot_time, a server that has restarted in the meantime is not restarted again.
         exchange_roll_steps:
           - >-
             {{ exchange_roll_return_step | combine({
@@ -72,8 +82,8 @@
           {{ exchange_roll_failure }}
           {{ exchange_roll_restart_later }}
       vars:
-        follow_up_task: true
-        replaces_failure: true
+        follow_up_task: true # The change record lists this message as a follow-up task.
+        replaces_failure: true # The change record lists this message instead of the failure.
 
 - name: Restore what was stopped
   when: not exchange_roll_way.untouched # Nothing is started while an installer may be at work.
@@ -93,7 +103,7 @@
              if exchange_roll_returns_from_update
              else omit }}
       register: exchange_roll_agents
-      ignore_errors: true # They may need Exchange's services. The last task tries it again.
+      ignore_errors: true # An agent may need Exchange's services, so `always` tries again.
 
     - name: Return the server to service
       when: exchange_roll_way.stays | length == 0 # It has no reason to stay in maintenance mode.
@@ -109,9 +119,9 @@
         - name: Take the server out of maintenance mode
           mailops.exchange.server_maintenance:
             state: left
-            wait: "{{ exchange_roll_way.waits }}"
-            databases: "{{ exchange_roll_way.fails_back }}"
-            retry: "{{ exchange_roll_way.retries }}"
+            wait: "{{ exchange_roll_way.waits }}" # Whether to wait until the server is healthy
+            databases: "{{ exchange_roll_way.fails_back }}" # Whether databases fail back now (playbook maintenance)
+            retry: "{{ exchange_roll_way.retries }}" # Whether to retry services and databases that failed earlier
             tell_only: "{{ exchange_roll_return.tell_only }}"
             step: >-
               {{ exchange_roll_return_step | combine({'step': 'end_maintenance'})

@@ -5,22 +5,24 @@
 # Internal task file.
 # Runs the custom tasks that replace one step (mailops_exchange_step_tasks), if there are any, while a server returns to
 # service outside of its plan. Their failure must not keep the server out of service, so it is only reported.
-# The other run/way_back*.yml files include this one right before their own task for that step.
-# Parameters: exchange_roll_step.
+# The other run/way_back*.yml files include this file right before the collection's original task for the step.
+# Parameters: exchange_roll_step (its key `step` is the name, such as start_services).
 
 - name: Run the custom tasks for this step
+  vars:
+    exchange_roll_return_step_is_replaced: "{{ exchange_roll_step.step in exchange_roll_return_custom }}"
   block:
     - name: Run the custom tasks for this step
       ansible.builtin.include_role:
         name: mailops.exchange.exchange_roll
         tasks_from: custom_step
         rolespec_validate: false
-      when: exchange_roll_step.step in exchange_roll_return_custom
+      when: exchange_roll_return_step_is_replaced
 
-    - name: Record that the custom tasks have taken this step
+    - name: Record for the including file that the custom tasks have completed this step
       ansible.builtin.set_fact:
         exchange_roll_way: "{{ exchange_roll_way | default({}) | combine({exchange_roll_step.step: true}) }}"
-      when: exchange_roll_step.step in exchange_roll_return_custom
+      when: exchange_roll_return_step_is_replaced
 
   rescue:
     - name: Report that the custom tasks have failed
@@ -29,6 +31,5 @@
           {{ inventory_hostname }}: Your tasks for the step {{ exchange_roll_step.step }} have failed,
           so the run has used the original step. Complete their work. {{ exchange_roll_failure }}
       vars:
-        follow_up_task: true
-        # The change record lists this message as a follow-up task, instead of the failure.
-        replaces_failure: true
+        follow_up_task: true # The change record lists this message as a follow-up task.
+        replaces_failure: true # The change record lists this message instead of the failure.

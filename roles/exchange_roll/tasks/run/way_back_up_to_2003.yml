@@ -5,8 +5,8 @@
 # Internal task file.
 # Returns a server with Exchange 2003 or earlier to service, if a run was interrupted before its Setup had started. It
 # needs no plan, and moves no cluster group. run/interrupted_server.yml includes this file.
-# Each `step` is built here, for the change record.
-# Parameters: exchange_roll_return (why and how the server returns; see run/way_back.yml).
+# Each `step` is an entry for the change record: exchange_roll_return_step (the host and the reason), plus a name.
+# Parameters: exchange_roll_return (its key custom_steps says whether custom tasks may replace steps).
 
 - name: Restore what was stopped
   block:
@@ -22,13 +22,15 @@
         state: restored
         step: "{{ exchange_roll_return_step | combine({'step': 'start_services'}) }}"
       register: exchange_roll_agents
-      ignore_errors: true # They may need Exchange's services. The last task tries it again.
+      ignore_errors: true # An agent may need Exchange's services, so `always` tries again.
 
     - name: Start the services of Exchange 5.5 again
       mailops.exchange.exchange_services:
         state: restored
         step: "{{ exchange_roll_return_step | combine({'step': 'start_exchange'}) }}"
-      when: exchange_roll_facts.exchange55.note | default(none) is mapping # A state file lists the services that ran.
+      vars:
+        exchange_roll_state_file_lists_services: "{{ exchange_roll_facts.exchange55.note | default(none) is mapping }}"
+      when: exchange_roll_state_file_lists_services
 
     - name: Start the Cluster service again
       mailops.exchange.cluster_service:
@@ -39,10 +41,12 @@
                'object': exchange_roll_facts.exchange.computer_name}) }}
       when: exchange_roll_facts.exchange.clustered
 
-    - name: Put the front-end back into its pool, unless that has another version
+    - name: Put the front-end back into its pool, unless the other members have another version
       ansible.builtin.include_tasks: run/way_back_pool.yml
-      # The preflight checks list the front-ends that may join.
-      when: inventory_hostname in exchange_roll_gates | map(attribute='joins_pool', default=[]) | flatten
+      vars:
+        exchange_roll_preflight_allows_joining: >-
+          {{ inventory_hostname in exchange_roll_gates | map(attribute='joins_pool', default=[]) | flatten }}
+      when: exchange_roll_preflight_allows_joining
 
   always:
     - name: Start the agents that need Exchange's services
