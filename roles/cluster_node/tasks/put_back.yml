@@ -1,23 +1,23 @@
 ---
-# After a failure: returns the node to the cluster, and brings every virtual server of its update online on a node that
-# can run its version. Nothing is installed or upgraded. If an installer is still running, it continues, and its node
-# stays out of the cluster, because cluster_service refuses to start then. If a virtual server could not upgrade itself,
-# the cluster has already moved it back to its previous node.
-# exchange_roll_turn is this server's part of the plan. `step` describes a task for the change record.
+# After a failed update of an Exchange 2000 or 2003 node: starts its Cluster service, and brings each affected virtual
+# server online on a node that can run its version. Nothing is installed or upgraded.
+# exchange_roll_turn is this node's part of the plan.
+# The option `step` only labels a task in the change record. exchange_roll_put_back holds the label's common fields.
 
 - name: Restore the services and groups that this server's update has stopped
   block:
-    - name: Start the other services that were stopped
+    - name: Start the antivirus and backup agents again
       ansible.builtin.import_role:
         name: mailops.exchange.exchange_roll
         tasks_from: put_back
         rolespec_validate: false
       vars:
-        exchange_roll_agents_may_fail: true # They must not keep mail offline. The last task tries again.
+        exchange_roll_agents_may_fail: true # A failed agent must not keep mail offline. The last task retries.
 
     - name: Start the Cluster service again
       mailops.exchange.cluster_service:
         state: started
+        # The module refuses to start the service while one of these updates is being installed.
         updates: >-
           {{ exchange_roll_turn.steps | selectattr('step', 'eq', 'install_update') | map(attribute='object') | list }}
         step: >-
@@ -28,20 +28,21 @@
         state: serving
         group: "{{ item.group }}"
         update: "{{ exchange_roll_cluster_update }}"
-        fallback_node: "{{ item.back | default(omit, true) }}"
+        fallback_node: "{{ item.back | default(omit, true) }}" # The virtual server's previous node
         timeout: "{{ cluster_node_online_timeout }}"
         step: >-
           {{ exchange_roll_put_back
              | combine({'step': 'bring_online', 'object': item.group, 'nodes': cluster_node_updated_nodes}) }}
       vars: &cluster_node_restriction
-        # If it is upgraded, it is kept on the nodes of the planned step limit_owners.
+        # An upgraded virtual server may run only on updated nodes. Its planned step limit_owners lists those nodes.
         cluster_node_updated_nodes: >-
           {{ item.steps | selectattr('step', 'eq', 'limit_owners') | map(attribute='nodes') | flatten }}
       loop: "{{ exchange_roll_turn.virtual_servers }}"
       loop_control:
         label: "{{ item.group }}"
 
-    # A failed health check names these in `move_back`, each with its node.
+    # Runs only if the update has failed in the health check of the stores. The result of that check (`look.move_back`)
+    # maps each virtual server that has to move to its target node.
     - name: Return a virtual server to where an administrator had moved it, if its stores still fail here
       mailops.exchange.cluster_group:
         name: "{{ item.key }}"
@@ -52,7 +53,7 @@
       loop_control:
         label: "{{ item.key }}"
 
-  # If the node itself is unreachable, nothing can be started there. Another node takes its virtual servers.
+  # This node may be unreachable, or still installing. If the cluster has another node, that node does the work.
   rescue:
     - name: Bring the virtual servers back online from another node
       mailops.exchange.virtual_server: *cluster_node_serving
@@ -62,9 +63,9 @@
         label: "{{ item.group }}"
       delegate_to: "{{ exchange_roll_cluster_peers | first }}"
 
-  # The store may run although another resource has failed.
+  # Even after a failure above, the Information Store may be running.
   always:
-    - name: Start the agents that have not started before the store
+    - name: Retry the agents that could not start without the Information Store
       ansible.builtin.include_role:
         name: mailops.exchange.exchange_roll
         tasks_from: put_back_agents

@@ -3,11 +3,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# Moves one Exchange virtual server (EVS) to the node that was just updated. No upgrade is started by hand: it moves
-# online, its System Attendant upgrades it there, and then the store upgrades the databases, which can take hours.
-# exchange2000_cluster_evs has its planned steps by name. A task runs only if its step is there.
+# Moves one Exchange virtual server (EVS) to the node that was just updated. Exchange 2000 upgrades the EVS
+# automatically when it comes online there. The Information Store then upgrades the databases, which can take hours.
+# exchange2000_cluster_evs holds the group's planned steps by name. A task runs only if its step is there. The option
+# `step` passes the planned step to the module, for the change record.
 
-- name: Allow the virtual server on the updated node, if an earlier run has restricted it
+- name: Make the updated node a possible owner again, if an earlier run has removed the node
   mailops.exchange.cluster_owners:
     resource: "{{ item.resource }}"
     nodes: "{{ item.nodes }}"
@@ -22,6 +23,7 @@
   mailops.exchange.cluster_group:
     name: "{{ item.object }}"
     node: "{{ item.node }}"
+    # A move takes longer if it triggers an upgrade of the virtual server or its databases.
     timeout: "{{ exchange_roll_database_timeout if item.upgrades | default(false) else exchange_roll_group_timeout }}"
     step: "{{ item }}"
   loop: "{{ exchange2000_cluster_evs.move_group | default([]) }}"
@@ -30,7 +32,7 @@
     break_when: exchange2000_cluster_moved is failed
   register: exchange2000_cluster_moved
 
-- name: Bring the virtual server online for its upgrade, if it was offline
+- name: Bring an offline virtual server online, so that it upgrades itself before its owners are limited
   mailops.exchange.cluster_resource:
     group: "{{ exchange2000_cluster_evs.group }}"
     state: online
@@ -38,9 +40,9 @@
     step: "{{ exchange2000_cluster_evs.bring_online_to_upgrade }}"
   when: exchange2000_cluster_evs.bring_online_to_upgrade is defined
 
-# Not before the upgrade: if the System Attendant fails (events 2146 and 2065), the cluster moves the group back to its
-# previous node. Afterwards, a failover to a node without the update would end with event 1025.
-- name: Keep the virtual server on updated nodes
+# After the upgrade, a failover to a node without the update would end with event 1025. The limit is not set earlier,
+# because the cluster must be able to move the group back if the upgrade fails (events 2146 and 2065).
+- name: Limit the possible owners of the virtual server to updated nodes
   mailops.exchange.cluster_owners:
     resource: "{{ item.resource }}"
     nodes: "{{ item.nodes }}"

@@ -4,8 +4,8 @@
 ---
 # Internal task file.
 # After the last node of a cluster is updated: tests the failover, and moves each group to its preferred node. Clusters
-# of Exchange 2000 and 5.5 use this file, too; 5.5 has no failover test. A task runs if the plan has its step.
-# Parameters: exchange_roll_todo.
+# of Exchange 2000 and 5.5 use this file, too; 5.5 has no failover test.
+# Parameters: exchange_roll_todo (the planned steps by name). A task runs only if its step is there.
 
 - name: Allow the virtual servers on all their nodes again
   mailops.exchange.cluster_owners:
@@ -16,7 +16,7 @@
   loop_control:
     label: "{{ item.words }}"
 
-- name: Read which stores are mounted
+- name: Read which stores are mounted, if groups are about to move
   mailops.exchange.server_check:
     only_databases: true
   register: exchange2003_cluster_stores
@@ -26,6 +26,7 @@
   mailops.exchange.cluster_group:
     name: "{{ item.object }}"
     node: "{{ item.node }}"
+    # A move takes longer if it triggers an upgrade of the virtual server or its databases.
     timeout: "{{ exchange_roll_database_timeout if item.upgrades | default(false) else exchange_roll_group_timeout }}"
     step: "{{ item }}"
   loop: "{{ exchange_roll_todo.move_group | default([]) }}"
@@ -34,7 +35,8 @@
     break_when: exchange2003_cluster_moved is failed
   register: exchange2003_cluster_moved
 
-# Without these files, the next run does not repeat the failover test.
+# The state files (`note` in the step's name) mark the update as unfinished. Once they are removed, the next run does
+# not repeat the failover test.
 - name: Remove the state files of the nodes (cluster_state_file)
   ansible.builtin.include_role:
     name: mailops.exchange.exchange_roll
@@ -44,11 +46,12 @@
     exchange_roll_steps: "{{ exchange_roll_todo.remove_note }}"
   when: exchange_roll_todo.remove_note is defined
 
-# The moves above are the first to mount them on the node that was updated last. `look` is the reading from before.
+# The node that was updated last has not mounted the stores until now. `look` holds the state of the stores that was
+# read before the moves, and is undefined if that task was skipped.
 - name: Check that the stores have mounted again
   mailops.exchange.server_check:
     only_databases: true
     before: "{{ exchange2003_cluster_stores.look | combine({'updates': exchange_roll_updates}) }}"
-    stop_on: "{{ exchange_roll_stop_on }}"
-    remember: true
+    stop_on: "{{ exchange_roll_stop_on }}" # The kinds of problem that stop the run
+    remember: true # Saves which stores have failed, so that the next run checks them again.
   when: exchange2003_cluster_stores.look is defined

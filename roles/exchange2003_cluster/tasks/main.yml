@@ -3,22 +3,24 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # A node of an Exchange 2003 cluster, in the order of KB 328839.
-# A task runs if the plan has its step for this server (exchange_roll_todo), so a rerun skips what is done.
+# exchange_roll_todo holds the steps that this server still needs, by name. A task runs only if its step is there. The
+# option `step` passes the planned step to the module, for the change record.
 # After a failure: put_back.yml. After the last node: failback.yml.
 
-# If your own playbook calls this role, it has no steps yet. exchange_roll then calls it again, with those of the plan.
-- name: Add the lock, the health checks and the rescue
+# exchange_roll_todo is undefined if your own playbook calls this role directly. exchange_roll then calls the role a
+# second time, with the planned steps.
+- name: On a direct call, run this role inside exchange_roll, which adds the lock, health checks and rescue
   ansible.builtin.include_role:
     name: mailops.exchange.exchange_roll
     tasks_from: standalone
     rolespec_validate: false
   when: exchange_roll_todo is undefined
 
-- name: End the role, if that has run the procedure
+- name: End the direct call, because exchange_roll has already run the tasks below
   ansible.builtin.meta: end_role
   when: exchange_roll_todo is undefined
 
-- name: Keep virtual servers on nodes of their version
+- name: Limit the possible owners of each virtual server to the nodes that have its Exchange version
   mailops.exchange.cluster_owners:
     resource: "{{ item.resource }}"
     nodes: "{{ item.nodes }}"
@@ -29,11 +31,12 @@
     break_when: exchange2003_cluster_result is failed
   register: exchange2003_cluster_result
 
-# The group of the quorum resource goes first: it shows that another node can take over, and no user notices it.
+# The quorum group moves first: that move tests whether another node can take over, without affecting users.
 - name: Move every group off the node
   mailops.exchange.cluster_group:
     name: "{{ item.object }}"
     node: "{{ item.node }}"
+    # A move takes longer if it triggers an upgrade of the virtual server or its databases.
     timeout: "{{ exchange_roll_database_timeout if item.upgrades | default(false) else exchange_roll_group_timeout }}"
     step: "{{ item }}"
   loop: "{{ exchange_roll_todo.move_group | default([]) }}"
@@ -42,7 +45,7 @@
     break_when: exchange2003_cluster_moved is failed
   register: exchange2003_cluster_moved
 
-# Before anything is stopped, so that the backup is not forgotten if the run is interrupted after the installation.
+# Saved before the installation, so that an interrupted run cannot lose the reminder.
 - name: Save that a full backup will be due after the service pack
   mailops.exchange.backup_due:
     state: begun
@@ -71,16 +74,18 @@
     loop_var: exchange_roll_installation
     label: "{{ exchange_roll_installation.label }}"
 
-# The article does this after the virtual server was taken offline. Doing it before makes the user downtime shorter.
+# KB 328839 takes the virtual server offline before it starts the Cluster service. Starting the service first shortens
+# the downtime.
 - name: Start the Cluster service
   mailops.exchange.cluster_service:
     state: started
+    # The module refuses to start the service while one of these updates is being installed.
     updates: >-
       {{ exchange_roll_turn.steps | selectattr('step', 'eq', 'install_update') | map(attribute='object') | list }}
     step: "{{ exchange_roll_todo.start_cluster_service }}"
   when: exchange_roll_todo.start_cluster_service is defined
 
-- name: Start the Exchange services that ran before, and did not come back
+- name: Before the version check, start the Exchange services that the update has left stopped
   mailops.exchange.service_start:
   when: exchange_roll_todo.verify_host is defined and not exchange_roll_check_mode
 
@@ -88,6 +93,7 @@
   mailops.exchange.exchange_info:
     updates: "{{ exchange_roll_updates }}"
     step: "{{ exchange_roll_todo.verify_host }}"
+  # exchange_roll reads this result to track the server's progress.
   register: exchange_roll_verified # noqa: var-naming[no-role-prefix]
   when: exchange_roll_todo.verify_host is defined
 
@@ -107,7 +113,7 @@
   loop_control:
     label: "{{ item.words }}"
 
-# A scanner may need a running store, so exchange_roll repeats a failed start when one runs here.
+# A virus scanner can fail without the Information Store. exchange_roll then retries once the store is running.
 - name: Start antivirus and backup agents before mail comes to this node (interfering_services)
   ansible.builtin.include_role:
     name: mailops.exchange.exchange_roll
@@ -115,7 +121,7 @@
     rolespec_validate: false
   when: exchange_roll_todo.start_services_first is defined
 
-# One after the other: KB 822582 allows no two upgrades at a time.
+# One virtual server at a time: KB 822582 forbids simultaneous upgrades.
 - name: Move virtual servers to the updated node, and upgrade them there
   ansible.builtin.include_tasks: virtual_server.yml
   loop: "{{ exchange_roll_todo.virtual_servers | default([]) }}"
@@ -123,7 +129,7 @@
     loop_var: exchange2003_cluster_evs
     label: "{{ exchange2003_cluster_evs.group }}"
 
-- name: Start antivirus and backup agents, unless that came earlier
+- name: Start antivirus and backup agents, if their start was not planned earlier
   mailops.exchange.interfering_services:
     state: restored
     step: "{{ exchange_roll_todo.start_services }}"

@@ -5,7 +5,8 @@
 # Internal task file.
 # Moves one Exchange virtual server (EVS) to the node that was just updated, and upgrades it there. Its users have no
 # mail from the first task until its resources are online.
-# exchange2003_cluster_evs has its planned steps by name. A task runs only if its step is there.
+# exchange2003_cluster_evs holds the group's planned steps by name. A task runs only if its step is there. The option
+# `step` passes the planned step to the module, for the change record.
 
 - name: Take every resource offline except IP Address, Network Name and Physical Disk
   mailops.exchange.cluster_resource:
@@ -14,7 +15,7 @@
     step: "{{ exchange2003_cluster_evs.take_offline }}"
   when: exchange2003_cluster_evs.take_offline is defined
 
-- name: Allow the virtual server on the updated node, if an earlier run has restricted it
+- name: Make the updated node a possible owner again, if an earlier run has removed the node
   mailops.exchange.cluster_owners:
     resource: "{{ item.resource }}"
     nodes: "{{ item.nodes }}"
@@ -29,6 +30,7 @@
   mailops.exchange.cluster_group:
     name: "{{ item.object }}"
     node: "{{ item.node }}"
+    # A move takes longer if it triggers an upgrade of the virtual server or its databases.
     timeout: "{{ exchange_roll_database_timeout if item.upgrades | default(false) else exchange_roll_group_timeout }}"
     step: "{{ item }}"
   loop: "{{ exchange2003_cluster_evs.move_group | default([]) }}"
@@ -37,6 +39,7 @@
     break_when: exchange2003_cluster_moved is failed
   register: exchange2003_cluster_moved
 
+# The upgrade may need a click in Cluster Administrator. exchange_roll_pages is true if the site has a hook for paging.
 - name: Page the operator for the upgrade
   ansible.builtin.include_role:
     name: mailops.exchange.exchange_roll
@@ -46,21 +49,22 @@
     exchange_roll_steps: ["{{ exchange2003_cluster_evs.upgrade_virtual_server }}"]
   when: exchange2003_cluster_evs.upgrade_virtual_server is defined and exchange_roll_pages
 
-# On the node that owns it: elsewhere the upgrade fails with c1037b44.
+# Runs on the node that owns the virtual server (`node_host`). On any other node, the upgrade fails with c1037b44.
 - name: Upgrade the virtual server
   mailops.exchange.virtual_server:
     group: "{{ exchange2003_cluster_evs.group }}"
     update: "{{ exchange2003_cluster_evs.upgrade_virtual_server['update'] }}"
     method: "{{ exchange_roll_upgrade_method }}"
     command: "{{ exchange_roll_upgrade_command }}"
-    call: "{{ exchange_roll_call }}"
+    call: "{{ exchange_roll_call }}" # Tells the module whether the task above has already prompted the operator.
     step: "{{ exchange2003_cluster_evs.upgrade_virtual_server }}"
   delegate_to: "{{ exchange2003_cluster_evs.upgrade_virtual_server.node_host | default(omit) }}"
+  # exchange_roll reads from this result whether a prompt for the operator is open.
   register: exchange_roll_asked # noqa: var-naming[no-role-prefix]
   when: exchange2003_cluster_evs.upgrade_virtual_server is defined
 
 # A failover to a node without the update would end with event 1025.
-- name: Keep the virtual server on updated nodes
+- name: Limit the possible owners of the virtual server to updated nodes
   mailops.exchange.cluster_owners:
     resource: "{{ item.resource }}"
     nodes: "{{ item.nodes }}"

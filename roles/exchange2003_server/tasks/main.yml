@@ -3,30 +3,32 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # A single server with Exchange 2000 or 2003 (KB 328839). Setup itself stops and starts the services of Exchange.
-# A task runs if the plan has its step for this server (exchange_roll_todo), so a rerun skips what is done.
+# exchange_roll_todo holds the steps that this server still needs, by name. A task runs only if its step is there. The
+# option `step` passes the planned step to the module, for the change record.
 # After a failure: put_back.yml.
 
-# If your own playbook calls this role, it has no steps yet. exchange_roll then calls it again, with those of the plan.
-- name: Add the lock, the health checks and the rescue
+# exchange_roll_todo is undefined if your own playbook calls this role directly. exchange_roll then calls the role a
+# second time, with the planned steps.
+- name: On a direct call, run this role inside exchange_roll, which adds the lock, health checks and rescue
   ansible.builtin.include_role:
     name: mailops.exchange.exchange_roll
     tasks_from: standalone
     rolespec_validate: false
   when: exchange_roll_todo is undefined
 
-- name: End the role, if that has run the procedure
+- name: End the direct call, because exchange_roll has already run the tasks below
   ansible.builtin.meta: end_role
   when: exchange_roll_todo is undefined
 
-# Before anything is stopped, so that the backup is not forgotten if the run is interrupted after the installation.
+# Saved before the installation, so that an interrupted run cannot lose the reminder.
 - name: Save that a full backup will be due after the service pack
   mailops.exchange.backup_due:
     state: begun
     update: "{{ exchange_roll_todo.backup_due }}"
   when: exchange_roll_todo.backup_due is defined
 
-# Mail flows while the run waits for an operator, so a mail scanner (`until_setup`) runs until Setup begins. If custom
-# tasks replace the installation, it is stopped now.
+# Mail still flows while the run waits for an operator to start Setup, so the mail scanners listed in `until_setup` keep
+# running until then. If the site's own tasks replace the step install_update, all agents stop now.
 - name: Stop antivirus and backup agents
   mailops.exchange.interfering_services:
     state: stopped
@@ -47,29 +49,29 @@
     loop_var: exchange_roll_installation
     label: "{{ exchange_roll_installation.label }}"
 
-# The restart may have returned it to its load balancer's pool (`set`), where other members are not updated.
+# A restart can put a front-end back into its load balancer's pool before the other members are updated.
 - name: Check that a front-end is still out of its pool
   ansible.builtin.include_role:
     name: mailops.exchange.load_balancing
     tasks_from: still_out
     rolespec_validate: false
   vars:
-    load_balancing_found: "{{ exchange_roll_rotation }}"
+    load_balancing_found: "{{ exchange_roll_rotation }}" # The server's state in the pool when the run began
     load_balancing_check_mode: "{{ exchange_roll_check_mode }}"
-  when: >-
-    exchange_roll_todo.installations is defined
-    and exchange_roll_turn.install
-    and exchange_roll_turn.set is ansible.builtin.truthy
+  when:
+    - exchange_roll_todo.installations is defined # The loop above has run. Front-ends updated together share its list.
+    - exchange_roll_turn.install # This server itself gets an update.
+    - exchange_roll_turn.set is ansible.builtin.truthy # The server belongs to a pool.
 
-# A scanner may need a running store, so exchange_roll repeats a failed start when one runs here.
-- name: Start antivirus and backup agents now, unless another installer follows (interfering_services)
+# A virus scanner can fail without the Information Store. exchange_roll then retries once the store is running.
+- name: Start antivirus and backup agents early, if no other installer follows (interfering_services)
   ansible.builtin.include_role:
     name: mailops.exchange.exchange_roll
     tasks_from: start_agents
     rolespec_validate: false
   when: exchange_roll_todo.start_services_first is defined
 
-- name: Start the Exchange services that ran before, and did not come back
+- name: Before the version check, start the Exchange services that the update has left stopped
   mailops.exchange.service_start:
   when: exchange_roll_todo.verify_host is defined and not exchange_roll_check_mode
 
@@ -78,6 +80,7 @@
   mailops.exchange.exchange_info:
     updates: "{{ exchange_roll_updates }}"
     step: "{{ exchange_roll_todo.verify_host }}"
+  # exchange_roll reads this result to track the server's progress.
   register: exchange_roll_verified # noqa: var-naming[no-role-prefix]
   when: exchange_roll_todo.verify_host is defined
 
@@ -88,7 +91,7 @@
     rolespec_validate: false
   when: exchange_roll_todo.upgrade_connector is defined
 
-- name: Start antivirus and backup agents, unless that came earlier
+- name: Start antivirus and backup agents, if their start was not planned earlier
   mailops.exchange.interfering_services:
     state: restored
     step: "{{ exchange_roll_todo.start_services }}"

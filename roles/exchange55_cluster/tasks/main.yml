@@ -5,28 +5,31 @@
 # A node of an Exchange 5.5 cluster. A service pack (KB 328839) is installed on the active node first, where Setup takes
 # Exchange offline and brings it online again, and then on the passive node. A hotfix (Q271634) is installed on each node
 # while it owns the offline group.
-# A task runs if the plan has its step for this server (exchange_roll_todo), so a rerun skips what is done.
+# exchange_roll_todo holds the steps that this server still needs, by name. A task runs only if its step is there. The
+# option `step` passes the planned step to the module, for the change record.
 # After a failure: put_back.yml.
 
-# If your own playbook calls this role, it has no steps yet. exchange_roll then calls it again, with those of the plan.
-- name: Add the lock, the health checks and the rescue
+# exchange_roll_todo is undefined if your own playbook calls this role directly. exchange_roll then calls the role a
+# second time, with the planned steps.
+- name: On a direct call, run this role inside exchange_roll, which adds the lock, health checks and rescue
   ansible.builtin.include_role:
     name: mailops.exchange.exchange_roll
     tasks_from: standalone
     rolespec_validate: false
   when: exchange_roll_todo is undefined
 
-- name: End the role, if that has run the procedure
+- name: End the direct call, because exchange_roll has already run the tasks below
   ansible.builtin.meta: end_role
   when: exchange_roll_todo is undefined
 
-# Custom tasks can split the procedure into several calls of this role. `begins` marks the first one.
-- name: Start the agents that an interrupted run has left stopped on the node where Exchange will come online (hotfix)
+# Only after an interrupted hotfix: the plan names the node on which Exchange will come online (`starts_agents_of`), if
+# its agents are still stopped. Custom tasks can split this role into several calls; `begins` marks the first call.
+- name: Start the antivirus and backup agents that an interrupted run has left stopped (hotfix)
   mailops.exchange.interfering_services:
     state: restored
   delegate_to: "{{ exchange_roll_turn.starts_agents_of | default(omit) }}"
   register: exchange55_cluster_agents
-  ignore_errors: true # They may need the store. The plan has a step for them afterwards.
+  ignore_errors: true # An agent may need the Information Store. A later step starts the agents again.
   when: >-
     exchange_roll_turn.starts_agents_of is defined
     and exchange_roll_todo.begins is defined
@@ -36,6 +39,7 @@
   mailops.exchange.cluster_group:
     name: "{{ item.object }}"
     node: "{{ item.node }}"
+    # A move takes longer if it triggers an upgrade of the virtual server or its databases.
     timeout: "{{ exchange_roll_database_timeout if item.upgrades | default(false) else exchange_roll_group_timeout }}"
     step: "{{ item }}"
   loop: "{{ exchange_roll_todo.move_group | default([]) }}"
@@ -44,7 +48,7 @@
     break_when: exchange55_cluster_moved is failed
   register: exchange55_cluster_moved
 
-# Before anything is stopped, so that the backup is not forgotten if the run is interrupted after the installation.
+# Saved before the installation, so that an interrupted run cannot lose the reminder.
 - name: Save that a full backup will be due after the service pack
   mailops.exchange.backup_due:
     state: begun
@@ -74,6 +78,7 @@
   mailops.exchange.cluster_group:
     name: "{{ item.object }}"
     node: "{{ item.node }}"
+    # A move takes longer if it triggers an upgrade of the virtual server or its databases.
     timeout: "{{ exchange_roll_database_timeout if item.upgrades | default(false) else exchange_roll_group_timeout }}"
     step: "{{ item }}"
   loop: "{{ exchange_roll_todo.move_offline_group | default([]) }}"
@@ -95,12 +100,13 @@
 - name: Start the Cluster service
   mailops.exchange.cluster_service:
     state: started
+    # The module refuses to start the service while one of these updates is being installed.
     updates: >-
       {{ exchange_roll_turn.steps | selectattr('step', 'eq', 'install_update') | map(attribute='object') | list }}
     step: "{{ exchange_roll_todo.start_cluster_service }}"
   when: exchange_roll_todo.start_cluster_service is defined
 
-- name: Start the Exchange services that ran before, and did not come back
+- name: Before the version check, start the Exchange services that the update has left stopped
   mailops.exchange.service_start:
   when: exchange_roll_todo.verify_host is defined and not exchange_roll_check_mode
 
@@ -108,6 +114,7 @@
   mailops.exchange.exchange_info:
     updates: "{{ exchange_roll_updates }}"
     step: "{{ exchange_roll_todo.verify_host }}"
+  # exchange_roll reads this result to track the server's progress.
   register: exchange_roll_verified # noqa: var-naming[no-role-prefix]
   when: exchange_roll_todo.verify_host is defined
 
@@ -118,7 +125,7 @@
     rolespec_validate: false
   when: exchange_roll_todo.upgrade_connector is defined
 
-# A scanner may need a running store, so exchange_roll repeats a failed start when one runs here.
+# A virus scanner can fail without the Information Store. exchange_roll then retries once the store is running.
 - name: Start antivirus and backup agents before mail comes to this node (interfering_services)
   ansible.builtin.include_role:
     name: mailops.exchange.exchange_roll
@@ -126,14 +133,14 @@
     rolespec_validate: false
   when: exchange_roll_todo.start_services_first is defined
 
-- name: Check Exchange, and after the last hotfix bring it online on its original node first
+- name: Bring Exchange online on its original node (after the last hotfix), and check its version
   ansible.builtin.include_tasks: virtual_server.yml
   loop: "{{ exchange_roll_todo.virtual_servers | default([]) }}"
   loop_control:
     loop_var: exchange55_cluster_evs
     label: "{{ exchange55_cluster_evs.group }}"
 
-- name: Start antivirus and backup agents, unless that came earlier
+- name: Start antivirus and backup agents, if their start was not planned earlier
   mailops.exchange.interfering_services:
     state: restored
     step: "{{ exchange_roll_todo.start_services }}"

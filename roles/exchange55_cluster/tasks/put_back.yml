@@ -1,15 +1,15 @@
 ---
 # After a failure: returns the node to the cluster, and brings the group of Exchange online. Nothing is installed. If an
 # installer is still running, the group stays as it is, and the next run continues.
-# `step` describes a task for the change record.
+# The option `step` only labels a task in the change record. exchange_roll_put_back holds the label's common fields.
 
-- name: Start the other services that were stopped
+- name: Start the antivirus and backup agents again
   ansible.builtin.include_role:
     name: mailops.exchange.exchange_roll
     tasks_from: put_back
     rolespec_validate: false
   vars:
-    exchange_roll_agents_may_fail: true # They must not keep mail offline. The last task tries again.
+    exchange_roll_agents_may_fail: true # A failed agent must not keep mail offline. The last task retries.
 
 - name: Check whether an installer is still running on the node
   mailops.exchange.update_install:
@@ -24,7 +24,7 @@
       cluster group is left as it is. Check the host, and wait until the installer has ended.
   when: exchange55_cluster_own.node.installing | length > 0
 
-- name: Return the node to the cluster, and mail to its users
+- name: Rejoin the cluster and bring Exchange online, if no installer is running
   when: exchange55_cluster_own.node.installing | length == 0
   block:
     - name: Start the Cluster service again
@@ -39,15 +39,15 @@
         state: serving
         group: "{{ item }}"
         update: "{{ exchange55_cluster_update }}"
-        fallback_node: "{{ exchange55_cluster_first_owners[item] }}"
+        fallback_node: "{{ exchange55_cluster_first_owners[item] }}" # The group's owner before the update
         directory: {} # Active Directory has no data of Exchange 5.5.
         timeout: "{{ exchange_roll_group_timeout }}"
         step: "{{ exchange_roll_put_back | combine({'step': 'bring_online', 'object': item}) }}"
       loop: "{{ exchange55_cluster_groups }}"
 
-  # A restart moves the group that is offline for a hotfix, and the node may not join again.
+  # A restart during a hotfix moves the offline group to the other node, and this node may then fail to rejoin.
   rescue:
-    - name: Bring the Exchange group back online from the other node
+    - name: Bring the Exchange group online from the other node, if this node has not rejoined
       mailops.exchange.virtual_server: *exchange55_cluster_serving
       loop: "{{ exchange55_cluster_groups }}"
       delegate_to: "{{ exchange_roll_cluster_peers | first | default(inventory_hostname) }}"
@@ -57,7 +57,7 @@
       ansible.builtin.fail:
         msg: "{{ exchange_roll_failure }}"
 
-- name: Start the agents that have not started before the store
+- name: Retry the agents that could not start without the Information Store
   ansible.builtin.include_role:
     name: mailops.exchange.exchange_roll
     tasks_from: put_back_agents

@@ -5,7 +5,8 @@
 # Internal task file.
 # After the last hotfix: brings the cluster group of Exchange online on its original node, and checks it. After a
 # service pack it is only checked, because Setup has brought it online.
-# exchange55_cluster_evs has its planned steps by name. A task runs only if its step is there.
+# exchange55_cluster_evs holds the group's planned steps by name. A task runs only if its step is there. The option
+# `step` passes the planned step to the module, for the change record.
 
 - name: Take Exchange offline, because the group moves only offline
   mailops.exchange.cluster_resource:
@@ -18,6 +19,7 @@
   mailops.exchange.cluster_group:
     name: "{{ item.object }}"
     node: "{{ item.node }}"
+    # A move takes longer if it triggers an upgrade of the virtual server or its databases.
     timeout: "{{ exchange_roll_database_timeout if item.upgrades | default(false) else exchange_roll_group_timeout }}"
     step: "{{ item }}"
   loop: "{{ exchange55_cluster_evs.move_group | default([]) }}"
@@ -34,7 +36,8 @@
     step: "{{ exchange55_cluster_evs.bring_online }}"
   when: exchange55_cluster_evs.bring_online is defined
 
-# Only the node itself shows the version of Exchange 5.5.
+# Runs on the node that owns the group (`node_host`), because only that node shows the version of Exchange 5.5. `after`
+# is the state that the plan expects.
 - name: Check that Exchange is online with the new version
   mailops.exchange.cluster_info:
     expect:

@@ -13,7 +13,7 @@
     rolespec_validate: false
   vars:
     exchange_roll_steps: ["{{ exchange55_server_addon }}"]
-  when: exchange_roll_pages
+  when: exchange_roll_pages # The site has a hook for paging, and this is not check mode.
 
 - name: Upgrade the add-on from the service pack
   mailops.exchange.exchange_addon:
@@ -21,6 +21,7 @@
     updates: ["{{ exchange55_server_addon['update'] }}"]
     command: "{{ exchange_roll_addon_commands[exchange55_server_addon.object] | default(omit) }}"
     verify: "{{ exchange_roll_verify_package }}"
-    call: "{{ exchange_roll_call }}"
+    call: "{{ exchange_roll_call }}" # Tells the module whether the task above has already prompted the operator.
     step: "{{ exchange55_server_addon }}"
+  # exchange_roll reads from this result whether a prompt for the operator is open.
   register: exchange_roll_asked # noqa: var-naming[no-role-prefix]

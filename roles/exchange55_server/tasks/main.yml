@@ -3,22 +3,24 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # A single server with Exchange 5.5 (KB 328839).
-# A task runs if the plan has its step for this server (exchange_roll_todo), so a rerun skips what is done.
+# exchange_roll_todo holds the steps that this server still needs, by name. A task runs only if its step is there. The
+# option `step` passes the planned step to the module, for the change record.
 # After a failure: put_back.yml.
 
-# If your own playbook calls this role, it has no steps yet. exchange_roll then calls it again, with those of the plan.
-- name: Add the lock, the health checks and the rescue
+# exchange_roll_todo is undefined if your own playbook calls this role directly. exchange_roll then calls the role a
+# second time, with the planned steps.
+- name: On a direct call, run this role inside exchange_roll, which adds the lock, health checks and rescue
   ansible.builtin.include_role:
     name: mailops.exchange.exchange_roll
     tasks_from: standalone
     rolespec_validate: false
   when: exchange_roll_todo is undefined
 
-- name: End the role, if that has run the procedure
+- name: End the direct call, because exchange_roll has already run the tasks below
   ansible.builtin.meta: end_role
   when: exchange_roll_todo is undefined
 
-# Before anything is stopped, so that the backup is not forgotten if the run is interrupted after the installation.
+# Saved before the installation, so that an interrupted run cannot lose the reminder.
 - name: Save that a full backup will be due after the service pack
   mailops.exchange.backup_due:
     state: begun
@@ -31,8 +33,8 @@
     step: "{{ exchange_roll_todo.resume_optimize }}"
   when: exchange_roll_todo.resume_optimize is defined
 
-# Mail flows while the run waits for an operator, so a mail scanner (`until_setup`) runs until Setup begins. If custom
-# tasks replace the installation, it is stopped now.
+# Mail still flows while the run waits for an operator to start Setup, so the mail scanners listed in `until_setup` keep
+# running until then. If the site's own tasks replace the step install_update, all agents stop now.
 - name: Stop antivirus and backup agents
   mailops.exchange.interfering_services:
     state: stopped
@@ -49,15 +51,16 @@
     update: "{{ exchange_roll_todo.optimizer_due }}"
   when: exchange_roll_todo.optimizer_due is defined and not exchange_roll_check_mode
 
-# `noted` only saves them: an operator stops them right before Setup (Q235978), so that mail runs until somebody is
-# there.
+# The Exchange services must be stopped before Setup (Q235978). If an operator runs Setup, the operator also stops them,
+# so that mail flows until then. The state `noted` only saves the list of running services.
 - name: Save which Exchange services run, and stop them for an unattended service pack
   mailops.exchange.exchange_services:
-    state: >-
-      {{ 'noted'
-         if exchange_roll_todo.stop_exchange.by_hand is defined and 'install_update' not in exchange_roll_step_tasks
-         else 'stopped' }}
+    state: "{{ 'noted' if exchange55_server_operator_runs_setup else 'stopped' }}"
     step: "{{ exchange_roll_todo.stop_exchange }}"
+  vars:
+    # Setup is planned as manual, and the site's own tasks do not replace the installation.
+    exchange55_server_operator_runs_setup: >-
+      {{ exchange_roll_todo.stop_exchange.by_hand is defined and 'install_update' not in exchange_roll_step_tasks }}
   when: exchange_roll_todo.stop_exchange is defined
 
 - name: Install the service pack (update_install)
@@ -76,7 +79,8 @@
     step: "{{ exchange_roll_todo.start_exchange }}"
   when: exchange_roll_todo.start_exchange is defined
 
-# A hotfix stops and starts the services itself (KB 257946). If it is interrupted, they are started from this state file.
+# A hotfix stops and starts the services itself (KB 257946), but an interrupted hotfix leaves them stopped. `installs`
+# is defined if the next task installs a hotfix, rather than only restarting the server.
 - name: Save which Exchange services run before the hotfixes
   mailops.exchange.exchange_services:
     state: noted
@@ -97,15 +101,15 @@
     state: restored
   when: *exchange55_server_hotfixes
 
-# A scanner may need a running store, so exchange_roll repeats a failed start when one runs here.
-- name: Start antivirus and backup agents now, unless another installer follows (interfering_services)
+# A virus scanner can fail without the Information Store. exchange_roll then retries once the store is running.
+- name: Start antivirus and backup agents early, if no other installer follows (interfering_services)
   ansible.builtin.include_role:
     name: mailops.exchange.exchange_roll
     tasks_from: start_agents
     rolespec_validate: false
   when: exchange_roll_todo.start_services_first is defined
 
-- name: Start the Exchange services that ran before, and did not come back
+- name: Before the version check, start the Exchange services that the update has left stopped
   mailops.exchange.service_start:
   when: exchange_roll_todo.verify_host is defined and not exchange_roll_check_mode
 
@@ -113,17 +117,20 @@
   mailops.exchange.exchange_info:
     updates: "{{ exchange_roll_updates }}"
     step: "{{ exchange_roll_todo.verify_host }}"
+  # exchange_roll reads this result to track the server's progress.
   register: exchange_roll_verified # noqa: var-naming[no-role-prefix]
   when: exchange_roll_todo.verify_host is defined
 
-# Q271824 requires it after every service pack. Without the site's answers, it becomes a follow-up task.
+# Q271824 requires the Optimizer after every service pack. If the site has not configured answers for the Optimizer, the
+# change record lists it as a follow-up task instead.
 - name: Run the Performance Optimizer
   mailops.exchange.performance_optimizer:
     state: run
     step: "{{ exchange_roll_todo.optimize }}"
   when: exchange_roll_todo.optimize is defined
 
-# The service pack does not include them. Without their files, they become follow-up tasks.
+# Setup of the service pack does not upgrade these add-ons. If an add-on's files are missing, the change record lists
+# its upgrade as a follow-up task instead.
 - name: Upgrade Mailbox Manager and InterOrg Replication
   ansible.builtin.include_tasks: addon.yml
   loop: "{{ exchange_roll_todo.update_addon | default([]) }}"
@@ -138,7 +145,7 @@
     rolespec_validate: false
   when: exchange_roll_todo.upgrade_connector is defined
 
-- name: Start antivirus and backup agents, unless that came earlier
+- name: Start antivirus and backup agents, if their start was not planned earlier
   mailops.exchange.interfering_services:
     state: restored
     step: "{{ exchange_roll_todo.start_services }}"

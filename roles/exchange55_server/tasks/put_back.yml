@@ -1,15 +1,16 @@
 ---
-# After a failure: starts Exchange, including Key Management Server, then the other stopped services. A service that
-# does not start does not prevent the others. If an installer is still running, the server stays as it is, and the next
-# run continues. `step` describes a task for the change record.
+# After a failure: starts Exchange, including Key Management Server, then the other stopped services. The nested
+# `always` sections try each start even if the previous start has failed. If an installer is still running, nothing is
+# started, and the next run continues the update.
+# The option `step` only labels a task in the change record. exchange_roll_put_back holds the label's common fields.
 
 - name: Check whether the installer is still running
   mailops.exchange.exchange_info:
     updates: "{{ exchange_roll_updates }}"
   register: exchange55_server_left
 
-# Only if no installer is running, or about to start (`armed`).
-- name: Restore what can be restored
+# `select` drops the empty entries. An installer in the phase `armed` is about to start.
+- name: Start the stopped services, if no installer is running or about to start
   when: >-
     exchange55_server_left.installations.values()
     | select
@@ -30,10 +31,10 @@
             step: "{{ exchange_roll_put_back | combine({'step': 'start_exchange', 'object': inventory_hostname}) }}"
 
       always:
-        - name: Start the other services that were stopped
+        - name: Start the antivirus and backup agents again
           ansible.builtin.include_role:
             name: mailops.exchange.exchange_roll
             tasks_from: put_back
             rolespec_validate: false
           vars:
-            exchange_roll_installer_ended: true
+            exchange_roll_installer_ended: true # Checked above, so the included file skips its own check.
