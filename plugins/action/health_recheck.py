@@ -115,6 +115,8 @@ def _with_last_checks(
 
     if "verify_host" in checks and not health["problem"]:
         exchange = read_exchange(session)
+        if not recovery.mail:
+            health = {**health, "unverified": exchange}
         if found := verification.find_problem(session.host, exchange, omits_custom_tasks=options["own_verification"]):
             problem, remedy = found
             return {**health, "problem": problem, "remedy": remedy}

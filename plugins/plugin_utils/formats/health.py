@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from typing import Literal, NotRequired, TypedDict
 
+from .host import Exchange
 from .results import Result
 
 WebCure = Literal["reinstall", "repair"]
@@ -35,6 +36,8 @@ class FailedHealth(TypedDict):
     """The host or its virtual servers, if their mail test has failed. Only ``apply`` can repeat it."""
     unchecked: NotRequired[list[str]]
     """The checks at the end of its update that ``apply`` has yet to run."""
+    unverified: NotRequired[Exchange]
+    """The facts of an excluded server that has failed no health check or mail test. Its installer may have failed."""
 
 
 class RecheckResult(Result, total=False):

@@ -12,7 +12,7 @@ from ..formats.health import FailedHealth
 from ..formats.host import HostFacts
 from ..formats.states import STARTED_PHASES, PoolState
 from ..formats.update import Update
-from ..updates import security
+from ..updates import levels, security
 from ..updates.kinds import kind_of
 from ..updates.missing_releases import release_name
 from ..updates.saved_progress import is_drained_by_run
@@ -31,7 +31,7 @@ _CHECKS_FOLLOW = "The playbook apply makes these checks before another server ge
 def earlier_health(view: View) -> Iterator[Finding]:
     """Check that no updated server still fails a health check that is set to stop."""
     for host, health in view.failed_health.items():
-        if _has_new_package(view, health):
+        if _has_new_package(view, health) or _lacks_its_update(view, health):
             continue
         if health["problem"]:
             waiting = _waiting_hosts(view, health)
@@ -155,6 +155,16 @@ def _has_new_package(view: View, health: FailedHealth) -> bool:
     security_updates = [update for update in view.updates if kind_of(update).is_security_update]
     newest = security.newest_for_build(security_updates, health["build"])
     return newest is not None and _is_new_for(newest, health["build"])
+
+
+def _lacks_its_update(view: View, health: FailedHealth) -> bool:
+    """Return whether an excluded server still needs its update. Then its last checks follow the next attempt."""
+    if "unverified" not in health:
+        return False
+    level = levels.Level.of(health["unverified"])
+    tried = [update for update in view.updates if update["id"] in health["updates"]]
+    # Windows may decline an update of its own, because it has a later one.
+    return any(kind_of(update).is_for_exchange and not levels.has_update(update, level) for update in tried)
 
 
 def _is_new_for(update: Update, build: object) -> bool:

@@ -54,6 +54,34 @@ def test_a_repaired_server_gets_its_mail_test(tmp_path: Path, generation: str, s
         assert site.type("apply -e mailops_exchange_mail_failure=continue").run.outcome == "done"
 
 
+def test_a_limit_leads_past_a_server_whose_installer_has_failed(tmp_path: Path) -> None:
+    with site_of(tmp_path, two_servers("2003")) as site:
+        failing_step("verify_host")(site)
+        site.cure()
+        injected("install", "exit", code=1603)(site)
+        assert site.type("apply").run.outcome == "stopped"
+
+        assert site.type("apply --limit ex2").run.outcome == "done"
+        assert site.installed == ["ex1", "ex2"]
+
+
+@pytest.mark.parametrize(("since", "installed"), [("ever", ["ex1", "ex2"]), ("the update", ["ex1"])])
+def test_an_excluded_server_holds_others_only_if_it_has_begun_to_refuse_mail(
+    tmp_path: Path, since: str, installed: list[str]
+) -> None:
+    with site_of(tmp_path, two_servers("2003", mail_test=MAILBOX)) as site:
+        if since == "ever":
+            site.settings["mailops_exchange_mail_test"] = "nobody@elsewhere.example"
+        else:
+            injected("mail", "refuse")(site)
+        site.at_first("installer_ended", lambda unused: kill(site.lab))
+        assert site.lab.run(extra=site.settings).killed
+        site.lab.settle()
+
+        site.type("apply --limit ex2")
+        assert site.installed == installed
+
+
 def test_an_approved_run_is_finished_beside_a_server_that_has_always_refused_the_address(tmp_path: Path) -> None:
     settings = {**CANARY, "mailops_exchange_mail_test": "nobody@elsewhere.example"}
     with site_of(tmp_path, two_servers("2003", mail_test=MAILBOX), settings) as site:
