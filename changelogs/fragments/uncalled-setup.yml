@@ -1,5 +1,8 @@
 bugfixes:
   - >-
+    apply - custom tasks that replace ``restart_host`` and end with the original step no longer restart a server twice if the
+    restart was already pending, as in a rerun.
+  - >-
     apply - custom tasks that replace ``install_update`` no longer cause a needless restart, or a follow-up task about an
     unchecked Setup. An update with ``restart: always`` still gets its restart.
   - >-

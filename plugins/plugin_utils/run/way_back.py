@@ -133,7 +133,9 @@ def _needs_by_reading(now: HostFacts, attempt: Attempt) -> _Needs:
     # A computer with only the management tools has no maintenance mode, so only its installer's result counts.
     installer_wants_restart = attempt.begun and saved_progress(now).restart_pending
     restarts_for_installer = installer_wants_restart and not now["exchange"].get("unfinished_setup")
-    return _Needs(restarts=work["restart_pending"] or restarts_for_installer)
+    # Custom tasks may make the restart before the original step does.
+    boot_time = now["exchange"].get("boot_time") or ""
+    return _Needs(restarts=work["restart_pending"] or restarts_for_installer, boot_time=boot_time)
 
 
 def _needs_without_reading(before: HostFacts, attempt: Attempt) -> _Needs:

@@ -72,6 +72,7 @@ def test_the_way_back(case: str) -> None:
         pytest.param(UNREAD, {**FAILED, "details": {"over": True}, "boot_time": "second"}, "", id="failed"),
         pytest.param(UNREAD, {"next": {}, "boot_time": "second"}, "", id="between two rounds"),
         pytest.param(read(restart=True), {"changed": True, "boot_time": "second"}, "", id="Windows asks again"),
+        pytest.param(read(restart=True, boot_time="third"), FAILED, "third", id="just read"),
     ],
 )
 def test_a_later_boot_replaces_only_a_restart_that_was_due_before(now: Any, installed: Any, boot_time: str) -> None:
