@@ -7,6 +7,8 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
+UPTIME_WRAP_SECONDS = 2**32 / 1000.0
+"""After these 49.7 days, the uptime that RPC returns begins again at zero."""
 _TOLERANCE_SECONDS = 30.0
 """More than two readings of the same start differ by, and less than any restart takes."""
 
@@ -35,6 +37,14 @@ def is_restart(earlier: WindowsStart, later: WindowsStart) -> bool:
         return False
     if earlier.uptime is None:
         return True
+    if _differs_by_one_wrap(later.at - earlier.at, earlier.uptime):
+        return False
     if later.uptime is not None and later.uptime < earlier.uptime:
         return True
     return abs(later.at - earlier.at) >= earlier.uptime / 2
+
+
+def _differs_by_one_wrap(shift: float, earlier_uptime: float) -> bool:
+    """Return whether the earlier reading has counted one more wrap, as release 1.10.0 did after a corrected clock."""
+    began_before_earlier_reading = shift < earlier_uptime - _TOLERANCE_SECONDS
+    return began_before_earlier_reading and abs(shift - UPTIME_WRAP_SECONDS) <= _TOLERANCE_SECONDS

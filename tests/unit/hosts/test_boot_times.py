@@ -22,11 +22,15 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.un
 
 START = 1795340000
 DAY = 86400
+WRAP = 2**32 // 1000
 READINGS = [
     pytest.param(DAY, 2, DAY + 60, False, id="two readings"),
     pytest.param(DAY, 45, DAY + 60, False, id="clock set ahead"),
     pytest.param(DAY, -360, DAY + 60, False, id="clock set back"),
     pytest.param(49 * DAY, 0, 50 * DAY, False, id="the counter of Windows 2000 wraps"),
+    pytest.param(WRAP + DAY, WRAP, DAY + 60, False, id="1.10.0 has saved a wrap too many"),
+    pytest.param(WRAP + DAY, WRAP + DAY + 300, 60, True, id="restart after such a stamp"),
+    pytest.param(WRAP - 300, WRAP, 60, True, id="restart after 49.7 days"),
     pytest.param(DAY, DAY + 300, 60, True, id="restart"),
     pytest.param(3900, 400, 60, True, id="restart with the clock an hour back"),
     pytest.param(120, 400, 600, True, id="second restart that is seen late"),
