@@ -195,6 +195,7 @@ def _with_server_facts(
         "services": None,
         "administrators": _read_or_report("administrators", problems, session.administrators),
         "rights": "unknown",
+        "over_rpc": not session.uses_console_programs,
         "pending_restart": None,
         "waiting_files": None,
         "code_page": None,

@@ -539,6 +539,8 @@ class PreflightFacts(TypedDict, total=False):
     """The account of its jobs, which ``host_info`` adds."""
     rights: str
     """administrator, none or unknown."""
+    over_rpc: bool
+    """Whether its connection is ``mailops.exchange.rpc``."""
     administrators: list[str] | None
     services: dict[str, ServiceFacts] | None
     drives: dict[str, Drive]

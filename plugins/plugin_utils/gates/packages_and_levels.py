@@ -288,8 +288,8 @@ def _wrong_log_path(view: View, host: str, update: Update) -> _Objection | None:
     """Return why the installer's log could not be read, or None."""
     if "log_path_source" not in update or update not in view.chain(host) or view.progress(host).installing:
         return None
-    system = view.readable_hosts[host]["exchange"]["os"].get("name")
-    problem = find_log_path_problem(update, system=system, by_job=view.is_installed_by_job(host, update))
+    over_rpc = view.facts(host).get("over_rpc", False)
+    problem = find_log_path_problem(update, over_rpc=over_rpc, by_job=view.is_installed_by_job(host, update))
     if problem is None:
         return None
     only_warns = problem.only_warns or view.is_replaced(host, "install_update")

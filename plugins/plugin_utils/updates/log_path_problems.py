@@ -9,10 +9,9 @@ import re
 from typing import NamedTuple
 
 from ..formats.update import Update
+from ..wording.commands import NOT_IN_COMMAND_LINE
 from .hotfix_log import SYSTEM_ROOT, effective_log_path
-from .procedures import SYSTEMS_WITHOUT_SC
 
-_NOT_IN_COMMAND_LINE = re.compile(r'["%!\x00-\x1f\x7f]')
 _FILE_ON_DRIVE = re.compile(r'(?:[A-Za-z]:|\{(?:folder|exchange|drive)\})[\\/][^"*?<>|\x00-\x1f]*[^"*?<>|\x00-\x1f\\/]')
 _REMEDY = (
     r"Write the full path of the log in single quotes, such as 'C:\Logs\fix.log'. It may begin with %SystemRoot% or "
@@ -29,18 +28,16 @@ class LogPathProblem(NamedTuple):
     """True if the update can be installed, although its log may not be found."""
 
 
-def find_log_path_problem(update: Update, *, system: str | None = None, by_job: bool = True) -> LogPathProblem | None:
-    """Return the problem on a server with that version of Windows, or None."""
+def find_log_path_problem(update: Update, *, over_rpc: bool = False, by_job: bool = True) -> LogPathProblem | None:
+    """Return the problem, or None. ``over_rpc``: the log is read by SMB, so only a job has it in a command line."""
     path = re.sub(f"^{SYSTEM_ROOT}", "C:", effective_log_path(update) or "")
     key = ": ".join(filter(None, [update.get("log_path_source"), f"{update['id']}.log.path"]))
-    # These have no WinRM either, so only a job has the path in a command line.
-    is_read_by_smb = system in SYSTEMS_WITHOUT_SC
 
-    character = _NOT_IN_COMMAND_LINE.search(path)
-    if character and (by_job or not is_read_by_smb):
+    character = NOT_IN_COMMAND_LINE.search(path)
+    if character and (by_job or not over_rpc):
         what = f"{key} contains {character[0]!r}, which cannot be passed to a Windows command line"
         return LogPathProblem(what, _REMEDY, only_warns=False)
     if path and not _FILE_ON_DRIVE.fullmatch(path):
         what = f"{key} is not the full path of a file on a drive of the server"
-        return LogPathProblem(what, _REMEDY, only_warns=not is_read_by_smb)
+        return LogPathProblem(what, _REMEDY, only_warns=not over_rpc)
     return None

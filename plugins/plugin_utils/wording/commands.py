@@ -11,6 +11,8 @@ from __future__ import annotations
 import re
 import shlex
 
+NOT_IN_COMMAND_LINE = re.compile(r'["%!\x00-\x1f\x7f]')
+"""The characters that cmd.exe interprets even between quotes."""
 _NEEDS_NO_QUOTES = re.compile(r"[\w.,:/@+-]*")
 _SPECIAL_TO_ANSIBLE = re.compile(r"""[{}#'"\\]""")
 """Templates, their header ``#jinja2:``, and what ends or escapes a quoted value."""

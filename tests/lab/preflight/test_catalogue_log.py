@@ -17,9 +17,9 @@ SP2 = "exchange2003-sp2"
 UNUSABLE = {"path": r"%TEMP%\own.log"}
 
 
-def apply(folder, update, logs, *faults, method="auto"):
+def apply(folder, update, logs, *faults, method="auto", channel="winrm"):
     """Run apply with these keys log, by update."""
-    server = {"service_pack": 2 if update == HOTFIX else 1, "hotfixes": ["KB831464"]}
+    server = {"service_pack": 2 if update == HOTFIX else 1, "hotfixes": ["KB831464"], "channel": channel}
     settings = QUICK | {"mailops_exchange_setup_method": method}
     with calm_bench(folder, {"update": update, "hosts": {"ex1": server}}, *faults, extra=settings) as lab:
         file = folder / "catalogue.yml"
@@ -39,6 +39,12 @@ def test_windir_and_an_exclamation_mark_work_beside_an_unused_wrong_path(tmp_pat
     log = {"path": r"%windir%\KB912442.log", "failure": ["Installation failed!"]}
     run = apply(tmp_path, HOTFIX, {HOTFIX: log, "exchange55-sp4": UNUSABLE})
     assert run.outcome == "done", problems(run)
+
+
+@pytest.mark.parametrize(("path", "outcome"), [(r"C:\own!.log", "done"), ("own.log", "refused")])
+def test_an_operators_log_is_read_by_smb_over_rpc(tmp_path, path, outcome):
+    run = apply(tmp_path, HOTFIX, {HOTFIX: {"path": path}}, method="operator", channel="rpc")
+    assert run.outcome == outcome, problems(run)
 
 
 @pytest.mark.parametrize("method", ["command", "operator"])

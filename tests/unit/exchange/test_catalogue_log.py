@@ -56,30 +56,30 @@ def test_each_name_of_the_windows_folder_works(tmp_path, variable):
 
 
 @pytest.mark.parametrize(
-    ("path", "system", "by_job", "only_warns"),
+    ("path", "channel", "by_job", "only_warns"),
     [
-        (r"%TEMP%\own.log", "server2003", False, False),
-        (r"%TEMP%\own.log", "2000", False, False),
-        (r"%windir%\%COMPUTERNAME%.log", "server2003", True, False),
-        (r"C:\own!.log", "server2003", True, False),
-        (r"C:\own!.log", "2000", True, False),
-        (r"\\files\logs\own.log", "nt4", True, False),
-        ("own.log", "2000", True, False),
-        ("own.log", "server2003", True, True),
-        ("C:\\Logs\\", "server2003", True, True),
+        (r"%TEMP%\own.log", "winrm", False, False),
+        (r"%TEMP%\own.log", "rpc", False, False),
+        (r"%windir%\%COMPUTERNAME%.log", "winrm", True, False),
+        (r"C:\own!.log", "winrm", True, False),
+        (r"C:\own!.log", "rpc", True, False),
+        (r"\\files\logs\own.log", "rpc", True, False),
+        ("own.log", "rpc", True, False),
+        ("own.log", "winrm", True, True),
+        ("C:\\Logs\\", "winrm", True, True),
     ],
 )
-def test_a_wrong_path_loads_and_is_reported_with_file_and_key(tmp_path, path, system, by_job, only_warns):
+def test_a_wrong_path_loads_and_is_reported_with_file_and_key(tmp_path, path, channel, by_job, only_warns):
     update = loaded(tmp_path, {"log": {"path": path}}, {"minutes": 5})
-    problem = find_log_path_problem(update, system=system, by_job=by_job)
+    problem = find_log_path_problem(update, over_rpc=channel == "rpc", by_job=by_job)
     assert problem.what.startswith(str(tmp_path / "site0.yml"))
     assert f"{SP2}.log.path" in problem.what
     assert problem.only_warns == only_warns
 
 
-def test_an_operators_log_needs_no_command_line_on_windows_2000(tmp_path):
+def test_an_operators_log_needs_no_command_line_over_rpc(tmp_path):
     update = loaded(tmp_path, {"log": {"path": r"C:\own!.log"}})
-    assert find_log_path_problem(update, system="2000", by_job=False) is None
+    assert find_log_path_problem(update, over_rpc=True, by_job=False) is None
 
 
 def test_no_built_in_path_has_a_problem():

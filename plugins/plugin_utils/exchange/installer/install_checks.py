@@ -34,7 +34,7 @@ SERVICES = (CLUSTER_SERVICE, REPLICATION_SERVICE)
 def check_applies(session: Session, installer: Installer, exchange: Exchange) -> None:
     """Raise Refused if an update is not for the host, or its log cannot be read there."""
     update = installer.update
-    problem = find_log_path_problem(update, system=exchange["os"].get("name"), by_job=False)
+    problem = find_log_path_problem(update, over_rpc=not session.uses_console_programs, by_job=False)
     if problem and not problem.only_warns:
         raise Refused(problem.what, remedy=problem.remedy)
     if not_applicable := levels.not_applicable_reason(update, exchange, session.host):

@@ -16,13 +16,13 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Sequence
 
+from ...wording.commands import NOT_IN_COMMAND_LINE
 from ..errors import Refused
 
 LINE_LIMIT = 8000
 """Maximum length of our lines. cmd.exe accepts 8191 characters on Server 2003 (Microsoft, "command line string
 limitation")."""
 
-_FORBIDDEN = re.compile(r'["%!\x00-\x1f\x7f]')
 _PLAIN = re.compile(r"[A-Za-z0-9_.:\\/=+-]+\Z")
 _SPECIAL = frozenset('&|<>^()"!')
 
@@ -36,7 +36,7 @@ class Raw(str):
 def check_name(value: str, what: str = "name") -> str:
     """Return a value that is safe in a command line, or raise Refused with the reason."""
     text = str(value)
-    forbidden = _FORBIDDEN.search(text)
+    forbidden = NOT_IN_COMMAND_LINE.search(text)
     if forbidden:
         found_character = forbidden.group()
         character = found_character if found_character.isprintable() else f"character 0x{ord(found_character):02x}"
@@ -49,7 +49,7 @@ def check_name(value: str, what: str = "name") -> str:
 
 def longest_safe_part(text: str) -> str:
     """Return the longest part of a text that ``check_name`` accepts. It may be empty."""
-    parts: list[str] = _FORBIDDEN.split(text)
+    parts: list[str] = NOT_IN_COMMAND_LINE.split(text)
     return max(parts, key=len)
 
 
@@ -93,7 +93,7 @@ def secret(value: str) -> Raw:
             "a password contains a line break or another control character and cannot be passed to Windows",
             remedy="look for a stray line break in the vaulted value",
         )
-    if not _FORBIDDEN.search(text):
+    if not NOT_IN_COMMAND_LINE.search(text):
         return quote(text)
     # Double the backslashes before a quotation mark and at the end, because parsers of arguments halve them.
     inner = re.sub(r'(\\*)"', r'\1\1\\"', text)
