@@ -6,16 +6,19 @@
 # Runs the last checks of a server that has just been updated, and then the site's hook after_turn. A failure here keeps
 # the next server from beginning. update_server.yml includes this after the health check.
 # exchange_roll_checks says which checks are due, including those that an earlier run has not finished.
+# exchange_roll_turn is this server's part of the plan.
 
-# That run has stopped before the step verify_host passed. 'last': it is repeated here, not in before_server.yml.
+# The earlier run stopped before the step verify_host had passed.
 - name: Verify a server that an earlier run has updated
   ansible.builtin.include_tasks: run/verify_again.yml
-  when: exchange_roll_checks.verifies == 'last'
+  vars:
+    exchange_roll_verify_after_procedure: "{{ exchange_roll_checks.verifies == 'last' }}"
+  when: exchange_roll_verify_after_procedure
 
 - name: Send a test message through the server
   ansible.builtin.import_tasks: mail.yml
 
-# That server is the canary. Any difference from the plan stops the run before a second one is changed.
+# The first server of its kind is the canary. If it differs from the plan, the run stops before the next server.
 - name: Check that the first server of its kind is as planned
   ansible.builtin.import_tasks: run/canary.yml
 
@@ -42,5 +45,5 @@
   ansible.builtin.include_tasks: hook.yml
   vars:
     exchange_roll_hook: after_turn
-    exchange_roll_saved_on: ["{{ inventory_hostname }}"]
+    exchange_roll_saved_on: ["{{ inventory_hostname }}"] # Its state file lists the hook until the hook has run.
   when: "'after_turn' in exchange_roll_hooks"

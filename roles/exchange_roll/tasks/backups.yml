@@ -10,8 +10,9 @@
 - name: Check whether the full backup after the service pack is still due
   mailops.exchange.backup_due:
     state: "{{ exchange_roll_backup_state | default('due') }}"
+    # The newest backups that the other nodes have logged
     elsewhere: "{{ exchange_roll_peers | map(attribute='backup_due') | select | map(attribute='newest') }}"
-    statements: "{{ exchange_roll_statements }}"
+    statements: "{{ exchange_roll_statements }}" # What the operator has confirmed
     optimizer_ran: >-
       {{ exchange_roll_peers
          | selectattr('optimizer_by_hand')
@@ -20,9 +21,11 @@
     reach_timeout: "{{ exchange_roll_reach_timeout }}"
   vars:
     exchange_roll_peers: "{{ exchange_roll_cluster_peers | map('extract', hostvars, 'exchange_roll_facts') }}"
+    exchange_roll_service_pack_has_follow_ups: >-
+      {{ exchange_roll_facts.backup_due is mapping or exchange_roll_facts.optimizer_by_hand is mapping }}
   register: exchange_roll_backup_seen
   when:
-    - exchange_roll_facts.backup_due is mapping or exchange_roll_facts.optimizer_by_hand is mapping
+    - exchange_roll_service_pack_has_follow_ups
     - not exchange_roll_server.without_store # A front-end with a disabled store needs no backup.
 
 - name: List the follow-up tasks

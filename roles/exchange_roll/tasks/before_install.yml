@@ -5,6 +5,7 @@
 # Internal task file.
 # Runs right before one update is installed: stops if another server has failed meanwhile, runs the site's hook
 # before_installation, and pages the operator for a manual Setup. install.yml includes this.
+# exchange_roll_current is the plan, and exchange_roll_turn this server's part of it.
 # Parameters: exchange_roll_this_update, which has this server's steps for that update. A key is there only if it
 # applies: without `install_update` only a restart is left, and `first` marks the server's first update.
 
@@ -15,7 +16,7 @@
     - exchange_roll_this_update.shares_restart is defined
     - exchange_roll_installed.restart_required | default(false, true)
 
-# Other hosts of the wave may have failed since this one began. A running installer is waited for in any case.
+# Another server of this wave may have failed since this server's update began.
 - name: Stop if another server has failed
   ansible.builtin.fail:
     msg: >-
@@ -23,13 +24,13 @@
       {{ exchange_roll_progress.failed_or_dropped_out | join(', ') }}.
   when:
     - exchange_roll_this_update.first is defined
-    - exchange_roll_turn.install
-    - not exchange_roll_under_way # An update that an earlier run has begun is finished.
-    - exchange_roll_current.waves[exchange_roll_turn.wave] | length > 1
+    - exchange_roll_turn.install # The plan installs something on this server.
+    - not exchange_roll_under_way # An update that an earlier run has begun is finished in any case.
+    - exchange_roll_current.waves[exchange_roll_turn.wave] | length > 1 # The wave has other servers.
     - exchange_roll_progress.failed_or_dropped_out | length > 0
 
 - name: Stop the Cluster service, if the previous restart has started it
-  ansible.builtin.include_tasks: "{{ exchange_roll_step_file }}"
+  ansible.builtin.include_tasks: "{{ exchange_roll_step_file }}" # steps/stop_cluster_service.yml, or the site's tasks
   vars:
     exchange_roll_steps: ["{{ exchange_roll_this_update.stop_cluster_service }}"]
   when: exchange_roll_this_update.stop_cluster_service is defined
@@ -60,7 +61,7 @@
     exchange_roll_steps: ["{{ exchange_roll_this_update.install_update }}"]
   when: exchange_roll_this_update.install_update is defined and 'before_installation' in exchange_roll_hooks
 
-# `beside` lists the nodes whose work could interfere with this Setup. It is empty for all other versions.
+# `beside` lists the nodes whose work could interfere with this Setup. It is empty except with Exchange 5.5.
 - name: Read what the other nodes of an Exchange 5.5 cluster are doing
   mailops.exchange.update_install:
     update: "{{ exchange_roll_this_update.install_update.object }}"
@@ -80,5 +81,5 @@
     exchange_roll_steps: ["{{ exchange_roll_this_update.install_update }}"]
   when:
     - exchange_roll_this_update.install_update is defined
-    - exchange_roll_pages
-    - "'install_update' not in exchange_roll_step_tasks"
+    - exchange_roll_pages # The site has a hook that pages the operator.
+    - "'install_update' not in exchange_roll_step_tasks" # No custom tasks replace Setup.

@@ -3,9 +3,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# Reads each server before the run waits for its maintenance window. It returns servers to service that an interrupted
-# run has left, and stops now for what would stop the run later: a wrong password must not cost the window, and users
-# without mail must not wait for it. window.yml and the role preflight include this.
+# Reads each server before the run waits for its maintenance window. A server that an interrupted run has left out of
+# service returns now, so that its users do not wait for the window. A problem that would stop the run later, such as a
+# wrong password, stops it now. window.yml and the role preflight include this. The filter last_lines adds the run's
+# closing summary to a message.
 
 - name: Log on, and read the server
   ansible.builtin.import_tasks: facts.yml
@@ -23,7 +24,7 @@
       only by finishing that update. So the run does not wait for its maintenance window.{{
         ansible_play_hosts_all | mailops.exchange.last_lines(hostvars, 'must_finish') }}
   vars:
-    stop_cause: must_finish
+    stop_cause: must_finish # For the callback: the change record takes this as the cause of the stop.
   when: exchange_roll_server.must_finish
 
 - name: Stop if the server cannot be read, or a run has left it out of service
@@ -31,17 +32,16 @@
     msg: >-
       {{ inventory_hostname }}: {{ exchange_roll_server.cannot_wait }}{{
         ansible_play_hosts_all | mailops.exchange.last_lines(hostvars) }}
-  when: exchange_roll_server.cannot_wait | length > 0
+  when: exchange_roll_server.cannot_wait | length > 0 # The reason, or empty
 
 - name: Report a server that is out of service for another reason than an interrupted run
   ansible.builtin.debug:
     msg: >-
       {{ inventory_hostname }} is OUT OF SERVICE, and the run leaves it alone.
       {{ exchange_roll_server.left_alone }}
-  when: exchange_roll_server.left_alone | length > 0
+  when: exchange_roll_server.left_alone | length > 0 # The reason, or empty
 
-# A failed host (`dropped_out`) would be missing from the later plays. The plan would refuse `unusable` catalogue files
-# and `harmful` custom tasks. Up to Exchange 2003, only the plan shows where those tasks run.
+# A failed host would be missing from the later plays, and the plan would refuse the catalogue or the custom tasks.
 - name: Stop now instead of at the start of the maintenance window
   ansible.builtin.fail:
     msg: >-
@@ -49,13 +49,19 @@
          ~ exchange_roll_progress.dropped_out | join(', ') ~ '.'
          if exchange_roll_progress.dropped_out
          else (exchange_roll_settings.unusable + exchange_roll_settings.harmful) | join(' ') }}
+  vars:
+    exchange_roll_a_host_has_failed: "{{ exchange_roll_progress.dropped_out | length > 0 }}"
+    exchange_roll_catalogue_is_unusable: "{{ exchange_roll_settings.unusable | default([]) | length > 0 }}"
+    # Up to Exchange 2003 this has to wait for the plan, which shows where the custom tasks run.
+    exchange_roll_custom_tasks_would_harm: >-
+      {{ exchange_roll_settings.harmful | default([]) | length > 0 and exchange_roll_any_2013_or_later }}
   when: >-
-    exchange_roll_progress.dropped_out | length > 0
-    or exchange_roll_settings.unusable | default([]) | length > 0
-    or (exchange_roll_settings.harmful | default([]) | length > 0 and exchange_roll_any_2013_or_later)
+    exchange_roll_a_host_has_failed
+    or exchange_roll_catalogue_is_unusable
+    or exchange_roll_custom_tasks_would_harm
   run_once: true
 
-# `slips` maps each such restriction to its remedy.
+# `slips` maps each command-line option that is meant to restrict the run, but does not, to its remedy.
 - name: Stop if a restriction on the command line has no effect
   ansible.builtin.fail:
     msg: "{{ exchange_roll_settings.slips.items() | map('join', ' ') | join(' ') }}"

@@ -7,7 +7,7 @@
   ansible.builtin.assert:
     that: exchange_roll_has_servers
     quiet: true
-    # Ansible also evaluates this if the check passes. The hint would then parse the whole inventory again.
+    # Ansible evaluates fail_msg even if the check passes. The `if` then skips inventory_hint, which is slow.
     fail_msg: >-
       The inventory has no server for {{ exchange_roll_group }}, so nothing was checked.
       {{ '' if exchange_roll_has_servers

@@ -3,11 +3,12 @@
 # versions, and runs the site's hooks after_wave and after_run. The playbook finish_run imports this, and then
 # last_hook.yml and final_status.yml. A custom task can end a play, so nothing essential follows a hook here.
 # exchange_roll_due_at_end says what is due on this server. An empty value means that there is nothing to do.
+# exchange_roll_current is the plan.
 
-# `meta: end_host` and `meta: end_play` in a custom task run neither `rescue` nor `always`. Only a later play can repair that.
-#   restore        such a task has cut this server's update short
-#   returns        an earlier run has left the server out of service, and this one has not got to it
-#   pool_left_out  the update of its pool of Exchange 2003 front-ends has stopped
+# These keys choose the files:
+#   restore        a custom task has cut this server's update short with end_host or end_play, which skip `rescue`
+#   returns        an earlier run has left the server out of service, and this run has stopped before reaching it
+#   pool_left_out  the update of its pool of Exchange 2003 front-ends has stopped with members out of the pool
 - name: Return a server to service whose update was cut short, in this run or in an earlier one
   ansible.builtin.include_tasks: "{{ exchange_roll_file }}"
   loop: >- # The files to include, usually none
@@ -48,14 +49,15 @@
       ansible.builtin.include_tasks: backups.yml
       vars:
         exchange_roll_backup_state: seen
+      # `backup_open`: the backup or the Performance Optimizer was still due. `complete`: the whole plan is done.
       when: exchange_roll_server.backup_open and exchange_roll_due_at_end.complete and not exchange_roll_check_mode
 
-    # The failover test and the final moves came after the last message.
+    # The failover test and the failback have moved the virtual servers since the last test message.
     - name: Send a test message through the virtual servers on their current nodes
       ansible.builtin.import_tasks: mail.yml
       when:
-        - exchange_roll_cluster | length > 0
-        - exchange_roll_cluster in exchange_roll_current.finish
+        - exchange_roll_cluster | length > 0 # The server is a cluster node.
+        - exchange_roll_cluster in exchange_roll_current.finish # The plan has a failback for its cluster.
         - exchange_roll_due_at_end.complete
 
     # These two run once, on the first server.
@@ -63,6 +65,7 @@
       ansible.builtin.include_tasks: hook.yml
       vars:
         exchange_roll_hook: after_wave
+        # The servers that list it as pending
         exchange_roll_saved_on: "{{ exchange_roll_due_at_end.saved_on.after_wave }}"
         exchange_roll_wave: "{{ exchange_roll_current.waves | length - 1 }}"
       run_once: true
@@ -81,8 +84,9 @@
       ansible.builtin.set_fact:
         exchange_roll_state: "{{ exchange_roll_state | mailops.exchange.host_after('problem', exchange_roll_failure) }}"
 
+# `clears`: nothing has failed, so no rerun needs the state files. `incomplete`: a part of the plan is still open.
 - name: Remove the state files or leave them for the rerun, because your own playbook may end here
   ansible.builtin.include_tasks: run/{{ 'clear' if exchange_roll_due_at_end.clears else 'incomplete' }}.yml
   when:
-    - not exchange_roll_begun_by_start_run
+    - not exchange_roll_begun_by_start_run # After start_run, final_status.yml does this.
     - exchange_roll_due_at_end.clears or exchange_roll_due_at_end.incomplete | length > 0

@@ -12,14 +12,15 @@
   mailops.exchange.host_restart:
     reason: custom tasks
     only_check: true
+  vars:
+    # Up to Exchange 2003, a store that is starting may be upgrading its databases.
+    exchange_roll_store_is_starting: >-
+      {{ exchange_roll_facts.exchange.services.MSExchangeIS.state | default('') == 'start_pending' }}
   when:
     - exchange_roll_step.step | default('') == 'restart_host'
     - exchange_roll_server_was_read
     - not exchange_roll_check_mode
-    # Up to Exchange 2003 the check is for a store that may be upgrading its databases.
-    - >-
-      exchange_roll_is_2013_or_later
-      or exchange_roll_facts.exchange.services.MSExchangeIS.state | default('') == 'start_pending'
+    - exchange_roll_is_2013_or_later or exchange_roll_store_is_starting
 
 - name: Check that no installation is unfinished before the custom tasks end maintenance mode
   mailops.exchange.exchange_info:
@@ -29,9 +30,9 @@
 - name: Check that clients can reach the server
   ansible.builtin.include_tasks: run/pool_check.yml
   when:
-    - exchange_roll_step.step | default('') == 'join_rotation'
-    - not exchange_roll_on_way_back # run/way_back_pool.yml has its own check.
-    - exchange_roll_step.phase | default('') != 'put_back' # A front-end that was not updated needs none.
+    - exchange_roll_step.step | default('') == 'join_rotation' # The step puts the server back into its pool.
+    - not exchange_roll_on_way_back # An unplanned return to service, as after a failure, has its own check.
+    - exchange_roll_step.phase | default('') != 'put_back' # A front-end that returns without its update needs no check.
 
 - name: Run the custom tasks for this step
   ansible.builtin.include_tasks:
@@ -44,7 +45,8 @@
          | map('mailops.exchange.control_file', 'mailops_exchange_step_tasks') }}
   when: exchange_roll_steps | length > 0
 
-# steps/verify_host.yml registers exchange_roll_verified. The topology's role overwrites it when it skips its own check.
+# exchange_roll_verified is set if the custom tasks have included the original steps/verify_host.yml. It is recorded
+# now, because a skipped task of the topology's role registers the same variable later.
 - name: Record that the version has been checked
   ansible.builtin.set_fact:
     exchange_roll_state: "{{ exchange_roll_state | mailops.exchange.host_after('version_checked') }}"

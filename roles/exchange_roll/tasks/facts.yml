@@ -11,8 +11,8 @@
     tasks_from: look
     rolespec_validate: false
   when:
-    - exchange_roll_load_balanced | length > 0
-    - exchange_roll_rotation_method == 'hook'
+    - exchange_roll_load_balanced | length > 0 # The server is in a pool.
+    - exchange_roll_rotation_method == 'hook' # The site's own tasks control the load balancer.
 
 # If a cluster cannot be read, the preflight checks and the plan refuse it with the reason.
 - name: Read the server, its cluster and its services
@@ -36,9 +36,10 @@
          if exchange_roll_host_info.found is defined
          else {'unreachable': exchange_roll_host_info.msg | default('it told nothing'),
                'remedy': exchange_roll_host_info.remedy | default('')} }}
-    exchange_roll_found: *exchange_roll_facts # The name that custom tasks know
-    exchange_roll_rotation: "{{ exchange_roll_host_info.rotation | default(none) }}"
+    exchange_roll_found: *exchange_roll_facts # Custom tasks read the same facts under this name.
+    exchange_roll_rotation: "{{ exchange_roll_host_info.rotation | default(none) }}" # Its state in its pool
 
+# An update in the catalogue can consist of Ansible task files in place of an installer.
 - name: Find out whether the server needs the updates that are task files
   ansible.builtin.include_role:
     name: mailops.exchange.update_tasks

@@ -4,8 +4,8 @@
 ---
 # Internal task file.
 # Sends a test message through an updated server, if the operator has given a test address. after_server.yml imports
-# this, and so does cleanup.yml after a cluster's failback. The next server only begins if mail flows, because the
-# update would have the same effect there.
+# this, and so does cleanup.yml after a cluster's failback. The next server only begins if mail flows, because an
+# update that breaks mail here would break it there, too.
 
 - name: Send a test message, and wait until it arrives
   mailops.exchange.mail_test:
@@ -13,10 +13,10 @@
     failure: "{{ exchange_roll_mail_failure }}"
     updates: "{{ exchange_roll_turn.updates | default([]) }}"
     queues: "{{ exchange_roll_servers.keys() | mailops.exchange.of_hosts(exchange_roll_servers, 'queues', []) }}"
-    # A server that accepted no mail before the update (a firewall, a front-end for the web alone) stops nothing.
+    # Servers that refused mail before the update (a firewall, a front-end for the web alone) do not fail the test.
     closed: "{{ exchange_roll_progress.refusing_mail }}"
     shell: "{{ exchange_roll_shell if exchange_roll_shell.servers else omit }}"
   when:
     - exchange_roll_mail_test | length > 0
-    - not exchange_roll_tools_only
+    - not exchange_roll_tools_only # A host with only the management tools carries no mail.
     - not exchange_roll_check_mode

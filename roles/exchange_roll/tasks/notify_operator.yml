@@ -3,29 +3,29 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# Pages the operator through the site's hook `attention`. It is included before a step that may need work by hand, such
-# as a manual Setup. A module that waits cannot run a hook, so the step first runs here only to show its prompt (the
-# call). If the hook fails, the run continues, because the terminal and the server show the prompt, too.
-# Parameters: exchange_roll_step. steps/install_update.yml also sets exchange_roll_already_called, if it has interrupted
-# its wait to page somebody. The last task then resumes that wait.
+# Pages the operator before a step that may need work by hand, such as a manual Setup. The site's hook `attention` does
+# the paging. A module cannot run a hook while it waits, so the step first runs here only to show its prompt, which is
+# named a call. If paging fails, the run continues, because the terminal and the server show the prompt, too.
+# Parameters: exchange_roll_step, and exchange_roll_already_called if steps/install_update.yml has shown a prompt in the
+# middle of its wait for Setup.
 
 - name: Call the operator, if the step needs one
   ansible.builtin.include_tasks: "steps/{{ exchange_roll_step.step }}.yml"
   vars:
-    exchange_roll_calls_only: true
+    exchange_roll_calls_only: true # The step shows its prompt, and does not wait.
   when: exchange_roll_already_called is undefined
 
 - name: Page the operator
   block:
     - name: Run the custom tasks that page the operator
       ansible.builtin.include_tasks: hook.yml
-      loop: "{{ exchange_roll_called }}"
+      loop: "{{ exchange_roll_called }}" # The prompts that were shown
       loop_control:
         loop_var: exchange_roll_attention
         label: "{{ exchange_roll_attention.computer }}: {{ exchange_roll_attention.task }}"
       vars:
         exchange_roll_hook: attention
-        # Somebody may be paged because the server does not respond.
+        # The lock check must not wait for the server: the page may be about a server that does not respond.
         exchange_roll_lock_timeout: 0
 
   rescue:
@@ -39,5 +39,7 @@
 - name: Continue to wait for the installer
   ansible.builtin.include_tasks: steps/install_update.yml
   vars:
-    exchange_roll_pages: false
-  when: exchange_roll_already_called is defined and exchange_roll_installed.call is defined
+    exchange_roll_pages: false # Do not page a second time.
+    exchange_roll_wait_was_interrupted_to_page: >-
+      {{ exchange_roll_already_called is defined and exchange_roll_installed.call is defined }}
+  when: exchange_roll_wait_was_interrupted_to_page

@@ -3,7 +3,7 @@
 # before_run, and catches up on what earlier runs have left open. start.yml includes this through run/first_tasks.yml.
 # exchange_roll_current is the plan, and exchange_roll_turn this server's part of it.
 
-# No message is sent. A server that refuses mail now is no failure after its update.
+# No message is sent. If a server refuses mail already now, the test after its update does not count that as a failure.
 - name: Check whether the servers accept mail for the test address
   mailops.exchange.mail_test:
     state: asked
@@ -11,8 +11,8 @@
   register: exchange_roll_mail_asked
   when:
     - exchange_roll_mail_test | length > 0
-    - exchange_roll_current.changes
-    - not exchange_roll_tools_only
+    - exchange_roll_current.changes # The plan has work to do.
+    - not exchange_roll_tools_only # A host with only the management tools carries no mail.
 
 - name: Run the hooks that an earlier run has not finished, and save those that end this one
   ansible.builtin.include_tasks: pending_hooks.yml
@@ -28,23 +28,29 @@
     - not exchange_roll_window_closed
   run_once: true
 
+# Up to Exchange 2003, a member of a cluster or pool normally recovers later, in its wave, when its virtual servers are
+# online or it joins its pool. Every other unhealthy server without planned steps recovers here.
 - name: Restore what did not recover after an earlier update
   ansible.builtin.include_role:
     name: mailops.exchange.exchange_recovery
     tasks_from: recover_unhealthy
     rolespec_validate: false
+  vars:
+    exchange_roll_is_in_no_wave: "{{ inventory_hostname not in exchange_roll_current.waves | flatten }}"
+    exchange_roll_has_no_cluster_or_pool: >-
+      {{ not (exchange_roll_turn.cluster | default('', true) or exchange_roll_turn.set | default('', true)) }}
+    # For example, a server of an earlier wave may only begin once this server has passed its checks.
+    exchange_roll_checks_cannot_wait_for_wave: "{{ exchange_roll_checks.at_start }}"
   when:
     - exchange_roll_unhealthy_since_update
-    - exchange_roll_turn.steps | length == 0 # It has no part in the plan, or only joins its pool.
-    # Up to Exchange 2003, a member of a cluster or pool (`set`) that has a wave is checked in that wave instead, when
-    # its virtual servers are online or it joins its pool.
+    - exchange_roll_turn.steps | length == 0
     - >-
       exchange_roll_is_2013_or_later
-      or inventory_hostname not in exchange_roll_current.waves | flatten
-      or not (exchange_roll_turn.cluster | default('', true) or exchange_roll_turn.set | default('', true))
-      or exchange_roll_checks.at_start
+      or exchange_roll_is_in_no_wave
+      or exchange_roll_has_no_cluster_or_pool
+      or exchange_roll_checks_cannot_wait_for_wave
 
-# The preflight checks (`gates`) have chosen the server of the run that repeats each test.
+# exchange_roll_gates has the results of the preflight checks. `tested_by` is the server that repeats a test for `host`.
 - name: Repeat the failed mail tests of servers that --limit excludes
   ansible.builtin.include_tasks: run/mail_elsewhere.yml
   loop: >-
@@ -60,17 +66,20 @@
   ansible.builtin.include_tasks: run/passed_over.yml
   when: exchange_roll_due_at_start.returns
 
-# A new job of AWX has no files of this one, so the first and the last server keep the plan. The rest of an interrupted
-# plan has another digest, and does not replace the approved one.
+# A later AWX job does not have this job's files, so the plan is saved on two servers.
 - name: Save the approved plan for a job that continues it
   mailops.exchange.approved_plan:
     state: present
     plan: "{{ exchange_roll_current }}"
   register: exchange_roll_ignored
   ignore_errors: true # Without the plan, only a relaunch of this job can continue it.
+  vars:
+    # False for the remainder of an interrupted plan, which must not replace the saved plan.
+    exchange_roll_plan_is_the_approved_one: >-
+      {{ exchange_roll_approved_plan in [exchange_roll_current.digest, exchange_roll_current.steps_digest] }}
   when:
-    - exchange_roll_saves_plan
-    - exchange_roll_approved_plan in [exchange_roll_current.digest, exchange_roll_current.steps_digest]
-    - exchange_roll_due_at_start.keeps_plan
+    - exchange_roll_saves_plan # This is an AWX job with an approved plan.
+    - exchange_roll_plan_is_the_approved_one
+    - exchange_roll_due_at_start.keeps_plan # This is the first or the last server of the plan.
     - not exchange_roll_check_mode
     - not exchange_roll_window_closed

@@ -5,6 +5,7 @@
 # Starts the antivirus and backup agents again after a server's update has failed. If an installer is still running,
 # they stay stopped until the next run has seen its end. The roles for Exchange 5.5 to 2003 include this in their own
 # put_back.yml, which restores the rest. No planned step is needed, so this can run at any time.
+# exchange_roll_current is the plan, and exchange_roll_turn this server's part of it.
 # Parameters, both optional:
 #   exchange_roll_installer_ended  the caller has checked that no installer is running
 #   exchange_roll_agents_may_fail  the caller repeats a failed start of the agents
@@ -16,17 +17,21 @@
   when: exchange_roll_installer_ended is undefined
 
 - name: Restore what was stopped
-  when: exchange_roll_installer_ended is defined or not (exchange_roll_reread | mailops.exchange.summary).busy
+  vars:
+    exchange_roll_no_installer_is_running: >-
+      {{ exchange_roll_installer_ended is defined or not (exchange_roll_reread | mailops.exchange.summary).busy }}
+  when: exchange_roll_no_installer_is_running
   block:
     - name: Start antivirus and backup agents again
       mailops.exchange.interfering_services:
         state: restored
+        # How the change record lists this task
         step: "{{ exchange_roll_put_back | combine({'step': 'start_services', 'object': inventory_hostname}) }}"
       register: exchange_roll_agents
       ignore_errors: "{{ exchange_roll_agents_may_fail | default(false) }}"
 
-    # Not in a cluster whose virtual servers get a service pack: their databases are upgraded with them, not with the
-    # node. The next run completes the state file there.
+    # If a cluster's virtual servers get the service pack, the databases are upgraded with the virtual servers, not with
+    # the node. The next run then records the backup.
     - name: Record that a full backup is due, if the service pack was installed
       mailops.exchange.backup_due:
         state: noted
@@ -35,17 +40,24 @@
       loop: "{{ exchange_roll_turn.after | default([]) | selectattr('step', 'eq', 'note_backup_due') }}"
       loop_control:
         label: "{{ item.object }}"
-      when: not exchange_roll_current.virtual_servers[exchange_roll_turn.cluster | default('', true)] | default('', true)
+      vars:
+        exchange_roll_upgrades_no_virtual_server: >-
+          {{ not exchange_roll_current.virtual_servers[exchange_roll_turn.cluster | default('', true)] | default('', true) }}
+      when: exchange_roll_upgrades_no_virtual_server
 
   always:
-    # A state file lists the services that ran before the update, for the rerun to start. The whole list stays if they
-    # may stop again: in a pending restart, or in a Setup that an operator starts after the timeout.
+    # A state file lists the services that ran before the update, so that a rerun can start them. The list must stay
+    # complete while a restart or a late Setup may stop the services again.
     - name: Remove the Exchange services that run again from the list of those to start
       mailops.exchange.service_start:
         after_rescue: true
       register: exchange_roll_ignored
       ignore_errors: true # The whole list stays then.
+      vars:
+        exchange_roll_no_restart_is_pending: >-
+          {{ not (exchange_roll_state.restart_due or (exchange_roll_reread | mailops.exchange.summary).restart_pending) }}
       when:
         - not (exchange_roll_is_2013_or_later or exchange_roll_check_mode)
-        - not (exchange_roll_state.restart_due or (exchange_roll_reread | mailops.exchange.summary).restart_pending)
+        - exchange_roll_no_restart_is_pending
+        # An operator may still start Setup after a timeout.
         - not exchange_roll_installed.details.timed_out | default(false)

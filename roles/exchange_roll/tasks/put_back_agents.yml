@@ -10,10 +10,11 @@
 - name: Start the agents that need the store
   mailops.exchange.interfering_services:
     state: restored
+    # How the change record lists this task
     step: "{{ exchange_roll_put_back | combine({'step': 'start_services', 'host': item, 'object': item}) }}"
   delegate_to: "{{ item }}"
   loop: "{{ [inventory_hostname] + exchange_roll_cluster_peers }}"
-  # put_back.yml has registered the first start on this node, and start_agents.yml a failed one on the others.
+  # The first start has failed: on this node (registered by put_back.yml), or on another node (by start_agents.yml).
   when: >-
     (item == inventory_hostname and exchange_roll_agents.failed | default(false))
     or (item != inventory_hostname and hostvars[item].exchange_roll_failed_start | default({}) | length > 0)

@@ -8,7 +8,7 @@
 
 - name: Put the server back into service as it is
   ansible.builtin.include_role:
-    name: "mailops.exchange.{{ exchange_roll_turn.role }}"
+    name: "mailops.exchange.{{ exchange_roll_turn.role }}" # The role of its topology, such as exchange_dag
     tasks_from: put_back
     rolespec_validate: false
   when: exchange_roll_state.put_back # It is out of service, and must not stay so.

@@ -2,12 +2,12 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Updates one server from a play of your own. The role of a topology (exchange_dag, exchange2003_cluster ...) includes
-# this when your play calls it directly. It wraps main.yml, which only records a failure: here the run ends, and the
-# role fails like any other. The file's name has nothing to do with standalone servers.
+# Updates one server, of any topology, from a play of your own. The role of a topology (exchange_dag,
+# exchange2003_cluster ...) includes this when your play calls that role directly. main.yml does the update, but only
+# records a failure. This file then ends the run, so that the role fails like any other role.
 
 - name: Update the server from your own play
-  # As in the plays of apply, whatever your play or ansible.cfg says.
+  # These keywords override your play and ansible.cfg with the values that the playbook apply uses.
   any_errors_fatal: false
   become: false
   debugger: never
@@ -22,18 +22,18 @@
     - name: Update the server, if it is next in the plan
       ansible.builtin.include_tasks: main.yml
       when:
-        - not exchange_roll_stop_in_wave.stops
+        - not exchange_roll_stop_in_wave.stops # No update has failed, and the check above has accepted the play.
         # The plan has work for this server. If there is no plan, main.yml says so.
         - exchange_roll_current.turns is undefined or inventory_hostname in exchange_roll_current.turns
         - exchange_roll_state.status not in ['updated', 'skipped', 'postponed'] # A play may list several roles.
 
-    # If a custom task includes a missing file, Ansible keeps the host as failed in spite of the rescue. If that is the
-    # whole batch, it would skip the remaining plays.
+    # If a custom task includes a missing file, Ansible counts the host as failed in spite of the rescue. If all hosts
+    # of a batch fail in this way, Ansible skips the remaining plays, including finish_run.
     - name: Keep the servers in the run after a missing include
       ansible.builtin.meta: clear_host_errors
       when:
         - exchange_roll_begun_by_start_run
-        - ansible_play_batch | length == 0
+        - ansible_play_batch | length == 0 # All hosts of the batch have failed.
         - "'updating' not in ansible_play_hosts_all | map('extract', hostvars, ['exchange_roll_state', 'status'])"
 
     - name: Record that the role has no more work on this server

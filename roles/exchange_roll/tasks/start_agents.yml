@@ -6,14 +6,15 @@
 # Starts the antivirus and backup agents after an update, before the Information Store runs. Some agents need the store,
 # so a failure is only recorded, and retry_agents.yml tries again later. The roles for Exchange 5.5 to 2003 include
 # this.
-# Parameters: exchange_roll_todo (this server's steps by name), exchange_roll_step (follows from exchange_roll_steps
-# below).
+# Parameters: exchange_roll_todo (this server's steps by name), exchange_roll_step (the one item of
+# exchange_roll_steps below).
 
 - name: Try to start antivirus and backup agents
   vars:
     exchange_roll_steps: ["{{ exchange_roll_todo.start_services_first }}"]
   block:
     - name: Start antivirus and backup agents
+      # steps/start_services.yml, or the site's replacement
       ansible.builtin.include_tasks: "{{ exchange_roll_step_file }}"
 
   rescue:
@@ -33,4 +34,4 @@
           An agent on {{ inventory_hostname }} has not started, and may need the store.
           The run tries again when the store runs there.
       vars:
-        replaces_failure: true # For the callback: this message takes the place of the failure.
+        replaces_failure: true # The change record drops the failure that this rescue has caught.

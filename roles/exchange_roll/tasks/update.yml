@@ -2,14 +2,15 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Runs the update procedure of one server: calls the role of its topology with its planned steps, in exchange_roll_todo.
-# update_server.yml imports this between the health checks. The role of the front-ends includes it once they are out of
-# their pool, and they are then updated like single servers.
-# Parameters: exchange_roll_stage, optional. The role cluster_node runs only the steps that `free` a node, or `update`
-# it.
+# Runs the update procedure of one server: calls the role of its topology, and passes the planned steps in
+# exchange_roll_todo. update_server.yml imports this between the health checks. The role of a front-end includes it once
+# the front-end is out of its pool.
+# exchange_roll_current is the plan, and exchange_roll_turn this server's part of it.
+# Parameters: exchange_roll_stage, optional, from the role cluster_node. `free` runs only the steps that free a node of
+# its groups, and `update` only the steps that update the node.
 
-# The loop has one item, unless mailops_exchange_step_tasks replaces steps. Then the role runs up to such a step, the
-# custom tasks run, and the role continues.
+# role_steps splits the steps into sections. Normally there is one, which the topology's role runs. A step that the site
+# replaces (mailops_exchange_step_tasks) is a `custom` section, which custom_step.yml runs.
 - name: Run the procedure
   ansible.builtin.include_role:
     name: "mailops.exchange.{{ 'exchange_roll' if exchange_roll_section.custom else exchange_roll_topology_role }}"
@@ -25,10 +26,10 @@
     loop_var: exchange_roll_section
     label: "{{ exchange_roll_turn.role }}"
   vars:
-    # The role that the plan names, such as exchange_dag or exchange2003_cluster
+    # The role that the plan names, such as exchange_dag. Out of its pool, a front-end is updated like a single server.
     exchange_roll_topology_role: "{{ exchange_roll_turn.role | replace('frontend', 'server') }}"
     exchange_roll_todo: "{{ exchange_roll_section.of[inventory_hostname] }}"
-    # This server's part of the plan. Front-ends that are updated in parallel all need the same loop, so they get all.
+    # Ansible runs hosts together only if their loop items are equal, so parallel front-ends each get the whole wave.
     exchange_roll_turns: >-
       {{ exchange_roll_current.waves[exchange_roll_turn.wave] | map('extract', exchange_roll_current.turns) | list
          if exchange_roll_parallel
@@ -37,5 +38,5 @@
 - name: Retry the antivirus and backup agents that could not start without the Information Store
   ansible.builtin.include_tasks: retry_agents.yml
   vars:
-    exchange_roll_agents_of: "{{ exchange_roll_turn.retries_agents_of }}"
+    exchange_roll_agents_of: "{{ exchange_roll_turn.retries_agents_of }}" # The hosts whose agents are retried
   when: exchange_roll_turn.retries_agents_of is defined

@@ -1,8 +1,8 @@
 ---
 # Internal task file.
-# Fails now if the update would be refused in its maintenance window, for example because the backup that the operator
-# has confirmed (`stated`) will be too old by then. So nobody approves it or waits for it in vain. window.yml and the
-# playbook preflight import this.
+# Fails now if the update would be refused in its maintenance window, so that nobody approves it or waits in vain. For
+# example, the confirmed backup may be too old by then. window.yml and the playbook preflight import this.
+# `stated` has the operator's confirmations, and `stated_at` their time.
 
 - name: Check that the update can start in its maintenance window
   ansible.builtin.assert:
