@@ -2,8 +2,8 @@
 # Internal task file.
 # Creates or updates the objects in AWX. awx_setup_objects in vars/main.yml describes them.
 
-# AWX rejects any change to the inputs of a type that is in use, even a label [V, awx/api/serializers.py:
-# CredentialTypeSerializer]. So only a new type gets them.
+# AWX rejects any change to the inputs of a credential type that is in use, even a label (CredentialTypeSerializer in
+# awx/api/serializers.py). So only a new type gets inputs.
 - name: Create the missing credential types
   awx.awx.credential_type:
     name: "{{ item.name }}"
@@ -28,7 +28,7 @@
   vars:
     awx_setup_existing: "{{ awx_setup_types.results | rejectattr('changed') | map(attribute='item.name') | list }}"
 
-# Before the credentials, because Ansible hides their errors together with their passwords.
+# The inventory comes first, so that a general error shows here. In the next task, no_log would hide the message.
 - name: Create the inventory
   awx.awx.inventory:
     name: "{{ item.name }}"
@@ -127,7 +127,7 @@
   loop_control:
     label: "{{ item.name }}"
   register: awx_setup_made
-  # A project of an earlier release lacks these playbooks.
+  # A project from an earlier release lacks these three playbooks. That is no failure: the next task reports it.
   failed_when:
     - awx_setup_made is failed
     - >-
@@ -161,7 +161,7 @@
       {{ query('awx.awx.controller_api',
                awx_setup_api_path ~ 'workflow_job_templates',
                query_params=awx_setup_filter | combine({'name': awx_setup_workflow_name})) }}
-    # With the heading, because ansible-core 2.18 would turn the names alone into a list.
+    # The end of the description. It keeps its heading, because ansible-core 2.18 would turn bare JSON into a list.
     awx_setup_listed: >-
       {{ (awx_setup_found | map(attribute='description') | join).partition(awx_setup_teams_heading)[1:] | join }}
     awx_setup_all_teams: >-
@@ -239,7 +239,8 @@
   register: awx_setup_given
   ignore_errors: true # The next task reports errors.
 
-# Automation Platform 2.6 refuses it (https://github.com/redhat-cop/infra.aap_configuration/pull/1198).
+# Automation Platform 2.6 refuses to set roles in this way
+# (https://github.com/redhat-cop/infra.aap_configuration/pull/1198).
 - name: Report the roles that could not be set
   ansible.builtin.fail:
     msg: >-

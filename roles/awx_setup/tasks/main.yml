@@ -44,6 +44,7 @@
   ansible.builtin.debug:
     msg: "{{ awx_setup_next | select | join(' ') or awx_setup_done }}"
   vars:
+    # One message for each kind of file that was written. If no file was written, awx_setup_done is shown.
     awx_setup_next:
       - >-
         {{ awx_setup_project_folder

@@ -16,9 +16,9 @@
     share: "{{ connection_doctor_share | default(omit) }}"
     shell: "{{ connection_doctor_shell }}"
     web_port: "{{ exchange_roll_web_port }}"
-    show_problems: false
+    show_problems: false # The report below shows them.
   register: connection_doctor_checked
-  # A check that does not pass fails the last task, after the report.
+  # Fail here only if the checks could not run. For a failed check, the last task fails, after the report.
   failed_when: connection_doctor_checked.checks is not defined
 
 - name: Report on all servers
@@ -28,5 +28,5 @@
 
 - name: Fail if the server is not ready
   mailops.exchange.connection_doctor:
-    judged: "{{ connection_doctor_checked }}"
+    judged: "{{ connection_doctor_checked }}" # Evaluates this result, and runs no new checks.
     show_problems: false

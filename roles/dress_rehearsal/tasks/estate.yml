@@ -2,8 +2,8 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# After the preflight checks: writes what they have read into an estate file, from which the lab simulates the servers.
-# This only runs on the control node, also in check mode.
+# Writes what the preflight checks have read into a model of the servers (estate.yml). The collection's simulator
+# rehearses the update on that model.
 
 - name: Write a model of the servers
   mailops.exchange.estate_file:
@@ -17,7 +17,7 @@
          | default({})
          | combine({'routes': exchange_roll_layout.routes | default(none)}) }}
     dags: "{{ exchange_roll_layout.dags | default(omit, true) }}"
-    gates: "{{ preflight_judged.gates | default([]) }}"
+    gates: "{{ preflight_judged.gates | default([]) }}" # The results of the preflight checks
   register: dress_rehearsal_estate
   run_once: true
   check_mode: false # This only writes to the control node.

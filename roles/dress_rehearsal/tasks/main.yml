@@ -22,8 +22,7 @@
   run_once: true
   check_mode: false # This only changes the model.
 
-# In AWX this is an artifact of the job. The approver of the plan sees it, and the job that carries out the plan reads
-# it.
+# In AWX, the report becomes a job artifact, for the approver of the plan and for the job that applies the plan.
 - name: Pass the report on to the next jobs of a workflow
   ansible.builtin.set_stats:
     data:
@@ -32,7 +31,7 @@
 
 - name: Fail if the rehearsal did not succeed
   ansible.builtin.assert:
-    that: dress_rehearsal_played.well
+    that: dress_rehearsal_played.well # The simulated update has succeeded.
     quiet: true
     fail_msg: >-
       The update did not succeed on the model of the servers. For the cause, see the report above{{

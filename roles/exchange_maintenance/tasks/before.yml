@@ -6,13 +6,13 @@
 # Right before maintenance mode, if the site has custom tasks or a load balancer: runs the hooks, and takes the server
 # out of its pool.
 
-# The last result is that of this server. If it is in maintenance mode already, the hooks are not repeated.
+# main.yml has read all servers in a loop, this server last. `offline` means that it is in maintenance mode already.
 - name: Record that the run has begun, unless the server is in maintenance mode already
   ansible.builtin.set_fact:
     exchange_maintenance_begun: >-
       {{ not (exchange_maintenance_seen.results | last).maintenance.offline | default(false) }}
 
-- name: Report that no step is replaced here
+- name: Report that this playbook ignores custom tasks for the steps of an update
   ansible.builtin.debug:
     msg: mailops_exchange_step_tasks only replaces steps of an update. Its task files do not run in this playbook.
   when: exchange_maintenance_step_tasks | length > 0
@@ -20,8 +20,8 @@
 - name: Run the hooks before maintenance mode
   ansible.builtin.include_tasks: hooks.yml
   vars:
-    exchange_maintenance_places: [before_run, before_wave, before_turn]
-  when: exchange_maintenance_begun
+    exchange_maintenance_places: [before_run, before_wave, before_turn] # The hooks that precede a server's update
+  when: exchange_maintenance_begun # The hooks are not repeated for a server in maintenance mode.
 
 - name: Take the server out of its load balancer's pool
   ansible.builtin.include_tasks: pool.yml

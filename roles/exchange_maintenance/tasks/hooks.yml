@@ -16,9 +16,9 @@
     loop_var: exchange_maintenance_place
   vars:
     exchange_roll_hook: "{{ exchange_maintenance_place }}"
-    exchange_roll_current: "{{ exchange_maintenance_plan }}"
-    exchange_roll_turn: "{{ exchange_maintenance_plan.turns[inventory_hostname] }}"
-    exchange_roll_shell: "{{ exchange_maintenance_shell }}"
+    exchange_roll_current: "{{ exchange_maintenance_plan }}" # The whole plan
+    exchange_roll_turn: "{{ exchange_maintenance_plan.turns[inventory_hostname] }}" # This server's part of the plan
+    exchange_roll_shell: "{{ exchange_maintenance_shell }}" # Where Exchange cmdlets run
     exchange_roll_wave: 0
     exchange_roll_outcome: "{{ 'done' if exchange_maintenance_done else 'stopped' }}"
     exchange_roll_problems: "{{ [exchange_maintenance_failure] | select | list }}"

@@ -6,7 +6,7 @@
 # The tasks check the request, lock the server and those that cover for it (exchange_maintenance_taken), and then do the
 # work. After a failure, a server that they have put into maintenance mode returns to service.
 
-# The modules refuse this, too. But the site's hooks run before them.
+# The modules make the same check, but only after the site's hooks have run.
 - name: Check that mailops_exchange_rehearsal is not mistaken for check mode
   ansible.builtin.assert:
     that: ansible_check_mode or not mailops_exchange_rehearsal | default(none) | mailops.exchange.setting('rehearsal')
@@ -15,6 +15,7 @@
       mailops_exchange_rehearsal is true, but this playbook needs --check for check mode. Nothing was changed. Add
       --check, or -e mailops_exchange_rehearsal=false to change the server.
 
+# exchange_maintenance_named lists the servers in maintenance_server, which AWX uses instead of --limit.
 - name: Check that a server is specified
   ansible.builtin.assert:
     that: ansible_limit is defined or exchange_maintenance_named | length > 0
@@ -92,18 +93,19 @@
          | mailops.exchange.maintenance_refusal(inventory_hostname, exchange_maintenance_state) }}
   when: exchange_maintenance_refusal | length > 0
 
-# The other members of its DAG cover for it, and must not enter maintenance mode now.
+# The other members of the server's DAG take over its databases, so they have to be locked, too.
 - name: Read the DAGs
   mailops.exchange.dag_info:
   register: exchange_maintenance_dags
   ignore_errors: true # The task that puts the server into maintenance reports errors.
   when:
-    - exchange_maintenance_exchange.member | default(false)
-    - exchange_maintenance_shell.servers | length > 0
+    - exchange_maintenance_exchange.member | default(false) # The server is a DAG member.
+    - exchange_maintenance_shell.servers | length > 0 # A server can run Exchange cmdlets.
 
-- name: Read who holds the servers
+- name: Read the locks on the servers
   mailops.exchange.server_lock:
     state: observed
+    # With maintenance=entered, the locks outlast the run, and name the server that stays in maintenance mode.
     maintenance: "{{ inventory_hostname if exchange_maintenance_state == 'entered' else omit }}"
     computer: "{{ exchange_maintenance_name_in_locks }}"
     reach_timeout: 0
@@ -113,7 +115,7 @@
   ignore_errors: true # An unreachable server does not prevent the maintenance of another one.
   ignore_unreachable: true
 
-# maintenance=entered has left them in place.
+# The earlier run with maintenance=entered has kept its locks.
 - name: Release the locks of this server's maintenance
   mailops.exchange.server_lock:
     state: released
@@ -132,7 +134,7 @@
   mailops.exchange.server_lock:
     maintenance: "{{ inventory_hostname if exchange_maintenance_state == 'entered' else omit }}"
     computer: "{{ exchange_maintenance_name_in_locks }}"
-    # Custom tasks send no heartbeat.
+    # Custom tasks do not renew the lock, so it has to stay valid without a heartbeat.
     silent: "{{ exchange_maintenance_state != 'left' and exchange_maintenance_customised }}"
     reach_timeout: 0
   # Leaving maintenance mode takes no server down, so locks on the others do not block it.
@@ -146,6 +148,9 @@
     - exchange_maintenance_living | length == 0 # No other run holds one of these locks.
 
 - name: Perform maintenance on the server
+  vars:
+    # Only a successful maintenance=entered continues after this run.
+    exchange_maintenance_ends_now: "{{ not exchange_maintenance_done or exchange_maintenance_state != 'entered' }}"
   block:
     - name: Stop if another run is active
       ansible.builtin.fail:
@@ -218,8 +223,7 @@
       vars:
         exchange_maintenance_failed: "{{ ansible_failed_result | mailops.exchange.failed_item }}"
 
-    # The server returns to service first, even after a failed restart. Whether it is healthy was reported, or is
-    # checked next.
+    # Return the server to service, even after a failed restart. Then fail with the original error.
     - name: Stop with the reason
       block:
         - name: Return the server to service
@@ -251,14 +255,14 @@
       ignore_unreachable: true
       when:
         - not ansible_check_mode
-        - not exchange_maintenance_done or exchange_maintenance_state != 'entered'
+        - exchange_maintenance_ends_now
 
-    # From maintenance=entered to maintenance=left counts as one run.
+    # For the hooks, maintenance=entered and the later maintenance=left are one run, so this hook runs once, at its end.
     - name: Run the always hook
       ansible.builtin.include_tasks: hooks.yml
       vars:
         exchange_maintenance_places: [always]
       when:
-        - exchange_maintenance_state == 'left' or exchange_maintenance_begun
-        - not exchange_maintenance_done or exchange_maintenance_state != 'entered'
+        - exchange_maintenance_state == 'left' or exchange_maintenance_begun # The opening hooks were reached.
+        - exchange_maintenance_ends_now
         - "'always' in exchange_maintenance_hooks"

@@ -14,6 +14,7 @@
     rolespec_validate: false
   when: exchange_maintenance_rotation == 'hook'
 
+# With the method `hook`, this module returns no state, and the next task uses the answer of the custom tasks.
 - name: Read the state of the server in Network Load Balancing
   mailops.exchange.nlb_info:
     set: "{{ exchange_maintenance_pool }}"
@@ -31,13 +32,14 @@
          or exchange_maintenance_balancing.rotation.state
          or mailops_exchange_rotation_state }}
 
-- name: Run the tasks of the load balancer
+- name: Take the server out of the pool or put it back, unless it is in that state already
   ansible.builtin.include_role:
     name: mailops.exchange.load_balancing
     tasks_from: "{{ 'leave' if exchange_maintenance_wanted == 'out' else 'join' }}"
     rolespec_validate: false
   vars:
     load_balancing_found: "{{ exchange_maintenance_place_in_pool }}"
+    # The role expects a step of an update's plan. Maintenance has no plan, so the step is built here.
     load_balancing_steps: >-
       {{ [{'object': exchange_maintenance_pool, 'before': {'rotation': exchange_maintenance_place_in_pool.state}}] }}
     load_balancing_check_mode: false

@@ -13,6 +13,7 @@
     exchange_maintenance_site: "{{ exchange_maintenance_listed[exchange_maintenance_name].site | default('', true) }}"
     exchange_maintenance_dead: >-
       {{ mailops_exchange_dead_members | default(none) | mailops.exchange.setting('dead_members') }}
+    # The other Mailbox servers of the site, except those that the operator has declared dead
     exchange_maintenance_peers: >-
       {{ exchange_maintenance_listed
          | mailops.exchange.site_peers(exchange_maintenance_name, exchange_maintenance_dead) }}
@@ -29,7 +30,7 @@
       register: exchange_maintenance_site_servers
       when: exchange_maintenance_peers | length > 0
 
-    - name: Stop if this is the last of them
+    - name: Stop if this is the last Mailbox server in service in the site
       ansible.builtin.fail:
         msg: >-
           {{ inventory_hostname }} is the last Mailbox server in service in the site {{ exchange_maintenance_site }}.
@@ -42,7 +43,7 @@
       when:
         - exchange_maintenance_peers | length > 0
         - exchange_maintenance_peers | intersect(exchange_maintenance_serving) | length == 0
-        # The server itself is still in service: `components` has only those that are not active.
+        # This server is not in maintenance mode yet: ServerWideOffline is not among its inactive `components`.
         - >-
           exchange_maintenance_site_servers.organization.servers[exchange_maintenance_name].components.ServerWideOffline
           is undefined

@@ -12,17 +12,17 @@
 
 - name: Restore the services and databases that ran before the update
   vars:
-    exchange_recovery_repairs: "{{ not (exchange_roll_check_mode or exchange_roll_read_only | default(false)) }}"
+    exchange_recovery_may_repair: "{{ not (exchange_roll_check_mode or exchange_roll_read_only | default(false)) }}"
   block:
-    # An administrator may have it in maintenance mode because it is unhealthy.
+    # The lock also shows whether an administrator has put the unhealthy server into maintenance mode.
     - name: Lock the server for this run
       mailops.exchange.server_lock:
       vars:
-        exchange_roll_in_turn: true
+        exchange_roll_in_turn: true # An unreachable server counts as failed, so that `rescue` and `always` run.
       register: exchange_recovery_lock
-      when: exchange_recovery_repairs
+      when: exchange_recovery_may_repair
 
-    - name: Leave the server to the other run
+    - name: Fail if another run holds the lock
       ansible.builtin.fail:
         msg: >-
           {{ inventory_hostname }} is updated, but has not fully recovered. {{ exchange_recovery_lock.msg }}
@@ -32,21 +32,21 @@
     - name: Start services and mount databases that did not return after an earlier update
       mailops.exchange.server_maintenance:
         state: left
-        databases: false
+        databases: false # No database fails back.
         copies_timeout: 60
-        # These only cause a warning if they do not recover.
+        # Unmounted databases and unhealthy copies cause only a warning, unless the settings stop the run for them.
         tell_only: "{{ ['databases', 'copies'] | difference(exchange_roll_stop_on) }}"
       register: exchange_recovery_repaired
-      when: exchange_roll_server.modern # Earlier versions have no maintenance mode. The next task starts their services.
+      when: exchange_roll_server.modern # Exchange 2013 or later. For earlier versions, the next task starts services.
 
     - name: Check whether the server is as healthy as before its update
       mailops.exchange.server_check:
         before: "{{ exchange_roll_facts.unwell.before }}"
         stop_on: "{{ exchange_roll_stop_on }}"
-        remember: true
+        remember: true # Save on the server what is still unhealthy.
         settle_timeout: 60
-        unchecked: "{{ exchange_roll_checks.left }}"
-      when: exchange_roll_server.saved_health.found | default({}) | length > 0
+        unchecked: "{{ exchange_roll_checks.left }}" # Also save which other checks the server has yet to pass.
+      when: exchange_roll_server.saved_health.found | default({}) | length > 0 # Its earlier health was saved.
 
     - name: Verify the server, if it has not passed that step
       ansible.builtin.import_tasks: ../../exchange_roll/tasks/run/verify_again.yml
@@ -60,20 +60,21 @@
         - >-
           exchange_roll_facts.unwell.mail_failed | default(false)
           or (exchange_roll_checks.at_start and 'mail' in exchange_roll_checks.due)
-        - exchange_recovery_repairs and exchange_roll_mail_failure == 'stop'
+        - exchange_recovery_may_repair and exchange_roll_mail_failure == 'stop'
 
+    # A canary is a server that is updated first, and has to pass its checks before the other servers follow.
     - name: Check a canary that has not passed
       ansible.builtin.import_tasks: ../../exchange_roll/tasks/run/canary.yml
-      when: exchange_recovery_repairs and exchange_roll_checks.at_start
+      when: exchange_recovery_may_repair and exchange_roll_checks.at_start
 
     - name: Save that the server has passed its checks, unless steps are left for it
       mailops.exchange.checks_passed:
       when:
-        - exchange_recovery_repairs
-        - inventory_hostname not in exchange_roll_current.turns
-        - not exchange_roll_checks.accepted # An override has only skipped them.
+        - exchange_recovery_may_repair
+        - inventory_hostname not in exchange_roll_current.turns # The plan has no steps for this server.
+        - not exchange_roll_checks.accepted # Accepted: the operator has overridden the checks, so they have not passed.
 
-    # Only in a run that changes nothing. There, `changed` means that a service or database is still down.
+    # In check mode or a read-only run, `changed` from server_maintenance above means that something is still down.
     - name: Check that nothing is missing
       ansible.builtin.assert:
         that: >-
@@ -103,4 +104,5 @@
       register: exchange_recovery_ignored
       ignore_errors: true # The lock expires after a while.
       ignore_unreachable: true
-      when: exchange_recovery_repairs and inventory_hostname not in exchange_roll_run.locked
+      # A server that is locked for the whole run keeps its lock.
+      when: exchange_recovery_may_repair and inventory_hostname not in exchange_roll_run.locked

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# An alias, kept for playbooks that use this released name.
+# Only an alias: users' playbooks may still include this file, as they did with earlier releases.
 
 - name: Return a server to service that an interrupted run has left
   ansible.builtin.import_tasks: ../../exchange_roll/tasks/run/interrupted_server.yml

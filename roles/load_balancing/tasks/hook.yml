@@ -6,12 +6,13 @@
 - name: Run the custom tasks for the load balancer
   ansible.builtin.include_tasks: ../../exchange_roll/tasks/run/custom_tasks.yml
   vars:
-    exchange_roll_place: load balancer, {{ load_balancing_hook }}
+    exchange_roll_place: load balancer, {{ load_balancing_hook }} # Names these tasks in the output
+    # control_file finds the file on the control node. If the file is missing, the error names the setting.
     exchange_roll_files:
       - "{{ load_balancing_files[load_balancing_hook] | mailops.exchange.control_file(load_balancing_setting) }}"
     load_balancing_setting: "mailops_exchange_rotation_{{ load_balancing_hook }}_tasks"
     load_balancing_pool: "{{ load_balancing_set }}"
-    # The released names of these variables
+    # The same values, under the names that custom tasks written for earlier releases use
     exchange2003_frontend_set: "{{ load_balancing_set }}"
     exchange2003_frontend_drain_timeout: "{{ load_balancing_drain_timeout }}"
 

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Puts the server back into the pool with the site's custom tasks. The last task only checks and records their result.
+# Puts the server back into the pool with the site's custom tasks.
 
 - name: Run the custom tasks
   ansible.builtin.include_tasks: hook.yml
@@ -14,5 +14,6 @@
   vars:
     load_balancing_hook: state
 
+# After custom tasks, switch_in.yml changes nothing. It checks the reported state, and records the step.
 - name: Put the server back into the pool
   ansible.builtin.include_tasks: switch_in.yml

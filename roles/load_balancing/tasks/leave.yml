@@ -1,8 +1,8 @@
 ---
-# Takes the server out of its load balancer's pool: with the site's custom tasks (leave_by_hook.yml), or else in Windows
-# Network Load Balancing (switch_out.yml).
-# load_balancing_steps is empty if an operator or an interrupted run has taken it out already. A restart could return
-# such a server to the pool, so still_out.yml keeps it out.
+# Takes the server out of its load balancer's pool, with one of three files:
+#   still_out.yml      The server is out already, so the plan has no step. The coming restart must not put it back.
+#   leave_by_hook.yml  The site's custom tasks control the load balancer.
+#   switch_out.yml     The pool uses Windows Network Load Balancing. Without a step, this file does nothing.
 
 - name: Take the server out of the pool
   ansible.builtin.include_tasks:

@@ -2,18 +2,18 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Puts the server back into its pool in Windows Network Load Balancing. With the method `hook`, custom tasks have done
-# that in the site's load balancer, and the module only checks and records it: `found` is the state before them, and
-# `said` the state that they report.
-# load_balancing_steps has the step of the plan. The playbook maintenance has no plan, and gives an item without `step`.
+# Puts the server back into its pool in Windows Network Load Balancing (the method `nlb`).
+# With the method `hook`, custom tasks have already switched the site's load balancer, and the module only checks and
+# records the result.
 
 - name: Put the server back into the pool
   mailops.exchange.nlb_node:
     state: in
     method: "{{ load_balancing_way }}"
-    found: "{{ item.before.rotation | default('out') }}"
-    said: "{{ mailops_exchange_rotation_state | default('unknown') }}"
+    found: "{{ item.before.rotation | default('out') }}" # The state before the switch
+    said: "{{ mailops_exchange_rotation_state | default('unknown') }}" # The state that the custom tasks report
     timeout: "{{ load_balancing_join_timeout }}"
+    # The item is a step of the plan, except in the playbook maintenance, which has no plan.
     step: "{{ item.step is defined | ternary(item, omit) }}"
   loop: "{{ load_balancing_steps }}"
   loop_control:

@@ -3,8 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# Repeats the preflight checks after this run has returned a DAG member to service. They may have failed only because an
-# interrupted run had left it in maintenance mode.
+# Repeats the preflight checks after this run has returned a DAG member to service. The checks may have failed only
+# because an interrupted run had left that member in maintenance mode.
 
 - name: Read the server again
   ansible.builtin.import_tasks: look.yml

@@ -3,10 +3,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# Returns the servers to service that an interrupted run has left out of service. start_run does this before it makes
-# its plan, if a user's own play follows: most of its tasks expect a server in service, and their failure can end the
-# playbook.
-# exchange_roll_way is the result of a server's return. Its `failure` is that of an interrupted reinstall.
+# Returns the servers to service that an interrupted run has left out of service. The playbook start_run does this
+# before it makes the plan, if a user's own play follows: the user's tasks expect servers that are in service.
+# The return sets exchange_roll_way.failure if it finds that the installer of an interrupted reinstall has failed.
 
 - name: Change nothing in check mode
   ansible.builtin.meta: end_play
@@ -20,23 +19,24 @@
         tasks_from: facts
         rolespec_validate: false
       vars:
-        exchange_roll_lookback: "{{ preflight_lookback }}"
+        exchange_roll_lookback: "{{ preflight_lookback }}" # Hours of the event log to search for backups
 
     - name: Restore mail service after an interrupted run
       ansible.builtin.include_role:
         name: mailops.exchange.exchange_roll
         tasks_from: run/interrupted_server
         rolespec_validate: false
+      # `to_return` lists each such server once, even if the inventory has two names for it.
       when: exchange_roll_server.must_return and inventory_hostname in exchange_roll_survey.to_return
 
   rescue:
-    - name: Leave the server to the preflight checks and the plan
+    - name: Report the error, and let the preflight checks decide whether the run continues
       ansible.builtin.debug:
         msg: >-
           {{ inventory_hostname }}: {{ exchange_roll_failure }} The preflight checks decide whether the run continues.
-      when: not exchange_roll_way.failure | default('')
+      when: not exchange_roll_way.failure | default('') # The next task reports a failed reinstall.
 
-# The plan cannot see that any more, because the server is in service again.
+# The plan would not notice the failed reinstall, because the server is in service again.
 - name: Stop if the installer of an interrupted reinstall has failed
   ansible.builtin.fail:
     msg: "{{ preflight_failures | join(' ') }}"
@@ -46,7 +46,7 @@
   when: preflight_failures | length > 0
   run_once: true
 
-# Such a server may need nothing more, but the user's tasks after the role have yet to run for it.
+# An interrupted server may be fully updated, but the user's tasks that follow the update have yet to run for it.
 - name: Record the interrupted servers # noqa: var-naming[no-role-prefix]
   ansible.builtin.set_fact:
     exchange_roll_interrupted_servers: "{{ exchange_roll_survey.to_return }}"

@@ -4,7 +4,7 @@
 ---
 # Internal task file.
 # Runs the preflight checks early, before a run waits for its maintenance window. A failed check is only reported,
-# because there is time to mend it. A server that is out of service cannot wait: it returns now, or the run stops.
+# because there is time to fix the cause. A server that is out of service is returned to service now, or the run stops.
 
 - name: Return interrupted servers to service, and stop if a server is out of service
   ansible.builtin.import_role:
@@ -12,7 +12,7 @@
     tasks_from: before_window
     rolespec_validate: false
   vars:
-    exchange_roll_lookback: "{{ preflight_lookback }}"
+    exchange_roll_lookback: "{{ preflight_lookback }}" # Hours of the event log to search for backups
 
 - name: Record the settings of this server for the preflight checks
   ansible.builtin.import_tasks: own_options.yml

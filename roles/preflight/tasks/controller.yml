@@ -7,7 +7,7 @@
     role: controller
     updates: "{{ preflight_updates_of_run }}"
     catalogue: "{{ preflight_catalogue_of_run }}"
-    lookback: "{{ preflight_lookback }}"
+    lookback: "{{ preflight_lookback }}" # Hours of the event log to search for backups
     reach_timeout: "{{ preflight_controller_timeout }}"
   register: preflight_facts
   ignore_errors: true # The preflight checks report it.

@@ -1,14 +1,14 @@
 ---
 # Internal task file.
-# Read-only. A run with --limit has no play for the domain controllers, but needs their backups. One of its servers
-# reads them.
+# Reads the backups of the domain controllers that --limit excludes, and changes nothing. No play runs on those
+# controllers, so one Exchange server of the run delegates the task to them.
 
 - name: Read the backups of domain controllers outside this run
   mailops.exchange.preflight_facts:
     role: controller
     updates: "{{ preflight_updates_of_run }}"
     catalogue: "{{ preflight_catalogue_of_run }}"
-    lookback: "{{ preflight_lookback }}"
+    lookback: "{{ preflight_lookback }}" # Hours of the event log to search for backups
     reach_timeout: "{{ preflight_controller_timeout }}"
   delegate_to: "{{ item }}"
   loop: "{{ preflight_controllers_elsewhere }}"

@@ -11,7 +11,7 @@
   ansible.builtin.import_role:
     name: mailops.exchange.exchange_roll
     tasks_from: organization
-    public: true # This role reads its variables, whatever private_role_vars says.
+    public: true # The tasks below need the variables of exchange_roll, even with private_role_vars.
     rolespec_validate: false
   vars:
     exchange_roll_for_preflight: true
@@ -24,13 +24,15 @@
 - name: Read the Exchange organization
   ansible.builtin.import_tasks: organization.yml
 
-# Each server reads itself. The first one also reads those that --limit excludes (exchange_roll_absent).
+# Repeats the health checks that failed after an earlier update. The loop has the server itself, if it has such a check.
+# On the first server, the loop also has the related servers that --limit excludes (exchange_roll_absent).
 - name: Read again the health checks that an updated server has not passed
   mailops.exchange.health_recheck:
     tests_mail: "{{ exchange_roll_mail_test | length > 0 and exchange_roll_mail_failure == 'stop' }}"
     excluded: "{{ item != inventory_hostname }}"
+    # Whether custom tasks replace the verification of that server
     own_verification: "{{ 'verify_host' in item | mailops.exchange.host_setting('step_tasks') }}"
-  # Jinja evaluates each variable that an expression names. With the lookup, only one host collects the facts of all.
+  # exchange_roll_estate (the facts of all servers) is slow to build. The lookup builds it only on the first server.
   loop: >-
     {{ inventory_hostname
        | mailops.exchange.to_recheck(
@@ -72,7 +74,7 @@
          | mailops.exchange.of_hosts(hostvars, 'preflight_health', {})
          | mailops.exchange.without_skipped }}
     clients: "{{ exchange_roll_layout.clients | default([]) }}"
-    statements: "{{ preflight_statements }}"
+    statements: "{{ preflight_statements }}" # What the operator has confirmed
     overrides: "{{ preflight_overrides }}"
     backup_age: "{{ preflight_backup_age }}"
     setup_account_complete: "{{ preflight_setup_account_complete }}"
@@ -81,14 +83,15 @@
     host_options: "{{ ansible_play_hosts_all | mailops.exchange.of_hosts(hostvars, 'preflight_own_options', {}) }}"
     languages: "{{ preflight_languages }}"
     show_problems: "{{ preflight_show_problems | default(true) }}"
+    # The next two options avoid printing a failed check twice, if the last lines of the run will list it.
     failures_follow: "{{ preflight_asks_if_ready | default(false) }}"
     refusal_follows: >-
       {{ not preflight_only_judges | default(false)
          and not exchange_roll_interrupted | default(false) }}
     # The playbook ready does not suggest -e stated=..., because that confirms nothing for the later run.
     suggest_stated: "{{ not preflight_asks_if_ready | default(false) }}"
-    may_wait: "{{ preflight_waits | default(false) }}"
+    may_wait: "{{ preflight_waits | default(false) }}" # Whether the run can wait for a running backup
     before_window: "{{ exchange_roll_before_window | default(false) }}"
-    refuse: false
+    refuse: false # This task does not fail for a failed check. judge.yml does.
   register: preflight_judged
   run_once: true

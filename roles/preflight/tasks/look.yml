@@ -8,7 +8,7 @@
     tasks_from: facts
     rolespec_validate: false
   vars:
-    exchange_roll_lookback: "{{ preflight_lookback }}"
+    exchange_roll_lookback: "{{ preflight_lookback }}" # Hours of the event log to search for backups
 
 - name: Record the settings of this server for the preflight checks
   ansible.builtin.import_tasks: own_options.yml

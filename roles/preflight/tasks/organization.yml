@@ -1,11 +1,11 @@
 ---
 # Internal task file.
-# Reads the Exchange organization for the preflight checks, and changes nothing. One server (preflight_speaker) runs the
-# cmdlets for all with Exchange 2013 or later (preflight_today). Exchange 2003 and earlier have no cmdlets.
+# Reads the Exchange organization for the preflight checks, and changes nothing. Exchange 2003 and earlier have no
+# cmdlets, and are left out.
 
 - name: Read components, certificates and backups of Exchange 2013 and later
   mailops.exchange.organization_info:
-    only: "{{ preflight_today_names }}"
+    only: "{{ preflight_today_names }}" # The servers of the run with Exchange 2013 or later
     aspects:
       - components
       - certificates
@@ -13,8 +13,9 @@
       - databases
       - overrides
       - rights
+  # preflight_speaker is the first server that can run Exchange cmdlets. It reads the data of all servers.
   delegate_to: "{{ preflight_speaker if preflight_speaker != inventory_hostname else omit }}"
   register: preflight_organization
   run_once: true
   ignore_errors: true # The preflight checks report it.
-  when: preflight_today | length > 0
+  when: preflight_today | length > 0 # The run has such a server.

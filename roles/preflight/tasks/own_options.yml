@@ -3,9 +3,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# Saves settings that can differ by server as a fact of each one. A single task evaluates the preflight checks for all
-# servers, and would otherwise see only the variables of the first.
-# Settings with Reader.CHECKS in plugin_utils/settings/table.py need no entry here: that task reads them by itself.
+# Saves the settings that can differ between servers as a fact of each server. A single run_once task evaluates the
+# preflight checks, and would otherwise see only the variables of the first server.
+# Settings that the module preflight reads for each server by itself (marked Reader.CHECKS) need no entry here.
 
 - name: Record the settings of this server for the preflight checks
   ansible.builtin.set_fact:

@@ -15,7 +15,7 @@
   loop_control:
     loop_var: preflight_reading
 
-# For all servers at once. Otherwise each of them would have a copy of all results.
+# run_once sets the fact for all servers, without a separate copy of the results for each server.
 - name: Pass the results on to the plan
   ansible.builtin.set_fact:
     exchange_roll_gates: "{{ preflight_judged.gates }}" # noqa: var-naming[no-role-prefix]

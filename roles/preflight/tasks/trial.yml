@@ -1,7 +1,7 @@
 ---
 # Internal task file.
-# A scheduled task on each server tests the logon of the setup account, and the share is connected. Both are removed
-# afterwards. Check mode does neither, and the preflight checks report that.
+# Tests that Setup can start: a scheduled task logs on with the setup account, and the server connects to the
+# package share. The task and the connection are removed afterwards. Check mode skips both tests, and reports that.
 # Parameters: exchange_roll_before_window.
 
 - name: Test the logon of the setup account, and read the packages from each server
@@ -9,14 +9,15 @@
     updates: "{{ preflight_updates }}"
     verify: "{{ preflight_verify_package }}"
     found: "{{ exchange_roll_facts }}"
-    # A password that the domain has refused would only lock the account.
+    # Skip the logon if Active Directory has already rejected the password: more attempts would lock the account.
     try_account: >-
       {{ (preflight_directory_read.directory | default({}, true)).account.accepted | default(none) is not false }}
+    # Whether the Setup of Active Directory Connector runs unattended, and so needs the account, too
     connector_by_job: "{{ preflight_connector_by_job }}"
   register: preflight_trial
   ignore_errors: true # The preflight checks report what was not tested, and why.
   ignore_unreachable: true
   when:
-    - preflight_setup_trial
-    - not exchange_roll_before_window | default(false)
-    - exchange_roll_facts.exchange is defined
+    - preflight_setup_trial # The setting that turns this test on
+    - not exchange_roll_before_window | default(false) # Not in the early checks before the maintenance window
+    - exchange_roll_facts.exchange is defined # The server could be read.

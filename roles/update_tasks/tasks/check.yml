@@ -4,14 +4,14 @@
 ---
 # Some updates are task files instead of packages, such as windows-updates. While a server's facts are read, this runs
 # the `check` file of each, which changes nothing and says whether the server needs the update.
-# After an interrupted run, no server in maintenance mode should wait for a search. So the saved result replaces the
-# check on such a server (`maintained`), and on the others if it is `recent`.
 
 - name: Find out whether the server needs the updates that are task files
   ansible.builtin.include_tasks: check_one.yml
   loop: "{{ update_tasks_checks | rejectattr('value.saved', 'in', update_tasks_trusted) | map(attribute='key') }}"
   vars:
     update_tasks_checks: "{{ exchange_roll_facts.update_tasks | dict2items | selectattr('value.check') }}"
+    # If an interrupted run has left a server in maintenance mode, a slow check would prolong the outage. So a check is
+    # skipped if its saved result is from a server in maintenance mode (`maintained`), or is `recent`.
     update_tasks_trusted: "{{ ['maintained', 'recent'] if exchange_roll_interrupted else [] }}"
   loop_control:
     loop_var: update_tasks_key

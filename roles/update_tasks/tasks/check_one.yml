@@ -20,7 +20,7 @@
         apply:
           check_mode: false # A plan needs the answer, too.
       vars:
-        exchange_roll_place: check of the update {{ update_tasks_key }}
+        exchange_roll_place: check of the update {{ update_tasks_key }} # Names these tasks in the output
         exchange_roll_files: ["{{ exchange_roll_facts.update_tasks[update_tasks_key].check }}"]
 
   rescue:
@@ -32,14 +32,17 @@
   ansible.builtin.set_fact:
     exchange_roll_facts: &exchange_roll_facts >-
       {{ exchange_roll_facts | combine({'update_tasks': {update_tasks_key: update_tasks_found}}, recursive=true) }}
-    exchange_roll_found: *exchange_roll_facts # Its released name
+    exchange_roll_found: *exchange_roll_facts # The same facts, under the name that custom tasks use
   vars:
-    # A failed check must not keep another server in maintenance mode, if an earlier run has saved a result.
+    # The check has failed, an earlier run has saved an answer, and a server is still in maintenance mode. Stopping for
+    # the failed check would keep that server out of service.
+    update_tasks_keeps_saved_answer: >-
+      {{ (update_tasks_problem
+          and exchange_roll_facts.update_tasks[update_tasks_key].saved
+          and exchange_roll_interrupted) is ansible.builtin.truthy }}
     update_tasks_found: >-
       {{ {'not_checked': update_tasks_problem}
-         if update_tasks_problem
-            and exchange_roll_facts.update_tasks[update_tasks_key].saved
-            and exchange_roll_interrupted
+         if update_tasks_keeps_saved_answer
          else {'answer': update_tasks_answer | combine(update_tasks_details)} }}
     update_tasks_answer:
       needed: "{{ update_tasks_needed }}"

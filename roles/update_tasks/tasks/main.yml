@@ -23,5 +23,5 @@
   always:
     - name: Record whether a restart has to follow # noqa: var-naming[no-role-prefix]
       ansible.builtin.set_fact:
-        exchange_roll_installed: "{{ update_tasks_result }}"
-      when: exchange_roll_step.step == 'install_update'
+        exchange_roll_installed: "{{ update_tasks_result }}" # The restart step reads this fact.
+      when: exchange_roll_step.step == 'install_update' # The other step, stage_package, only prepares the update.

@@ -2,31 +2,33 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Runs the task file of an update once. update_tasks_result.next has the file, and whether a restart comes first. The
-# file reports by setting the facts of the first task. If it asks to run again, this file includes itself; the module
-# update_tasks limits how often.
+# Runs the task file of an update once. The module update_tasks has named that file in update_tasks_result.next.
+# The update's tasks report back by overwriting the facts that the first task sets. If they set update_tasks_again,
+# round.yml includes itself. The module limits the number of rounds.
 
 - name: Set the default results of the tasks
   ansible.builtin.set_fact:
     update_tasks_restart: true
     update_tasks_again: false
-    update_tasks_articles: []
+    update_tasks_articles: [] # KB numbers
     update_tasks_problem: ""
     update_tasks_details: {}
 
 - name: Run the tasks of the update
   block:
+    # `restart_after` is the server's last boot time. It is set only if a restart has to precede this round.
     - name: Restart the server before the tasks run again, and wait until it is back
       mailops.exchange.host_restart:
         reason: "{{ update_tasks_key }}"
         boot_time: "{{ update_tasks_result.next.restart_after }}"
-        settle: "{{ update_tasks_result.next.calls is undefined }}" # Windows Update searches while the services start.
+        # Wait for the services to start, except for Windows Update (which has `calls`): it can search in the meantime.
+        settle: "{{ update_tasks_result.next.calls is undefined }}"
       when: update_tasks_result.next.restart_after | default('', true) | length > 0
 
     - name: Run the tasks of the update
       ansible.builtin.include_tasks: ../../exchange_roll/tasks/run/custom_tasks.yml
       vars:
-        exchange_roll_place: update {{ update_tasks_key }}
+        exchange_roll_place: update {{ update_tasks_key }} # Names these tasks in the output
         exchange_roll_files: ["{{ update_tasks_result.next.file }}"]
 
   rescue:
@@ -37,7 +39,7 @@
 - name: Save the result of the tasks
   mailops.exchange.update_tasks:
     update: "{{ update_tasks_key }}"
-    after: "{{ update_tasks_result.next }}"
+    after: "{{ update_tasks_result.next }}" # The round that has just run
     restart: "{{ update_tasks_restart }}"
     again: "{{ update_tasks_again }}"
     articles: "{{ update_tasks_articles }}"

@@ -12,6 +12,6 @@
     reject_list: "{{ update_tasks_windows_arguments.reject_list }}"
     reboot: false
   vars:
-    # The collection has reached the server without a proxy. psrp would use the one in the environment.
+    # Connect directly, like this collection's own modules. Otherwise psrp would use a proxy from the environment.
     ansible_psrp_ignore_proxy: true
   register: update_tasks_windows

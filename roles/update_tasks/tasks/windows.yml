@@ -8,8 +8,8 @@
 - name: Choose the first call of Windows Update
   mailops.exchange.windows_update_calls:
     goal: "{{ update_tasks_windows_goal }}"
-    articles: "{{ update_tasks_windows_step.step.articles | default([]) }}"
-    calls: "{{ update_tasks_windows_step.calls | default(omit) }}"
+    articles: "{{ update_tasks_windows_step.step.articles | default([]) }}" # The KB numbers in the plan
+    calls: "{{ update_tasks_windows_step.calls | default(omit) }}" # The progress of earlier rounds
   register: update_tasks_windows_calls
 
 - name: Call Windows Update
@@ -21,6 +21,6 @@
     update_tasks_needed: "{{ update_tasks_windows_calls.report.articles | length > 0 }}"
     update_tasks_articles: "{{ update_tasks_windows_calls.report.articles }}"
     update_tasks_restart: "{{ update_tasks_windows_calls.report.restart }}"
-    update_tasks_again: "{{ update_tasks_windows_calls.report.restart }}"
+    update_tasks_again: "{{ update_tasks_windows_calls.report.restart }}" # Another round follows each restart.
     update_tasks_problem: "{{ update_tasks_windows_calls.report.problem }}"
     update_tasks_details: "{{ update_tasks_windows_calls.report.details }}"

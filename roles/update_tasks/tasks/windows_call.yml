@@ -16,11 +16,12 @@
 - name: Evaluate the result, and wait before a failed call is repeated
   mailops.exchange.windows_update_calls:
     goal: "{{ update_tasks_windows_goal }}"
-    calls: "{{ update_tasks_windows_calls.calls }}"
+    calls: "{{ update_tasks_windows_calls.calls }}" # The progress so far
+    # Only the keys of the result that the module evaluates
     result: >-
       {{ update_tasks_windows | dict2items | selectattr('key', 'in', update_tasks_windows_results) | items2dict }}
     timed_out: "{{ update_tasks_windows is timedout }}"
-    repeat: "{{ not update_tasks_optional | default(false) }}"
+    repeat: "{{ not update_tasks_optional | default(false) }}" # An optional search is tried only once.
   register: update_tasks_windows_calls
 
 - name: Call Windows Update again

@@ -8,4 +8,4 @@
   ansible.builtin.import_tasks: windows.yml
   vars:
     update_tasks_windows_goal: downloaded
-    update_tasks_windows_step: "{{ update_tasks_result.next }}"
+    update_tasks_windows_step: "{{ update_tasks_result.next }}" # The planned step, with its KB numbers

@@ -8,4 +8,4 @@
   ansible.builtin.import_tasks: windows.yml
   vars:
     update_tasks_windows_goal: searched
-    update_tasks_windows_step: {}
+    update_tasks_windows_step: {} # The search runs before there is a plan.

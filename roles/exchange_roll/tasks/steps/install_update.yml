@@ -2,9 +2,10 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Installs one update on the server: with its installer, or with its task files if it has none, as for Windows updates.
-# install.yml includes this file. With an attention hook, notify_operator.yml includes it first, only to prompt the
-# operator without waiting.
+# Installs one update on the server: with its installer or, as for Windows updates, with task files.
+# install.yml includes this file.
+# If the site pages its operators for manual work (the hook `attention`), notify_operator.yml first runs this file with
+# exchange_roll_calls_only, which makes exchange_roll_only_calls_operator true. That pass only shows the prompt.
 # Parameters: exchange_roll_calls_only, exchange_roll_step (from the plan). A step's `object` is the update.
 
 # If the installer is already running, the module waits for it instead of starting it again.
@@ -18,12 +19,12 @@
       {{ exchange_roll_peer_results | selectattr('node', 'defined') | map(attribute='node') | list
          if exchange_roll_peer_results
          else omit }}
-    call: "{{ exchange_roll_call }}"
+    call: "{{ exchange_roll_call }}" # For manual work: whether to prompt the operator, wait for the work, or both
     # Return early if the server stops responding, so that the next task can page somebody.
     pages: "{{ exchange_roll_pages and not exchange_roll_only_calls_operator }}"
     step: "{{ omit if exchange_roll_only_calls_operator else exchange_roll_step }}"
   vars:
-    # Packages that were verified before anything was stopped
+    # By update: the proof that its package was verified before any service was stopped
     exchange_roll_proofs: >-
       {{ exchange_roll_proved.results | default([])
          | selectattr('proof', 'defined')

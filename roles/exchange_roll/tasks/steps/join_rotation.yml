@@ -4,13 +4,14 @@
 ---
 # Puts a server back into its load balancer's pool. The role of its topology includes this file after the update, and
 # run/way_back_pool.yml after a failure or an interruption.
-# Parameters: exchange_roll_return, exchange_roll_step, exchange_roll_steps.
+# Parameters: exchange_roll_step, exchange_roll_steps (from the plan). After a failure or an interruption, the caller
+# sets exchange_roll_return, which makes exchange_roll_on_way_back true.
 
 - name: Check that clients can reach the server
   ansible.builtin.include_tasks: run/pool_check.yml
   when:
-    - not exchange_roll_on_way_back # Otherwise run/way_back_pool.yml has made this check.
-    - exchange_roll_step.phase | default('') != 'put_back' # An unchanged front-end needs no check.
+    - not exchange_roll_on_way_back # run/way_back_pool.yml makes this check itself.
+    - exchange_roll_step.phase | default('') != 'put_back' # put_back: a front-end returns without the update.
 
 - name: Put the server back into its load balancer's pool
   ansible.builtin.import_role:

@@ -11,7 +11,7 @@
   mailops.exchange.cluster_group:
     name: "{{ item.object }}"
     node: "{{ item.node }}"
-    # On an updated node, a virtual server of Exchange 2000 upgrades itself and its databases, which can take hours.
+    # `upgrades`: this move makes a virtual server of Exchange 2000 upgrade its databases, which can take hours.
     timeout: "{{ exchange_roll_database_timeout if item.upgrades | default(false) else exchange_roll_group_timeout }}"
     step: "{{ item }}"
   loop: "{{ exchange_roll_steps }}"

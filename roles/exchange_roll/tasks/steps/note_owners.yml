@@ -10,7 +10,7 @@
   mailops.exchange.cluster_state_file:
     owners: "{{ item.after.owners }}"
     possible_owners: "{{ item.after.possible_owners }}"
-    offline: "{{ item.after.offline | default({}) }}"
+    offline: "{{ item.after.offline | default({}) }}" # Resources that are offline now, and are to stay offline
     step: "{{ item }}"
   loop: "{{ exchange_roll_steps }}"
   loop_control:

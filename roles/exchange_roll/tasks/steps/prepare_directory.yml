@@ -3,19 +3,23 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Prepares the schema, the organization and the domains for a cumulative update. One server does that for all.
-# run/directory.yml includes this file. With an attention hook, notify_operator.yml includes it again, only to prompt
-# the operator without waiting.
+# run/directory.yml includes this file.
+# If the site pages its operators for manual work (the hook `attention`), notify_operator.yml first runs this file with
+# exchange_roll_calls_only, which makes exchange_roll_only_calls_operator true. That pass only shows the prompt.
 # Parameters: exchange_roll_calls_only, exchange_roll_step, exchange_roll_steps. A step's `object` is the update.
 
 - name: Page the operator, if Active Directory is prepared by hand
   ansible.builtin.include_tasks: notify_operator.yml
-  when: exchange_roll_steps | length > 0 and exchange_roll_pages and not exchange_roll_only_calls_operator
+  when:
+    - exchange_roll_steps | length > 0 # The plan has chosen this server to prepare Active Directory.
+    - exchange_roll_pages # The site has the hook `attention`, and this is not check mode.
+    - not exchange_roll_only_calls_operator # Prevents an endless recursion.
 
 - name: Prepare Active Directory, and wait for replication to every domain controller
   mailops.exchange.directory_preparation:
     update: "{{ exchange_roll_step.object }}"
     addresses: "{{ exchange_roll_controllers | mailops.exchange.of_hosts(hostvars, 'ansible_host', '') }}"
-    call: "{{ exchange_roll_call }}"
+    call: "{{ exchange_roll_call }}" # For manual work: whether to prompt the operator, wait for the work, or both
     step: "{{ omit if exchange_roll_only_calls_operator else exchange_roll_step }}"
-  register: exchange_roll_asked
+  register: exchange_roll_asked # notify_operator.yml passes the prompt in this result to the hook.
   when: exchange_roll_steps | length > 0

@@ -6,7 +6,7 @@
 # The role exchange2003_cluster includes this file after the failback, on one node for all.
 # Parameters: exchange_roll_steps (from the plan).
 
-# Without these files, the next run does not repeat the failover test.
+# A remaining state file would make the next run repeat the failover test.
 - name: Remove the state files of the nodes
   mailops.exchange.cluster_state_file:
     state: absent
@@ -16,9 +16,8 @@
   loop_control:
     label: "{{ item.object }}"
   register: exchange_roll_removal
-  ignore_unreachable: true
+  ignore_unreachable: true # Otherwise an unreachable node would remove this healthy node from the run.
 
-# If a delegated host became unreachable here, Ansible would remove the delegating host from the run.
 - name: Check that every node was reached
   ansible.builtin.assert:
     that: exchange_roll_unreachable | length == 0

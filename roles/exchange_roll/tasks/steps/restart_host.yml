@@ -4,8 +4,10 @@
 ---
 # Restarts the server if that is required. install.yml includes this file after an installer, and run/way_back.yml
 # before it returns a server to service.
-# If the step names an update, the results of this run's installers decide. Otherwise the restart was pending already,
-# as after an interrupted run, and the step has the server's state in `before`.
+# There are two cases:
+#   The step has `update`: an installer has just run, and exchange_roll_installed is its result. `restart_due` is true
+#     if an earlier installer of this run has asked for a restart.
+#   The step has no `update`: a restart was pending already, as after an interrupted run. `before` has the facts.
 # Parameters: exchange_roll_step (from the plan).
 
 - name: Restart the server if setup asked for it, and wait until it is back
@@ -22,8 +24,8 @@
          else exchange_roll_step.before.boot_time | default(omit, true) }}
     step: "{{ exchange_roll_step }}"
   register: exchange_roll_restarted
-  # Windows updates may have made the restart between two of their rounds. That counts as this step's change, if the
-  # plan was sure of a restart.
+  # Windows updates can restart the server while they install, so that no restart is left for this task. The task then
+  # still reports the change that the plan has announced. An `unpredictable` step has announced none.
   changed_when: >-
     exchange_roll_restarted is changed
     or ('update' in exchange_roll_step

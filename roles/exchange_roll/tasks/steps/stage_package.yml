@@ -17,9 +17,9 @@
     label: "{{ item.object }}"
     break_when: exchange_roll_result is failed
   register: exchange_roll_result
-  when: not exchange_roll_postponed # The maintenance window may end between two packages.
+  when: not exchange_roll_postponed # Postponed: the maintenance window has ended before this server's update began.
 
-# Ansible runs equal loop items for all hosts together. So the items are the keys of the updates, and not the steps.
+# The loop is over update names, because Ansible runs an include in parallel only for hosts with equal items.
 - name: Prepare the updates that are task files
   ansible.builtin.include_role:
     name: mailops.exchange.update_tasks

@@ -9,7 +9,7 @@
 - name: Start the Cluster service on the updated node (KB 328839, clusters)
   mailops.exchange.cluster_service:
     state: started
-    # The service is not started while the installer of one of these is running.
+    # The updates planned for this node. The module does not start the service while one of their installers is running.
     updates: >-
       {{ exchange_roll_turn.steps | selectattr('step', 'eq', 'install_update') | map(attribute='object') | list }}
     step: "{{ item }}"

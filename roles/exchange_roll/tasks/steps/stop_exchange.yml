@@ -8,11 +8,13 @@
 
 - name: Save which Exchange services run, and stop them for an unattended service pack (Q235978)
   mailops.exchange.exchange_services:
-    # An operator who runs Setup by hand stops them, too. Then their state is only saved ('noted').
-    state: >-
-      {{ 'noted' if item.by_hand is defined and 'install_update' not in exchange_roll_step_tasks
-         else 'stopped' }}
+    # An operator who runs Setup by hand also stops the services. The module then only saves their state ('noted').
+    state: "{{ 'noted' if exchange_roll_operator_runs_setup else 'stopped' }}"
     step: "{{ item }}"
+  vars:
+    # The plan has a manual Setup, and no custom tasks replace the installation.
+    exchange_roll_operator_runs_setup: >-
+      {{ item.by_hand is defined and 'install_update' not in exchange_roll_step_tasks }}
   loop: "{{ exchange_roll_steps }}"
   loop_control:
     label: "{{ item.object }}"

@@ -3,8 +3,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Upgrades an add-on of Exchange 5.5 that the service pack leaves out.
-# Custom tasks (mailops_exchange_step_tasks) can include this file. With an attention hook, notify_operator.yml includes
-# it, only to prompt the operator without waiting.
+# Custom tasks (mailops_exchange_step_tasks) can include this file.
+# If the site pages its operators for manual work (the hook `attention`), notify_operator.yml first runs this file with
+# exchange_roll_calls_only, which makes exchange_roll_only_calls_operator true. That pass only shows the prompt.
 # Parameters: exchange_roll_calls_only, exchange_roll_step (from the plan). A step's `object` is the add-on.
 
 - name: Upgrade Mailbox Manager or InterOrg Replication (KB 328839, Exchange 5.5)
@@ -14,6 +15,6 @@
       - "{{ exchange_roll_step['update'] }}"
     command: "{{ exchange_roll_addon_commands[exchange_roll_step.object] | default(omit) }}"
     verify: "{{ exchange_roll_verify_package }}"
-    call: "{{ exchange_roll_call }}"
+    call: "{{ exchange_roll_call }}" # For manual work: whether to prompt the operator, wait for the work, or both
     step: "{{ omit if exchange_roll_only_calls_operator else exchange_roll_step }}"
-  register: exchange_roll_asked
+  register: exchange_roll_asked # notify_operator.yml passes the prompt in this result to the hook.

@@ -3,8 +3,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Upgrades Active Directory Connector, which has a Setup of its own on the service pack's media.
-# connector.yml includes this file. With an attention hook, notify_operator.yml includes it first, only to prompt the
-# operator without waiting.
+# connector.yml includes this file.
+# If the site pages its operators for manual work (the hook `attention`), notify_operator.yml first runs this file with
+# exchange_roll_calls_only, which makes exchange_roll_only_calls_operator true. That pass only shows the prompt.
 # Parameters: exchange_roll_calls_only, exchange_roll_step (from the plan).
 
 - name: Upgrade Active Directory Connector from the service pack
@@ -15,13 +16,14 @@
       {{ (exchange_roll_connector_check.statement or exchange_roll_connector_check.overridden)
          is ansible.builtin.truthy }}
     verify: "{{ exchange_roll_verify_package }}"
-    call: "{{ exchange_roll_call }}"
+    call: "{{ exchange_roll_call }}" # For manual work: whether to prompt the operator, wait for the work, or both
     step: "{{ omit if exchange_roll_only_calls_operator else exchange_roll_step }}"
   vars:
+    # This server's result of the preflight check `connector`. exchange_roll_gates has the results of all checks.
     exchange_roll_connector_check: >-
       {{ exchange_roll_gates
          | selectattr('id', 'eq', 'connector')
          | selectattr('host', 'eq', inventory_hostname)
          | first
          | default({'statement': none, 'overridden': none}) }}
-  register: exchange_roll_asked
+  register: exchange_roll_asked # notify_operator.yml passes the prompt in this result to the hook.

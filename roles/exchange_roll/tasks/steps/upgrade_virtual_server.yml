@@ -3,19 +3,19 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Runs "Upgrade Exchange Virtual Server" in an Exchange 2003 cluster, by an operator or by a custom command.
-# Custom tasks (mailops_exchange_step_tasks) can include this file. With an attention hook, notify_operator.yml includes
-# it, only to prompt the operator without waiting.
+# Custom tasks (mailops_exchange_step_tasks) can include this file.
+# If the site pages its operators for manual work (the hook `attention`), notify_operator.yml first runs this file with
+# exchange_roll_calls_only, which makes exchange_roll_only_calls_operator true. That pass only shows the prompt.
 # Parameters: exchange_roll_calls_only, exchange_roll_step (from the plan). A step's `object` is a cluster group.
 
-# The upgrade has to run on the node that owns the virtual server (otherwise it fails with c1037b44). That is not the
-# current node if only another updated node is a possible owner.
+# The upgrade fails with c1037b44 unless it runs on the node that owns the virtual server.
 - name: Upgrade the virtual server on the updated node (KB 328839, clusters)
   mailops.exchange.virtual_server:
     group: "{{ exchange_roll_step.object }}"
     update: "{{ exchange_roll_step['update'] }}"
     method: "{{ exchange_roll_upgrade_method }}"
     command: "{{ exchange_roll_upgrade_command }}"
-    call: "{{ exchange_roll_call }}"
+    call: "{{ exchange_roll_call }}" # For manual work: whether to prompt the operator, wait for the work, or both
     step: "{{ omit if exchange_roll_only_calls_operator else exchange_roll_step }}"
-  delegate_to: "{{ exchange_roll_step.node_host }}"
-  register: exchange_roll_asked
+  delegate_to: "{{ exchange_roll_step.node_host }}" # The owning node, which can be another updated node
+  register: exchange_roll_asked # notify_operator.yml passes the prompt in this result to the hook.

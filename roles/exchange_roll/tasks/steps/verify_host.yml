@@ -6,12 +6,12 @@
 # Only custom tasks (mailops_exchange_step_tasks) include this file. The roles call the modules themselves.
 # Parameters: exchange_roll_step (from the plan).
 
-# Since Exchange 2013, the end of maintenance mode does this.
+# Only up to Exchange 2003. Later versions have a maintenance mode, and leaving it starts the services.
 - name: Start the Exchange services that ran before, and did not come back
   mailops.exchange.service_start:
   when: not exchange_roll_has_maintenance_mode and not exchange_roll_check_mode
 
-# Since Exchange 2013, the build alone shows the update.
+# Since Exchange 2013, the build number proves the update, so the module needs no list of updates to look for.
 - name: Check that the server has the update and its services run
   mailops.exchange.exchange_info:
     updates: "{{ omit if exchange_roll_has_maintenance_mode else exchange_roll_updates }}"

@@ -6,8 +6,8 @@
 # Only custom tasks (mailops_exchange_step_tasks) include this file. The roles call the module themselves.
 # Parameters: exchange_roll_steps (from the plan). A step's `object` is a cluster group.
 
-# With Exchange 5.5, only the owning node (node_host) shows the version. With Exchange 2003, the upgrade of the virtual
-# server has already checked it.
+# Exchange 5.5 shows its version only on the owning node, so its steps name that node in `node_host`.
+# Steps for Exchange 2003 have no `node_host`: the upgrade of the virtual server has already checked the version.
 - name: Check that the virtual server is online on the updated node
   mailops.exchange.cluster_info:
     expect:
