@@ -12,7 +12,7 @@
 - name: Call the operator, if the step needs one
   ansible.builtin.include_tasks: "steps/{{ exchange_roll_step.step }}.yml"
   vars:
-    exchange_roll_calls_only: true # The step shows its prompt, and does not wait.
+    exchange_roll_only_calls_operator: true # The step shows its prompt, and does not wait.
   when: exchange_roll_already_called is undefined
 
 - name: Page the operator

@@ -34,4 +34,4 @@
           An agent on {{ inventory_hostname }} has not started, and may need the store.
           The run tries again when the store runs there.
       vars:
-        replaces_failure: true # The change record drops the failure that this rescue has caught.
+        replaces_failure: true # The change record lists this message instead of the failure.

@@ -19,7 +19,8 @@
     # The playbook maintenance leaves its lock behind while a server (`out`) stays in maintenance mode. Such a lock
     # counts as idle if it was already there when this run read the facts (`at_work`).
     exchange_roll_other_lock_is_idle: >-
-      {{ exchange_roll_return_lock.other.out | length > 0
+      {{ exchange_roll_return_lock.other is mapping
+         and exchange_roll_return_lock.other.out | length > 0
          and exchange_roll_return_lock.other.run == exchange_roll_facts.at_work.run | default('') }}
     exchange_roll_in_turn: true # An unreachable server counts as failed, so that `always` runs.
   block:

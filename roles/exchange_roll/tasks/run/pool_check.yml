@@ -18,6 +18,7 @@
     refuse: "{{ exchange_roll_joins_as_planned or exchange_roll_joins_after_maintenance_restart }}"
   vars:
     exchange_roll_joins_as_planned: "{{ not exchange_roll_on_way_back }}"
-    exchange_roll_joins_after_maintenance_restart: "{{ exchange_roll_return.occasion == 'restarted' }}"
+    exchange_roll_joins_after_maintenance_restart: >-
+      {{ exchange_roll_on_way_back and exchange_roll_return.occasion == 'restarted' }}
   register: exchange_roll_pool_check
   when: not exchange_roll_check_mode

@@ -5,8 +5,8 @@
 # Installs one update on the server: with its installer or, as for Windows updates, with task files.
 # install.yml includes this file.
 # If the site pages its operators for manual work (the hook `attention`), notify_operator.yml first runs this file with
-# exchange_roll_calls_only, which makes exchange_roll_only_calls_operator true. That pass only shows the prompt.
-# Parameters: exchange_roll_calls_only, exchange_roll_step (from the plan). A step's `object` is the update.
+# exchange_roll_only_calls_operator. That pass only shows the prompt, and the second pass waits for the work.
+# Parameters: exchange_roll_only_calls_operator, exchange_roll_step (from the plan). A step's `object` is the update.
 
 # If the installer is already running, the module waits for it instead of starting it again.
 - name: Install the update

@@ -5,8 +5,8 @@
 # Prepares the schema, the organization and the domains for a cumulative update. One server does that for all.
 # run/directory.yml includes this file.
 # If the site pages its operators for manual work (the hook `attention`), notify_operator.yml first runs this file with
-# exchange_roll_calls_only, which makes exchange_roll_only_calls_operator true. That pass only shows the prompt.
-# Parameters: exchange_roll_calls_only, exchange_roll_step, exchange_roll_steps. A step's `object` is the update.
+# exchange_roll_only_calls_operator. That pass only shows the prompt, and the second pass waits for the work.
+# Parameters: exchange_roll_only_calls_operator, exchange_roll_step, exchange_roll_steps. A step's `object` is the update.
 
 - name: Page the operator, if Active Directory is prepared by hand
   ansible.builtin.include_tasks: notify_operator.yml

@@ -5,8 +5,8 @@
 # Upgrades Active Directory Connector, which has a Setup of its own on the service pack's media.
 # connector.yml includes this file.
 # If the site pages its operators for manual work (the hook `attention`), notify_operator.yml first runs this file with
-# exchange_roll_calls_only, which makes exchange_roll_only_calls_operator true. That pass only shows the prompt.
-# Parameters: exchange_roll_calls_only, exchange_roll_step (from the plan).
+# exchange_roll_only_calls_operator. That pass only shows the prompt, and the second pass waits for the work.
+# Parameters: exchange_roll_only_calls_operator, exchange_roll_step (from the plan).
 
 - name: Upgrade Active Directory Connector from the service pack
   mailops.exchange.adc_upgrade:
