@@ -5,12 +5,11 @@
 # Runs the update procedure of one server: calls the role of its topology, and passes the planned steps in
 # exchange_roll_todo. update_server.yml imports this between the health checks. The role of a front-end includes it once
 # the front-end is out of its pool.
-# exchange_roll_current is the plan, and exchange_roll_turn this server's part of it.
 # Parameters: exchange_roll_stage, optional, from the role cluster_node. `free` runs only the steps that free a node of
 # its groups, and `update` only the steps that update the node.
 
-# role_steps splits the steps into sections. Normally there is one, which the topology's role runs. A step that the site
-# replaces (mailops_exchange_step_tasks) is a `custom` section, which custom_step.yml runs.
+# Normally the loop has one item: a section with all steps, which the topology's role runs. If custom tasks replace a
+# step, role_steps splits the procedure there. That step becomes a `custom` section, which custom_step.yml runs.
 - name: Run the procedure
   ansible.builtin.include_role:
     name: "mailops.exchange.{{ 'exchange_roll' if exchange_roll_section.custom else exchange_roll_topology_role }}"
@@ -28,13 +27,16 @@
   vars:
     # The role that the plan names, such as exchange_dag. Out of its pool, a front-end is updated like a single server.
     exchange_roll_topology_role: "{{ exchange_roll_turn.role | replace('frontend', 'server') }}"
+    # `of` maps each host to its steps in this section.
     exchange_roll_todo: "{{ exchange_roll_section.of[inventory_hostname] }}"
-    # Ansible runs hosts together only if their loop items are equal, so parallel front-ends each get the whole wave.
+    # Ansible runs an include in parallel only for hosts with equal loop items. So parallel front-ends all build their
+    # sections from the same input: the plans of all servers in their wave.
     exchange_roll_turns: >-
       {{ exchange_roll_current.waves[exchange_roll_turn.wave] | map('extract', exchange_roll_current.turns) | list
          if exchange_roll_parallel
          else [exchange_roll_turn] }}
 
+# The plan sets `retries_agents_of` on the server after whose update the retry is due.
 - name: Retry the antivirus and backup agents that could not start without the Information Store
   ansible.builtin.include_tasks: retry_agents.yml
   vars:

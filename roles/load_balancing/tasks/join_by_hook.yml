@@ -14,6 +14,5 @@
   vars:
     load_balancing_hook: state
 
-# After custom tasks, switch_in.yml changes nothing. It checks the reported state, and records the step.
-- name: Put the server back into the pool
+- name: Check that the load balancer reports the server as in, and record the step
   ansible.builtin.include_tasks: switch_in.yml

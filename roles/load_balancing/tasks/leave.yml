@@ -1,8 +1,8 @@
 ---
-# Takes the server out of its load balancer's pool, with one of three files:
-#   still_out.yml      The server is out already, so the plan has no step. The coming restart must not put it back.
-#   leave_by_hook.yml  The site's custom tasks control the load balancer.
-#   switch_out.yml     The pool uses Windows Network Load Balancing. Without a step, this file does nothing.
+# Takes the server out of its load balancer's pool. load_balancing_steps is empty if the server is out already.
+#   still_out.yml      The server is out already, and its update may restart it (load_balancing_restarts).
+#   leave_by_hook.yml  The server has to leave, and your custom tasks control the load balancer.
+#   switch_out.yml     All other cases. It drains the server in Network Load Balancing, if the server has to leave.
 
 - name: Take the server out of the pool
   ansible.builtin.include_tasks:

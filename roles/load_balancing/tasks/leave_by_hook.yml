@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Takes the server out of the pool with the site's custom tasks.
+# Takes the server out of the pool with the site's custom tasks. Those tasks have to wait for the connections to drain.
 
 - name: Run the custom tasks
   ansible.builtin.include_tasks: hook.yml
@@ -14,6 +14,5 @@
   vars:
     load_balancing_hook: state
 
-# After custom tasks, switch_out.yml changes nothing. It checks the reported state, and records the step.
-- name: Take the server out of the pool after its connections have drained
+- name: Check that the load balancer reports the server as out, and record the step
   ansible.builtin.include_tasks: switch_out.yml

@@ -1,7 +1,8 @@
 ---
-# Keeps a server out of its pool around a restart, because Network Load Balancing may return it when Windows starts.
+# Network Load Balancing may put a server back into its pool when Windows starts. This file runs before and after a
+# restart, and takes the server out again if necessary.
 
-- name: Check that the server is out of the pool
+- name: Ensure that the server is out of the pool
   mailops.exchange.nlb_node:
     state: out
     timeout: "{{ load_balancing_drain_timeout }}"

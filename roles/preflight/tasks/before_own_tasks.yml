@@ -3,9 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# Returns the servers to service that an interrupted run has left out of service. The playbook start_run does this
-# before it makes the plan, if a user's own play follows: the user's tasks expect servers that are in service.
-# The return sets exchange_roll_way.failure if it finds that the installer of an interrupted reinstall has failed.
+# An interrupted run may have left servers out of service. This file returns them to service, because the tasks of a
+# user's own play expect working servers. The playbook start_run runs it before the plan is made, if such a play follows.
 
 - name: Change nothing in check mode
   ansible.builtin.meta: end_play
@@ -26,7 +25,7 @@
         name: mailops.exchange.exchange_roll
         tasks_from: run/interrupted_server
         rolespec_validate: false
-      # `to_return` lists each such server once, even if the inventory has two names for it.
+      # If the inventory has two names for a server, both have `must_return`, but only one is in `to_return`.
       when: exchange_roll_server.must_return and inventory_hostname in exchange_roll_survey.to_return
 
   rescue:
@@ -36,7 +35,8 @@
           {{ inventory_hostname }}: {{ exchange_roll_failure }} The preflight checks decide whether the run continues.
       when: not exchange_roll_way.failure | default('') # The next task reports a failed reinstall.
 
-# The plan would not notice the failed reinstall, because the server is in service again.
+# run/interrupted_server sets exchange_roll_way.failure if an update was being installed again, and its installer has
+# failed. The plan would not notice that, because the server is back in service.
 - name: Stop if the installer of an interrupted reinstall has failed
   ansible.builtin.fail:
     msg: "{{ preflight_failures | join(' ') }}"

@@ -24,14 +24,14 @@
 - name: Read the Exchange organization
   ansible.builtin.import_tasks: organization.yml
 
-# Repeats the health checks that failed after an earlier update. The loop has the server itself, if it has such a check.
-# On the first server, the loop also has the related servers that --limit excludes (exchange_roll_absent).
+# Each server repeats its own health checks, if they have not passed since an earlier update. The first server also
+# checks servers that --limit excludes (exchange_roll_absent), if they stand in for servers of this run.
 - name: Read again the health checks that an updated server has not passed
   mailops.exchange.health_recheck:
     tests_mail: "{{ exchange_roll_mail_test | length > 0 and exchange_roll_mail_failure == 'stop' }}"
     excluded: "{{ item != inventory_hostname }}"
     # Whether custom tasks replace the verification of that server
-    own_verification: "{{ 'verify_host' in item | mailops.exchange.host_setting('step_tasks') }}"
+    own_verification: "{{ 'verify_host' in (item | mailops.exchange.host_setting('step_tasks')) }}"
   # exchange_roll_estate (the facts of all servers) is slow to build. The lookup builds it only on the first server.
   loop: >-
     {{ inventory_hostname
@@ -79,12 +79,14 @@
     backup_age: "{{ preflight_backup_age }}"
     setup_account_complete: "{{ preflight_setup_account_complete }}"
     accounts: "{{ [ansible_user | default('', true)] | select | list }}"
+    # Whether the Setup of Active Directory Connector runs unattended
     connector_by_job: "{{ preflight_connector_by_job }}"
     host_options: "{{ ansible_play_hosts_all | mailops.exchange.of_hosts(hostvars, 'preflight_own_options', {}) }}"
     languages: "{{ preflight_languages }}"
     show_problems: "{{ preflight_show_problems | default(true) }}"
-    # The next two options avoid printing a failed check twice, if the last lines of the run will list it.
+    # The playbook ready lists the failed checks at its end, so this task need not print them.
     failures_follow: "{{ preflight_asks_if_ready | default(false) }}"
+    # The same applies if judge.yml will list them in its error.
     refusal_follows: >-
       {{ not preflight_only_judges | default(false)
          and not exchange_roll_interrupted | default(false) }}

@@ -1,11 +1,11 @@
 ---
 # Internal task file.
 # Reads the Exchange organization for the preflight checks, and changes nothing. Exchange 2003 and earlier have no
-# cmdlets, and are left out.
+# cmdlets, and are left out. preflight_today lists the run's servers with Exchange 2013 or later, except Edge Transport.
 
 - name: Read components, certificates and backups of Exchange 2013 and later
   mailops.exchange.organization_info:
-    only: "{{ preflight_today_names }}" # The servers of the run with Exchange 2013 or later
+    only: "{{ preflight_today_names }}"
     aspects:
       - components
       - certificates
@@ -18,4 +18,4 @@
   register: preflight_organization
   run_once: true
   ignore_errors: true # The preflight checks report it.
-  when: preflight_today | length > 0 # The run has such a server.
+  when: preflight_today | length > 0

@@ -5,12 +5,13 @@
 # Internal task file.
 # Saves the settings that can differ between servers as a fact of each server. A single run_once task evaluates the
 # preflight checks, and would otherwise see only the variables of the first server.
-# Settings that the module preflight reads for each server by itself (marked Reader.CHECKS) need no entry here.
+# The module preflight looks up the remaining settings of each server by itself.
 
 - name: Record the settings of this server for the preflight checks
   ansible.builtin.set_fact:
     preflight_own_options: "{{ preflight_own_packages | combine(preflight_own_services) }}"
-  vars: # As expressions, because ansible-core 2.18 would turn numbers and none into text in a YAML mapping.
+  # These are Jinja dictionaries. In a YAML mapping, ansible-core 2.18 would turn templated numbers and nulls into text.
+  vars:
     preflight_own_packages: >-
       {{ {'catalogue': mailops_exchange_catalogue | default(none) | mailops.exchange.setting('catalogue'),
           'setup_account': mailops_exchange_setup_user | default(none) | mailops.exchange.setting('setup_user'),

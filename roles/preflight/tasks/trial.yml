@@ -10,10 +10,12 @@
     verify: "{{ preflight_verify_package }}"
     found: "{{ exchange_roll_facts }}"
     # Skip the logon if Active Directory has already rejected the password: more attempts would lock the account.
-    try_account: >-
-      {{ (preflight_directory_read.directory | default({}, true)).account.accepted | default(none) is not false }}
+    try_account: "{{ not preflight_password_was_rejected }}"
     # Whether the Setup of Active Directory Connector runs unattended, and so needs the account, too
     connector_by_job: "{{ preflight_connector_by_job }}"
+  vars:
+    preflight_password_was_rejected: >-
+      {{ (preflight_directory_read.directory | default({}, true)).account.accepted | default(none) is false }}
   register: preflight_trial
   ignore_errors: true # The preflight checks report what was not tested, and why.
   ignore_unreachable: true

@@ -7,11 +7,12 @@
 
 - name: Find out whether the server needs the updates that are task files
   ansible.builtin.include_tasks: check_one.yml
-  loop: "{{ update_tasks_checks | rejectattr('value.saved', 'in', update_tasks_trusted) | map(attribute='key') }}"
+  loop: "{{ update_tasks_with_check | rejectattr('value.saved', 'in', update_tasks_reusable) | map(attribute='key') }}"
   vars:
-    update_tasks_checks: "{{ exchange_roll_facts.update_tasks | dict2items | selectattr('value.check') }}"
-    # If an interrupted run has left a server in maintenance mode, a slow check would prolong the outage. So a check is
-    # skipped if its saved result is from a server in maintenance mode (`maintained`), or is `recent`.
-    update_tasks_trusted: "{{ ['maintained', 'recent'] if exchange_roll_interrupted else [] }}"
+    update_tasks_with_check: "{{ exchange_roll_facts.update_tasks | dict2items | selectattr('value.check') }}"
+    # Normally every check runs. While an interrupted run has left a server in maintenance mode, a slow check would
+    # prolong the outage, so two kinds of `saved` answers from an earlier run are reused:
+    # `maintained` (this server is in maintenance mode) and `recent`.
+    update_tasks_reusable: "{{ ['maintained', 'recent'] if exchange_roll_interrupted else [] }}"
   loop_control:
     loop_var: update_tasks_key

@@ -34,8 +34,8 @@
       {{ exchange_roll_facts | combine({'update_tasks': {update_tasks_key: update_tasks_found}}, recursive=true) }}
     exchange_roll_found: *exchange_roll_facts # The same facts, under the name that custom tasks use
   vars:
-    # The check has failed, an earlier run has saved an answer, and a server is still in maintenance mode. Stopping for
-    # the failed check would keep that server out of service.
+    # A failed check must not stop a run that has to end a server's maintenance mode. If an earlier run has saved an
+    # answer, that answer stays valid, and the error is only noted as `not_checked`.
     update_tasks_keeps_saved_answer: >-
       {{ (update_tasks_problem
           and exchange_roll_facts.update_tasks[update_tasks_key].saved

@@ -6,8 +6,9 @@
 # this file unless the built-in update windows-updates is specified, whose check makes the same search.
 # If the search fails, the run knows only the updates in the collection's catalogue.
 
-# check_one.yml looks up the task file of a check in these facts.
-- name: Add the search to the facts of the server # noqa: var-naming[no-role-prefix]
+# check_one.yml looks up its task files in exchange_roll_facts.update_tasks. `exchange_search` has their paths, from
+# when the server was read.
+- name: Add the task files of the search to the facts of the server # noqa: var-naming[no-role-prefix]
   ansible.builtin.set_fact:
     exchange_roll_facts: &exchange_roll_facts >-
       {{ exchange_roll_facts

@@ -16,13 +16,15 @@
 
 - name: Run the tasks of the update
   block:
-    # `restart_after` is the server's last boot time. It is set only if a restart has to precede this round.
+    # If the server has to restart before this round, the module returns its last boot time in `restart_after`.
     - name: Restart the server before the tasks run again, and wait until it is back
       mailops.exchange.host_restart:
         reason: "{{ update_tasks_key }}"
         boot_time: "{{ update_tasks_result.next.restart_after }}"
-        # Wait for the services to start, except for Windows Update (which has `calls`): it can search in the meantime.
-        settle: "{{ update_tasks_result.next.calls is undefined }}"
+        # Whether to wait for the services to start. Windows Update can search without them.
+        settle: "{{ not update_tasks_is_windows_update }}"
+      vars:
+        update_tasks_is_windows_update: "{{ update_tasks_result.next.calls is defined }}"
       when: update_tasks_result.next.restart_after | default('', true) | length > 0
 
     - name: Run the tasks of the update

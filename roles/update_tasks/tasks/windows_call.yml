@@ -3,6 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Calls Windows Update once, and includes itself while the module windows_update_calls asks for a further call.
+# update_tasks_windows_calls is that module's latest result: windows.yml registers the first, and this file the others.
+# update_tasks_key is the name of the update, such as windows-updates.
 
 # `client` is the task file that makes the call, normally win_updates.yml. It registers update_tasks_windows.
 - name: Call Windows Update
@@ -17,7 +19,7 @@
   mailops.exchange.windows_update_calls:
     goal: "{{ update_tasks_windows_goal }}"
     calls: "{{ update_tasks_windows_calls.calls }}" # The progress so far
-    # Only the keys of the result that the module evaluates
+    # update_tasks_windows_results lists the names of the keys that the module needs.
     result: >-
       {{ update_tasks_windows | dict2items | selectattr('key', 'in', update_tasks_windows_results) | items2dict }}
     timed_out: "{{ update_tasks_windows is timedout }}"

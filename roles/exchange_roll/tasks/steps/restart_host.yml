@@ -4,15 +4,14 @@
 ---
 # Restarts the server if that is required. install.yml includes this file after an installer, and run/way_back.yml
 # before it returns a server to service.
-# There are two cases:
-#   The step has `update`: an installer has just run, and exchange_roll_installed is its result. `restart_due` is true
-#     if an earlier installer of this run has asked for a restart.
-#   The step has no `update`: a restart was pending already, as after an interrupted run. `before` has the facts.
+# A step with `update` follows the installer of that update, whose result is exchange_roll_installed.
+# A step without `update` is for a restart that was already pending.
 # Parameters: exchange_roll_step (from the plan).
 
 - name: Restart the server if setup asked for it, and wait until it is back
   mailops.exchange.host_restart:
     reason: "{{ exchange_roll_step.get('update') or exchange_roll_step.reason }}"
+    # `restart_due` means that an earlier installer of this run has asked for a restart.
     required: >-
       {{ (exchange_roll_state.restart_due or exchange_roll_installed.restart_required | default(false))
          if exchange_roll_step.get('update')
@@ -24,8 +23,8 @@
          else exchange_roll_step.before.boot_time | default(omit, true) }}
     step: "{{ exchange_roll_step }}"
   register: exchange_roll_restarted
-  # Windows updates can restart the server while they install, so that no restart is left for this task. The task then
-  # still reports the change that the plan has announced. An `unpredictable` step has announced none.
+  # A restart during the installation of Windows updates also counts as this step's change, so that the run matches its
+  # plan. The exception is a restart that the plan lists only as "if needed" (`unpredictable`).
   changed_when: >-
     exchange_roll_restarted is changed
     or ('update' in exchange_roll_step

@@ -4,8 +4,8 @@
 ---
 # Upgrades an add-on of Exchange 5.5 that the service pack leaves out.
 # Custom tasks (mailops_exchange_step_tasks) can include this file.
-# If the site pages its operators for manual work (the hook `attention`), notify_operator.yml first runs this file with
-# exchange_roll_only_calls_operator. That pass only shows the prompt, and the second pass waits for the work.
+# If your hook `attention` pages operators, this step runs twice. In the first pass, exchange_roll_only_calls_operator is
+# true: the module only shows its prompt, and gets no `step` to record. The second pass waits for the work.
 # Parameters: exchange_roll_only_calls_operator, exchange_roll_step (from the plan). A step's `object` is the add-on.
 
 - name: Upgrade Mailbox Manager or InterOrg Replication (KB 328839, Exchange 5.5)

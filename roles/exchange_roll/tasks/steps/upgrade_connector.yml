@@ -4,14 +4,14 @@
 ---
 # Upgrades Active Directory Connector, which has a Setup of its own on the service pack's media.
 # connector.yml includes this file.
-# If the site pages its operators for manual work (the hook `attention`), notify_operator.yml first runs this file with
-# exchange_roll_only_calls_operator. That pass only shows the prompt, and the second pass waits for the work.
+# If your hook `attention` pages operators, this step runs twice. In the first pass, exchange_roll_only_calls_operator is
+# true: the module only shows its prompt, and gets no `step` to record. The second pass waits for the work.
 # Parameters: exchange_roll_only_calls_operator, exchange_roll_step (from the plan).
 
 - name: Upgrade Active Directory Connector from the service pack
   mailops.exchange.adc_upgrade:
     updates: "{{ exchange_roll_updates }}"
-    # Whether the operator has confirmed or overridden the preflight check of the connector's maps
+    # Whether the operator accepts that default schema maps replace customized ones, by confirmation or override
     maps_stated: >-
       {{ (exchange_roll_connector_check.statement or exchange_roll_connector_check.overridden)
          is ansible.builtin.truthy }}

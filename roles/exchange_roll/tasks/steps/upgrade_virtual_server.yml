@@ -4,8 +4,8 @@
 ---
 # Runs "Upgrade Exchange Virtual Server" in an Exchange 2003 cluster, by an operator or by a custom command.
 # Custom tasks (mailops_exchange_step_tasks) can include this file.
-# If the site pages its operators for manual work (the hook `attention`), notify_operator.yml first runs this file with
-# exchange_roll_only_calls_operator. That pass only shows the prompt, and the second pass waits for the work.
+# If your hook `attention` pages operators, this step runs twice. In the first pass, exchange_roll_only_calls_operator is
+# true: the module only shows its prompt, and gets no `step` to record. The second pass waits for the work.
 # Parameters: exchange_roll_only_calls_operator, exchange_roll_step (from the plan). A step's `object` is a cluster group.
 
 # The upgrade fails with c1037b44 unless it runs on the node that owns the virtual server.
