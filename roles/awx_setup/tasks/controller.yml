@@ -42,20 +42,20 @@
   awx.awx.credential:
     name: "{{ item }}"
     organization: "{{ awx_setup_organization }}"
-    credential_type: "{{ item }}"
+    credential_type: "{{ item }}" # Each credential is named after its type.
     inputs: "{{ awx_setup_values[item] }}"
     update_secrets: "{{ awx_setup_new_passwords }}"
-  loop: "{{ awx_setup_own_credentials }}"
-  register: awx_setup_written
+  loop: "{{ awx_setup_own_credentials }}" # The credentials for which you have set values
+  register: awx_setup_credentials_result
   no_log: true
 
 - name: Report unchanged passwords
   ansible.builtin.debug:
     msg: The credential {{ item }} keeps its current passwords. To replace them, add -e awx_setup_new_passwords=true.
-  loop: "{{ awx_setup_written.results | rejectattr('changed') | map(attribute='item') | list }}"
+  loop: "{{ awx_setup_credentials_result.results | rejectattr('changed') | map(attribute='item') | list }}"
   when:
     - not awx_setup_new_passwords | bool
-    - awx_setup_values[item] | select('search', 'password') | length > 0
+    - awx_setup_values[item] | select('search', 'password') | length > 0 # The credential has a password field.
 
 - name: Create the execution environment
   awx.awx.execution_environment:
@@ -126,20 +126,20 @@
   loop: "{{ awx_setup_objects.controller_templates }}"
   loop_control:
     label: "{{ item.name }}"
-  register: awx_setup_made
-  # A project from an earlier release lacks these three playbooks. That is no failure: the next task reports it.
+  register: awx_setup_templates_result
+  # Every error counts, except "Playbook not found" for these three, which older projects lack. The next task reports it.
   failed_when:
-    - awx_setup_made is failed
+    - awx_setup_templates_result is failed
     - >-
       item.playbook not in ['maintenance.yml', 'ready.yml', 'reinstall.yml']
-      or 'Playbook not found' not in awx_setup_made.msg
+      or 'Playbook not found' not in awx_setup_templates_result.msg
 
 - name: Report missing playbooks
   ansible.builtin.debug:
     msg: >-
       The template {{ item.item.name }} was not created, because the project has no {{ item.item.playbook }}. Run this
       playbook with awx_setup_project_folder to add the file, push it, and rerun.
-  loop: "{{ awx_setup_made.results }}"
+  loop: "{{ awx_setup_templates_result.results }}"
   loop_control:
     label: "{{ item.item.name }}"
   when: "'Playbook not found' in item.msg | default('', true)"
@@ -150,20 +150,19 @@
   ansible.builtin.set_fact:
     awx_setup_former_teams: >-
       {{ awx_setup_earlier_teams | reject('in', awx_setup_named_teams)
-         if awx_setup_listed
+         if awx_setup_teams_text
          else [] }}
   vars:
-    awx_setup_earlier_teams: >-
-      {{ awx_setup_all_teams | map('to_json', ensure_ascii=false) | select('in', awx_setup_listed) | map('from_json') }}
     awx_setup_filter:
       organization__name: "{{ awx_setup_organization }}"
-    awx_setup_found: >-
+    awx_setup_found_workflows: >-
       {{ query('awx.awx.controller_api',
                awx_setup_api_path ~ 'workflow_job_templates',
                query_params=awx_setup_filter | combine({'name': awx_setup_workflow_name})) }}
-    # The end of the description. It keeps its heading, because ansible-core 2.18 would turn bare JSON into a list.
-    awx_setup_listed: >-
-      {{ (awx_setup_found | map(attribute='description') | join).partition(awx_setup_teams_heading)[1:] | join }}
+    # The description from the heading of the teams onward. Without the heading, ansible-core 2.18 would parse the JSON.
+    awx_setup_teams_text: >-
+      {{ (awx_setup_found_workflows | map(attribute='description') | join).partition(awx_setup_teams_heading)[1:]
+         | join }}
     awx_setup_all_teams: >-
       {{ query('awx.awx.controller_api',
                awx_setup_api_path ~ 'teams',
@@ -172,6 +171,12 @@
                max_objects=100000)
          | map(attribute='name')
          | list }}
+    # The existing teams whose name, in JSON quotes, occurs in awx_setup_teams_text.
+    awx_setup_earlier_teams: >-
+      {{ awx_setup_all_teams
+         | map('to_json', ensure_ascii=false)
+         | select('in', awx_setup_teams_text)
+         | map('from_json') }}
 
 - name: Create the workflow
   awx.awx.workflow_job_template:
@@ -179,7 +184,9 @@
     # Former teams stay in the list until their roles are revoked.
     description: >-
       {{ item.description
-         ~ (awx_setup_teams_heading ~ awx_setup_managed | to_json(ensure_ascii=false) if awx_setup_managed else '') }}
+         ~ (awx_setup_teams_heading ~ awx_setup_all_managed_teams | to_json(ensure_ascii=false)
+            if awx_setup_all_managed_teams
+            else '') }}
     organization: "{{ item.organization }}"
     allow_simultaneous: "{{ item.allow_simultaneous }}"
     ask_limit_on_launch: "{{ item.ask_limit_on_launch }}"
@@ -189,17 +196,18 @@
     notification_templates_success: "{{ item.notification_templates_success | default(omit) }}"
     notification_templates_error: "{{ item.notification_templates_error | default(omit) }}"
     notification_templates_approvals: "{{ item.notification_templates_approvals | default(omit) }}"
-    # This module reports a change for an approval at every run, so the next task fills in that node.
+    # With a complete approval node, this module would report a change at every run. So the node gets an empty template
+    # here, and the next task completes it.
     workflow_nodes: >-
       {{ item.workflow_nodes | rejectattr('identifier', 'eq', 'approval') | list
-         + [awx_setup_node | combine(awx_setup_no_template)] }}
+         + [awx_setup_approval_node | combine(awx_setup_no_template)] }}
   vars:
-    awx_setup_node: "{{ item.workflow_nodes | selectattr('identifier', 'eq', 'approval') | first }}"
+    awx_setup_approval_node: "{{ item.workflow_nodes | selectattr('identifier', 'eq', 'approval') | first }}"
     awx_setup_no_template:
       unified_job_template:
         name: ""
         type: ""
-    awx_setup_managed: "{{ awx_setup_named_teams + awx_setup_former_teams }}"
+    awx_setup_all_managed_teams: "{{ awx_setup_named_teams + awx_setup_former_teams }}"
   loop: "{{ awx_setup_objects.controller_workflows }}"
   loop_control:
     label: "{{ item.name }}"
@@ -232,11 +240,12 @@
          else omit }}
     lookup_organization: "{{ item.lookup_organization }}"
   vars:
-    awx_setup_missing: "{{ awx_setup_made.results | rejectattr('id', 'defined') | map(attribute='item.name') | list }}"
+    awx_setup_missing: >-
+      {{ awx_setup_templates_result.results | rejectattr('id', 'defined') | map(attribute='item.name') | list }}
   loop: "{{ awx_setup_objects.controller_roles }}"
   loop_control:
     label: "{{ item.role }} {{ item.state }}: {{ item.teams | join(', ') }}"
-  register: awx_setup_given
+  register: awx_setup_roles_result
   ignore_errors: true # The next task reports errors.
 
 # Automation Platform 2.6 refuses to set roles in this way
@@ -248,8 +257,8 @@
       names in awx_setup_teams, or assign the roles manually as described in docs/awx.md ("Permissions").
   vars:
     awx_setup_refused: >-
-      {{ awx_setup_given.results | selectattr('failed', 'defined') | selectattr('failed') | map(attribute='msg') }}
-  when: awx_setup_given is failed
+      {{ awx_setup_roles_result.results | selectattr('failed', 'defined') | selectattr('failed') | map(attribute='msg') }}
+  when: awx_setup_roles_result is failed
 
 - name: Remove the former teams from the workflow's description
   awx.awx.workflow_job_template:

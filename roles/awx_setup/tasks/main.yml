@@ -38,20 +38,20 @@
           ansible.builtin.include_tasks:
             file: controller.yml
             apply:
-              environment: "{{ awx_setup_api }}"
+              environment: "{{ awx_setup_api }}" # Sets the path of the API, if address.yml has found a gateway.
 
 - name: Show the next step
   ansible.builtin.debug:
-    msg: "{{ awx_setup_next | select | join(' ') or awx_setup_done }}"
+    msg: "{{ awx_setup_file_messages | select | join(' ') | default(awx_setup_configured_message, true) }}"
   vars:
-    # One message for each kind of file that was written. If no file was written, awx_setup_done is shown.
-    awx_setup_next:
-      - >-
-        {{ awx_setup_project_folder
-           and 'The playbooks for AWX are in ' ~ awx_setup_project_folder
-               ~ '. Existing files were not changed. Commit and push, then rerun this playbook without awx_setup_project_folder.' }}
-      - >-
-        {{ awx_setup_export_file
-           and 'The objects are in ' ~ awx_setup_export_file
-               ~ '. AWX was not contacted. Apply the file with the role infra.aap_configuration.dispatch.' }}
-    awx_setup_done: AWX is configured. To update the servers, launch the workflow "{{ awx_setup_workflow_name }}".
+    awx_setup_file_messages:
+      - "{{ awx_setup_project_message if awx_setup_project_folder else '' }}"
+      - "{{ awx_setup_export_message if awx_setup_export_file else '' }}"
+    awx_setup_project_message: >-
+      The playbooks for AWX are in {{ awx_setup_project_folder }}. Existing files were not changed.
+      Commit and push, then rerun this playbook without awx_setup_project_folder.
+    awx_setup_export_message: >-
+      The objects are in {{ awx_setup_export_file }}. AWX was not contacted.
+      Apply the file with the role infra.aap_configuration.dispatch.
+    awx_setup_configured_message: >-
+      AWX is configured. To update the servers, launch the workflow "{{ awx_setup_workflow_name }}".

@@ -1,7 +1,7 @@
 ---
 # After a failed update of an Exchange 2000 or 2003 node: starts its Cluster service, and brings each affected virtual
 # server online on a node that can run its version. Nothing is installed or upgraded.
-# exchange_roll_turn is this node's part of the plan.
+# ansible_failed_result is the result of the task at which the update has failed.
 # The option `step` only labels a task in the change record. exchange_roll_put_back holds the label's common fields.
 
 - name: Restore the services and groups that this server's update has stopped
@@ -33,7 +33,7 @@
         step: >-
           {{ exchange_roll_put_back
              | combine({'step': 'bring_online', 'object': item.group, 'nodes': cluster_node_updated_nodes}) }}
-      vars: &cluster_node_restriction
+      vars: &cluster_node_serving_vars
         # An upgraded virtual server may run only on updated nodes. Its planned step limit_owners lists those nodes.
         cluster_node_updated_nodes: >-
           {{ item.steps | selectattr('step', 'eq', 'limit_owners') | map(attribute='nodes') | flatten }}
@@ -41,8 +41,8 @@
       loop_control:
         label: "{{ item.group }}"
 
-    # Runs only if the update has failed in the health check of the stores. The result of that check (`look.move_back`)
-    # maps each virtual server that has to move to its target node.
+    # An administrator may have moved a virtual server away because a store failed on this node. If the run has brought
+    # it here again and the store still fails, the failed health check returns `move_back`: {group: node to return to}.
     - name: Return a virtual server to where an administrator had moved it, if its stores still fail here
       mailops.exchange.cluster_group:
         name: "{{ item.key }}"
@@ -57,7 +57,7 @@
   rescue:
     - name: Bring the virtual servers back online from another node
       mailops.exchange.virtual_server: *cluster_node_serving
-      vars: *cluster_node_restriction
+      vars: *cluster_node_serving_vars
       loop: "{{ exchange_roll_turn.virtual_servers if exchange_roll_cluster_peers | length > 0 else [] }}"
       loop_control:
         label: "{{ item.group }}"

@@ -35,9 +35,8 @@
     break_when: exchange2003_cluster_moved is failed
   register: exchange2003_cluster_moved
 
-# The state files (`note` in the step's name) mark the update as unfinished. Once they are removed, the next run does
-# not repeat the failover test.
-- name: Remove the state files of the nodes (cluster_state_file)
+# A state file marks the cluster's update as unfinished. If it stayed, the next run would repeat the failover test.
+- name: Remove the state files of the nodes (module cluster_state_file)
   ansible.builtin.include_role:
     name: mailops.exchange.exchange_roll
     tasks_from: steps/remove_note
@@ -46,12 +45,11 @@
     exchange_roll_steps: "{{ exchange_roll_todo.remove_note }}"
   when: exchange_roll_todo.remove_note is defined
 
-# The node that was updated last has not mounted the stores until now. `look` holds the state of the stores that was
-# read before the moves, and is undefined if that task was skipped.
+# A move may have brought the stores to a node that has not mounted them since its update.
 - name: Check that the stores have mounted again
   mailops.exchange.server_check:
     only_databases: true
     before: "{{ exchange2003_cluster_stores.look | combine({'updates': exchange_roll_updates}) }}"
     stop_on: "{{ exchange_roll_stop_on }}" # The kinds of problem that stop the run
     remember: true # Saves which stores have failed, so that the next run checks them again.
-  when: exchange2003_cluster_stores.look is defined
+  when: exchange2003_cluster_stores.look is defined # The state of the stores was read before the moves.

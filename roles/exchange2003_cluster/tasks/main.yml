@@ -7,8 +7,8 @@
 # option `step` passes the planned step to the module, for the change record.
 # After a failure: put_back.yml. After the last node: failback.yml.
 
-# exchange_roll_todo is undefined if your own playbook calls this role directly. exchange_roll then calls the role a
-# second time, with the planned steps.
+# exchange_roll_todo is undefined if your own playbook calls this role directly. The first task then hands over to
+# exchange_roll, which calls this role again with exchange_roll_todo set. That inner call does the update.
 - name: On a direct call, run this role inside exchange_roll, which adds the lock, health checks and rescue
   ansible.builtin.include_role:
     name: mailops.exchange.exchange_roll
@@ -16,7 +16,7 @@
     rolespec_validate: false
   when: exchange_roll_todo is undefined
 
-- name: End the direct call, because exchange_roll has already run the tasks below
+- name: End the direct call, because the inner call has done the update
   ansible.builtin.meta: end_role
   when: exchange_roll_todo is undefined
 
@@ -45,7 +45,7 @@
     break_when: exchange2003_cluster_moved is failed
   register: exchange2003_cluster_moved
 
-# Saved before the installation, so that an interrupted run cannot lose the reminder.
+# The last task records that a backup is due. This early reminder survives if the run is interrupted before then.
 - name: Save that a full backup will be due after the service pack
   mailops.exchange.backup_due:
     state: begun
@@ -64,7 +64,7 @@
     step: "{{ exchange_roll_todo.stop_cluster_service }}"
   when: exchange_roll_todo.stop_cluster_service is defined
 
-- name: Install each update, and restart if Setup asks for it (update_install, host_restart)
+- name: Install each update, and restart if Setup asks for it (modules update_install, host_restart)
   ansible.builtin.include_role:
     name: mailops.exchange.exchange_roll
     tasks_from: install
@@ -97,7 +97,7 @@
   register: exchange_roll_verified # noqa: var-naming[no-role-prefix]
   when: exchange_roll_todo.verify_host is defined
 
-- name: Upgrade Active Directory Connector (adc_upgrade, adc_schema_maps)
+- name: Upgrade Active Directory Connector (modules adc_upgrade, adc_schema_maps)
   ansible.builtin.include_role:
     name: mailops.exchange.exchange_roll
     tasks_from: connector
@@ -114,7 +114,7 @@
     label: "{{ item.words }}"
 
 # A virus scanner can fail without the Information Store. exchange_roll then retries once the store is running.
-- name: Start antivirus and backup agents before mail comes to this node (interfering_services)
+- name: Start antivirus and backup agents before mail comes to this node (module interfering_services)
   ansible.builtin.include_role:
     name: mailops.exchange.exchange_roll
     tasks_from: start_agents
@@ -129,7 +129,7 @@
     loop_var: exchange2003_cluster_evs
     label: "{{ exchange2003_cluster_evs.group }}"
 
-- name: Start antivirus and backup agents, if their start was not planned earlier
+- name: Start antivirus and backup agents, unless the plan starts them in the earlier task
   mailops.exchange.interfering_services:
     state: restored
     step: "{{ exchange_roll_todo.start_services }}"

@@ -7,8 +7,8 @@
 # option `step` passes the planned step to the module, for the change record.
 # After a failure: put_back.yml.
 
-# exchange_roll_todo is undefined if your own playbook calls this role directly. exchange_roll then calls the role a
-# second time, with the planned steps.
+# exchange_roll_todo is undefined if your own playbook calls this role directly. The first task then hands over to
+# exchange_roll, which calls this role again with exchange_roll_todo set. That inner call does the update.
 - name: On a direct call, run this role inside exchange_roll, which adds the lock, health checks and rescue
   ansible.builtin.include_role:
     name: mailops.exchange.exchange_roll
@@ -16,22 +16,22 @@
     rolespec_validate: false
   when: exchange_roll_todo is undefined
 
-- name: End the direct call, because exchange_roll has already run the tasks below
+- name: End the direct call, because the inner call has done the update
   ansible.builtin.meta: end_role
   when: exchange_roll_todo is undefined
 
-# Saved before the installation, so that an interrupted run cannot lose the reminder.
+# The last task records that a backup is due. This early reminder survives if the run is interrupted before then.
 - name: Save that a full backup will be due after the service pack
   mailops.exchange.backup_due:
     state: begun
     update: "{{ exchange_roll_todo.backup_due }}"
   when: exchange_roll_todo.backup_due is defined
 
-# Mail still flows while the run waits for an operator to start Setup, so the mail scanners listed in `until_setup` keep
-# running until then. If the site's own tasks replace the step install_update, all agents stop now.
 - name: Stop antivirus and backup agents
   mailops.exchange.interfering_services:
     state: stopped
+    # Mail flows until Setup starts, so these mail scanners keep running until the module update_install stops them.
+    # Custom tasks for install_update replace that module. In that case the option is omitted, and all agents stop now.
     until_setup: >-
       {{ omit
          if 'install_update' in exchange_roll_step_tasks
@@ -39,7 +39,7 @@
     step: "{{ exchange_roll_todo.stop_services }}"
   when: exchange_roll_todo.stop_services is defined
 
-- name: Install each update, and restart if Setup asks for it (update_install, host_restart)
+- name: Install each update, and restart if Setup asks for it (modules update_install, host_restart)
   ansible.builtin.include_role:
     name: mailops.exchange.exchange_roll
     tasks_from: install
@@ -59,12 +59,12 @@
     load_balancing_found: "{{ exchange_roll_rotation }}" # The server's state in the pool when the run began
     load_balancing_check_mode: "{{ exchange_roll_check_mode }}"
   when:
-    - exchange_roll_todo.installations is defined # The loop above has run. Front-ends updated together share its list.
-    - exchange_roll_turn.install # This server itself gets an update.
+    - exchange_roll_todo.installations is defined # An update was due on this server, or on one updated in parallel.
+    - exchange_roll_turn.install # This server is among those that get an update.
     - exchange_roll_turn.set is ansible.builtin.truthy # The server belongs to a pool.
 
 # A virus scanner can fail without the Information Store. exchange_roll then retries once the store is running.
-- name: Start antivirus and backup agents early, if no other installer follows (interfering_services)
+- name: Start antivirus and backup agents early, if no other installer follows (module interfering_services)
   ansible.builtin.include_role:
     name: mailops.exchange.exchange_roll
     tasks_from: start_agents
@@ -84,14 +84,14 @@
   register: exchange_roll_verified # noqa: var-naming[no-role-prefix]
   when: exchange_roll_todo.verify_host is defined
 
-- name: Upgrade Active Directory Connector (adc_upgrade, adc_schema_maps)
+- name: Upgrade Active Directory Connector (modules adc_upgrade, adc_schema_maps)
   ansible.builtin.include_role:
     name: mailops.exchange.exchange_roll
     tasks_from: connector
     rolespec_validate: false
   when: exchange_roll_todo.upgrade_connector is defined
 
-- name: Start antivirus and backup agents, if their start was not planned earlier
+- name: Start antivirus and backup agents, unless the plan starts them in the earlier task
   mailops.exchange.interfering_services:
     state: restored
     step: "{{ exchange_roll_todo.start_services }}"

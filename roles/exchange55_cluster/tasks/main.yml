@@ -9,8 +9,8 @@
 # option `step` passes the planned step to the module, for the change record.
 # After a failure: put_back.yml.
 
-# exchange_roll_todo is undefined if your own playbook calls this role directly. exchange_roll then calls the role a
-# second time, with the planned steps.
+# exchange_roll_todo is undefined if your own playbook calls this role directly. The first task then hands over to
+# exchange_roll, which calls this role again with exchange_roll_todo set. That inner call does the update.
 - name: On a direct call, run this role inside exchange_roll, which adds the lock, health checks and rescue
   ansible.builtin.include_role:
     name: mailops.exchange.exchange_roll
@@ -18,24 +18,24 @@
     rolespec_validate: false
   when: exchange_roll_todo is undefined
 
-- name: End the direct call, because exchange_roll has already run the tasks below
+- name: End the direct call, because the inner call has done the update
   ansible.builtin.meta: end_role
   when: exchange_roll_todo is undefined
 
-# Only after an interrupted hotfix: the plan names the node on which Exchange will come online (`starts_agents_of`), if
-# its agents are still stopped. Custom tasks can split this role into several calls; `begins` marks the first call.
+# An interrupted hotfix can leave the agents stopped on the node where Exchange is about to come online. The plan then
+# names that node in `starts_agents_of`.
 - name: Start the antivirus and backup agents that an interrupted run has left stopped (hotfix)
   mailops.exchange.interfering_services:
     state: restored
   delegate_to: "{{ exchange_roll_turn.starts_agents_of | default(omit) }}"
   register: exchange55_cluster_agents
   ignore_errors: true # An agent may need the Information Store. A later step starts the agents again.
-  when: >-
-    exchange_roll_turn.starts_agents_of is defined
-    and exchange_roll_todo.begins is defined
-    and not exchange_roll_check_mode
+  when:
+    - exchange_roll_turn.starts_agents_of is defined
+    - exchange_roll_todo.begins is defined # Only in this role's first call. It is called again after a custom step.
+    - not exchange_roll_check_mode
 
-- name: Move the other groups off the passive node (service pack)
+- name: Move the non-Exchange groups off the passive node (service pack)
   mailops.exchange.cluster_group:
     name: "{{ item.object }}"
     node: "{{ item.node }}"
@@ -48,7 +48,7 @@
     break_when: exchange55_cluster_moved is failed
   register: exchange55_cluster_moved
 
-# Saved before the installation, so that an interrupted run cannot lose the reminder.
+# The last task records that a backup is due. This early reminder survives if the run is interrupted before then.
 - name: Save that a full backup will be due after the service pack
   mailops.exchange.backup_due:
     state: begun
@@ -87,7 +87,7 @@
     break_when: exchange55_cluster_moved is failed
   register: exchange55_cluster_moved
 
-- name: Install each update (update_install)
+- name: Install each update (module update_install)
   ansible.builtin.include_role:
     name: mailops.exchange.exchange_roll
     tasks_from: install
@@ -118,7 +118,7 @@
   register: exchange_roll_verified # noqa: var-naming[no-role-prefix]
   when: exchange_roll_todo.verify_host is defined
 
-- name: Upgrade Active Directory Connector (adc_upgrade, adc_schema_maps)
+- name: Upgrade Active Directory Connector (modules adc_upgrade, adc_schema_maps)
   ansible.builtin.include_role:
     name: mailops.exchange.exchange_roll
     tasks_from: connector
@@ -126,7 +126,7 @@
   when: exchange_roll_todo.upgrade_connector is defined
 
 # A virus scanner can fail without the Information Store. exchange_roll then retries once the store is running.
-- name: Start antivirus and backup agents before mail comes to this node (interfering_services)
+- name: Start antivirus and backup agents before mail comes to this node (module interfering_services)
   ansible.builtin.include_role:
     name: mailops.exchange.exchange_roll
     tasks_from: start_agents
@@ -140,7 +140,7 @@
     loop_var: exchange55_cluster_evs
     label: "{{ exchange55_cluster_evs.group }}"
 
-- name: Start antivirus and backup agents, if their start was not planned earlier
+- name: Start antivirus and backup agents, unless the plan starts them in the earlier task
   mailops.exchange.interfering_services:
     state: restored
     step: "{{ exchange_roll_todo.start_services }}"
