@@ -32,8 +32,9 @@
     - name: Keep the servers in the run after a missing include
       ansible.builtin.meta: clear_host_errors
       when:
-        - exchange_roll_begun_by_start_run
+        - exchange_roll_begun_by_start_run # So finish_run is still to come.
         - ansible_play_batch | length == 0 # All hosts of the batch have failed.
+        # No server is in the middle of its update.
         - "'updating' not in ansible_play_hosts_all | map('extract', hostvars, ['exchange_roll_state', 'status'])"
 
     - name: Record that the role has no more work on this server

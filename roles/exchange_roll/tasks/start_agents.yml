@@ -11,14 +11,15 @@
 
 - name: Try to start antivirus and backup agents
   vars:
-    exchange_roll_steps: ["{{ exchange_roll_todo.start_services_first }}"]
+    exchange_roll_steps: ["{{ exchange_roll_todo.start_services_first }}"] # The first try of the step start_services
   block:
     - name: Start antivirus and backup agents
       # steps/start_services.yml, or the site's replacement
       ansible.builtin.include_tasks: "{{ exchange_roll_step_file }}"
 
   rescue:
-    # Another node may make the second try (`retry_by`), but a site's own tasks for this step cannot be delegated.
+    # In a cluster, the store may return to this node only during another node's update or the failback. The node that
+    # does that work (`retry_by`) then retries by delegation, which is not possible with custom tasks.
     - name: Stop if another node would have to repeat this one's custom tasks
       ansible.builtin.fail:
         msg: "{{ exchange_roll_failure }}"

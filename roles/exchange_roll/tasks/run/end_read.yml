@@ -7,7 +7,7 @@
 # in service. final_status.yml runs this file after the locks are released.
 # Parameters: exchange_roll_subject (the server: this one, or one to which run/end_other.yml delegates).
 
-# A run also begins with host_info, so the next run will find the same state that is reported here.
+# For the summary. The next run reads the server with the same module, so both agree on whether it is in service.
 - name: Read a server again that may be out of service
   mailops.exchange.host_info:
     updates: "{{ exchange_roll_updates }}"
@@ -33,7 +33,7 @@
   ignore_unreachable: true
   when: exchange_roll_due_at_end.reads_status # The run has begun, and is not complete.
 
-# Under delegation, `register` stores a result on the delegating server. set_fact stores it on the delegate.
+# run/end_other.yml sets delegate_to and delegate_facts, so this copies the registered results to the other server.
 - name: Record both readings for the other server
   ansible.builtin.set_fact:
     exchange_roll_last_reading: "{{ exchange_roll_last_reading }}"

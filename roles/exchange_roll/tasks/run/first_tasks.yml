@@ -22,11 +22,10 @@
         break_when: exchange_roll_evaluated is failed
       register: exchange_roll_evaluated
 
-    # `leftovers` are obsolete remains of interrupted runs. The plan does not depend on them.
     - name: Delete obsolete state files, ended jobs and their scheduled tasks
       mailops.exchange.stale_state:
         jobs: "{{ exchange_roll_facts.leftovers.jobs }}"
-      when: exchange_roll_due_at_start.leftovers
+      when: exchange_roll_due_at_start.leftovers # Interrupted runs have left some, and this run may delete them.
 
     - name: Resume the automatic failback of a DAG whose update was given up weeks ago
       mailops.exchange.dag_hold:
@@ -37,6 +36,7 @@
     - name: Run the tasks before the first change
       ansible.builtin.import_tasks: ../pre_run.yml
 
+    # The server's status has been `starting` since the first task. It now returns to `planned`.
     - name: Record that the run has started on the server
       ansible.builtin.set_fact:
         exchange_roll_state: "{{ exchange_roll_state | mailops.exchange.host_after('started') }}"

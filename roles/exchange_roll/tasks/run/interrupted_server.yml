@@ -3,9 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# Returns a server to service that an interrupted run has left out of service, without continuing its update. Users must
-# not wait because this run is refused, has stopped elsewhere, or has yet to wait for its maintenance window.
-# Health checks, hooks and failback follow with the update.
+# Returns a server to service after an interrupted run, without continuing its update. Users then have mail even if this
+# run is refused, stops, or waits for its maintenance window. Health checks, hooks and failback wait for the update.
 # The roles preflight and exchange_recovery use this file, as do no_plan.yml, passed_over.yml and early_return.yml.
 
 - name: Lock the server
@@ -16,8 +15,8 @@
   when: exchange_roll_no_other_run_has_lock or exchange_roll_other_lock_is_idle
   vars:
     exchange_roll_no_other_run_has_lock: "{{ exchange_roll_return_lock.other is not mapping }}"
-    # The playbook maintenance leaves its lock behind while a server (`out`) stays in maintenance mode. Such a lock
-    # counts as idle if it was already there when this run read the facts (`at_work`).
+    # The playbook maintenance ends without releasing its lock if servers stay in maintenance mode (listed in `out`).
+    # That lock is idle if it still has the same owner as when this run read the facts (`at_work.run`).
     exchange_roll_other_lock_is_idle: >-
       {{ exchange_roll_return_lock.other is mapping
          and exchange_roll_return_lock.other.out | length > 0
@@ -56,11 +55,8 @@
           occasion: interruption
           tell_only: [databases, copies] # Problems with these cause only a warning.
           joins_pool: "{{ exchange_roll_rotation.state | default('in') in ['out', 'draining'] }}"
-          # The site's replacements for steps run only if they are approved. The four lines say:
-          # - the site has replacements,
-          # - the plan (exchange_roll_current) does not differ from the approved plan,
-          # - the plan is not refused,
-          # - a plan exists, or no approved plan was specified.
+          # Custom tasks replace steps only if the plan is not refused, and does not differ from the approved plan.
+          # Without a plan, nothing can be compared, so they run only if no approved plan was specified.
           custom_steps: >-
             {{ exchange_roll_step_tasks | length > 0
                and exchange_roll_planned.differences is undefined

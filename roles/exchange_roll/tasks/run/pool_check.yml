@@ -13,8 +13,8 @@
     members: >-
       {{ groups[exchange_roll_group]
          | mailops.exchange.pool_members(hostvars, inventory_hostname, exchange_roll_load_balanced) }}
-    # `refuse` makes a failed check fail the task. After a failure or an interruption, the run has another problem to
-    # report, so the task succeeds and returns `kept_out: true`.
+    # If the check fails, `refuse: true` fails the task. With false, the task only returns `kept_out: true`, because
+    # the run already has a failure or an interruption to report.
     refuse: "{{ exchange_roll_joins_as_planned or exchange_roll_joins_after_maintenance_restart }}"
   vars:
     exchange_roll_joins_as_planned: "{{ not exchange_roll_on_way_back }}"

@@ -3,11 +3,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# Puts the front-ends of an Exchange 2003 pool back into it after their update has stopped, if Setup has changed none of
-# them. KB 328839 keeps the whole pool out only so that users do not meet two versions.
-# main.yml and cleanup.yml include this file, on all members together. No host fails here.
+# Returns a pool of Exchange 2003 front-ends to service after a stopped update, if Setup has changed no member. All
+# members had to leave the pool so that users never meet two versions (KB 328839). An unchanged pool has no such risk.
+# main.yml and cleanup.yml include this file, on all members together. Failures are only reported.
 
-- name: Start any services that an earlier run has stopped, if this run stopped before the whole pool was drained
+- name: Start any stopped services, if not all members have left the pool
   ansible.builtin.include_tasks: run/restore.yml
   vars:
     # `mates` are the members of the pool. Each sets the fact exchange2003_frontend_left when it has left the pool.
@@ -20,7 +20,7 @@
     exchange_roll_return: # The parameter of run/way_back_pool.yml
       occasion: failure
       custom_steps: true # Custom tasks that replace a step run here, too.
-    # The filter compares the readings that the members register below (exchange_roll_pool_member), and returns:
+    # The filter runs at each use, and compares the readings registered below (exchange_roll_pool_member). It returns:
     #   joining  the members that a run has taken out of the pool. Empty if Setup has changed any member
     #   advice   a message about the members that stay out
     exchange_roll_pool: >-
@@ -34,7 +34,7 @@
     - name: Check that this run still has the lock
       ansible.builtin.import_tasks: ../lock_check.yml
 
-    - name: Withdraw the request that an operator run Setup, and read what Setup has changed
+    - name: Cancel any prompt for a manual Setup, and read what Setup has changed
       mailops.exchange.pool_check:
         updates: "{{ exchange_roll_updates }}"
       register: exchange_roll_pool_member

@@ -4,13 +4,13 @@
 ---
 # Internal task file.
 # Asks at the terminal whether the update may start (mailops_exchange_ask).
-# The playbook start_run imports this file twice: before the wait for the maintenance window, and after the plan. The
-# question is asked at most once, at the first opportunity, because nobody may be watching later.
+# The playbook start_run imports this file before the wait for the maintenance window, and again after the plan.
+# The module asks only once, and as early as it can, because the operator may leave during the wait.
 
 - name: Ask before anything is changed
   mailops.exchange.start_question:
     hosts: "{{ exchange_roll_estate.hosts }}" # The facts of each server
-    # Whether this run has already returned an interrupted server to service. Such a server has exchange_roll_way set.
+    # True if this run has already returned any server to service, which sets that server's exchange_roll_way.
     returned: >-
       {{ (ansible_play_hosts_all | mailops.exchange.of_hosts(hostvars, 'exchange_roll_way', {})).values() is any }}
     updates: "{{ exchange_roll_updates }}"

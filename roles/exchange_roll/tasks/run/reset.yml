@@ -9,7 +9,7 @@
 # that a task may read before the run has set them. Test them for their content, never with `is defined`.
 # Parameters:
 #   exchange_roll_update_needed  false in a playbook that installs nothing, such as maintenance
-#   exchange_roll_asks_if_ready  true in the playbook `ready`; exchange_roll_new_run reads it for the window's start
+#   exchange_roll_asks_if_ready  true in the playbook `ready`. It affects the maintenance window in exchange_roll_new_run
 
 - name: Forget the plan of an earlier playbook of this command
   ansible.builtin.set_fact:
@@ -26,7 +26,7 @@
 
 - name: Forget the facts and results of that playbook, and resolve the maintenance window # noqa: var-naming[no-role-prefix]
   ansible.builtin.set_fact:
-    # The initial state of the run: with the maintenance window, or without it if the playbook installs nothing
+    # Both alternatives are the initial state of a run. Only exchange_roll_new_run has a maintenance window.
     exchange_roll_run: >-
       {{ exchange_roll_new_run if exchange_roll_update_needed | default(true)
          else {} | mailops.exchange.run_after('begins') }}
@@ -39,7 +39,7 @@
     exchange_roll_facts: {}
     exchange_roll_found: {}
     exchange_roll_host_info: {}
-    exchange_roll_rotation:
+    exchange_roll_rotation: null
     exchange_roll_directory_info: {}
     exchange_roll_layout: {}
     exchange_roll_elsewhere: {}

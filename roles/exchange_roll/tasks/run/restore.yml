@@ -3,8 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# Returns a server to service whose update has failed, or was cut short by a custom task. main.yml includes this file in
-# its rescue. cleanup.yml, run/first_tasks.yml and run/pool_return.yml include it where that rescue has not run.
+# Returns a server to service after its update has failed, or a custom task has aborted it. main.yml includes this file
+# in its rescue. cleanup.yml, run/first_tasks.yml and run/pool_return.yml include it for failures that bypass the rescue.
 
 # The update may have failed because another run has taken over the server. This run must then leave the server alone.
 - name: Check that this run still has the lock
@@ -18,12 +18,12 @@
   block:
     - name: Restore what was stopped for this server's update
       ansible.builtin.include_role:
-        # The role that updates this server, such as exchange_dag. Front-ends of Exchange 2000 and 2003, which are
-        # updated in parallel, use exchange_roll instead: its put_back.yml starts services, and joins no pool.
+        # Normally the role that updates this server, such as exchange_dag. exchange_roll_parallel is true for a
+        # front-end of Exchange 2000 or 2003, which only starts its services here, and does not join its pool.
         name: "mailops.exchange.{{ 'exchange_roll' if exchange_roll_parallel else exchange_roll_turn.role }}"
         tasks_from: put_back
         rolespec_validate: false
-      when: not exchange_roll_taken_over # From the lock check above
+      when: not exchange_roll_taken_over # exchange_roll_lock, registered above, shows no takeover by another run.
 
   rescue:
     - name: Report that not everything is restored

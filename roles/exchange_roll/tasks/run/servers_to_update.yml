@@ -11,7 +11,7 @@
     name: "{{ item }}"
     groups: exchange_servers_to_update
   vars:
-    # These were interrupted earlier, are back in service, and need nothing more.
+    # The plan has no entry in `turns` for a server that was interrupted earlier and is already back in service.
     exchange_roll_servers_without_steps: "{{ ansible_play_hosts_all | reject('in', exchange_roll_current.turns) | list }}"
     exchange_roll_servers_in_plan_order: "{{ exchange_roll_current.waves | flatten }}"
   loop: "{{ exchange_roll_servers_without_steps + exchange_roll_servers_in_plan_order }}"

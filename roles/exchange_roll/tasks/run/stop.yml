@@ -8,18 +8,19 @@
 # - The user's play has no rescue. No later play will run, so one server first releases all locks and reports.
 # - The user's play rescues the failure. A handler then keeps the next batch from beginning.
 
-# Only a later play can restore a server whose update was cut short. After a failure, no later play would run.
+# Custom tasks can abort an update so that no rescue runs. A later play restores that server, but only if this play
+# does not fail. exchange_roll_stop_in_wave says whether, why and how the run stops at this server.
 - name: End the play without failing, if custom tasks have cut the update of another server short
   ansible.builtin.meta: end_play
   when: exchange_roll_stop_in_wave.needs_later_play
 
 - name: End the run, and fail
   vars:
-    # True when the role has no more work on any server, and only on the first server that gets here then
+    # One server ends the run for all: the first that gets here after the role has finished on every server.
     exchange_roll_ends_run: >-
       {{ exchange_roll_stop_in_wave.ends_run
          and exchange_roll_run | mailops.exchange.is_first_to_end(inventory_hostname) }}
-    # A play is refused if it sets its own check_mode or delegate_to. `overrides` then holds the run's check mode.
+    # play_check (standalone.yml) returns `overrides` if it refuses the play's own check_mode or delegate_to.
     exchange_roll_play_keywords_are_accepted: "{{ not exchange_roll_play.overrides | default({}) }}"
     exchange_roll_play_keywords_are_refused: "{{ exchange_roll_play.overrides | default({}) | length > 0 }}"
   block:
@@ -45,7 +46,7 @@
   # The handler is notified last: run/early_end.yml runs the site's hooks, which may flush all handlers.
   always:
     - name: Notify the handler that makes this batch the last one
-      ansible.builtin.assert:
+      ansible.builtin.assert: # Does nothing. `notify` needs a task that reports a change.
         that: true
         quiet: true
       changed_when: true

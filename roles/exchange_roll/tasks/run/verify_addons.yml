@@ -22,5 +22,8 @@
     exchange_roll_facts: &exchange_roll_facts >-
       {{ exchange_roll_facts | combine({'exchange55': {'addons': {item: {'due': false}}}}, recursive=true) }}
     exchange_roll_found: *exchange_roll_facts # A copy of the facts, under the name that custom tasks use
-  # The module returns follow-up tasks (the key `due`) only for an add-on whose files are missing.
-  loop: "{{ exchange_roll_old_addons.results | selectattr('due', 'defined') | map(attribute='item') }}"
+  vars:
+    # A result has the key `due` (follow-up tasks for the operator) only if the add-on's files are missing.
+    exchange_roll_addons_without_files: >-
+      {{ exchange_roll_old_addons.results | selectattr('due', 'defined') | map(attribute='item') }}
+  loop: "{{ exchange_roll_addons_without_files }}"

@@ -7,7 +7,7 @@
 # longer has that step. before_server.yml, after_server.yml and the role exchange_recovery use this file.
 # Parameters: exchange_roll_read_only (true in the playbook verify, which runs no custom tasks in place of a step).
 
-- name: Fail if Exchange's files lack the version that the registry shows, or the custom verification cannot run
+- name: Fail if Exchange's file versions do not match the registry, or a read-only run would need custom tasks
   ansible.builtin.fail:
     msg: "{{ exchange_roll_verification_failure }}"
   vars:

@@ -5,17 +5,18 @@
 # Internal task file.
 # Returns a server with Exchange 2013 or later to service outside of its plan: makes a pending restart, starts the
 # antivirus and backup agents, ends maintenance mode, and joins the load balancer's pool.
-# The server stays out if an installer runs or has broken off.
+# The server stays in maintenance mode if an installer is still running or was aborted.
 # The role exchange_mailbox_server includes this file after a failure, run/interrupted_server.yml after an interruption,
 # and the role exchange_maintenance for the playbook maintenance.
 # Parameters: exchange_roll_return, with these keys:
-#   occasion      failure or interruption; in the playbook maintenance: left, restarted or maintenance_failed
+#   occasion      failure or interruption. In the playbook maintenance: left (the operator ends maintenance mode),
+#                 restarted or maintenance_failed
 #   tell_only     the problems that cause only a warning: databases, copies
 #   joins_pool    whether the server goes back into its load balancer's pool
 #   pool_role, pool_tasks  optional: another role and task file for joining the pool
 #   custom_steps  whether the custom tasks that replace steps run (mailops_exchange_step_tasks)
-# The plan has no steps for this work. So the tasks build their own, for the change record, by adding the step's name to
-# exchange_roll_return_step (the host and the reason). exchange_roll_return_custom lists the replaced steps.
+# The change record needs steps, and the plan has none for this work. exchange_roll_return_step is their template.
+# exchange_roll_returns_from_update is false in the playbook maintenance, which has no updates and records no steps.
 
 - name: Check whether an installer is still running, has broken off, or has asked for a restart
   mailops.exchange.exchange_info:
@@ -85,6 +86,7 @@
         follow_up_task: true # The change record lists this message as a follow-up task.
         replaces_failure: true # The change record lists this message instead of the failure.
 
+# In this block, each module also runs after the custom tasks that replace its step, because those may have failed.
 - name: Restore what was stopped
   when: not exchange_roll_way.untouched # Nothing is started while an installer may be at work.
   block:

@@ -4,7 +4,7 @@
 ---
 # Internal task file.
 # Puts a server back into its load balancer's pool outside of its plan: after a failure, after an interruption, or in
-# the playbook maintenance. It stays out if clients cannot reach it, unless the operator has asked for maintenance=left.
+# the playbook maintenance. Client access is checked first, unless the operator ends maintenance mode (maintenance=left).
 # way_back.yml, way_back_up_to_2003.yml, interrupted_server.yml and pool_return.yml in this folder include this file.
 # Parameters: exchange_roll_return (its key custom_steps says whether custom tasks may replace the step).
 
@@ -16,7 +16,8 @@
   when: exchange_roll_operator_ends_maintenance or exchange_roll_clients_can_reach_server
   vars:
     exchange_roll_clients_can_reach_server: "{{ not exchange_roll_pool_check.kept_out | default(false) }}"
-    # The step that joins the pool is called join_rotation. It is not in the plan, so it is built for the tasks below.
+    # The plan has no step for this. So one is built from a template with the host and the reason
+    # (exchange_roll_return_step) and the name of the pool (exchange_roll_load_balanced).
     exchange_roll_steps:
       - >-
         {{ exchange_roll_return_step | combine({
@@ -30,10 +31,11 @@
 
     - name: Join the pool, unless the custom tasks have done so
       ansible.builtin.include_role:
-        # Only the playbook maintenance overrides these two defaults.
+        # The playbook maintenance passes its own task file: pool.yml of the role exchange_maintenance.
         name: "mailops.exchange.{{ exchange_roll_return.pool_role | default('exchange_roll') }}"
         tasks_from: "{{ exchange_roll_return.pool_tasks | default('steps/join_rotation') }}"
         rolespec_validate: false
       vars:
+        # run/way_back_step.yml, above, sets this key if the custom tasks succeed.
         exchange_roll_custom_tasks_have_joined_pool: "{{ exchange_roll_way.join_rotation | default(false) }}"
       when: not exchange_roll_custom_tasks_have_joined_pool

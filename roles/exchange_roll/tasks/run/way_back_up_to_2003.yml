@@ -17,6 +17,7 @@
           - "{{ exchange_roll_return_step | combine({'step': 'start_services'}) }}"
       when: exchange_roll_return.custom_steps
 
+    # This also runs after the custom tasks, because they may have failed.
     - name: Start antivirus and backup agents, before the server takes mail
       mailops.exchange.interfering_services: &start_agents
         state: restored
@@ -44,6 +45,7 @@
     - name: Put the front-end back into its pool, unless the other members have another version
       ansible.builtin.include_tasks: run/way_back_pool.yml
       vars:
+        # The preflight checks list in `joins_pool` the drained front-ends whose pool has no other version.
         exchange_roll_preflight_allows_joining: >-
           {{ inventory_hostname in exchange_roll_gates | map(attribute='joins_pool', default=[]) | flatten }}
       when: exchange_roll_preflight_allows_joining

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Installs one update on the server: with its installer or, as for Windows updates, with task files.
+# Installs one update. An update has either an installer or task files. Windows updates, for example, have task files.
 # install.yml includes this file.
 # If the site pages its operators for manual work (the hook `attention`), notify_operator.yml first runs this file with
 # exchange_roll_only_calls_operator. That pass only shows the prompt, and the second pass waits for the work.
@@ -24,19 +24,19 @@
     pages: "{{ exchange_roll_pages and not exchange_roll_only_calls_operator }}"
     step: "{{ omit if exchange_roll_only_calls_operator else exchange_roll_step }}"
   vars:
-    # By update: the proof that its package was verified before any service was stopped
+    # before_server.yml has verified the packages before any service was stopped. These are its results, by update.
     exchange_roll_proofs: >-
       {{ exchange_roll_proved.results | default([])
          | selectattr('proof', 'defined')
          | items2dict(key_name='item', value_name='proof') }}
-    exchange_roll_peer_results: "{{ exchange_roll_peer_states.results | default([]) }}"
+    exchange_roll_peer_results: "{{ exchange_roll_peer_states.results | default([]) }}" # From before_install.yml
   register: exchange_roll_installed
   when: exchange_roll_step.tasks is undefined # The update has an installer.
 
 - name: Page somebody if the server does not respond, and continue to wait
   ansible.builtin.include_tasks: notify_operator.yml
   vars:
-    exchange_roll_already_called: true
+    exchange_roll_already_called: true # The task above has already shown the prompt.
   when:
     - exchange_roll_installed.call is defined # The module has returned early, with a prompt for an operator.
     - not exchange_roll_only_calls_operator

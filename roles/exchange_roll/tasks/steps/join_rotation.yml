@@ -4,14 +4,13 @@
 ---
 # Puts a server back into its load balancer's pool. The role of its topology includes this file after the update, and
 # run/way_back_pool.yml after a failure or an interruption.
-# Parameters: exchange_roll_step, exchange_roll_steps (from the plan). After a failure or an interruption, the caller
-# sets exchange_roll_return, which makes exchange_roll_on_way_back true.
+# Parameters: exchange_roll_step, exchange_roll_steps (from the plan), exchange_roll_return (only outside of the plan).
 
 - name: Check that clients can reach the server
   ansible.builtin.include_tasks: run/pool_check.yml
   when:
-    - not exchange_roll_on_way_back # run/way_back_pool.yml makes this check itself.
-    - exchange_roll_step.phase | default('') != 'put_back' # put_back: a front-end returns without the update.
+    - not exchange_roll_on_way_back # The caller is not run/way_back_pool.yml, which makes this check itself.
+    - exchange_roll_step.phase | default('') != 'put_back' # This is not a front-end that returns without its update.
 
 - name: Put the server back into its load balancer's pool
   ansible.builtin.import_role:

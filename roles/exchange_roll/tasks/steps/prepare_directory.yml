@@ -4,16 +4,16 @@
 ---
 # Prepares the schema, the organization and the domains for a cumulative update. One server does that for all.
 # run/directory.yml includes this file.
-# If the site pages its operators for manual work (the hook `attention`), notify_operator.yml first runs this file with
-# exchange_roll_only_calls_operator. That pass only shows the prompt, and the second pass waits for the work.
+# If the site pages its operators, the first task runs this file once more with exchange_roll_only_calls_operator.
+# That inner pass only shows the prompt for any manual work, and records no step. The outer pass waits for the work.
 # Parameters: exchange_roll_only_calls_operator, exchange_roll_step, exchange_roll_steps. A step's `object` is the update.
 
-- name: Page the operator, if Active Directory is prepared by hand
+- name: Check for manual work and page the operator about it, if the site uses paging
   ansible.builtin.include_tasks: notify_operator.yml
   when:
     - exchange_roll_steps | length > 0 # The plan has chosen this server to prepare Active Directory.
-    - exchange_roll_pages # The site has the hook `attention`, and this is not check mode.
-    - not exchange_roll_only_calls_operator # Prevents an endless recursion.
+    - exchange_roll_pages
+    - not exchange_roll_only_calls_operator # This is the outer pass.
 
 - name: Prepare Active Directory, and wait for replication to every domain controller
   mailops.exchange.directory_preparation:
