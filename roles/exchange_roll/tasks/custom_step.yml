@@ -3,10 +3,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# Runs the site's own task files in place of one step of the plan (the setting mailops_exchange_step_tasks), after the
-# safety check that the original step would make. It is included wherever such a step is due. The site's files find the
-# step in exchange_roll_step, and can include the original, steps/STEP.yml.
-# Parameters: exchange_roll_step, exchange_roll_steps.
+# Runs the site's own task files in place of one step of the plan (the setting mailops_exchange_step_tasks). Three steps
+# first get the safety check that the original would make. The site's files can include the original, steps/STEP.yml.
+# Parameters: exchange_roll_step, exchange_roll_steps. Both are empty if this server does not need the step.
 
 - name: Check that it is safe for the custom tasks to restart the server
   mailops.exchange.host_restart:
@@ -31,8 +30,8 @@
   ansible.builtin.include_tasks: run/pool_check.yml
   when:
     - exchange_roll_step.step | default('') == 'join_rotation' # The step puts the server back into its pool.
-    - not exchange_roll_on_way_back # An unplanned return to service, as after a failure, has its own check.
-    - exchange_roll_step.phase | default('') != 'put_back' # A front-end that returns without its update needs no check.
+    - not exchange_roll_on_way_back # After a failure or an interruption, run/way_back_pool.yml makes this check.
+    - exchange_roll_step.phase | default('') != 'put_back' # No check if the plan returns the server without an update.
 
 - name: Run the custom tasks for this step
   ansible.builtin.include_tasks:
@@ -45,8 +44,8 @@
          | map('mailops.exchange.control_file', 'mailops_exchange_step_tasks') }}
   when: exchange_roll_steps | length > 0
 
-# exchange_roll_verified is set if the custom tasks have included the original steps/verify_host.yml. It is recorded
-# now, because a skipped task of the topology's role registers the same variable later.
+# If the custom tasks have included the original steps/verify_host.yml, it has registered exchange_roll_verified.
+# A later task overwrites that variable, so the outcome is saved now.
 - name: Record that the version has been checked
   ansible.builtin.set_fact:
     exchange_roll_state: "{{ exchange_roll_state | mailops.exchange.host_after('version_checked') }}"

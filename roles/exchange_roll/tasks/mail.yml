@@ -10,11 +10,13 @@
 - name: Send a test message, and wait until it arrives
   mailops.exchange.mail_test:
     recipient: "{{ exchange_roll_mail_test }}"
-    failure: "{{ exchange_roll_mail_failure }}"
+    failure: "{{ exchange_roll_mail_failure }}" # Whether a failed test stops the run or only warns
     updates: "{{ exchange_roll_turn.updates | default([]) }}"
+    # The queue folders of each server, as Active Directory lists them
     queues: "{{ exchange_roll_servers.keys() | mailops.exchange.of_hosts(exchange_roll_servers, 'queues', []) }}"
     # Servers that refused mail before the update (a firewall, a front-end for the web alone) do not fail the test.
     closed: "{{ exchange_roll_progress.refusing_mail }}"
+    # How to reach the Exchange Management Shell, if any server has one
     shell: "{{ exchange_roll_shell if exchange_roll_shell.servers else omit }}"
   when:
     - exchange_roll_mail_test | length > 0

@@ -3,23 +3,24 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# Pages the operator before a step that may need work by hand, such as a manual Setup. The site's hook `attention` does
-# the paging. A module cannot run a hook while it waits, so the step first runs here only to show its prompt, which is
-# named a call. If paging fails, the run continues, because the terminal and the server show the prompt, too.
-# Parameters: exchange_roll_step, and exchange_roll_already_called if steps/install_update.yml has shown a prompt in the
-# middle of its wait for Setup.
+# Pages the operator for a step that needs work by hand, such as a manual Setup. The site's hook `attention` does the
+# paging. If paging fails, the run continues, because the terminal and the server show the step's prompt, too.
+# Parameters:
+#   exchange_roll_step            the step
+#   exchange_roll_already_called  optional: steps/install_update.yml has shown a prompt while it waited for Setup
 
-- name: Call the operator, if the step needs one
+# A module cannot run a hook while it waits. So the step only shows its prompt here, and the caller runs it again.
+- name: Show the step's prompt, if the step needs an operator
   ansible.builtin.include_tasks: "steps/{{ exchange_roll_step.step }}.yml"
   vars:
-    exchange_roll_only_calls_operator: true # The step shows its prompt, and does not wait.
+    exchange_roll_only_calls_operator: true
   when: exchange_roll_already_called is undefined
 
 - name: Page the operator
   block:
     - name: Run the custom tasks that page the operator
       ansible.builtin.include_tasks: hook.yml
-      loop: "{{ exchange_roll_called }}" # The prompts that were shown
+      loop: "{{ exchange_roll_called }}" # The prompts, from the step's registered result
       loop_control:
         loop_var: exchange_roll_attention
         label: "{{ exchange_roll_attention.computer }}: {{ exchange_roll_attention.task }}"
@@ -29,6 +30,7 @@
         exchange_roll_lock_timeout: 0
 
   rescue:
+    # hook.yml also fails if another run has taken over the lock. That failure must not be ignored.
     - name: Check that this run still has the lock
       ansible.builtin.import_tasks: lock_check.yml
 
@@ -40,6 +42,7 @@
   ansible.builtin.include_tasks: steps/install_update.yml
   vars:
     exchange_roll_pages: false # Do not page a second time.
+    # steps/install_update.yml registers exchange_roll_installed. Its `call` is the prompt.
     exchange_roll_wait_was_interrupted_to_page: >-
       {{ exchange_roll_already_called is defined and exchange_roll_installed.call is defined }}
   when: exchange_roll_wait_was_interrupted_to_page

@@ -1,7 +1,6 @@
 ---
 # Runs after the servers are locked, and before the first update: tries the test address, runs the site's hook
 # before_run, and catches up on what earlier runs have left open. start.yml includes this through run/first_tasks.yml.
-# exchange_roll_current is the plan, and exchange_roll_turn this server's part of it.
 
 # No message is sent. If a server refuses mail already now, the test after its update does not count that as a failure.
 - name: Check whether the servers accept mail for the test address
@@ -28,8 +27,8 @@
     - not exchange_roll_window_closed
   run_once: true
 
-# Up to Exchange 2003, a member of a cluster or pool normally recovers later, in its wave, when its virtual servers are
-# online or it joins its pool. Every other unhealthy server without planned steps recovers here.
+# This is for a server that an earlier run has updated, but left unhealthy. It normally recovers here.
+# The exception is a cluster node or pool member up to Exchange 2003, which recovers in its wave.
 - name: Restore what did not recover after an earlier update
   ansible.builtin.include_role:
     name: mailops.exchange.exchange_recovery
@@ -39,7 +38,7 @@
     exchange_roll_is_in_no_wave: "{{ inventory_hostname not in exchange_roll_current.waves | flatten }}"
     exchange_roll_has_no_cluster_or_pool: >-
       {{ not (exchange_roll_turn.cluster | default('', true) or exchange_roll_turn.set | default('', true)) }}
-    # For example, a server of an earlier wave may only begin once this server has passed its checks.
+    # For example, because an earlier wave needs this server to be healthy
     exchange_roll_checks_cannot_wait_for_wave: "{{ exchange_roll_checks.at_start }}"
   when:
     - exchange_roll_unhealthy_since_update
@@ -64,7 +63,9 @@
 
 - name: Return an interrupted server to service, if a failed health check blocks its update
   ansible.builtin.include_tasks: run/passed_over.yml
-  when: exchange_roll_due_at_start.returns
+  vars:
+    exchange_roll_is_blocked_and_must_return: "{{ exchange_roll_due_at_start.returns }}"
+  when: exchange_roll_is_blocked_and_must_return
 
 # A later AWX job does not have this job's files, so the plan is saved on two servers.
 - name: Save the approved plan for a job that continues it

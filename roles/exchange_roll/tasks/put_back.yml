@@ -5,7 +5,6 @@
 # Starts the antivirus and backup agents again after a server's update has failed. If an installer is still running,
 # they stay stopped until the next run has seen its end. The roles for Exchange 5.5 to 2003 include this in their own
 # put_back.yml, which restores the rest. No planned step is needed, so this can run at any time.
-# exchange_roll_current is the plan, and exchange_roll_turn this server's part of it.
 # Parameters, both optional:
 #   exchange_roll_installer_ended  the caller has checked that no installer is running
 #   exchange_roll_agents_may_fail  the caller repeats a failed start of the agents
@@ -30,13 +29,14 @@
       register: exchange_roll_agents
       ignore_errors: "{{ exchange_roll_agents_may_fail | default(false) }}"
 
-    # If a cluster's virtual servers get the service pack, the databases are upgraded with the virtual servers, not with
-    # the node. The next run then records the backup.
+    # A service pack upgrades the databases, so they need a new backup. If a cluster's virtual servers have an upgrade
+    # of their own, the databases change only then, and the next run records the backup.
     - name: Record that a full backup is due, if the service pack was installed
       mailops.exchange.backup_due:
         state: noted
-        update: "{{ item.after.backup_due }}"
+        update: "{{ item.after.backup_due }}" # The service pack
         databases: "{{ exchange_roll_databases }}"
+      # exchange_roll_turn.after has the steps that were to follow the installation.
       loop: "{{ exchange_roll_turn.after | default([]) | selectattr('step', 'eq', 'note_backup_due') }}"
       loop_control:
         label: "{{ item.object }}"
@@ -47,10 +47,10 @@
 
   always:
     # A state file lists the services that ran before the update, so that a rerun can start them. The list must stay
-    # complete while a restart or a late Setup may stop the services again.
-    - name: Remove the Exchange services that run again from the list of those to start
+    # complete as long as a restart or Setup may stop them again.
+    - name: Remove the running Exchange services from the saved list
       mailops.exchange.service_start:
-        after_rescue: true
+        after_rescue: true # Start nothing, only update the list.
       register: exchange_roll_ignored
       ignore_errors: true # The whole list stays then.
       vars:
@@ -59,5 +59,5 @@
       when:
         - not (exchange_roll_is_2013_or_later or exchange_roll_check_mode)
         - exchange_roll_no_restart_is_pending
-        # An operator may still start Setup after a timeout.
+        # If the wait for a manual Setup has timed out (steps/install_update.yml), an operator may still start it.
         - not exchange_roll_installed.details.timed_out | default(false)

@@ -4,23 +4,23 @@
 ---
 # Internal task file.
 # Tells whether an update could start now, without changing anything. The playbook `ready` runs this after the preflight
-# checks, whose results are in preflight_judged. The answer comes also if the plan is refused.
+# checks, whose results are in preflight_judged. The last task answers even if planning fails.
 
-- name: Make the plan, and look for updates that it lacks
+- name: Make the plan, and look for missing updates
   block:
     - name: Make the plan
       ansible.builtin.include_tasks: plan.yml
       vars:
         exchange_roll_asks_if_ready: true
         exchange_roll_plan_known: true # Show the plan only in short.
-        # The planner would refuse a broken rule with the same reason that the preflight checks have given.
+        # Some preflight checks test a rule of the planner. If one has failed, planning would only repeat its message.
         exchange_roll_no_planning_rule_is_broken: >-
           {{ preflight_judged.problems | selectattr('rule', 'defined') | list | length == 0 }}
       when:
         - not preflight_judged.no_plan # A faulty catalogue or an unread server makes planning impossible.
         - exchange_roll_no_planning_rule_is_broken
 
-    - name: Read the excluded servers that apply would lock
+    - name: Read the locks of the servers that --limit excludes, if an update would lock them too
       mailops.exchange.run_lock:
         only_read: true
         reach_timeout: "{{ exchange_roll_elsewhere_timeout }}"
@@ -42,10 +42,10 @@
         updates: "{{ exchange_roll_updates }}"
         hosts: "{{ ansible_play_hosts_all | mailops.exchange.observed(hostvars) }}"
         judged: "{{ preflight_judged }}"
-        planned: "{{ exchange_roll_planned }}"
+        planned: "{{ exchange_roll_planned }}" # Registered by plan.yml
         excluded: "{{ exchange_roll_lock.results | default([]) }}"
         statements: "{{ exchange_roll_statements }}" # What the operator has confirmed
         overrides: "{{ mailops_exchange_overrides | default(none) | mailops.exchange.setting('overrides') }}"
       vars:
-        ends_playbook: true # For the callback: the run's summary follows a failure here, and explains it.
+        ends_playbook: true # Tells the callback that the run's summary will explain a failure of this task.
       run_once: true

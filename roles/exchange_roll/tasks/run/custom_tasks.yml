@@ -4,8 +4,8 @@
 ---
 # Internal task file.
 # Runs a site's own task files, and then their handlers. All custom tasks run through this file: hooks, replaced steps,
-# load-balancer tasks and the task files of an update. Other roles include it by its path, because Ansible looks for the
-# includes of custom tasks in the current role first.
+# load-balancer tasks and the task files of an update.
+# Other roles include this file by its path. With include_role, this role's files could hide the site's own files.
 # Parameters:
 #   exchange_roll_files  the full paths of the task files
 #   exchange_roll_place  where in the run they are, such as "hook after_turn" or "step restart_host"
@@ -15,8 +15,8 @@
   vars:
     exchange_roll_silent: true
 
-# exchange_roll_state.custom lists the places whose tasks have begun and not returned. `meta: end_play` in a custom task
-# skips even `always`, so its place stays in that list.
+# This adds the place to the list exchange_roll_state.custom, and `always` below removes it. If a custom task runs
+# `meta: end_play`, Ansible skips `always`. So a leftover entry shows that those tasks have ended a play.
 - name: Record that the custom tasks begin
   ansible.builtin.set_fact:
     exchange_roll_state: >-
@@ -43,10 +43,10 @@
         apply:
           # The plays turn no_log off for the collection's tasks. Custom tasks get the site's setting back.
           no_log: "{{ lookup('ansible.builtin.config', 'DEFAULT_NO_LOG') }}"
-          # Once a custom task was unreachable, the filter unreachable_task returns its error. The remaining custom
-          # tasks are then skipped, and the last task of `always` fails with that error.
-          # The filter returns none if no callback watches the tasks. Ignoring would then hide the error.
+          # A callback watches for unreachable custom tasks. The filter unreachable_task returns the error that it saw.
+          # Without that callback the filter returns none, and Ansible has to handle an unreachable host itself.
           ignore_unreachable: "{{ (inventory_hostname | mailops.exchange.unreachable_task is not none) | int }}"
+          # After such an error, skip the remaining custom tasks. The last task of `always` reports it.
           when: not inventory_hostname | mailops.exchange.unreachable_task
       vars:
         # The check above may have replaced a changed file with the run's own copy.
@@ -62,7 +62,7 @@
     # At the end of the play, a handler might restart a server that is in service again.
     - name: Run all pending handlers now, if the custom tasks can notify any
       ansible.builtin.meta: flush_handlers
-      # The check above returns the place as `no_handlers_in` if its task files notify no handler.
+      # If the files notify no handler, the check above has set `no_handlers_in` to this place.
       when: &may_notify exchange_roll_compared.no_handlers_in | default('') != exchange_roll_place
 
   always:

@@ -19,11 +19,12 @@
     # For each DAG or cluster, the server that the plan has chosen to make its failback
     exchange_roll_failback_hosts: "{{ exchange_roll_current.finish.values() | map(attribute='by') | list }}"
   block:
-    # A playbook that has not begun with start_run imports the failback and the cleanup itself.
+    # Without start_run, the user's playbook imports failback.yml and cleanup.yml itself, which covers this server.
     - name: Make the pending failback in the DAG or cluster of this server
       ansible.builtin.include_tasks: failback.yml
       when: exchange_roll_begun_by_start_run and inventory_hostname in exchange_roll_failback_hosts
 
+    # The other servers do not reach such an import, so this is needed with or without start_run.
     - name: Make the pending failbacks in the other DAGs and clusters
       ansible.builtin.include_tasks: run/end_other.yml
       loop: "{{ exchange_roll_others | select('in', exchange_roll_failback_hosts) | list }}"
