@@ -6,14 +6,14 @@
 # After a service pack: upgrades Mailbox Manager or InterOrg Replication. exchange55_server_addon is the planned step,
 # and its `object` is the name of the add-on.
 
-- name: Page the operator, if the add-on is upgraded by hand
+- name: If the site pages operators, page one for any manual work on the add-on
   ansible.builtin.include_role:
     name: mailops.exchange.exchange_roll
     tasks_from: notify_operator
     rolespec_validate: false
   vars:
     exchange_roll_steps: ["{{ exchange55_server_addon }}"]
-  when: exchange_roll_pages # The site has a hook for paging, and this is not check mode.
+  when: exchange_roll_pages
 
 - name: Upgrade the add-on from the service pack
   mailops.exchange.exchange_addon:

@@ -20,7 +20,7 @@
   ansible.builtin.meta: end_role
   when: exchange_roll_todo is undefined
 
-# Saved before the installation, so that an interrupted run cannot lose the reminder.
+# Saved now, so that an interrupted run cannot lose the reminder. The last task of this file confirms it.
 - name: Save that a full backup will be due after the service pack
   mailops.exchange.backup_due:
     state: begun
@@ -33,8 +33,8 @@
     step: "{{ exchange_roll_todo.resume_optimize }}"
   when: exchange_roll_todo.resume_optimize is defined
 
-# Mail still flows while the run waits for an operator to start Setup, so the mail scanners listed in `until_setup` keep
-# running until then. If the site's own tasks replace the step install_update, all agents stop now.
+# `until_setup` lists the mail scanners that keep running until an operator starts Setup, because mail still flows.
+# If custom tasks replace the installation, these scanners stop now, too.
 - name: Stop antivirus and backup agents
   mailops.exchange.interfering_services:
     state: stopped
@@ -79,12 +79,13 @@
     step: "{{ exchange_roll_todo.start_exchange }}"
   when: exchange_roll_todo.start_exchange is defined
 
-# A hotfix stops and starts the services itself (KB 257946), but an interrupted hotfix leaves them stopped. `installs`
-# is defined if the next task installs a hotfix, rather than only restarting the server.
+# A hotfix stops and starts the services itself (KB 257946), but an interrupted hotfix leaves them stopped.
 - name: Save which Exchange services run before the hotfixes
   mailops.exchange.exchange_services:
     state: noted
-  when: &exchange55_server_hotfixes exchange_roll_todo.installs is defined and not exchange_roll_check_mode
+  when:
+    - exchange_roll_todo.installs is defined # A hotfix is planned, not only a restart.
+    - not exchange_roll_check_mode
 
 - name: Install each hotfix, and restart if Setup asks for it (update_install, host_restart)
   ansible.builtin.include_role:
@@ -99,9 +100,11 @@
 - name: Start the services that a hotfix has left stopped
   mailops.exchange.exchange_services:
     state: restored
-  when: *exchange55_server_hotfixes
+  when:
+    - exchange_roll_todo.installs is defined # A hotfix is planned, not only a restart.
+    - not exchange_roll_check_mode
 
-# A virus scanner can fail without the Information Store. exchange_roll then retries once the store is running.
+# A virus scanner may not start without the Information Store. exchange_roll starts it again once the store runs.
 - name: Start antivirus and backup agents early, if no other installer follows (interfering_services)
   ansible.builtin.include_role:
     name: mailops.exchange.exchange_roll

@@ -6,11 +6,13 @@
 # Right before maintenance mode, if the site has custom tasks or a load balancer: runs the hooks, and takes the server
 # out of its pool.
 
-# main.yml has read all servers in a loop, this server last. `offline` means that it is in maintenance mode already.
-- name: Record that the run has begun, unless the server is in maintenance mode already
+- name: Record that this run begins the maintenance, unless the server is in maintenance mode already
   ansible.builtin.set_fact:
-    exchange_maintenance_begun: >-
-      {{ not (exchange_maintenance_seen.results | last).maintenance.offline | default(false) }}
+    exchange_maintenance_begun: "{{ not exchange_maintenance_already_offline }}"
+  vars:
+    # From the task "Read the locks on the servers" in main.yml. Its last result is this server's.
+    exchange_maintenance_already_offline: >-
+      {{ (exchange_maintenance_seen.results | last).maintenance.offline | default(false) is truthy }}
 
 - name: Report that this playbook ignores custom tasks for the steps of an update
   ansible.builtin.debug:
@@ -27,4 +29,4 @@
   ansible.builtin.include_tasks: pool.yml
   vars:
     exchange_maintenance_wanted: out
-  when: exchange_maintenance_in_pool
+  when: exchange_maintenance_in_pool # The inventory assigns the server to a pool.

@@ -3,13 +3,17 @@
 #   restarted: put it into maintenance mode, restart it, and take it out again
 #   entered:   put it into maintenance mode, and leave it there
 #   left:      take it out of maintenance mode
-# The tasks check the request, lock the server and those that cover for it (exchange_maintenance_taken), and then do the
-# work. After a failure, a server that they have put into maintenance mode returns to service.
+# If the maintenance fails after it has taken the server out of service, the server returns to service.
+# From vars/main.yml:
+#   exchange_maintenance_others      the other Exchange servers of the inventory
+#   exchange_maintenance_taken       the servers to lock: this one, and those that take over its work
+#   exchange_maintenance_exchange    this server's Exchange version and role
+#   exchange_maintenance_customised  true if this server has a load balancer or custom tasks
 
-# The modules make the same check, but only after the site's hooks have run.
+# The setting below is check mode for updates only. The modules refuse it, too, but by then the hooks have run.
 - name: Check that mailops_exchange_rehearsal is not mistaken for check mode
   ansible.builtin.assert:
-    that: ansible_check_mode or not mailops_exchange_rehearsal | default(none) | mailops.exchange.setting('rehearsal')
+    that: ansible_check_mode or not (mailops_exchange_rehearsal | default(none) | mailops.exchange.setting('rehearsal'))
     quiet: true
     fail_msg: >-
       mailops_exchange_rehearsal is true, but this playbook needs --check for check mode. Nothing was changed. Add
@@ -62,6 +66,7 @@
          else 'add -e mailops_exchange_start_after= -e mailops_exchange_stop_after= to ignore it'
       }}. maintenance=left works at any time.
   vars:
+    # The window's start, end and length. `replaced_start` is the configured start, if an empty -e has removed it.
     exchange_maintenance_window: >-
       {{ mailops_exchange_start_after | default(none)
          | mailops.exchange.window(
@@ -72,10 +77,10 @@
     exchange_maintenance_stop: "{{ exchange_maintenance_window.stop_after }}"
   when: exchange_maintenance_state != 'left' and not ansible_check_mode
 
-- name: Forget an earlier maintenance of this command
+- name: Clear the facts from an earlier call of this role
   ansible.builtin.import_tasks: reset.yml
 
-- name: Read the servers that may have a remote shell
+- name: Read all Exchange servers, to learn this server's version and where cmdlets can run
   mailops.exchange.exchange_info:
     reach_timeout: 0
   loop: "{{ exchange_maintenance_others + [inventory_hostname] }}"
@@ -115,7 +120,7 @@
   ignore_errors: true # An unreachable server does not prevent the maintenance of another one.
   ignore_unreachable: true
 
-# The earlier run with maintenance=entered has kept its locks.
+# The earlier run with maintenance=entered has kept its locks. The next task takes a new lock for this run.
 - name: Release the locks of this server's maintenance
   mailops.exchange.server_lock:
     state: released
@@ -152,7 +157,7 @@
     # Only a successful maintenance=entered continues after this run.
     exchange_maintenance_ends_now: "{{ not exchange_maintenance_done or exchange_maintenance_state != 'entered' }}"
   block:
-    - name: Stop if another run is active
+    - name: Stop if another run is active # It holds a lock that this run needs.
       ansible.builtin.fail:
         msg: "{{ exchange_maintenance_others_at_work | first }}"
       when: exchange_maintenance_others_at_work | length > 0 and not ansible_check_mode
@@ -236,7 +241,9 @@
           ansible.builtin.include_tasks: pool.yml
           vars:
             exchange_maintenance_wanted: in
-          when: exchange_maintenance_left_pool and not exchange_maintenance_entered.changed | default(false)
+          when:
+            - exchange_maintenance_left_pool # This run has taken the server out of the pool.
+            - not exchange_maintenance_entered.changed | default(false)
 
       always:
         - name: Report the reason

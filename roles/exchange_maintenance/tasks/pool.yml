@@ -4,8 +4,8 @@
 ---
 # Internal task file.
 # Takes the server out of its load balancer's pool or puts it back, as exchange_maintenance_wanted says: out or in.
-# exchange_maintenance_rotation is the method. With `hook`, the site's custom tasks control the load balancer, and
-# report the state of the server in mailops_exchange_rotation_state.
+# exchange_maintenance_rotation says what controls the pool: Windows Network Load Balancing (NLB), or custom tasks
+# (`hook`). Custom tasks report the server's state in mailops_exchange_rotation_state.
 
 - name: Ask the load balancer for the state of the server
   ansible.builtin.include_role:
@@ -14,8 +14,8 @@
     rolespec_validate: false
   when: exchange_maintenance_rotation == 'hook'
 
-# With the method `hook`, this module returns no state, and the next task uses the answer of the custom tasks.
-- name: Read the state of the server in Network Load Balancing
+# With `hook`, the `state` in this result is empty. The next task fills it in from the custom tasks' answer.
+- name: Read the server's pool membership, and with NLB also its state
   mailops.exchange.nlb_info:
     set: "{{ exchange_maintenance_pool }}"
     method: "{{ exchange_maintenance_rotation }}"
@@ -23,10 +23,11 @@
 
 - name: Record the state of the server in its pool
   ansible.builtin.set_fact:
+    # The pool membership, with the current state
     exchange_maintenance_place_in_pool: >-
       {{ exchange_maintenance_balancing.rotation
          | combine({'state': exchange_maintenance_balancing.rotation.state or mailops_exchange_rotation_state}) }}
-    # The first reading is kept, so that a failure does not return a server that was out of the pool before.
+    # The state before the maintenance, set only once. After a failure, a server that was `out` before stays out.
     exchange_maintenance_pool_found: >-
       {{ exchange_maintenance_pool_found
          or exchange_maintenance_balancing.rotation.state
@@ -42,5 +43,5 @@
     # The role expects a step of an update's plan. Maintenance has no plan, so the step is built here.
     load_balancing_steps: >-
       {{ [{'object': exchange_maintenance_pool, 'before': {'rotation': exchange_maintenance_place_in_pool.state}}] }}
-    load_balancing_check_mode: false
+    load_balancing_check_mode: false # Check mode skips this task.
   when: exchange_maintenance_place_in_pool.state != exchange_maintenance_wanted and not ansible_check_mode

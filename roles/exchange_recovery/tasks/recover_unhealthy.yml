@@ -4,11 +4,11 @@
 ---
 # For a server that an earlier run has updated, but that has not passed its checks: starts the missing services, mounts
 # the databases, and repeats the checks. Runs at the start of a run, and read-only in the playbook verify.
-# If the server does not recover, the run reports that at its end, and skips the servers that the preflight check
-# earlier_health has named.
-# exchange_roll_facts.unwell is what the earlier run has saved about the server's health. exchange_roll_checks has the
-# checks that are still `due`, and whether they run now (`at_start`).
-# Parameters: exchange_roll_read_only.
+# If the server does not recover, the run reports that at its end. The preflight check earlier_health decides which
+# other servers are then skipped.
+# exchange_roll_facts.unwell is what the earlier run has saved about the server's health.
+# exchange_roll_checks.at_start is true if the unfinished checks run here, instead of with the server's planned steps.
+# Parameters: exchange_roll_read_only (true in the playbook verify).
 
 - name: Restore the services and databases that ran before the update
   vars:
@@ -27,8 +27,9 @@
         msg: >-
           {{ inventory_hostname }} is updated, but has not fully recovered. {{ exchange_recovery_lock.msg }}
           Wait until that has finished.
-      when: (exchange_recovery_lock.other | default(none)) is mapping
+      when: (exchange_recovery_lock.other | default(none)) is mapping # `other` describes that run.
 
+    # The playbook verify runs in check mode, so there this task only reports.
     - name: Start services and mount databases that did not return after an earlier update
       mailops.exchange.server_maintenance:
         state: left
@@ -54,13 +55,14 @@
         - exchange_roll_checks.at_start
         - "'verify_host' in exchange_roll_checks.due"
 
-    - name: Run the mail test that has failed, or that no run has reached
+    - name: Run a failed or unfinished mail test, if a mail failure stops the run
       ansible.builtin.import_tasks: ../../exchange_roll/tasks/mail.yml
       when:
         - >-
           exchange_roll_facts.unwell.mail_failed | default(false)
           or (exchange_roll_checks.at_start and 'mail' in exchange_roll_checks.due)
-        - exchange_recovery_may_repair and exchange_roll_mail_failure == 'stop'
+        - exchange_recovery_may_repair
+        - exchange_roll_mail_failure == 'stop'
 
     # A canary is a server that is updated first, and has to pass its checks before the other servers follow.
     - name: Check a canary that has not passed
@@ -74,12 +76,12 @@
         - inventory_hostname not in exchange_roll_current.turns # The plan has no steps for this server.
         - not exchange_roll_checks.accepted # Accepted: the operator has overridden the checks, so they have not passed.
 
-    # In check mode or a read-only run, `changed` from server_maintenance above means that something is still down.
-    - name: Check that nothing is missing
+    # If server_maintenance above ran in check mode, its `changed` means that something is still down.
+    - name: In check mode or a read-only run, fail if services or databases are still down
+      vars:
+        exchange_recovery_only_reports: "{{ ansible_check_mode or exchange_roll_read_only | default(false) }}"
       ansible.builtin.assert:
-        that: >-
-          not ((ansible_check_mode or exchange_roll_read_only | default(false))
-               and exchange_recovery_repaired.changed)
+        that: not (exchange_recovery_only_reports and exchange_recovery_repaired.changed)
         quiet: true
         fail_msg: >-
           {{ inventory_hostname }} is updated, but these have not recovered:
@@ -87,6 +89,7 @@
           update tries to start them.
 
   rescue:
+    # host_after adds an event, here `not_recovered` with the error message, to this server's state.
     - name: Record what went wrong # noqa: var-naming[no-role-prefix]
       ansible.builtin.set_fact:
         exchange_roll_state: >-

@@ -5,21 +5,19 @@
 # Internal task file.
 # Runs the last checks of a server that has just been updated, and then the site's hook after_turn. A failure here keeps
 # the next server from beginning. update_server.yml includes this after the health check.
-# exchange_roll_checks says which checks are due, including those that an earlier run has not finished.
-# exchange_roll_turn is this server's part of the plan.
 
-# The earlier run stopped before the step verify_host had passed.
+# The earlier run stopped before the step verify_host had passed. That step is repeated here (`last`), unless
+# before_server.yml has repeated it (`first`).
 - name: Verify a server that an earlier run has updated
   ansible.builtin.include_tasks: run/verify_again.yml
-  vars:
-    exchange_roll_verify_after_procedure: "{{ exchange_roll_checks.verifies == 'last' }}"
-  when: exchange_roll_verify_after_procedure
+  when: exchange_roll_checks.verifies == 'last'
 
+# mail.yml does nothing unless a test address is configured.
 - name: Send a test message through the server
   ansible.builtin.import_tasks: mail.yml
 
-# The first server of its kind is the canary. If it differs from the plan, the run stops before the next server.
-- name: Check that the first server of its kind is as planned
+# A canary is updated before the servers that are like it. If it differs from the plan, the run stops.
+- name: If this server is a canary, compare it with the plan
   ansible.builtin.import_tasks: run/canary.yml
 
 # `leads_to` has the owner and state that the plan expects for each cluster group after the canary's update.
@@ -45,5 +43,5 @@
   ansible.builtin.include_tasks: hook.yml
   vars:
     exchange_roll_hook: after_turn
-    exchange_roll_saved_on: ["{{ inventory_hostname }}"] # Its state file lists the hook until the hook has run.
+    exchange_roll_saved_on: ["{{ inventory_hostname }}"] # The server on which the hook is saved as pending
   when: "'after_turn' in exchange_roll_hooks"

@@ -5,11 +5,11 @@
 # Internal task file.
 # Runs right before one update is installed: stops if another server has failed meanwhile, runs the site's hook
 # before_installation, and pages the operator for a manual Setup. install.yml includes this.
-# exchange_roll_current is the plan, and exchange_roll_turn this server's part of it.
 # Parameters: exchange_roll_this_update, which has this server's steps for that update. A key is there only if it
 # applies: without `install_update` only a restart is left, and `first` marks the server's first update.
 
-- name: Remember the restart that the previous Setup has asked for, if both updates share one
+# host_after adds an event to this server's state. exchange_roll_installed is the result of the previous Setup.
+- name: Remember that a restart is due, if the previous update's restart is put off until after this update
   ansible.builtin.set_fact:
     exchange_roll_state: "{{ exchange_roll_state | mailops.exchange.host_after('restart_due') }}"
   when:
@@ -42,7 +42,7 @@
       {{ exchange_roll_progress.failed_in_pool | join(', ') }}.
   when:
     - exchange_roll_this_update.install_update is defined
-    - exchange_roll_updated_with_pool
+    - exchange_roll_updated_with_pool # Other members of its load balancer's pool are updated at the same time.
     - not exchange_roll_under_way
     - exchange_roll_progress.failed_in_pool | length > 0
 
@@ -61,7 +61,8 @@
     exchange_roll_steps: ["{{ exchange_roll_this_update.install_update }}"]
   when: exchange_roll_this_update.install_update is defined and 'before_installation' in exchange_roll_hooks
 
-# `beside` lists the nodes whose work could interfere with this Setup. It is empty except with Exchange 5.5.
+# steps/install_update.yml uses this result, because work on another node could interfere with Setup.
+# `beside` lists those nodes. It is empty except with Exchange 5.5.
 - name: Read what the other nodes of an Exchange 5.5 cluster are doing
   mailops.exchange.update_install:
     update: "{{ exchange_roll_this_update.install_update.object }}"

@@ -14,6 +14,7 @@
 
 - name: Return a server to service that an earlier run has left in maintenance mode or out of its pool
   ansible.builtin.include_tasks: run/early_return.yml
+  # `must_return`: that run has not finished the server. `kept_out`: the server failed the check for rejoining its pool.
   when: exchange_roll_server.must_return or exchange_roll_server.kept_out
 
 # Each server fails by itself, so that the change record has the reason of each.
@@ -27,6 +28,7 @@
     stop_cause: must_finish # For the callback: the change record takes this as the cause of the stop.
   when: exchange_roll_server.must_finish
 
+# Out of service here means that another run is updating the server, or that the server has not returned above.
 - name: Stop if the server cannot be read, or a run has left it out of service
   ansible.builtin.fail:
     msg: >-
@@ -41,8 +43,9 @@
       {{ exchange_roll_server.left_alone }}
   when: exchange_roll_server.left_alone | length > 0 # The reason, or empty
 
-# A failed host would be missing from the later plays, and the plan would refuse the catalogue or the custom tasks.
-- name: Stop now instead of at the start of the maintenance window
+# Each of these problems would stop the run when the window opens. `dropped_out` lists the failed hosts. `unusable` and
+# `harmful` list error messages about the update catalogue and the custom tasks.
+- name: Stop now if a host has failed, the catalogue is unusable, or custom tasks would do harm
   ansible.builtin.fail:
     msg: >-
       {{ 'The run does not wait for its maintenance window, because of '
@@ -52,7 +55,7 @@
   vars:
     exchange_roll_a_host_has_failed: "{{ exchange_roll_progress.dropped_out | length > 0 }}"
     exchange_roll_catalogue_is_unusable: "{{ exchange_roll_settings.unusable | default([]) | length > 0 }}"
-    # Up to Exchange 2003 this has to wait for the plan, which shows where the custom tasks run.
+    # Up to Exchange 2003, custom tasks are checked later, because only the plan shows where they run.
     exchange_roll_custom_tasks_would_harm: >-
       {{ exchange_roll_settings.harmful | default([]) | length > 0 and exchange_roll_any_2013_or_later }}
   when: >-
@@ -61,7 +64,7 @@
     or exchange_roll_custom_tasks_would_harm
   run_once: true
 
-# `slips` maps each command-line option that is meant to restrict the run, but does not, to its remedy.
+# `slips` maps the description of each ineffective option to its remedy. The message prints both.
 - name: Stop if a restriction on the command line has no effect
   ansible.builtin.fail:
     msg: "{{ exchange_roll_settings.slips.items() | map('join', ' ') | join(' ') }}"

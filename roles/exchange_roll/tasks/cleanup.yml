@@ -1,11 +1,9 @@
 ---
 # Runs on all servers after the last wave and the failback: returns servers that are still out of service, checks the
 # versions, and runs the site's hooks after_wave and after_run. The playbook finish_run imports this, and then
-# last_hook.yml and final_status.yml. A custom task can end a play, so nothing essential follows a hook here.
-# exchange_roll_due_at_end says what is due on this server. An empty value means that there is nothing to do.
-# exchange_roll_current is the plan.
+# last_hook.yml and final_status.yml. The hooks follow the checks, because a custom task can end the play.
 
-# These keys choose the files:
+# Three flags of exchange_roll_due_at_end say why the server is still out of service:
 #   restore        a custom task has cut this server's update short with end_host or end_play, which skip `rescue`
 #   returns        an earlier run has left the server out of service, and this run has stopped before reaching it
 #   pool_left_out  the update of its pool of Exchange 2003 front-ends has stopped with members out of the pool
@@ -21,12 +19,14 @@
 
 - name: Check the server, and run the custom tasks at the end
   block:
+    # Only on the members of a DAG whose update is finished
     - name: Remove the saved database layout
       ansible.builtin.import_tasks: run/end_layout.yml
 
     - name: Check the version of the server (KB 328839)
       mailops.exchange.exchange_info:
         expect: "{{ exchange_roll_due_at_end.version }}"
+        # If the plan changes anything, the services are compared with their state before the update.
         services: "{{ exchange_roll_facts.exchange.services if exchange_roll_current.changes else omit }}"
       when: exchange_roll_due_at_end.version | length > 0
 
@@ -37,18 +37,19 @@
     - name: Check the version in the directory (KB 328839)
       mailops.exchange.directory_info:
         expect: "{{ exchange_roll_due_at_end.in_directory }}"
+      # Runs on the host whose account can read Active Directory.
       delegate_to: >-
         {{ exchange_roll_domain_host if exchange_roll_domain_host not in ['', inventory_hostname] else omit }}
       run_once: true
       when:
-        - exchange_roll_directory.uri is defined
+        - exchange_roll_directory.uri is defined # An LDAP server is specified.
         - exchange_roll_due_at_end.in_directory | length > 0
         - not exchange_roll_check_mode
 
     - name: Check whether the backup after an earlier service pack has been made
       ansible.builtin.include_tasks: backups.yml
       vars:
-        exchange_roll_backup_state: seen
+        exchange_roll_backup_state: seen # Removes the reminder, if the event log shows the backup.
       # `backup_open`: the backup or the Performance Optimizer was still due. `complete`: the whole plan is done.
       when: exchange_roll_server.backup_open and exchange_roll_due_at_end.complete and not exchange_roll_check_mode
 
@@ -84,9 +85,10 @@
       ansible.builtin.set_fact:
         exchange_roll_state: "{{ exchange_roll_state | mailops.exchange.host_after('problem', exchange_roll_failure) }}"
 
-# `clears`: nothing has failed, so no rerun needs the state files. `incomplete`: a part of the plan is still open.
+# run/clear.yml removes the state files, if nothing has failed (`clears`).
+# Otherwise run/incomplete.yml leaves them for the next run, if a part of the plan is still open (`incomplete`).
 - name: Remove the state files or leave them for the rerun, because your own playbook may end here
   ansible.builtin.include_tasks: run/{{ 'clear' if exchange_roll_due_at_end.clears else 'incomplete' }}.yml
   when:
-    - not exchange_roll_begun_by_start_run # After start_run, final_status.yml does this.
+    - not exchange_roll_begun_by_start_run # In a run that the playbook start_run has begun, final_status.yml does this.
     - exchange_roll_due_at_end.clears or exchange_roll_due_at_end.incomplete | length > 0
