@@ -39,7 +39,7 @@
     break_when: exchange2003_cluster_moved is failed
   register: exchange2003_cluster_moved
 
-# The upgrade may need a click in Cluster Administrator. exchange_roll_pages is true if the site has a hook for paging.
+# The upgrade may need a click in Cluster Administrator. exchange_roll_pages is true if you have a hook for paging.
 - name: Page the operator for the upgrade
   ansible.builtin.include_role:
     name: mailops.exchange.exchange_roll

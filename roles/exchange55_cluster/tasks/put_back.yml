@@ -36,9 +36,9 @@
 
     - name: Bring the Exchange group back online
       mailops.exchange.virtual_server: &exchange55_cluster_serving
-        state: serving
+        state: serving # Online, on a node that can run its version
         group: "{{ item }}"
-        update: "{{ exchange55_cluster_update }}"
+        update: "{{ exchange55_cluster_update }}" # Only to compare versions
         fallback_node: "{{ exchange55_cluster_first_owners[item] }}" # The group's owner before the update
         directory: {} # Active Directory has no data of Exchange 5.5.
         timeout: "{{ exchange_roll_group_timeout }}"

@@ -58,7 +58,7 @@
     state: "{{ 'noted' if exchange55_server_operator_runs_setup else 'stopped' }}"
     step: "{{ exchange_roll_todo.stop_exchange }}"
   vars:
-    # Setup is planned as manual, and the site's own tasks do not replace the installation.
+    # Setup is planned as manual, and your own tasks do not replace the installation.
     exchange55_server_operator_runs_setup: >-
       {{ exchange_roll_todo.stop_exchange.by_hand is defined and 'install_update' not in exchange_roll_step_tasks }}
   when: exchange_roll_todo.stop_exchange is defined
@@ -124,7 +124,7 @@
   register: exchange_roll_verified # noqa: var-naming[no-role-prefix]
   when: exchange_roll_todo.verify_host is defined
 
-# Q271824 requires the Optimizer after every service pack. If the site has not configured answers for the Optimizer, the
+# Q271824 requires the Optimizer after every service pack. If you have not configured answers for the Optimizer, the
 # change record lists it as a follow-up task instead.
 - name: Run the Performance Optimizer
   mailops.exchange.performance_optimizer:

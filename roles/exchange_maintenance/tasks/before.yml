@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# Right before maintenance mode, if the site has custom tasks or a load balancer: runs the hooks, and takes the server
+# Right before maintenance mode, if you have custom tasks or a load balancer: runs the hooks, and takes the server
 # out of its pool.
 
 - name: Record that this run begins the maintenance, unless the server is in maintenance mode already

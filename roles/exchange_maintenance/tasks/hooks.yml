@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# Runs the site's custom tasks for the hooks that the caller lists in exchange_maintenance_places, such as before_run.
+# Runs your custom tasks for the hooks that the caller lists in exchange_maintenance_places, such as before_run.
 # Hooks are written for updates, so they get the same variables here, with a plan for this one server.
 
 - name: Run the hooks

@@ -9,6 +9,7 @@
 - name: Check the other Mailbox servers of the site
   when: exchange_maintenance_shell.servers | length > 0
   vars:
+    # All Exchange servers, as the first task below reads them
     exchange_maintenance_listed: "{{ exchange_maintenance_organization.organization.servers }}"
     exchange_maintenance_site: "{{ exchange_maintenance_listed[exchange_maintenance_name].site | default('', true) }}"
     exchange_maintenance_dead: >-
@@ -20,7 +21,7 @@
   block:
     - name: Read the sites of the servers
       mailops.exchange.organization_info:
-        aspects: []
+        aspects: [] # The plain list of servers has their sites.
       register: exchange_maintenance_organization
 
     - name: Read which Mailbox servers of the site are in service
@@ -43,7 +44,7 @@
       when:
         - exchange_maintenance_peers | length > 0
         - exchange_maintenance_peers | intersect(exchange_maintenance_serving) | length == 0
-        # This server is not in maintenance mode yet: ServerWideOffline is not among its inactive `components`.
+        # This server is still in service. In maintenance mode, `components` would have the key ServerWideOffline.
         - >-
           exchange_maintenance_site_servers.organization.servers[exchange_maintenance_name].components.ServerWideOffline
           is undefined

@@ -25,7 +25,7 @@
       # The role and task file that put the server back: pool.yml of this role
       pool_role: exchange_maintenance
       pool_tasks: pool
-      # Whether the site's replacements for steps (mailops_exchange_step_tasks) run. They do only if maintenance=left
+      # Whether your replacements for steps (mailops_exchange_step_tasks) run. They do only if maintenance=left
       # returns a server that an interrupted update has left out of service.
       custom_steps: >-
         {{ exchange_maintenance_state == 'left'

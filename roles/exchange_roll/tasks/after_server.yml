@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# Runs the last checks of a server that has just been updated, and then the site's hook after_turn. A failure here keeps
+# Runs the last checks of a server that has just been updated, and then your hook after_turn. A failure here keeps
 # the next server from beginning. update_server.yml includes this after the health check.
 
 # The earlier run stopped before the step verify_host had passed. That step is repeated here (`last`), unless

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# Runs right before one update is installed: stops if another server has failed meanwhile, runs the site's hook
+# Runs right before one update is installed: stops if another server has failed meanwhile, runs your hook
 # before_installation, and pages the operator for a manual Setup. install.yml includes this.
 # Parameters: exchange_roll_this_update, which has this server's steps for that update. A key is there only if it
 # applies: without `install_update` only a restart is left, and `first` marks the server's first update.
@@ -30,7 +30,7 @@
     - exchange_roll_progress.failed_or_dropped_out | length > 0
 
 - name: Stop the Cluster service, if the previous restart has started it
-  ansible.builtin.include_tasks: "{{ exchange_roll_step_file }}" # steps/stop_cluster_service.yml, or the site's tasks
+  ansible.builtin.include_tasks: "{{ exchange_roll_step_file }}" # steps/stop_cluster_service.yml, or your tasks
   vars:
     exchange_roll_steps: ["{{ exchange_roll_this_update.stop_cluster_service }}"]
   when: exchange_roll_this_update.stop_cluster_service is defined
@@ -42,7 +42,7 @@
       {{ exchange_roll_progress.failed_in_pool | join(', ') }}.
   when:
     - exchange_roll_this_update.install_update is defined
-    - exchange_roll_updated_with_pool # Other members of its load balancer's pool are updated at the same time.
+    - exchange_roll_other_pool_members_update_now # Other members of its load balancer's pool are updated at the same time.
     - not exchange_roll_under_way
     - exchange_roll_progress.failed_in_pool | length > 0
 
@@ -82,5 +82,5 @@
     exchange_roll_steps: ["{{ exchange_roll_this_update.install_update }}"]
   when:
     - exchange_roll_this_update.install_update is defined
-    - exchange_roll_pages # The site has a hook that pages the operator.
+    - exchange_roll_pages # You have a hook that pages the operator.
     - "'install_update' not in exchange_roll_step_tasks" # No custom tasks replace Setup.

@@ -1,6 +1,6 @@
 ---
 # Runs on all servers after the last wave and the failback: returns servers that are still out of service, checks the
-# versions, and runs the site's hooks after_wave and after_run. The playbook finish_run imports this, and then
+# versions, and runs your hooks after_wave and after_run. The playbook finish_run imports this, and then
 # last_hook.yml and final_status.yml. The hooks follow the checks, because a custom task can end the play.
 
 # Three flags of exchange_roll_due_at_end say why the server is still out of service:

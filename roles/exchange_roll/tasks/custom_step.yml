@@ -3,8 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# Runs the site's own task files in place of one step of the plan (the setting mailops_exchange_step_tasks). Three steps
-# first get the safety check that the original would make. The site's files can include the original, steps/STEP.yml.
+# Runs your own task files in place of one step of the plan (the setting mailops_exchange_step_tasks). Three steps
+# first get the safety check that the original would make. Your files can include the original, steps/STEP.yml.
 # Parameters: exchange_roll_step, exchange_roll_steps. Both are empty if this server does not need the step.
 
 - name: Check that it is safe for the custom tasks to restart the server

@@ -12,7 +12,7 @@
     rolespec_validate: false
   when:
     - exchange_roll_load_balanced | length > 0 # The server is in a pool.
-    - exchange_roll_rotation_method == 'hook' # The site's own tasks control the load balancer.
+    - exchange_roll_rotation_method == 'hook' # Your own tasks control the load balancer.
 
 # If a cluster cannot be read, the preflight checks and the plan refuse it with the reason.
 - name: Read the server, its cluster and its services

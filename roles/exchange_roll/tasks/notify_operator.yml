@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# Pages the operator for a step that needs work by hand, such as a manual Setup. The site's hook `attention` does the
+# Pages the operator for a step that needs work by hand, such as a manual Setup. Your hook `attention` does the
 # paging. If paging fails, the run continues, because the terminal and the server show the step's prompt, too.
 # Parameters:
 #   exchange_roll_step            the step

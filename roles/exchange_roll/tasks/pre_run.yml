@@ -1,5 +1,5 @@
 ---
-# Runs after the servers are locked, and before the first update: tries the test address, runs the site's hook
+# Runs after the servers are locked, and before the first update: tries the test address, runs your hook
 # before_run, and catches up on what earlier runs have left open. start.yml includes this through run/first_tasks.yml.
 
 # No message is sent. If a server refuses mail already now, the test after its update does not count that as a failure.

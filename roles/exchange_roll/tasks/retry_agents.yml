@@ -16,7 +16,7 @@
   when: hostvars[item].exchange_roll_failed_start | default({}) | length > 0
 
 - name: Start the agents that need the store
-  ansible.builtin.include_tasks: "{{ exchange_roll_step_file }}" # steps/start_services.yml, or the site's replacement
+  ansible.builtin.include_tasks: "{{ exchange_roll_step_file }}" # steps/start_services.yml, or your replacement
   vars:
     exchange_roll_steps: ["{{ exchange_roll_failed_start }}"]
   when: inventory_hostname in exchange_roll_agents_of and exchange_roll_failed_start | default({}) | length > 0

@@ -14,7 +14,7 @@
     exchange_roll_steps: ["{{ exchange_roll_todo.start_services_first }}"] # The first try of the step start_services
   block:
     - name: Start antivirus and backup agents
-      # steps/start_services.yml, or the site's replacement
+      # steps/start_services.yml, or your replacement
       ansible.builtin.include_tasks: "{{ exchange_roll_step_file }}"
 
   rescue:

@@ -1,6 +1,6 @@
 ---
 # Internal task file.
-# Waits until the first server of the wave has run the site's hooks before that wave. before_server.yml includes this on
+# Waits until the first server of the wave has run your hooks before that wave. before_server.yml includes this on
 # the wave's other servers. The file includes itself instead of using `until`, because a task sees the facts of other
 # hosts as they were when it was queued.
 # Parameters: exchange_roll_wave_interval, the seconds between two checks.

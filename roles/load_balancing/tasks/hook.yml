@@ -1,5 +1,5 @@
 ---
-# Runs one of the site's three task files for its load balancer, as load_balancing_hook says: state, leave or join. The
+# Runs one of your three task files for its load balancer, as load_balancing_hook says: state, leave or join. The
 # file runs for the server, and can use load_balancing_pool and load_balancing_drain_timeout. The state tasks also run
 # in check mode. They set mailops_exchange_rotation_state to in, out or draining.
 

@@ -1,5 +1,5 @@
 ---
-# Puts the server back into its load balancer's pool: with the site's custom tasks (`by_hook`), or else in Windows
+# Puts the server back into its load balancer's pool: with your custom tasks (`by_hook`), or else in Windows
 # Network Load Balancing.
 
 - name: Put the server back into the pool

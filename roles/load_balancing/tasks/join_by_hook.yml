@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Puts the server back into the pool with the site's custom tasks.
+# Puts the server back into the pool with your custom tasks.
 
 - name: Run the custom tasks
   ansible.builtin.include_tasks: hook.yml

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Puts the server back into its pool in Windows Network Load Balancing (the method `nlb`).
-# With the method `hook`, custom tasks have already switched the site's load balancer, and the module only checks and
+# With the method `hook`, custom tasks have already switched your load balancer, and the module only checks and
 # records the result.
 
 - name: Put the server back into the pool
@@ -14,7 +14,7 @@
     said: "{{ mailops_exchange_rotation_state | default('unknown') }}" # The state that the custom tasks report
     timeout: "{{ load_balancing_join_timeout }}"
     # The item is a step of the plan, except in the playbook maintenance, which has no plan.
-    step: "{{ item.step is defined | ternary(item, omit) }}"
+    step: "{{ item if item.step is defined else omit }}"
   loop: "{{ load_balancing_steps }}"
   loop_control:
     label: "{{ load_balancing_set }}"

@@ -14,6 +14,7 @@
     # Whether the Setup of Active Directory Connector runs unattended, and so needs the account, too
     connector_by_job: "{{ preflight_connector_by_job }}"
   vars:
+    # `accepted` is missing or null if Active Directory was not asked.
     preflight_password_was_rejected: >-
       {{ (preflight_directory_read.directory | default({}, true)).account.accepted | default(none) is false }}
   register: preflight_trial

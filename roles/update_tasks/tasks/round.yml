@@ -24,6 +24,7 @@
         # Whether to wait for the services to start. Windows Update can search without them.
         settle: "{{ not update_tasks_is_windows_update }}"
       vars:
+        # Only a round of Windows updates has `calls`: the calls of the module win_updates that it has to make.
         update_tasks_is_windows_update: "{{ update_tasks_result.next.calls is defined }}"
       when: update_tasks_result.next.restart_after | default('', true) | length > 0
 
@@ -38,10 +39,11 @@
       ansible.builtin.set_fact:
         update_tasks_problem: "{{ update_tasks_failure }}"
 
+# This replaces update_tasks_result. The new result has `next` only if another round is needed.
 - name: Save the result of the tasks
   mailops.exchange.update_tasks:
     update: "{{ update_tasks_key }}"
-    after: "{{ update_tasks_result.next }}" # The round that has just run
+    after: "{{ update_tasks_result.next }}" # Tells the module which round these results belong to.
     restart: "{{ update_tasks_restart }}"
     again: "{{ update_tasks_again }}"
     articles: "{{ update_tasks_articles }}"

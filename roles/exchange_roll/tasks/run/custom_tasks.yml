@@ -3,9 +3,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# Runs a site's own task files, and then their handlers. All custom tasks run through this file: hooks, replaced steps,
+# Runs your own task files, and then their handlers. All custom tasks run through this file: hooks, replaced steps,
 # load-balancer tasks and the task files of an update.
-# Other roles include this file by its path. With include_role, this role's files could hide the site's own files.
+# Other roles include this file by its path. With include_role, this role's files could hide your own files.
 # Parameters:
 #   exchange_roll_files  the full paths of the task files
 #   exchange_roll_place  where in the run they are, such as "hook after_turn" or "step restart_host"
@@ -41,7 +41,7 @@
       ansible.builtin.include_tasks:
         file: "{{ exchange_roll_item[0] }}"
         apply:
-          # The plays turn no_log off for the collection's tasks. Custom tasks get the site's setting back.
+          # The plays turn no_log off for the collection's tasks. Custom tasks get your setting back.
           no_log: "{{ lookup('ansible.builtin.config', 'DEFAULT_NO_LOG') }}"
           # A callback watches for unreachable custom tasks. The filter unreachable_task returns the error that it saw.
           # Without that callback the filter returns none, and Ansible has to handle an unreachable host itself.

@@ -11,8 +11,9 @@
     msg: "{{ exchange_roll_due_at_end.incomplete }}"
   run_once: true
 
+# end_each.yml runs each of the two files for this server, and for any server on whose behalf it ends the run.
 - name: Resume the DAG's automatic failback until the rerun
-  ansible.builtin.include_tasks: run/end_each.yml # Runs the task file exchange_roll_part.
+  ansible.builtin.include_tasks: run/end_each.yml
   loop:
     - run/end_lock.yml # Checks that no other run has taken over the member.
     - run/end_resume.yml # Resumes the failback.
@@ -22,6 +23,7 @@
     exchange_roll_plan_lists_dag_members: "{{ exchange_roll_current.members | length > 0 }}"
   when: exchange_roll_plan_lists_dag_members and not exchange_roll_check_mode
 
+# `failback_paused` is a message. It is empty unless the failback is still paused after the task above.
 - name: Report that no member could resume the automatic failback
   ansible.builtin.debug:
     msg: "{{ exchange_roll_due_at_end.failback_paused }}"

@@ -43,7 +43,7 @@
         listed_in_last_lines: true # For the callback: the summary at the end of the run shows this.
       when: exchange_roll_stop_in_wave.why | length > 0 # Empty if only another server has failed
 
-  # The handler is notified last: run/early_end.yml runs the site's hooks, which may flush all handlers.
+  # The handler is notified last: run/early_end.yml runs your hooks, which may flush all handlers.
   always:
     - name: Notify the handler that makes this batch the last one
       ansible.builtin.assert: # Does nothing. `notify` needs a task that reports a change.

@@ -4,7 +4,7 @@
 ---
 # Installs one update. An update has either an installer or task files. Windows updates, for example, have task files.
 # install.yml includes this file.
-# If the site pages its operators for manual work (the hook `attention`), notify_operator.yml first runs this file with
+# If you page your operators for manual work (the hook `attention`), notify_operator.yml first runs this file with
 # exchange_roll_only_calls_operator. That pass only shows the prompt, and the second pass waits for the work.
 # Parameters: exchange_roll_only_calls_operator, exchange_roll_step (from the plan). A step's `object` is the update.
 

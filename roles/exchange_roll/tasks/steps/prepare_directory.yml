@@ -4,7 +4,7 @@
 ---
 # Prepares the schema, the organization and the domains for a cumulative update. One server does that for all.
 # run/directory.yml includes this file.
-# If the site pages its operators, the first task runs this file once more with exchange_roll_only_calls_operator.
+# If you page your operators, the first task runs this file once more with exchange_roll_only_calls_operator.
 # That inner pass only shows the prompt for any manual work, and records no step. The outer pass waits for the work.
 # Parameters: exchange_roll_only_calls_operator, exchange_roll_step, exchange_roll_steps. A step's `object` is the update.
 
