@@ -22,17 +22,6 @@ from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal impo
 
 _FROM_THIS_CHECKOUT = ("lab", "tests/release")
 """Both releases meet the same servers, and get the same rows. The lab shares no code with either."""
-_HELPERS_OF_1_9 = {
-    "estates.for_guards": "guards.situations",
-    "estates.random_versions": "driven.cases",
-    "estates.topologies": "driven.topologies",
-    "faults.administrator": "driven.administrator",
-    "playbooks.bench": "driven.lab_runs",
-    "playbooks.operator_terminal": "states.terminal",
-    "playbooks.rehearsal": "support",
-    "playbooks.user_tasks": "own_tasks",
-}
-"""The modules of tests/support that the rows import, with their names below tests/lab in release 1.9.0."""
 _START = f"from ansible.plugins.loader import init_plugin_loader as i; i(); from {__name__} import serve; serve()"
 
 
@@ -90,8 +79,6 @@ class LastRelease:
             for name in _FROM_THIS_CHECKOUT:
                 shutil.rmtree(collection / name)
                 (collection / name).symlink_to(ROOT / name)
-            if not (collection / "tests/support").exists():
-                _forward_helpers(collection)
         search_path = os.pathsep.join([str(self._folder), os.environ["ANSIBLE_COLLECTIONS_PATH"]])
         with (self._folder / "output.log").open("w", encoding="utf-8") as log:
             return subprocess.Popen(
@@ -103,15 +90,6 @@ class LastRelease:
                 stderr=log,
                 text=True,
             )
-
-
-def _forward_helpers(collection: Path) -> None:
-    """Let a release without tests/support answer to today's names with its own helpers."""
-    for name, earlier_name in _HELPERS_OF_1_9.items():
-        file = collection / "tests/support" / f"{name.replace('.', '/')}.py"
-        file.parent.mkdir(parents=True, exist_ok=True)
-        module = f"ansible_collections.mailops.exchange.tests.lab.{earlier_name}"
-        file.write_text(f"import importlib, sys\nsys.modules[__name__] = importlib.import_module({module!r})\n")
 
 
 def serve() -> None:
