@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import json
 import os
+from collections.abc import Callable
 from pathlib import Path
 from threading import Timer
 from typing import Any
@@ -14,6 +15,7 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
+from ansible_collections.mailops.exchange.lab.exchange.operator_prompt import NOTE
 from ansible_collections.mailops.exchange.lab.rehearsal.inventory import INVENTORY, write_files
 from ansible_collections.mailops.exchange.lab.rehearsal.playbook import COLLECTION, Playbook
 from ansible_collections.mailops.exchange.lab.rehearsal.run import write_judgement
@@ -21,7 +23,7 @@ from ansible_collections.mailops.exchange.lab.rehearsal.running_tasks import Run
 from ansible_collections.mailops.exchange.lab.rehearsal.settle import settle
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.tests.release.history import commit_of, export, last_version
-from ansible_collections.mailops.exchange.tests.support.estates.topologies import ESTATES, extra
+from ansible_collections.mailops.exchange.tests.support.estates.topologies import ESTATES, QUICK, extra
 from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import LIMIT, ROOT
 
 VERSION = last_version(ROOT)
@@ -86,18 +88,40 @@ class ControlNode:
         """Return a JSON file of the record."""
         return json.loads((self.folder / name).read_text(encoding="utf-8"))
 
+    def finish(self, found: dict[str, Any], *arguments: str) -> None:
+        """Let this checkout finish the saved plan under its approval. ``found``: the servers before the first run."""
+        approval = json.dumps({"approved_plan": self.read("plan.json")["digest"]})
+        assert not self.apply(THIS_TREE, *arguments, "-e", approval)
+        record = self.read("record.json")
+        assert record["outcome"] == "done", record["problems"]
+        assert record["out_of_service"] == {}
 
-def kill_during_first_installer(lab: Lab) -> None:
-    """Let the lab kill the run at its next call after the first installer has started."""
+        settle(self.lab.world)
+        judgement = write_judgement(self.lab, self.folder, found)
+        assert judgement["violations"] == []
+        assert judgement["not_back"] == []
+        assert self.lab.trouble == []
+
+
+def kill_after(lab: Lab, event: str, condition: Callable[[], bool] = lambda: True, *, calls: int = 1) -> None:
+    """Let the lab kill the run so many calls after the first such event at which the condition holds."""
     world = lab.world
     faults = []
 
     def on_event(kind: str, unused_facts: Any) -> None:
-        if kind == "installer_started" and not faults:
-            faults.append({"controller": "run", "on": f"call {len(world.journal.entries) + 1}", "do": "kill"})
+        if kind == event and not faults and condition():
+            faults.append({"controller": "run", "on": f"call {len(world.journal.entries) + calls}", "do": "kill"})
             world.faults.load(faults)
 
     world.observers.append(on_event)
+
+
+def has_prompt(lab: Lab, name: str, kind: str) -> bool:
+    """Return whether a file on a server calls the operator for this kind of work."""
+    host = lab.world.hosts[name]
+    top = host.files.find(rf"{host.system_root}\mailops")
+    notes = [folder.children.get(NOTE.lower()) for folder in top.children.values()] if top else []
+    return any(note.content.startswith(f"{kind}:".encode()) for note in notes if note and note.content)
 
 
 @pytest.mark.parametrize("topology", INSTALLATIONS)
@@ -112,7 +136,7 @@ def test_the_update_is_finished_under_its_old_approval(tmp_path: Path, released_
         digest = node.read("plan.json")["digest"]
         settings += ["-e", json.dumps({"approved_plan": digest})]
 
-        kill_during_first_installer(lab)
+        kill_after(lab, "installer_started")
         assert node.apply(released_tree, *settings), node.output[-4000:]
         largest_wave = max(map(len, node.read("plan.json")["waves"]))
         assert 1 <= sum(lab.world.referee.report()["installations"].values()) <= largest_wave
@@ -143,7 +167,7 @@ def test_a_repeated_service_pack_on_a_cluster_is_finished(tmp_path: Path, releas
         assert node.read("record.json")["outcome"] == "stopped"
         settings += ["-e", json.dumps({"approved_plan": node.read("plan.json")["digest"]})]
 
-        kill_during_first_installer(lab)
+        kill_after(lab, "installer_started")
         assert node.apply(released_tree, *settings), node.output[-4000:]
         assert not node.apply(THIS_TREE, *settings)
         record = node.read("record.json")
@@ -163,23 +187,44 @@ def test_exchange_55_is_finished_after_a_kill_while_its_operator_is_awaited(
     with Lab(complete({**estate, "operator": {"reacts_after": 3600}})) as lab:
         node = ControlNode(lab, tmp_path)
         found = lab.world.referee.report()["final"]
-        kill = {"controller": "run", "do": "kill"}
-        faults = []
-
-        def on_event(kind: str, unused_facts: Any) -> None:
-            note = rf"C:\WINNT\mailops\{update}\WAITING-FOR-OPERATOR.txt"
-            if kind == "call" and not faults and lab.world.hosts["s1"].files.exists(note):
-                faults.append({**kill, "on": f"call {len(lab.world.journal.entries) + 2}"})
-                lab.world.faults.load(faults)
-
-        lab.world.observers.append(on_event)
+        kill_after(lab, "call", lambda: has_prompt(lab, "s1", "setup"), calls=2)
         assert node.apply(released_tree), node.output[-4000:]
-        assert not node.apply(THIS_TREE, "-e", json.dumps({"approved_plan": node.read("plan.json")["digest"]}))
-        record = node.read("record.json")
-        assert record["outcome"] == "done", record["problems"]
-        assert record["out_of_service"] == {}, record["problems"]
-        assert "perfwiz.exe" in str(record["due"])
-        assert "Mailbox Manager" in str(record["due"])
-        settle(lab.world)
-        judgement = write_judgement(lab, tmp_path, found)
-        assert judgement["violations"] == judgement["not_back"] == lab.trouble == []
+
+        node.finish(found)
+        follow_up_tasks = str(node.read("record.json")["due"])
+        assert "perfwiz.exe" in follow_up_tasks
+        assert "Mailbox Manager" in follow_up_tasks
+
+
+@pytest.mark.parametrize(("prompt", "installed"), [("setup", {}), ("virtual_server", {"n2": 1})])
+def test_a_2003_cluster_is_finished_after_a_kill_at_an_open_prompt(
+    tmp_path: Path, released_tree: Path, prompt: str, installed: dict[str, int]
+) -> None:
+    hosts = {name: {"cluster": "mail", "setup": {"minutes": 2}} for name in ("n1", "n2")}
+    estate = {"speed": 0, **ESTATES["2003 cluster"], "hosts": hosts, "operator": {"reacts_after": 600}}
+    settings = ["-e", json.dumps({**QUICK, "mailops_exchange_setup_method": "operator"})]
+    with Lab(complete(estate)) as lab:
+        node = ControlNode(lab, tmp_path)
+        found = lab.world.referee.report()["final"]
+        kill_after(lab, "call", lambda: has_prompt(lab, "n2", prompt), calls=2)
+        assert node.apply(released_tree, *settings), node.output[-4000:]
+        assert has_prompt(lab, "n2", prompt)
+        assert lab.world.referee.report()["installations"] == installed
+
+        node.finish(found, *settings)
+        assert not has_prompt(lab, "n2", prompt)
+        assert lab.world.referee.report()["installations"] == {"n1": 1, "n2": 1}
+
+
+def test_a_canary_is_checked_after_a_kill_at_the_end_of_its_installer(tmp_path: Path, released_tree: Path) -> None:
+    estate = {"update": "exchange2003-sp2", "mail_test": "mailtest@contoso.example", "hosts": {"s1": {}, "s2": {}}}
+    settings = ["-e", json.dumps({**QUICK, "mailops_exchange_canary": True})]
+    with Lab(complete({"speed": 0, **estate})) as lab:
+        node = ControlNode(lab, tmp_path)
+        found = lab.world.referee.report()["final"]
+        kill_after(lab, "installer_ended")
+        assert node.apply(released_tree, *settings), node.output[-4000:]
+
+        node.finish(found, *settings)
+        assert len(node.read("record.json")["mail"]) == 2
+        assert lab.world.referee.report()["installations"] == {"s1": 1, "s2": 1}
