@@ -25,7 +25,7 @@ READY = {"ready": USUAL["ready"]}
 def with_keys(key: str, **keys: Any) -> Callable[[Bench], None]:
     def change_catalogue(lab: Bench) -> None:
         catalogue = yaml.safe_load(Path(CATALOGUE).read_text(encoding="utf-8"))
-        catalogue[key] |= keys
+        catalogue.setdefault(key, {}).update(keys)
         Path(CATALOGUE).write_text(yaml.safe_dump(catalogue), encoding="utf-8")
 
     return change_catalogue
