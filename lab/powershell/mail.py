@@ -14,6 +14,7 @@ import re
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
+from ..tables import table
 from .common import CONFIGURATION, CONTROLLER, Cmdlet, Parameters, server_of
 from .objects import Thing, Word, strings
 from .organization import ACTIVE, Organization, Server, Tracked
@@ -83,14 +84,16 @@ class TodayReceiver:
         message = found[1].decode() if found else f"<{number}@{self.name}>"
         self._log(self._server, "RECEIVE", "SMTP", message, self._server)
         if self.world.faults.take("mail", host=self.host.name, do="stay") is None:
-            self.world.clock.after(_DELIVER, lambda: self._deliver(message))
+            self.world.clock.after(_DELIVER, lambda: self._deliver(message, table("mail")["seconds"]["tries"]))
         return number
 
-    def _deliver(self, message: str) -> None:
+    def _deliver(self, message: str, tries: int) -> None:
         mounted = next((each for each in self._organization.databases if each.mounted), None)
         home = self._organization.find(mounted.server) if mounted else None
         if home is None:
             self._log(self._server, "DEFER", "QUEUE", message, self._server)
+            if tries:
+                self.world.clock.after(table("mail")["seconds"]["again"], lambda: self._deliver(message, tries - 1))
             return
         self._log(self._server, "SEND", "SMTP", message, home)
         self._log(home, "DELIVER", "STOREDRIVER", message, home)

@@ -73,3 +73,19 @@ def test_a_message_to_a_cloud_mailbox_counts_as_passed_through(lab: Lab, monkeyp
 
     monkeypatch.setattr(organization, "tracking", Hybrid())
     assert through(lab, "ex1", timeout=30)["result"] == "through"
+
+
+def test_a_message_is_delivered_once_its_database_is_mounted_again(lab: Lab, monkeypatch: pytest.MonkeyPatch) -> None:
+    (organization,) = lab.organizations.values()
+    for database in organization.databases:
+        monkeypatch.setattr(database, "mounted", False)
+
+    class MountsAfterDeferral(list[Tracked]):
+        def append(self, found: Tracked) -> None:
+            super().append(found)
+            if found.event == "DEFER":
+                organization.databases[0].mounted = True
+
+    monkeypatch.setattr(organization, "tracking", MountsAfterDeferral())
+    assert through(lab, "ex1")["result"] == "delivered"
+    assert [found.event for found in organization.tracking] == ["RECEIVE", "DEFER", "SEND", "DELIVER"]
