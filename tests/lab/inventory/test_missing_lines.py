@@ -88,6 +88,8 @@ def test_the_referee_finds_nothing_or_the_run_names_the_line(tmp_path: Path, est
             variables.pop(PREFIX + line, None)
         if line == "load_balanced":
             lab.may_break(1, because="the inventory does not say that the servers are in a pool")
+        if (estate, line) == ("front-end", "directory"):
+            lab.may_break(1, because="only Active Directory says which server is a front-end")
         if line == "internet_facing":
             lab.may_break(12, because="the inventory does not say which sites face the internet")
 
