@@ -51,7 +51,9 @@ def test_a_long_run_of_one_character_takes_no_time(long: str) -> None:
         assert console.services_pending(text) == parse_dependents(text) == []
         assert console.wmic_values(text) == {}
         assert console.count(text) is None
-        assert (values.size(f"(1{run}b"), values.version(run), values.pairs([f"[a,{run}b"])) == (None, None, {})
+        assert values.size(f"(1{run}b") is None
+        assert values.version(run) is None
+        assert values.pairs([f"[a,{run}b"]) == {}
 
 
 @pytest.mark.parametrize("begin", ['password: ^"', 'password: "', "password: '", "/rp ", r"net use \\a\b "])

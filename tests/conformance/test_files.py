@@ -97,7 +97,8 @@ def test_two_dots_in_a_path_over_smb(session: Session, folder: str, tmp_path: Pa
     session.make_dir(rf"{folder}\below")
     with session.open_smb_session() as copying:
         copying.put_file(str(tmp_path / "x.txt"), rf"{folder}\below\..\x.txt")
-    assert (session.file_size(rf"{folder}\x.txt"), session.file_size(rf"{folder}\below\x.txt")) == (1, None)
+    assert session.file_size(rf"{folder}\x.txt") == 1
+    assert session.file_size(rf"{folder}\below\x.txt") is None
 
 
 @relied_on_by(folder_acl.restrict_command, rights)

@@ -88,7 +88,9 @@ def test_an_installation(session: Session, account: Account, package: str) -> No
 def test_a_package_that_asks_for_a_restart(session: Session, account: Account, package: str) -> None:
     """With /norestart, a package that asks for a restart is installed, and ends with 3010."""
     state = install(session, account, package, "ASK=1").observe()
-    assert (state.exit_code, state.restart_since, is_installed(session)) == (3010, False, True)
+    assert state.exit_code == 3010
+    assert state.restart_since is False
+    assert is_installed(session) is True
 
 
 @relied_on_by(running_installers.read_installer)
@@ -114,7 +116,8 @@ def test_a_failed_installation(session: Session, account: Account, package: str)
     """A failure ends with 1603, its log can be searched, and an event of MsiInstaller has the cause behind ` -- `."""
     begun = session.local_time()
     job = install(session, account, package, "REFUSE=1")
-    assert (job.observe().exit_code, is_installed(session)) == (1603, False)
+    assert job.observe().exit_code == 1603
+    assert is_installed(session) is False
     assert job.log_lines(["the package refuses"])
     events = [
         each for each in session.events("Application", source="MsiInstaller", since=begun - 2) if NAME in each.text

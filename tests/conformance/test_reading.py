@@ -139,7 +139,7 @@ def test_processes(session: WindowsSession) -> None:
     found = dict(session.processes())
     system, logon = found.get("System"), found.get("winlogon.exe")
     assert system == 4
-    assert (logon is not None) is True
+    assert logon is not None
     assert wmi.process_owner(session.wmi, logon) == "S-1-5-18"
 
 

@@ -69,7 +69,8 @@ def test_the_exit_codes_of_sc(session: Session) -> None:
     assert session.control_service(NAME, "stop").exit_code == services.DEPENDENTS_RUNNING
     assert services.pause(session, DEPENDENT, LIMIT)
     assert services.resume(session, DEPENDENT, LIMIT)
-    assert (session.stop_service(DEPENDENT, LIMIT), session.stop_service(DEPENDENT, LIMIT)) == (True, False)
+    assert session.stop_service(DEPENDENT, LIMIT) is True
+    assert session.stop_service(DEPENDENT, LIMIT) is False
     assert session.control_service(DEPENDENT, "stop").exit_code == services.NOT_ACTIVE
     session.set_start_type(DEPENDENT, "disabled")
     for name, code in ((DEPENDENT, 1058), (f"{NAME}-missing", services.NO_SUCH_SERVICE)):

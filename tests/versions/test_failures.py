@@ -126,6 +126,8 @@ def test_a_second_apply_runs_a_handler_in_maintenance_mode(tmp_path: Path, core:
         tool = site_tool(lab.out, patching_role(tmp_path, fails=False))
         both = imports(tmp_path, ("apply", {"mailops_exchange_update": OCTOBER}), ("apply", tool))
         run = lab.play(str(both), tools=ENVIRONMENTS / core / "bin")
-    assert (run.status, run.record["outcome"], referee_of(lab)["violations"]) == (0, "done", []), run.output[-4000:]
+    assert run.status == 0, run.output[-4000:]
+    assert run.record["outcome"] == "done", run.output[-4000:]
+    assert referee_of(lab)["violations"] == [], run.output[-4000:]
     assert run.output.count('"rebooting"') == 1
     assert run.output.index('"rebooting"') < run.output.rindex("Take post out of maintenance mode")

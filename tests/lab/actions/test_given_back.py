@@ -152,7 +152,9 @@ def test_a_service_that_an_administrator_disabled_later_stays_disabled() -> None
         stop(lab, name, start_type="disabled")
         for unused in range(2):
             assert not perform(lab, "left", timeout=60)["failed"]
-            assert (service.state, service.start_type, noted(lab)) == ("stopped", "disabled", {})
+            assert service.state == "stopped"
+            assert service.start_type == "disabled"
+            assert noted(lab) == {}
 
 
 def test_a_service_that_was_not_running_before_is_not_waited_for() -> None:

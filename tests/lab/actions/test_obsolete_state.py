@@ -44,7 +44,8 @@ def test_a_service_that_was_disabled_after_a_manual_end_stays_disabled(seconds: 
         wait(lab, seconds)
         result = perform(lab, "left")
         assert not result["failed"], result["msg"]
-        assert (host.services[IMAP].start_type, host.files.exists(STATE_FILE)) == ("disabled", False)
+        assert host.services[IMAP].start_type == "disabled"
+        assert host.files.exists(STATE_FILE) is False
         assert (f"sc.exe config {IMAP} start= auto" in str(result.get("due"))) == (seconds == MONTH)
 
 
@@ -57,7 +58,8 @@ def test_an_old_file_ends_only_the_maintenance_of_its_own_run(*, colleague: bool
         wait(lab, MONTH)
         if colleague:
             request(lab, "Inactive")
-        assert (perform(lab, "left")["failed"], server(lab).offline) == (colleague, colleague)
+        assert perform(lab, "left")["failed"] == colleague
+        assert server(lab).offline == colleague
 
 
 @pytest.mark.parametrize(
@@ -103,4 +105,5 @@ def test_a_member_leaves_maintenance_mode_with_only_the_required_fields() -> Non
         files.write(STATE_FILE, json.dumps({"format": 2, **bare, "group": {"dag": "DAG1"}}).encode())
         result = three_members.perform(lab, server_maintenance, state="left")
         assert not result["failed"], result["msg"]
-        assert (server(lab).offline, server(lab).activation_policy) == (False, "Unrestricted")
+        assert server(lab).offline is False
+        assert server(lab).activation_policy == "Unrestricted"

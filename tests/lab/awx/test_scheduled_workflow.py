@@ -94,7 +94,7 @@ def test_three_months_by_the_schedule(tmp_path: Path, installed: Path, monkeypat
         release("KB9900201")
         first = launch()
         assert first.notifications == [(WORKFLOW, "success")]
-        assert ("KB9900201" in host.hotfixes) is True
+        assert "KB9900201" in host.hotfixes
         assert "Windows Server (KB9900201) (ex1)" in requests[-1]
         assert f"Start: {opens:%F %H:%M}" in requests[-1]
         record = json.loads((records / "record.json").read_text(encoding="utf-8"))
@@ -146,7 +146,7 @@ def test_three_months_by_the_schedule(tmp_path: Path, installed: Path, monkeypat
         assert "KB5999901" in requests[-1]
         assert "NOT in this plan" not in requests[-1]
         assert host.exchange_build == job.NEW
-        assert ("KB9900203" in host.hotfixes) is True
+        assert "KB9900203" in host.hotfixes
         with lab.world.clock.lock:
             assert lab.world.referee.report()["violations"] == []
             assert lab.trouble == []

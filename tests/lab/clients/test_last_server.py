@@ -52,7 +52,9 @@ def assert_stays_in_service(lab: Bench, run: Ended, cause: str) -> None:
     (problem,) = run.record["problems"]
     assert "ex2 stays in service" in problem["what"], problem
     assert cause in problem["what"], problem
-    assert (run.outcome, broken_rules(lab), run.record["clients"]) == ("stopped", [], {})
+    assert run.outcome == "stopped"
+    assert broken_rules(lab) == []
+    assert run.record["clients"] == {}
     assert not [each for each in unavailable(lab) if each.startswith("ex2")]
     assert {step["phase"] for step in run.record["steps"] if step["changed"]} <= {"prepare", "finish"}
 
@@ -133,7 +135,9 @@ def test_a_partner_whose_page_answers_with_an_error_is_no_cover(tmp_path: Path, 
 def test_an_override_lets_it_leave_and_the_record_has_the_outage(tmp_path: Path) -> None:
     with lab_of(pair(NO_OUTLOOK, settings=OVERRIDE), tmp_path) as lab:
         run = lab.run()
-        assert (run.outcome, check_of(run), broken_rules(lab)) == ("done", "overridden", [])
+        assert run.outcome == "done"
+        assert check_of(run) == "overridden"
+        assert broken_rules(lab) == []
         assert f"{OUTLOOK}, for " in run.record["plan_text"]
         assert OUTLOOK in render(run.record)
         (line,) = (line for line in summary(run.record, "") if OUTLOOK in line)
@@ -194,7 +198,8 @@ def test_a_retired_partner_holds_nobody_back(tmp_path: Path) -> None:
     with lab_of(pair({"start_types": {"W3SVC": "manual"}}, dags={}, settings=retired), tmp_path) as lab:
         stop_service(lab, "ex1", "W3SVC")
         run = lab.run()
-        assert (run.outcome, lab.world.referee.report()["installations"]["ex2"]) == ("done", 1)
+        assert run.outcome == "done"
+        assert lab.world.referee.report()["installations"]["ex2"] == 1
 
 
 @pytest.mark.parametrize("since_the_plan", ["started", "unreadable"])
@@ -207,7 +212,8 @@ def test_only_a_second_reading_of_its_services_refuses(tmp_path: Path, since_the
         stop_service(lab, "ex1", FRONT_END)
         when_partner_is_read(lab, 1, changes[since_the_plan])
         run = lab.run()
-        assert (check_of(run), lab.world.referee.report()["installations"]["ex2"]) == ("warning", 1)
+        assert check_of(run) == "warning"
+        assert lab.world.referee.report()["installations"]["ex2"] == 1
 
 
 @pytest.mark.parametrize("partner", ["stopped, too", "in another site"])
@@ -242,7 +248,9 @@ def test_what_the_site_has_turned_off_stays_off_and_stops_nothing(tmp_path: Path
         # It has always refused the control node.
         server(lab, "ex1").web._found = "15.2.2562.17"
         run = lab.run()
-        assert (run.outcome, check_of(run), run.record["no_mail"]) == ("done", "passed", {}), run.record["problems"]
+        assert run.outcome == "done", run.record["problems"]
+        assert check_of(run) == "passed", run.record["problems"]
+        assert run.record["no_mail"] == {}, run.record["problems"]
         assert broken_rules(lab) == []
         assert [row["result"] for row in run.record["gates"] if row["id"] == "in_service"].count("warning") == 1
         assert [server(lab, "ex2").state(name) for name in ("RecoveryActionsEnabled", "Monitoring")] == [

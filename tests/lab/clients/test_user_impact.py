@@ -61,7 +61,8 @@ def test_the_plan_and_the_record_name_what_users_miss(tmp_path: Path, number: in
             missed.update((name, service) for name in served for service in served[name] & witness.unserved(name))
 
         run = lab.run(between=look)
-        assert (run.outcome, lab.world.referee.report()["violations"]) == ("done", []), run.record["problems"]
+        assert run.outcome == "done", run.record["problems"]
+        assert lab.world.referee.report()["violations"] == [], run.record["problems"]
     outages = run.plan["clients"]["outages"] if "clients" in run.plan else []
     planned = {
         (host, LAB_NAMES.get(service, service))

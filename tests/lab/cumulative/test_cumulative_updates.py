@@ -52,7 +52,8 @@ def test_a_server_that_no_setup_upgrades_is_left_as_it_is(tmp_path: Path) -> Non
         assert run.outcome == "done", run.record["problems"]
         assert {step[0] for step in run.steps if step[1] == "install_update"} == {"ex1"}
         assert [text for text in run.record["due"] if text.startswith("old1: stays on Exchange 2016.")]
-        assert (lab.run("verify").status, judged(lab)) == (0, [])
+        assert lab.run("verify").status == 0
+        assert judged(lab) == []
 
 
 @pytest.mark.parametrize("copied", [True, False])
@@ -109,4 +110,5 @@ def test_another_medium_than_the_catalogue_says_is_refused_before_anything_stops
         assert run.outcome == "stopped"
         assert "SHA-256" in run.record["problems"][0]["what"]
         assert "begin_maintenance" not in [step[1] for step in run.steps]
-        assert (lab.world.hosts["ex1"].exchange_build, judged(lab)) == ("15.2.1544.25", [])
+        assert lab.world.hosts["ex1"].exchange_build == "15.2.1544.25"
+        assert judged(lab) == []

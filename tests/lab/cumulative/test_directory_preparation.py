@@ -47,7 +47,8 @@ def test_a_person_is_asked_for_it_first(tmp_path: Path) -> None:
         assert check.steps == run.steps
         assert run.steps[0] == PREPARED
         assert "the run first asks you to do it" in gate(run)["observed"]
-        assert (preparations(lab), judged(lab)) == (1, [])
+        assert preparations(lab) == 1
+        assert judged(lab) == []
 
 
 def test_the_schema_master_is_in_another_site(tmp_path: Path) -> None:
@@ -56,7 +57,8 @@ def test_the_schema_master_is_in_another_site(tmp_path: Path) -> None:
     away = estate(controllers=controllers, directory={"prepared_for": "exchange2019-cu14", "schema_master": "dc2"})
     with bench(away, tmp_path) as lab:
         refused = lab.run("preflight")
-        assert (refused.outcome, gate(refused)["result"]) == ("refused", "failed")
+        assert refused.outcome == "refused"
+        assert gate(refused)["result"] == "failed"
         assert "/PrepareAD /IAcceptExchangeServerLicenseTerms_DiagnosticDataOFF" in gate(refused)["remedy"]
         assert "contoso.example, Milan" in gate(refused)["remedy"]
 
@@ -80,7 +82,8 @@ def test_the_call_of_a_killed_run_does_not_stay(tmp_path: Path) -> None:
 
         with lab.world.clock.lock:
             lab.world.clock.sleep(7200)
-        assert (preparations(lab), files.exists(note)) == (1, True)
+        assert preparations(lab) == 1
+        assert files.exists(note) is True
         notes_at_setup = []
         lab.world.observers.append(
             lambda kind, _facts: kind == "installer_started" and notes_at_setup.append(files.exists(note))

@@ -51,7 +51,8 @@ def judge(lab: Bench, run: Ended) -> None:
 def test_configuration_is_compared_with_the_state_before_the_first_attempt(tmp_path: Path) -> None:
     with bench(estate(), tmp_path, faults=[{"host": "ex1", "on": "install", "do": "exit", "at": "mailbox"}]) as lab:
         failed = lab.run()
-        assert (failed.outcome, told(failed)) == ("stopped", [])
+        assert failed.outcome == "stopped"
+        assert told(failed) == []
         done = lab.run()
         judge(lab, done)
         assert len([entry for run in (failed, done) for entry in run.calls if "xcopy" in entry["call"]]) == 1

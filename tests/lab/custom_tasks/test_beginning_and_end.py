@@ -59,13 +59,17 @@ def test_a_second_apply_installs_its_own_update(tmp_path: Path) -> None:
         assert [each["outcome"] for each in (*run.earlier, run.record)] == ["done", "done"]
         installed = {(host, update) for host, step, update, _changed in run.steps if step == "install_update"}
         assert installed == {("m1", "site-tool"), ("m2", "site-tool")}
-        assert (unavailable(lab), left_behind(lab), lab.world.referee.report()["violations"]) == ([], [], [])
+        assert unavailable(lab) == []
+        assert left_behind(lab) == []
+        assert lab.world.referee.report()["violations"] == []
 
 
 def test_an_update_follows_its_check_mode_with_all_steps(tmp_path: Path) -> None:
     with bench_with_short_setups(tmp_path, DAG) as lab:
         run = lab.run(imports(tmp_path, ("rehearse", {}), ("apply", {}), ("verify", {})))
-        assert (run.status, installations(lab), left_behind(lab)) == (0, {"m1": 1, "m2": 1}, [])
+        assert run.status == 0
+        assert installations(lab) == {"m1": 1, "m2": 1}
+        assert left_behind(lab) == []
         assert lab.world.referee.report()["final"]["NORTH"]["databases"] == {"Staff": "m1"}
 
 
@@ -81,7 +85,8 @@ def test_a_computed_end_of_the_window_comes(tmp_path: Path) -> None:
     window = {"mailops_exchange_stop_after": "{{ '%Y-%m-%d %H:%M:%S' | strftime(now().timestamp() + 1) }}"}
     with bench_with_short_setups(tmp_path, ALONE) as lab:
         run = lab.run(extra=window)
-        assert (run.status, installations(lab)) == (FAILED, {})
+        assert run.status == FAILED
+        assert installations(lab) == {}
         assert "The maintenance window ended at" in run.record["problems"][0]["what"]
 
 
@@ -91,9 +96,14 @@ def test_the_rerun_after_a_failed_last_hook_restarts_nothing(tmp_path: Path, pla
     extra = site_tool(tmp_path, str(write(tmp_path, "patch.yml", [TOOL]))) | hooks(tmp_path, place)
     with bench_with_short_setups(tmp_path, ALONE) as lab:
         first = lab.run(extra=extra | {"failing": place})
-        assert (first.status, restarts(first), locks(lab)) == (FAILED, 1, [])
+        assert first.status == FAILED
+        assert restarts(first) == 1
+        assert locks(lab) == []
         again = lab.run(extra=extra)
-        assert (again.status, restarts(again), printed(again), left_behind(lab)) == (0, 0, [place], [])
+        assert again.status == 0
+        assert restarts(again) == 0
+        assert printed(again) == [place]
+        assert left_behind(lab) == []
 
 
 @pytest.mark.explore(release=["before_installation-end_host", "after_installation-end_play"])
@@ -120,7 +130,9 @@ def test_a_last_hook_may_end_its_play(tmp_path: Path, place: str) -> None:
     extra["mailops_exchange_hooks"][place] = hidden(tmp_path, {"ansible.builtin.meta": "end_play"})
     with bench_with_short_setups(tmp_path, ALONE) as lab:
         run = lab.run(extra=extra)
-        assert (run.status, locks(lab), printed(run, "outcome")) == (0, [], ["done"] * (place != "always"))
+        assert run.status == 0
+        assert locks(lab) == []
+        assert printed(run, "outcome") == ["done"] * (place != "always")
 
 
 @pytest.mark.explore(release=["after_installation"])
@@ -153,7 +165,8 @@ def test_a_check_that_ends_the_play_fails_the_playbook(tmp_path: Path, playbook:
     check = hidden(tmp_path, {"ansible.builtin.meta": "end_play"})
     with bench_with_short_setups(tmp_path, ALONE) as lab:
         run = lab.run(playbook, extra=site_tool(tmp_path, str(write(tmp_path, "patch.yml", [TOOL])), check=check))
-        assert (run.status, restarts(run)) == (FAILED, 0)
+        assert run.status == FAILED
+        assert restarts(run) == 0
         assert "has ended the play" in run.record["problems"][0]["what"]
 
 
@@ -168,7 +181,9 @@ def test_a_handler_restarts_the_server_while_it_is_in_maintenance_mode(tmp_path:
     with bench_with_short_setups(tmp_path, ALONE) as lab:
         run = lab.run(extra=site_tool(tmp_path, patching_role(tmp_path, fails=fails)), between=watch)
         lab.settle()
-        assert (run.status, away, unavailable(lab)) == (FAILED if fails else 0, [True], [])
+        assert run.status == (FAILED if fails else 0)
+        assert away == [True]
+        assert unavailable(lab) == []
         assert sum("rebooting" in line for line in run.said) == 1
 
 

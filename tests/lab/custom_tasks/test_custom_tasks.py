@@ -120,7 +120,9 @@ class Night:
         assert run.status == FAILED, problems
         assert f"site/{place}.yml, line 3" in problems, problems
         assert alternative in problems, problems
-        assert (run.steps, self.reboots, unavailable(self.lab)) == ([], [], [])
+        assert run.steps == []
+        assert self.reboots == []
+        assert unavailable(self.lab) == []
 
 
 def words(run: Ended) -> list[str]:
@@ -213,7 +215,8 @@ def test_a_hidden_end(night: Night, place: str, end: dict[str, Any]) -> None:
         wait(night.lab, 7200)
         again = night.run(place, [])
         night.lab.settle()
-        assert (again.status, unavailable(night.lab)) == (0, []), again.record["problems"]
+        assert again.status == 0, again.record["problems"]
+        assert unavailable(night.lab) == [], again.record["problems"]
     else:
         night.ends(place, hidden(night.folder, end), FAILED)
 
@@ -233,7 +236,8 @@ def test_pause_works_for_front_ends_of_exchange_2003(tmp_path: Path) -> None:
     hook = str(write(tmp_path, "pause.yml", [PAUSE]))
     with bench_with_short_setups(tmp_path, topologies.ESTATES["2003 front ends"]) as lab:
         run = lab.run(extra={"mailops_exchange_hooks": dict.fromkeys(("before_wave", "before_turn"), hook)})
-        assert (run.status, installations(lab)) == (0, {"fe1": 1, "fe2": 1}), run.record["problems"]
+        assert run.status == 0, run.record["problems"]
+        assert installations(lab) == {"fe1": 1, "fe2": 1}, run.record["problems"]
 
 
 def test_a_run_does_not_wait_for_a_window_in_which_it_will_be_refused(night: Night) -> None:
@@ -273,8 +277,11 @@ def test_a_refusal_keeps_no_interrupted_server_out_of_service(
         hooks = dict.fromkeys(("before_run", "after_turn", "always"), str(write(tmp_path, "hook.yml", [hook[0]])))
         run = lab.run(extra=approval | {"mailops_exchange_hooks": hooks})
         lab.settle()
-        assert (run.status, unavailable(lab)) == (FAILED, []), run.record["problems"]
+        assert run.status == FAILED, run.record["problems"]
+        assert unavailable(lab) == [], run.record["problems"]
         assert hook[1] in str(run.record["problems"])
-        assert (words(run), len(installations(lab))) == ([], int(installs))
+        assert words(run) == []
+        assert len(installations(lab)) == int(installs)
         again = lab.run(extra=approval)
-        assert (again.status, lab.world.referee.report()["violations"]) == (0, []), again.record["problems"]
+        assert again.status == 0, again.record["problems"]
+        assert lab.world.referee.report()["violations"] == [], again.record["problems"]

@@ -45,7 +45,8 @@ def test_a_hook_that_was_killed_runs_again_with_those_after_it(tmp_path: Path, p
     with bench(estate("ex1"), tmp_path, extra=hooks(tmp_path, *ENDING)) as lab:
         assert lab.run(between=between).killed
         again = lab.run()
-        assert (again.outcome, printed(again)) == ("done", list(ENDING[ENDING.index(place) :]))
+        assert again.outcome == "done"
+        assert printed(again) == list(ENDING[ENDING.index(place) :])
         assert (printed(again, "outcome"), restarts(again)) == (["done"], 0)
         assert place != "after_turn" or "after_turn ex1" in printed(again, "begun")
         assert not lab.world.hosts["ex1"].files.exists(STATE_FILE)
@@ -103,13 +104,16 @@ def test_always_runs_once_if_the_hook_before_the_run_fails(tmp_path: Path, serve
 def test_maintenance_uses_hooks_and_load_balancer_and_can_be_entered_twice(tmp_path: Path) -> None:
     with bench(estate("ex1"), tmp_path, extra=hooks(tmp_path, *AROUND)) as lab:
         entered = maintain(lab, "ex1", "entered", **balancer(tmp_path, "in"))
-        assert (entered.outcome, printed(entered)) == ("done", [*AROUND[:3], "leave owa owa"])
+        assert entered.outcome == "done"
+        assert printed(entered) == [*AROUND[:3], "leave owa owa"]
         assert any("is the only Mailbox server of the site" in line for line in entered.said)
         again = maintain(lab, "ex1", "entered", **balancer(tmp_path, "out"))
-        assert (again.record["problems"], printed(again)) == ([], [])
+        assert again.record["problems"] == []
+        assert printed(again) == []
         assert [call["call"] for call in again.calls if call["changes"]] == []
         left = maintain(lab, "ex1", "left", **balancer(tmp_path, "out"))
-        assert (left.outcome, printed(left)) == ("done", ["join owa owa", *AROUND[3:]])
+        assert left.outcome == "done"
+        assert printed(left) == ["join owa owa", *AROUND[3:]]
 
 
 def shape(seen: dict[str, Any]) -> dict[str, Any]:

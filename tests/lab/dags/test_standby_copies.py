@@ -32,7 +32,8 @@ def test_a_run_serves_users_from_the_standby_site_and_keeps_its_settings(tmp_pat
         run = lab.run(extra={SETTING: True})
         assert_done(lab, run)
         dag = next(iter(lab.lab.organizations.values())).dags["MAIL"]
-    assert (dag.server("ex2").activation_policy, dag.server("ex2").max_preferred) == ("Blocked", 0)
+    assert dag.server("ex2").activation_policy == "Blocked"
+    assert dag.server("ex2").max_preferred == 0
     assert dag.databases[0].server == "EX1"
     assert dag.databases[0].copies[1].activation_suspended
     assert any("users of Staff will be served from EX2 in the site DR" in notice for notice in run.plan["notices"])

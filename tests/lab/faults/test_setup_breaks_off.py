@@ -90,21 +90,24 @@ def test_the_next_run_completes_it(tmp_path: Path, member: bool, do: str, stage:
             assert ex1.service_running("ClusSvc") == serves
         done = lab.run()
         assert done.outcome == "done", done.record["problems"]
-        assert (ex1.exchange_build, violations(lab)) == (NEW, [])
+        assert ex1.exchange_build == NEW
+        assert violations(lab) == []
 
 
 def test_another_installation_in_the_midst_is_waited_for(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     with bench(estate("ex2"), tmp_path, faults=[{"host": "ex1", "on": "install", "do": "exit", "code": 1618}]) as lab:
         done, ex1 = lab.run(), lab.world.hosts["ex1"]
         assert done.outcome == "done", done.record["problems"]
-        assert (ex1.exchange_build, violations(lab)) == (NEW, [])
+        assert ex1.exchange_build == NEW
+        assert violations(lab) == []
         assert "another installation is running; Exchange 2019 CU15 will be retried" in capsys.readouterr().out
 
 
 def test_a_server_whose_setup_has_completed_must_be_returned_to_service(tmp_path: Path) -> None:
     """The lab's check waits for the end of setup, but not longer."""
     with bench(estate("ex2"), tmp_path, faults=[{"host": "ex1", "on": "install", "do": "exit", "at": "files"}]) as lab:
-        assert (lab.run().outcome, violations(lab)) == ("stopped", [])
+        assert lab.run().outcome == "stopped"
+        assert violations(lab) == []
         lab.world.hosts["ex1"].exchange_upgrade = ""
         found = violations(lab)
         components = ("HubTransport is Draining for Maintenance", "HighAvailability is Inactive for Maintenance")
@@ -126,7 +129,8 @@ def test_a_run_that_is_killed_in_the_midst(tmp_path: Path) -> None:
         assert not lab.world.hosts["ex1"].service_running("ClusSvc")
         done = lab.run()
         assert done.outcome == "done", done.record["problems"]
-        assert (lab.world.hosts["ex1"].exchange_build, lab.world.referee.report()["violations"]) == (NEW, [])
+        assert lab.world.hosts["ex1"].exchange_build == NEW
+        assert lab.world.referee.report()["violations"] == []
 
 
 def test_an_upgrade_that_no_run_has_begun_is_for_a_person(tmp_path: Path) -> None:

@@ -63,11 +63,11 @@ def test_the_role_for_maintenance_runs_no_hook(tmp_path: Path) -> None:
     with estate(SINGLE, tmp_path) as here:
         played = here.run("ex2", [], roles=["mailops.exchange.exchange_maintenance"], vars=variables)
         assert len(played.changes) == 0
-        assert ("mailops_exchange_rehearsal is true" in played.last["msg"]) is True
+        assert "mailops_exchange_rehearsal is true" in played.last["msg"]
 
 
 def test_a_mistyped_value_is_not_taken_for_false(tmp_path: Path) -> None:
     with estate(SINGLE, tmp_path) as here:
         played = here.run("ex2", [RESTART], vars={"mailops_exchange_rehearsal": "ture"})
         assert played.changes == []
-        assert ("mailops_exchange_rehearsal" in played.last["msg"]) is True
+        assert "mailops_exchange_rehearsal" in played.last["msg"]

@@ -21,7 +21,9 @@ def test_a_failed_failover_test_is_the_last_move(tmp_path: Path) -> None:
     hosts["n4"] = {**node, "reinstall_needed": True}
     with estate({**CLUSTER, "hosts": hosts, "clusters": {"mail": {"virtual_servers": servers}}}, tmp_path) as here:
         run = here.bench.run()
-        assert (broken_rules(here.bench), unavailable(here.bench), run.status) == ([], [], 2)
+        assert broken_rules(here.bench) == []
+        assert unavailable(here.bench) == []
+        assert run.status == 2
         assert [step["status"] for step in run.record["steps"] if step["step"] == "failover_test"] == ["failed"]
 
 

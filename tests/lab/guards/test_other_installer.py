@@ -51,7 +51,8 @@ def test_the_server_returns_when_the_administrators_installer_has_ended(
         install_by_hand(lab, kind)
         run = lab.run(playbook, limit=["ex2"], extra=extra)
         lab.settle()
-        assert (broken_rules(lab), unavailable(lab)) == ([], []), report(run)
+        assert broken_rules(lab) == [], report(run)
+        assert unavailable(lab) == [], report(run)
 
 
 def test_each_module_refuses_an_installer_that_does_not_end_and_the_run_waits_only_once(tmp_path: Path) -> None:
@@ -69,7 +70,9 @@ def test_a_server_that_could_not_return_stays_in_service(tmp_path: Path) -> None
     with estate(SINGLE, tmp_path) as here:
         install_by_hand(here.bench, "Windows update", minutes=200)
         run = here.bench.run("maintenance", limit=["ex2"])
-        assert (broken_rules(here.bench), unavailable(here.bench), run.status) == ([], [], 2)
+        assert broken_rules(here.bench) == []
+        assert unavailable(here.bench) == []
+        assert run.status == 2
         assert "wusa.exe is running on ex2" in report(run)
 
 
@@ -97,7 +100,8 @@ def test_idle_services_and_programs_of_users_keep_no_server_out(tmp_path: Path) 
         after(here.bench, "up", 0, start_programs)
         begun = clock.now()
         here.run("ex2", [ENTER, RESTART, LEAVE]).succeeded()
-        assert (is_out(here.bench), clock.now() - begun < 1200) == (False, True)
+        assert is_out(here.bench) is False
+        assert clock.now() - begun < 1200
 
 
 @pytest.mark.explore(release=["apply-extra0"])
@@ -110,5 +114,6 @@ def test_a_rolled_back_update_returns_while_cmdlets_and_wmi_are_down(
         interrupt(lab)
         assert not any(map(lab.world.hosts["ex2"].service_running, ("winmgmt", "W3SVC")))
         run = lab.run(playbook, limit=["ex2"], extra=extra)
-        assert (here.violations(), unavailable(lab)) == ([], []), report(run)
+        assert here.violations() == [], report(run)
+        assert unavailable(lab) == [], report(run)
         assert "broken off" not in report(run)

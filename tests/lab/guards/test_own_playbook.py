@@ -126,7 +126,7 @@ def test_an_ad_hoc_command_does_not_restart_two_members_that_the_inventory_knows
         command = [TOOLS / "ansible", "-i", lab.inventory, "alias1,alias2", "-m", "mailops.exchange.host_restart"]
         done = subprocess.run([*command, "-a", "reason=test"], capture_output=True, text=True, timeout=300, check=False)
         assert done.returncode == 2, done.stdout + done.stderr
-        assert ("would lose quorum" in done.stdout) is True, done.stdout + done.stderr
+        assert "would lose quorum" in done.stdout, done.stdout + done.stderr
         assert len([call for call in lab.calls if call["call"].startswith("shutdown")]) < 2
 
 

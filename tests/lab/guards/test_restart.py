@@ -51,7 +51,9 @@ def test_a_member_that_was_partly_returned_by_hand_is_restarted_only_in_the_wind
         move_database_back(lab)
         restarted = watch_restarts(lab)
         run = lab.run(extra=extra)
-        assert (broken_rules(lab), restarted, unavailable(lab)) == ([], [], []), report(run)
+        assert broken_rules(lab) == [], report(run)
+        assert restarted == [], report(run)
+        assert unavailable(lab) == [], report(run)
         assert "ex2 needs a restart, but serves users" in report(run)
         # Exchange allows a database three moves in an hour.
         wait(lab, 3600)
@@ -80,7 +82,10 @@ def test_a_replaced_restart_is_guarded_too(tmp_path: Path) -> None:
         after(lab, "installer_ended", 0, lambda: activate(lab, "ServerWideOffline"))
         restarted = watch_restarts(lab)
         run = lab.run(extra={"mailops_exchange_step_tasks": {"restart_host": str(own_restart)}})
-        assert (broken_rules(lab), restarted, unavailable(lab), run.status) == ([], [], [], 2)
+        assert broken_rules(lab) == []
+        assert restarted == []
+        assert unavailable(lab) == []
+        assert run.status == 2
 
 
 def test_a_planned_restart_does_not_cost_the_quorum(tmp_path: Path) -> None:
@@ -89,7 +94,9 @@ def test_a_planned_restart_does_not_cost_the_quorum(tmp_path: Path) -> None:
         after(lab, "installer_ended", 0, lambda: setattr(lab.world.failover["DAG1"], "witness_fails", True))
         restarted = watch_restarts(lab)
         run = lab.run()
-        assert (restarted, unavailable(lab), run.status) == ([], [], 2)
+        assert restarted == []
+        assert unavailable(lab) == []
+        assert run.status == 2
         assert "would lose quorum" in report(run)
 
 
@@ -124,7 +131,9 @@ def test_a_member_gets_its_restart_while_the_cmdlets_or_its_cluster_do_not_answe
         after(lab, "installer_ended", 0, lambda: lab.world.faults.load(faults))
         after(lab, "shutdown", 0, end_faults)
         run = lab.run(limit=["ex2"])
-        assert (broken_rules(lab), any(struck), run.status) == ([], True, 0), report(run)
+        assert broken_rules(lab) == [], report(run)
+        assert any(struck), report(run)
+        assert run.status == 0, report(run)
 
 
 def test_a_registry_that_does_not_show_maintenance_mode_keeps_no_restart_back(tmp_path: Path) -> None:

@@ -78,7 +78,8 @@ def test_maintenance_does_not_return_half_a_cumulative_update(tmp_path: Path, st
         assert "mailops.exchange.apply" in run.record["next_step"]
         assert CMDLET in report(run)
         run = lab.run()
-        assert (run.status, is_out(lab)) == (0, False), report(run)
+        assert run.status == 0, report(run)
+        assert is_out(lab) is False, report(run)
 
 
 @pytest.mark.explore(release=["member", "failed rollback"])
@@ -111,7 +112,9 @@ def test_half_a_security_update_stays_out_until_it_is_repaired(
         lab.settle()
         run = lab.run()
         lab.settle()
-        assert (run.status, unavailable(lab), left_behind(lab)) == (0, [], []), report(run)
+        assert run.status == 0, report(run)
+        assert unavailable(lab) == [], report(run)
+        assert left_behind(lab) == [], report(run)
 
 
 def test_setup_is_not_resumed_on_a_server_that_somebody_has_returned(tmp_path: Path) -> None:
@@ -120,9 +123,11 @@ def test_setup_is_not_resumed_on_a_server_that_somebody_has_returned(tmp_path: P
         lab.run()
         return_by_hand(here, forgotten="HubTransport")
         lab.run(extra=NOT_APPROVED)
-        assert (broken_rules(lab), lab.world.referee.report()["installations"]) == ([], {"ex2": 1})
+        assert broken_rules(lab) == []
+        assert lab.world.referee.report()["installations"] == {"ex2": 1}
         run = lab.run()
-        assert (run.status, broken_rules(lab)) == (0, []), report(run)
+        assert run.status == 0, report(run)
+        assert broken_rules(lab) == [], report(run)
 
 
 def test_the_evidence_outlasts_a_manual_return_and_every_module(tmp_path: Path) -> None:
@@ -146,7 +151,7 @@ def test_the_evidence_outlasts_a_manual_return_and_every_module(tmp_path: Path) 
         # Somebody has decided that it serves like this, so a maintenance does not keep it out.
         back = here.run("ex2", [ENTER, LEAVE]).succeeded().last
         assert is_out(lab) is False
-        assert ("has broken off" in back["due"][0]) is True
+        assert "has broken off" in back["due"][0]
 
         install_by_hand(lab)
         lab.settle()
@@ -167,7 +172,8 @@ def test_a_later_update_replaces_it(tmp_path: Path) -> None:
         run = here.bench.run(extra={"mailops_exchange_update": SU})
         assert is_out(here.bench), report(run)
         run = here.bench.run()
-        assert (run.status, here.violations()) == (0, []), report(run)
+        assert run.status == 0, report(run)
+        assert here.violations() == [], report(run)
 
 
 def test_a_server_with_its_old_build_returns_with_a_follow_up_task(tmp_path: Path) -> None:
@@ -175,6 +181,9 @@ def test_a_server_with_its_old_build_returns_with_a_follow_up_task(tmp_path: Pat
         lab = here.bench
         interrupt(lab)
         run = lab.run(extra=OTHER_UPDATE)
-        assert (here.violations(), unavailable(lab), "has broken off" in report(run)) == ([], [], True)
+        assert here.violations() == []
+        assert unavailable(lab) == []
+        assert "has broken off" in report(run)
         assert lab.run("verify", extra=OTHER_UPDATE).record["verdicts"]["ex2"]["verdict"] == "missing"
-        assert (lab.run().status, lab.run("verify").status) == (0, 0)
+        assert lab.run().status == 0
+        assert lab.run("verify").status == 0

@@ -20,7 +20,8 @@ def test_a_rerun_leaves_the_last_good_server_alone_until_a_run_has_passed_the_fa
         assert lab.run("ready").record["readiness"]["fix"] == ["the check earlier_health fails on ex1"]
         for limit in (None, ["ex2"]):
             rerun = lab.run(limit=limit)
-            assert (rerun.outcome, updated(lab)) == ("refused", ["ex1"])
+            assert rerun.outcome == "refused"
+            assert updated(lab) == ["ex1"]
             assert "earlier_health: since its update, clients cannot reach Outlook on the web" in problems(rerun)
             assert rerun.record["next_step"].endswith("mailops.exchange.reinstall --limit ex1.")
         lab.run(limit=["ex1"], extra={"mailops_exchange_web_failure": "continue"})
@@ -38,4 +39,5 @@ def test_a_rerun_mounts_the_database_first_and_continues_only_if_that_works(tmp_
         assert any("ex2 is skipped because of ex1" in line for line in run.said)
         lab.world.faults.faults.clear()
         run = lab.run()
-        assert (run.outcome, updated(lab)) == ("done", ["ex1", "ex2"]), problems(run)
+        assert run.outcome == "done", problems(run)
+        assert updated(lab) == ["ex1", "ex2"], problems(run)

@@ -32,14 +32,16 @@ def test_no_way_back_joins_a_broken_server_and_a_rerun_joins_it_once_it_is_healt
         assert "ex1 is kept out of its load balancer's pool" in problems(first)
         assert in_pool(lab) == ["ex2"]
         assert not [task for task in first.record["due"] if "kept out" in task], "it is said once"
-        assert (lab.run().outcome, in_pool(lab)) == ("refused", ["ex2"])
+        assert lab.run().outcome == "refused"
+        assert in_pool(lab) == ["ex2"]
         restarted = lab.run("maintenance", limit=["ex1"])
         assert restarted.status
         assert "kept out" in problems(restarted)
         assert in_pool(lab) == ["ex2"]
         repair_web(lab)
         last = lab.run()
-        assert (last.outcome, in_pool(lab)) == ("done", ["ex1", "ex2"]), problems(last)
+        assert last.outcome == "done", problems(last)
+        assert in_pool(lab) == ["ex1", "ex2"], problems(last)
         assert [violation["rule"] for violation in lab.world.referee.report()["violations"]] == [8]
 
 
@@ -48,7 +50,8 @@ def test_an_administrator_can_put_it_back_as_it_is(tmp_path: Path) -> None:
         lab.run()
         assert in_pool(lab) == ["ex2"]
         left = lab.run("maintenance", limit=["ex1"], extra={"maintenance": "left"})
-        assert (left.status, in_pool(lab)) == (0, ["ex1", "ex2"]), problems(left)
+        assert left.status == 0, problems(left)
+        assert in_pool(lab) == ["ex1", "ex2"], problems(left)
 
 
 @pytest.mark.parametrize(

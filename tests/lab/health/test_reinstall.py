@@ -42,9 +42,12 @@ def test_the_advised_command_cures_a_dag_member_and_the_update_continues(tmp_pat
                 repair_web(lab)
 
         again = lab.run("reinstall", limit=[broken], between=cure, saved=[first.record])
-        assert (again.status, updated(lab), in_pool(lab)) == (0, [broken], ["ex1", "ex2"]), problems(again)
+        assert again.status == 0, problems(again)
+        assert updated(lab) == [broken], problems(again)
+        assert in_pool(lab) == ["ex1", "ex2"], problems(again)
         last = lab.run(saved=[again.record])
-        assert (last.outcome, updated(lab)) == ("done", ["ex1", "ex2"]), problems(last)
+        assert last.outcome == "done", problems(last)
+        assert updated(lab) == ["ex1", "ex2"], problems(last)
         assert lab.world.referee.report()["violations"] == []
 
 
@@ -62,7 +65,8 @@ def test_check_mode_shows_it_and_a_rollback_returns_the_server(tmp_path: Path) -
         assert "Return value 3" in problems(failed)
         assert lab.world.referee.witness.state("ex1") == "in_service"
         done = lab.run("reinstall", limit=["ex1"])
-        assert (done.outcome, installations(lab, "ex1")) == ("done", before + 1), problems(done)
+        assert done.outcome == "done", problems(done)
+        assert installations(lab, "ex1") == before + 1, problems(done)
         assert done.steps[-5:] == checked.steps[-5:]
         assert lab.world.referee.report()["violations"] == []
 
@@ -80,7 +84,8 @@ def test_a_killed_run_is_finished_with_one_more_installation(tmp_path: Path, mom
 
         assert lab.run("reinstall", limit=["ex1"], between=kill_at_moment).killed
         rerun = lab.run("reinstall", limit=["ex1"])
-        assert (installations(lab, "ex1"), lab.world.referee.witness.state("ex1")) == (2, "in_service")
+        assert installations(lab, "ex1") == 2
+        assert lab.world.referee.witness.state("ex1") == "in_service"
         # It has not cured the server, so nothing advises a third installation.
         assert "UpdateCas.ps1" in problems(rerun)
         assert "first cure" not in problems(rerun)
@@ -92,7 +97,8 @@ def test_it_needs_a_limit_and_the_update_that_the_server_has(tmp_path: Path) -> 
         assert "has no --limit" in problems(lab.run("reinstall"))
         assert "is no setting" in problems(lab.run(limit=["ex1"], extra={"exchange_roll_reinstall": True}))
         lacking = lab.run("reinstall", limit=["ex1"])
-        assert (lacking.outcome, updated(lab)) == ("refused", [])
+        assert lacking.outcome == "refused"
+        assert updated(lab) == []
         assert "nothing to install again" in problems(lacking)
 
 

@@ -102,7 +102,8 @@ def test_a_front_end_joins_its_pool_only_when_iis_runs(tmp_path: Path) -> None:
             assert updated == ["fe1"]
         lab.world.faults.faults.clear()
         run = lab.run()
-        assert (run.outcome, in_pool(lab)) == ("done", ["fe1", "fe2"]), problems(run)
+        assert run.outcome == "done", problems(run)
+        assert in_pool(lab) == ["fe1", "fe2"], problems(run)
 
 
 @pytest.mark.explore(release=["limit-2003", "all-se"])
@@ -131,14 +132,16 @@ def test_a_dead_store_also_holds_a_server_that_is_named_alone(tmp_path: Path) ->
     with lab_of(tmp_path, SP2, never_starts("mbx1", STORE), mbx1=RESTARTS, mbx2={}) as lab:
         lab.run(limit=["mbx1"])
         run = lab.run(limit=["mbx2"])
-        assert (run.outcome, results(run, "earlier_health")) == ("refused", ["failed"])
+        assert run.outcome == "refused"
+        assert results(run, "earlier_health") == ["failed"]
 
 
 def test_services_that_were_stopped_before_are_a_warning_and_stay_stopped(tmp_path: Path) -> None:
     member = {**FRONT_END, "services": {"MSExchangeMTA": STOPPED, STORE: STOPPED}}
     with lab_of(tmp_path, SP2, never_starts("fe1", "MSExchangeMTA"), never_starts("fe1", STORE), fe1=member) as lab:
         run = lab.run()
-        assert (run.outcome, in_pool(lab)) == ("done", ["fe1"]), problems(run)
+        assert run.outcome == "done", problems(run)
+        assert in_pool(lab) == ["fe1"], problems(run)
         assert results(run, "services_enabled") == ["warning"]
 
 

@@ -47,7 +47,7 @@ def test_by_winrm_the_programs_are_needed(tmp_path: Path) -> None:
         with winrm_lab.opened(lab) as session:
             found = host_checks.tools(session)
             assert found.result == "ok"
-            assert ("asks Windows itself" in found.seen) is False
+            assert "asks Windows itself" not in found.seen
     finally:
         lab.stop()
 
@@ -62,5 +62,5 @@ def test_a_program_that_windows_has_and_that_is_gone() -> None:
     session.services = lambda names: {}  # type: ignore[method-assign]
     found = host_checks.tools(session)
     assert found.result == "failed"
-    assert ("missing: sc" in found.seen) is True
+    assert "missing: sc" in found.seen
     assert "Restore these Windows programs" in found.remedy

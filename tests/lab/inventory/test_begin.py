@@ -103,7 +103,8 @@ def test_from_an_empty_folder_to_the_inventory(tmp_path: Path, directory: dict[s
     folder = tmp_path / "exchange"
     folder.mkdir()
     status, said = begin(folder, directory, "--check")
-    assert (status, list(folder.iterdir())) == (0, [])
+    assert status == 0
+    assert list(folder.iterdir()) == []
 
     # `make install` leaves this file in the folder.
     (folder / "ansible.cfg").write_text(CONFIGURATION_WITHOUT_INVENTORY, encoding="utf-8")
@@ -136,12 +137,14 @@ def test_tls_is_used_if_there_is_no_other_ldap(tmp_path: Path, directory: dict[s
     status, said = begin(folder, directory, known=port)
     # The certificate authority is unknown yet, and the command sends nothing to an unknown server.
     (fingerprint,) = set(re.findall(r"-e trust=([0-9A-F]{64})", said))
-    assert (status, list(folder.iterdir())) == (2, [])
+    assert status == 2
+    assert list(folder.iterdir()) == []
     # The remedy is printed once, and not in Ansible's line of JSON.
     assert said.count("(certlm.msc, Personal)") == 1, said
     assert '"remedy"' not in said, said
     status, said = begin(folder, directory, "-e", f"trust={'0' * 64}", known=port)
-    assert (status, list(folder.iterdir())) == (2, [])
+    assert status == 2
+    assert list(folder.iterdir()) == []
     status, said = begin(folder, directory, "-e", f"trust={fingerprint}", known=port)
     assert status == 0, said
     found = yaml.safe_load((folder / "inventory.yml").read_text(encoding="utf-8"))["exchange_servers"]
@@ -199,7 +202,8 @@ def test_a_wrong_password_writes_nothing(tmp_path: Path, directory: dict[str, st
     folder = tmp_path / "exchange"
     folder.mkdir()
     status, said = begin(folder, directory, password="something else")
-    assert (status, [*folder.iterdir()]) == (2, [])
+    assert status == 2
+    assert [*folder.iterdir()] == []
     assert "does not accept the logon" in said
 
 

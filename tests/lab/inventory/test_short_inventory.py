@@ -61,7 +61,8 @@ def test_the_few_lines_of_the_guide_update_an_availability_group(tmp_path: Path)
         groups = {"exchange_servers": {"hosts": hosts}, "exchange_controllers": {"hosts": {}}}
         lab._inventory = {"all": {"children": groups}}
         run = lab.run()
-        assert (run.outcome, lab.world.referee.report()["violations"]) == ("done", []), run.record["problems"]
+        assert run.outcome == "done", run.record["problems"]
+        assert lab.world.referee.report()["violations"] == [], run.record["problems"]
         assert {host.exchange_build for host in lab.world.hosts.values()} == {"15.2.1748.55"}
 
 

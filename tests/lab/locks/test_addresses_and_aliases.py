@@ -59,7 +59,9 @@ def test_a_whole_update(tmp_path: Path, kind: str) -> None:
         lab = here.bench
         rename(lab, kind)
         run = lab.run()
-        assert (run.status, len(run.plan["waves"]), lab.run("plan").plan["changes"]) == (0, 2, False)
+        assert run.status == 0
+        assert len(run.plan["waves"]) == 2
+        assert lab.run("plan").plan["changes"] is False
         assert (unavailable(lab), broken_rules(lab), locked(lab)) == ([], [], [])
 
 
@@ -76,7 +78,8 @@ def test_one_server_does_not_release_the_hold_of_another(tmp_path: Path, kind: s
         assert is_out(lab) is True
         assert screen.command == f"maintenance --limit {held} -e maintenance=left"
         assert type_command(lab, screen.command).run.status == 0
-        assert (is_out(lab), locked(lab)) == (False, [])
+        assert is_out(lab) is False
+        assert locked(lab) == []
 
 
 @pytest.mark.parametrize("has_computer_name", [True, False], ids=["this release", "1.4.0"])
@@ -92,7 +95,8 @@ def test_a_hold_is_released_from_an_inventory_with_other_names(tmp_path: Path, h
                 host.files.write(LOCK, json.dumps(lock).encode())
         held = rename(lab, "addresses")[1]
         assert type_command(lab, f"maintenance --limit {held} -e maintenance=left").run.status == 0
-        assert (is_out(lab), locked(lab)) == (False, [])
+        assert is_out(lab) is False
+        assert locked(lab) == []
 
 
 @pytest.mark.explore(release=["aliases"])

@@ -51,13 +51,15 @@ def rewrite_lock(lab: Bench, **values: object) -> None:
 
 def test_the_rerun_after_a_restart_of_the_control_node_takes_over(lab: Bench) -> None:
     kill_during_the_installer(lab)
-    assert (lab.run().status, unavailable(lab)) == (0, [])
+    assert lab.run().status == 0
+    assert unavailable(lab) == []
 
 
 def test_a_hold_outlasts_a_restart_of_the_control_node(lab: Bench) -> None:
     assert lab.run("maintenance", limit=["ex2"], extra={"maintenance": "entered"}).status == 0
     restart_control_node(lab)
-    assert (lab.run().status, is_out(lab)) == (2, True)
+    assert lab.run().status == 2
+    assert is_out(lab) is True
 
 
 def test_each_command_that_a_lock_of_1_4_0_stops_shows_how_to_take_over(lab: Bench) -> None:
@@ -66,5 +68,7 @@ def test_each_command_that_a_lock_of_1_4_0_stops_shows_how_to_take_over(lab: Ben
     option = "-e mailops_exchange_take_over=run-1---6---7---"
     for typed in ("apply", f"apply {BEFORE_WINDOW}", "verify", "maintenance --limit ex2 -e maintenance=left"):
         screen = type_command(lab, typed)
-        assert (screen.run.status, re.findall(r"-e \S+", screen.heading)) == (2, [option]), typed
-    assert (type_command(lab, f"apply {option}").run.status, unavailable(lab)) == (0, [])
+        assert screen.run.status == 2, typed
+        assert re.findall(r"-e \S+", screen.heading) == [option], typed
+    assert type_command(lab, f"apply {option}").run.status == 0
+    assert unavailable(lab) == []

@@ -196,7 +196,8 @@ def test_a_server_that_an_administrator_put_into_maintenance_mode_is_left_alone(
             assert run.record["next_step"].endswith(way_back)
         for state in ("left", "restarted"):
             run = maintain("ex1", state)
-            assert (run.outcome, out_of_service.out_of_service_lines(run.record)) == ("done", []), told(run)
+            assert run.outcome == "done", told(run)
+            assert out_of_service.out_of_service_lines(run.record) == [], told(run)
         # That failback was the fourth move within an hour.
         assert "To fail it back, wait an hour" in str(run.record["due"])
         with lab.world.clock.lock:

@@ -37,4 +37,5 @@ def test_when_the_handlers_run(tmp_path: Path, hook: dict[str, Any], in_play: bo
     own = playbook(tmp_path, ROLE, roles=[], tasks=tasks, handlers=handlers, vars=hooks if in_play else {})
     with bench_with_short_setups(tmp_path, ESTATES[ROLE]) as lab:
         run = lab.run(own, extra={} if in_play else hooks)
-        assert (run.status, [line.split()[0] for line in printed(run, "did")]) == (0, order.split()), problems(run)
+        assert run.status == 0, problems(run)
+        assert [line.split()[0] for line in printed(run, "did")] == order.split(), problems(run)

@@ -79,7 +79,8 @@ def test_modules_without_a_plan_by_ansible_playbook(tmp_path: Path, topology: st
         done = lab.play(*command)
         assert done.status == 0, done.output[-4000:]
     referee = json.loads((lab.out / "referee.json").read_text(encoding="utf-8"))
-    assert (referee["installations"], referee["violations"]) == (dict.fromkeys(estate["hosts"], 1), [])
+    assert referee["installations"] == dict.fromkeys(estate["hosts"], 1)
+    assert referee["violations"] == []
 
 
 def changed(played: Played) -> list[str]:
@@ -92,7 +93,8 @@ def test_the_cluster_playbook_in_check_mode_for_real_and_a_second_time(tmp_path:
         assert checked.changes == []
         real = here.play(KB_328839).succeeded()
         for played in (checked, real):
-            assert (changed(played).count("update_package"), changed(played).count("virtual_server")) == (2, 1)
+            assert changed(played).count("update_package") == 2
+            assert changed(played).count("virtual_server") == 1
         foreseen, offline = (
             next(result["after"] for module, result in played.results if module == "cluster_resource")
             for played in (checked, real)
@@ -204,6 +206,7 @@ def test_the_output_of_a_json_callback_is_json(tmp_path: Path) -> None:
     with serving(tmp_path, {"update": "exchange2003-sp2", "speed": 0, "hosts": {"s1": {}}}) as lab:
         command = [str(TOOLS / "ansible-playbook"), "-i", str(lab.inventory), "mailops.exchange.apply", "--check"]
         done = subprocess.run(command, env=environment, capture_output=True, text=True, timeout=LIMIT, check=False)
-    assert (done.returncode, json.loads(done.stdout)) == (0, {"failures": {}})
+    assert done.returncode == 0
+    assert json.loads(done.stdout) == {"failures": {}}
     assert "The preflight checks passed" in done.stderr
     assert "CHANGE RECORD" in done.stderr

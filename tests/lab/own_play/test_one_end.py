@@ -86,7 +86,9 @@ def test_the_paused_failback_after_a_failed_setup(
             lambda kind, facts: kind == "installer_started" and waiting.remove(facts["host"].name)
         )
         run = lab.run(command, extra=hooks(tmp_path, "always"), between=strike)
-        assert (run.status, run.outcome, printed(run)) == (FAILED, "stopped", ["always"])
+        assert run.status == FAILED
+        assert run.outcome == "stopped"
+        assert printed(run) == ["always"]
         assert {problem["host"] for problem in run.record["problems"]} == {*MEMBERS} - {*waiting}, problems(run)
         assert next(iter(lab.lab.organizations.values())).dags["MAIL"].moves_home_every == interval
         assert hosts_with(lab, "run.json") == (struck if keeps_lock else [])

@@ -47,7 +47,9 @@ def guarded(folder: Path, role: str, *rescue: Any, section: str = "tasks", **key
 
 def assert_ended_once(lab: Bench, run: Ended, failed: str) -> None:
     lab.settle()
-    assert (run.status, run.outcome, printed(run)) == (FAILED, "stopped", ["always"]), problems(run)
+    assert run.status == FAILED, problems(run)
+    assert run.outcome == "stopped", problems(run)
+    assert printed(run) == ["always"], problems(run)
     assert "1603" in problems(run)
     assert "lost contact" not in str(run.record)
     assert {problem["host"] for problem in run.record["problems"]} == set(failed.split()), run.record["problems"]
@@ -103,7 +105,8 @@ def test_an_unchanged_pool_returns_to_service_and_fails_the_role(tmp_path: Path)
     own = guarded(tmp_path, "exchange2003_frontend", say("page"), serial=BATCHES)
     with bench_with_short_setups(tmp_path, POOL, setup_fails("fe1"), setup_fails("fe2")) as lab:
         run = lab.run(own)
-        assert (run.status, printed(run, "did")[2:4]) == (FAILED, ["page fe1", "page fe2"])
+        assert run.status == FAILED
+        assert printed(run, "did")[2:4] == ["page fe1", "page fe2"]
         assert all(member.in_rotation for member in lab.world.balancing.sets["web"].members)
 
 
@@ -118,7 +121,8 @@ def test_with_strategy_free_no_server_of_the_batch_is_cut_off(tmp_path: Path, fa
             *(f"page {host}" for host in failing.split()),
         }
         assert_ended_once(lab, run, failing)
-        assert (unavailable(lab), installations(lab).keys() - {"m2", "s2"}) == ([], set())
+        assert unavailable(lab) == []
+        assert installations(lab).keys() - {"m2", "s2"} == set()
 
 
 @pytest.mark.parametrize("keywords", [{}, {"ignore_errors": True, "force_handlers": True}], ids=["plain", "lenient"])
@@ -140,6 +144,7 @@ def test_the_run_names_a_rescued_task_that_has_kept_a_server_from_the_role(tmp_p
     plays[1]["tasks"][0]["block"][0] = {"name": "Mute the alerts", **FAILS, "no_log": True}
     with bench_with_short_setups(tmp_path, DAG) as lab:
         run = lab.run(write(tmp_path, "own.yml", plays), extra={"failing_on": "m2"})
-        assert (run.status, unavailable(lab)) == (FAILED, [])
+        assert run.status == FAILED
+        assert unavailable(lab) == []
         assert "m2 is not updated: the task 'Mute the alerts' has failed" in problems(run)
         assert "Not now" not in str(run.record)

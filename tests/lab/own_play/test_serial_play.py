@@ -65,7 +65,9 @@ def test_in_check_mode_for_real_and_a_second_time(tmp_path: Path, role: str) -> 
     own = playbook(tmp_path, role, **KEYWORDS.get(role, {}))
     with bench_with_short_setups(tmp_path, ESTATES[role]) as lab:
         checked = lab.run(own, check=True)
-        assert (checked.status, checked.outcome, changes(checked)) == (0, "planned", []), problems(checked)
+        assert checked.status == 0, problems(checked)
+        assert checked.outcome == "planned", problems(checked)
+        assert changes(checked) == [], problems(checked)
         real = lab.run(own)
         assert_updated(lab, real, ESTATES[role])
         assert own_output(checked) == own_output(real)
@@ -98,7 +100,9 @@ def test_a_failed_task_of_the_user_leaves_no_server_out(tmp_path: Path, role: st
     with bench_with_short_setups(tmp_path, ESTATES[role]) as lab:
         failed = lab.run(own, extra={"failing_on": host})
         lab.settle()
-        assert (failed.status, failed.outcome, unavailable(lab)) == (FAILED, "stopped", [])
+        assert failed.status == FAILED
+        assert failed.outcome == "stopped"
+        assert unavailable(lab) == []
         assert problems(failed) == "Not now"
         assert failed.record["next_step"] == "Fix the problems, then rerun the same command."
         assert_updated(lab, lab.run(own), ESTATES[role])
@@ -113,7 +117,9 @@ def test_an_interrupted_server_returns_before_a_task_of_the_user_can_fail(tmp_pa
         wait(lab, 1800)
         failed = lab.run(own, extra={"failing_on": "m2"})
         lab.settle()
-        assert (failed.status, unavailable(lab), failed.record["out_of_service"]) == (FAILED, [], {})
+        assert failed.status == FAILED
+        assert unavailable(lab) == []
+        assert failed.record["out_of_service"] == {}
         assert_updated(lab, lab.run(own), DAG)
 
 
@@ -138,13 +144,16 @@ def test_after_a_failed_start_no_task_of_the_user_runs(tmp_path: Path) -> None:
     with bench_with_short_setups(tmp_path, DAG) as lab:
         extra = hooks(tmp_path, "before_run") | {"failing": "before_run"}
         run = lab.run(playbook(tmp_path, "exchange_dag"), extra=extra)
-        assert (run.status, own_output(run), installations(lab)) == (FAILED, [], {})
+        assert run.status == FAILED
+        assert own_output(run) == []
+        assert installations(lab) == {}
 
 
 def test_the_end_of_the_window_is_the_cause_of_the_next_step(tmp_path: Path) -> None:
     with bench_with_short_setups(tmp_path, DAG) as lab:
         run = lab.run(playbook(tmp_path, "exchange_dag"), extra={"mailops_exchange_stop_after": "2000-01-01 00:00"})
-        assert (run.status, installations(lab)) == (FAILED, {})
+        assert run.status == FAILED
+        assert installations(lab) == {}
         assert run.situation
         assert run.situation.cause is Cause.WINDOW_ENDED
 
@@ -162,14 +171,16 @@ def test_a_pool_and_a_cluster_in_one_play_with_both_roles(tmp_path: Path) -> Non
 def test_an_order_that_follows_the_plan_is_accepted(tmp_path: Path) -> None:
     with bench_with_short_setups(tmp_path, CLUSTER) as lab:
         run = lab.run(playbook(tmp_path, "exchange2003_cluster", order="reverse_sorted"), check=True)
-        assert (run.status, own_output(run)[::2]) == (0, ["n2 is next.", "n1 is next."]), problems(run)
+        assert run.status == 0, problems(run)
+        assert own_output(run)[::2] == ["n2 is next.", "n1 is next."], problems(run)
 
 
 def test_with_a_limit(tmp_path: Path) -> None:
     with bench_with_short_setups(tmp_path, topologies.ESTATES["2013 client access"]) as lab:
         lab.may_break(1, because="the limit leaves out the Mailbox server, which would come first")
         run = lab.run(playbook(tmp_path, "exchange_mailbox_server"), limit=["cas1"])
-        assert (run.status, installations(lab)) == (0, {"cas1": 1}), problems(run)
+        assert run.status == 0, problems(run)
+        assert installations(lab) == {"cas1": 1}, problems(run)
 
 
 @pytest.mark.parametrize(
@@ -197,7 +208,9 @@ def test_a_play_that_cannot_work_is_refused(
 ) -> None:
     with bench_with_short_setups(tmp_path, ESTATES[role]) as lab:
         run = lab.run(playbook(tmp_path, role, **keywords))
-        assert (run.status, installations(lab), unavailable(lab)) == (FAILED, {}, [])
+        assert run.status == FAILED
+        assert installations(lab) == {}
+        assert unavailable(lab) == []
         assert problems(run).count(words) == 1, problems(run)
         assert not [file for file in left_behind(lab) if file.endswith("run.json")]
         assert {step["phase"] for step in run.record["steps"]} == (set() if before_locks else {"prepare"})
@@ -208,7 +221,10 @@ def test_tasks_that_can_fail_are_refused_while_a_hotfix_keeps_a_55_cluster_offli
     estate = merge(ESTATES["exchange55_cluster"], {"update": "exchange55-kb894689", "hosts": {"n1": node, "n2": node}})
     with bench_with_short_setups(tmp_path, estate) as lab:
         run = lab.run(playbook(tmp_path, "exchange55_cluster"))
-        assert (run.status, installations(lab), unavailable(lab), left_behind(lab)) == (FAILED, {}, [], [])
+        assert run.status == FAILED
+        assert installations(lab) == {}
+        assert unavailable(lab) == []
+        assert left_behind(lab) == []
         assert problems(run).count("mail would stay offline") == 1
         assert_updated(lab, lab.run(playbook(tmp_path, "exchange55_cluster", pre_tasks=[], post_tasks=[])), estate)
 
@@ -224,7 +240,9 @@ def test_tasks_that_can_fail_are_refused_while_a_hotfix_keeps_a_55_cluster_offli
 def test_a_missing_import_is_refused(tmp_path: Path, plays: list[Any], words: str) -> None:
     with bench_with_short_setups(tmp_path, DAG) as lab:
         run = lab.run(write(tmp_path, "own.yml", plays))
-        assert (run.status, run.steps, left_behind(lab)) == (FAILED, [], [])
+        assert run.status == FAILED
+        assert run.steps == []
+        assert left_behind(lab) == []
         assert words in problems(run)
 
 
@@ -233,6 +251,8 @@ def test_the_long_form_with_a_divided_pool_blames_no_member(tmp_path: Path) -> N
     plays[1]["serial"] = 1
     with bench_with_short_setups(tmp_path, POOL) as lab:
         run = lab.run(write(tmp_path, "own.yml", plays))
-        assert (run.status, unavailable(lab), run.record["sets"]["web"]["outages"]) == (FAILED, [], [])
+        assert run.status == FAILED
+        assert unavailable(lab) == []
+        assert run.record["sets"]["web"]["outages"] == []
         assert "have to be updated together" in problems(run)
         assert "serial: [2]" in problems(run)

@@ -59,7 +59,9 @@ def test_a_setting_that_would_not_count_is_refused(
 ) -> None:
     with bench_with_short_setups(tmp_path, DAG) as lab:
         run = lab.run(with_variables(tmp_path, on_import, in_play), check=check)
-        assert (run.status, installations(lab), unavailable(lab)) == (FAILED, {}, [])
+        assert run.status == FAILED
+        assert installations(lab) == {}
+        assert unavailable(lab) == []
         assert problems(run).count(words) == 1, problems(run)
         assert own_output(run) == ([] if before_pre_tasks else ["m2 is next."])
         assert [file for file in left_behind(lab) if file.endswith("run.json")] == []
@@ -69,7 +71,8 @@ def test_a_last_hook_that_would_not_reach_finish_run_is_refused(tmp_path: Path) 
     always = hooks(tmp_path, "always")
     with bench_with_short_setups(tmp_path, DAG) as lab:
         run = lab.run(with_variables(tmp_path, always, always), check=True)
-        assert (run.status, "hooks.always is not set in finish_run" in problems(run)) == (FAILED, True), problems(run)
+        assert run.status == FAILED, problems(run)
+        assert "hooks.always is not set in finish_run" in problems(run), problems(run)
 
 
 def test_settings_that_count_where_they_are_go_on_working(tmp_path: Path) -> None:

@@ -113,7 +113,8 @@ def test_a_rescue_before_the_restart_forgets_no_manual_connector(tmp_path: Path,
         assert host.pending_restart
         assert host.service_running("LME-NOTES")
         restart(stage)
-        assert (stage.run(extra=settings).outcome, stage.lacking("LME-NOTES")) == ("done", [])
+        assert stage.run(extra=settings).outcome == "done"
+        assert stage.lacking("LME-NOTES") == []
 
 
 @pytest.mark.parametrize(
@@ -193,7 +194,8 @@ def test_a_store_that_does_not_mount_at_startup_counts_until_it_is_mounted(
             entry["attributes"]["msExchEDBOffline"] = ["FALSE"]
             stage.world.stores.mounted_by_hand.clear()
         stage.repair()
-        assert (stage.run().outcome, stage.run("verify").outcome) == ("done", "done")
+        assert stage.run().outcome == "done"
+        assert stage.run("verify").outcome == "done"
 
 
 def test_without_events_such_a_store_is_a_follow_up_task(tmp_path: Path) -> None:

@@ -22,7 +22,8 @@ def test_a_store_that_fails_only_on_the_last_node_counts_until_it_is_mounted(tmp
         stage.build(imitated=False)
         stage.fault(stage.hosts["ex1"], "mount Mailbox Store")
         run = stage.run()
-        assert (run.outcome, stage.unserved()) == ("stopped", ["EVS1"])
+        assert run.outcome == "stopped"
+        assert stage.unserved() == ["EVS1"]
         assert "Mailbox Store (EVS1)" in report(run)
         assert stage.run("verify").status != 0
         stage.repair()
@@ -40,7 +41,8 @@ def test_the_proof_that_a_store_was_mounted_comes_from_the_other_node(
         node.events = [event for event in node.events if copies_events or not event.computer]
         stage.fault(node, "mount Mailbox Store")
         run = stage.run()
-        assert (run.outcome, "Mailbox Store (EVS1)" in report(run)) == (outcome, True)
+        assert run.outcome == outcome
+        assert "Mailbox Store (EVS1)" in report(run)
 
 
 def test_a_store_that_logs_no_mounts_is_still_judged_and_the_setting_leads_past_it(tmp_path: Path) -> None:

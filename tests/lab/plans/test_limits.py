@@ -122,7 +122,7 @@ def test_a_set_needs_a_fork_for_each_member(tmp_path: Path) -> None:
         assert [call for call in run.calls if call["changes"]] == []
         (problem,) = run.record["problems"]
         assert run.outcome == "refused"
-        assert ("Add --forks 2 or more" in problem["what"]) is True
+        assert "Add --forks 2 or more" in problem["what"]
         # With a single host, no host waits for another.
         assert lab.run(limit=["relay"]).outcome == "done"
 

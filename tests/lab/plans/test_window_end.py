@@ -47,7 +47,8 @@ def steps(run: Ended) -> list[str]:
 def assert_left_for_later(lab: Bench, run: Ended) -> None:
     assert run.outcome in ("refused", "stopped")
     assert ["The maintenance window ended at" in each["what"] for each in run.record["problems"]] == [True]
-    assert (run.record["out_of_service"], lab.world.referee.report()["violations"]) == ({}, [])
+    assert run.record["out_of_service"] == {}
+    assert lab.world.referee.report()["violations"] == []
 
 
 def kill_in_maintenance_mode(lab: Bench, extra: Mapping[str, Any]) -> str:

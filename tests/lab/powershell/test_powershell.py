@@ -140,7 +140,7 @@ def test_errors_are_classified_by_kind(
     with pytest.raises(CmdletFailed) as failed:
         shell.ask(cmdlet, **parameters)
     assert failed.value.reason == reason
-    assert (remedy in failed.value.remedy) is True
+    assert remedy in failed.value.remedy
     assert len(failed.value.details.get("others", [])) == (2 if parameters.get("What") == "errors" else 0)
 
 

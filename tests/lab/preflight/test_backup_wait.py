@@ -44,7 +44,9 @@ def test_the_run_starts_when_the_backup_has_completed(tmp_path, capsys):
 
     with bench(estate(databases=25), tmp_path, extra=WINDOW) as lab:
         run = lab.run(between=complete_after_two_readings)
-    assert (run.outcome, run.status, failed_checks(run)) == ("done", 0, set())
+    assert run.outcome == "done"
+    assert run.status == 0
+    assert failed_checks(run) == set()
     assert "".join(shown).count(WAITS) == 2
 
 

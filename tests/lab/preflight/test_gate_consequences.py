@@ -148,7 +148,8 @@ def test_a_gate_is_overridden_by_its_id_and_a_reason(tmp_path: Path, gate: str) 
     over = {"mailops_exchange_overrides": [{"gate": gate, "reason": "Known since spring, see change 4711."}]}
     with bench(load_estate(ESTATES / f"gate_{gate}.yml"), tmp_path, extra=over) as lab:
         run = lab.run("preflight", check=True)
-    assert (run.outcome, changes(run)) == ("planned", []), run.record["problems"]
+    assert run.outcome == "planned", run.record["problems"]
+    assert changes(run) == [], run.record["problems"]
     assert set(failed(run)) == {(gate, "Known since spring, see change 4711.")}
 
 
@@ -215,7 +216,8 @@ def test_a_connector_that_was_forgotten_is_upgraded_alone(tmp_path: Path) -> Non
         assert changes(check) == []
         assert check.outcome == "planned"
         run = lab.run()
-        assert (run.outcome, words(run)) == ("done", CONNECTOR), run.record["problems"]
+        assert run.outcome == "done", run.record["problems"]
+        assert words(run) == CONNECTOR, run.record["problems"]
         assert check.steps == run.steps
         assert "its Active Directory Connector is not" in str(run.record["turns"])
         assert words(lab.run()) == [], "and that was all"

@@ -115,7 +115,8 @@ def test_statements_and_unreachable_machines(tmp_path: Path) -> None:
         variables.write_text(yaml.safe_dump({"mailops_exchange_statements": [said, notes]}).replace("'", ""))
         arguments = ["-e", f"@{variables}", "-e", "mailops_exchange_reach_timeout=30"]
         stated = lab.play("preflight", *arguments, record="stated")
-        assert (stated.status, failed(stated)) == (0, set()), stated.output[-4000:]
+        assert stated.status == 0, stated.output[-4000:]
+        assert failed(stated) == set(), stated.output[-4000:]
         (row,) = [each for each in stated.record["gates"] if each["id"] == "backup_controllers"]
         assert row["statement"] == [{"who": "A. Rossi", "when": today, "what": "Image of dc1 by Acme."}]
 

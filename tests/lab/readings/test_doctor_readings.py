@@ -70,8 +70,8 @@ def test_an_answer_that_cannot_be_read_fails_only_if_an_update_needs_it(
         doctor = here.bench.run("doctor", limit=["ex1"])
     said = " ".join(capsys.readouterr().out.split())
     assert doctor.status == status, said
-    assert ("cannot be read" in said) is True, said
-    assert (field in said) is True, said
+    assert "cannot be read" in said, said
+    assert field in said, said
 
 
 @pytest.mark.parametrize("schtasks_works", [True, False], ids=["schtasks", "neither"])

@@ -128,7 +128,5 @@ def test_a_requester_in_an_older_state_file_is_understood(tmp_path: Path) -> Non
         saved["maintenance"]["components"]["HubTransport"] = {"maintenance": "Inactive"}
         files.write(STATE_FILE, json.dumps(saved).encode())
         here.run("ex2", [LEAVE])
-        assert (server(here.bench, "ex2").offline, server(here.bench, "ex2").state("HubTransport")) == (
-            False,
-            "Inactive",
-        )
+        assert server(here.bench, "ex2").offline is False
+        assert server(here.bench, "ex2").state("HubTransport") == "Inactive"

@@ -56,7 +56,9 @@ def test_a_setup_at_its_last_page_stops_no_update(tmp_path: Path) -> None:
     with estate(SINGLE, tmp_path) as here:
         open_setup(here.bench)
         run = here.bench.run()
-        assert (run.status, check_of(run)[0], unavailable(here.bench)) == (0, "passed", []), report(run)
+        assert run.status == 0, report(run)
+        assert check_of(run)[0] == "passed", report(run)
+        assert unavailable(here.bench) == [], report(run)
 
 
 @pytest.mark.parametrize(
@@ -91,7 +93,9 @@ def test_an_agents_update_when_the_window_opens_is_waited_for(tmp_path: Path, *,
         else:
             here.lab.world.hosts["ex2"].spawn("msiexec.exe", SYSTEM, duration=480, command=PATCH)
         run = here.bench.run()
-        assert (run.status, check_of(run)[0], unavailable(here.bench)) == (0, "warning", []), report(run)
+        assert run.status == 0, report(run)
+        assert check_of(run)[0] == "warning", report(run)
+        assert unavailable(here.bench) == [], report(run)
 
 
 @pytest.mark.explore(release=["file"])
@@ -115,7 +119,9 @@ def test_another_products_installer_after_the_restart_costs_only_a_short_wait(tm
         after(lab, "up", 0, lambda: install_agent(lab, 600))
         begun = clock.now()
         run = lab.run()
-        assert (run.status, unavailable(lab), clock.now() - begun < 3600) == (0, [], True), report(run)
+        assert run.status == 0, report(run)
+        assert unavailable(lab) == [], report(run)
+        assert clock.now() - begun < 3600, report(run)
         assert "msiexec.exe (Monitoring Agent.msi) is still running" in report(run)
 
 
@@ -125,7 +131,10 @@ def test_an_update_whose_restart_is_prevented_returns_the_server(tmp_path: Path)
         after(lab, "installer_ended", 1, lambda: install_agent(lab, 600))
         restarted, begun = watch_restarts(lab), clock.now()
         run = lab.run()
-        assert (run.status, restarted, unavailable(lab), clock.now() - begun < 3600) == (2, [], [], True), report(run)
+        assert run.status == 2, report(run)
+        assert restarted == [], report(run)
+        assert unavailable(lab) == [], report(run)
+        assert clock.now() - begun < 3600, report(run)
         assert "ex2 needs a restart" in report(run)
 
 

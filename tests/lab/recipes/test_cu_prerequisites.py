@@ -48,12 +48,14 @@ def test_each_member_gets_what_it_lacks_also_after_a_failed_installer(tmp_path: 
         # Exchange's services are stopped when this installer fails.
         windows.failing = {"framework"}
         failed = run_command(lab, apply, settings)
-        assert (failed.outcome, unavailable(lab)) == ("stopped", [])
+        assert failed.outcome == "stopped"
+        assert unavailable(lab) == []
         assert "unexpected rc" in problems(failed)
 
         windows.failing = set()
         rerun = run_command(lab, apply, settings)
-        assert (rerun.outcome, unavailable(lab)) == ("done", []), problems(rerun)
+        assert rerun.outcome == "done", problems(rerun)
+        assert unavailable(lab) == [], problems(rerun)
         expected = [(name, word, "out_of_service") for name, lacks in LACKS.items() for word in lacks]
         assert sorted(windows.installed) == sorted(expected)
         assert not any(host.pending_restart for host in lab.world.hosts.values())

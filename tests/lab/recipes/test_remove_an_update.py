@@ -66,11 +66,13 @@ def test_the_removed_updates_stay_off_until_the_settings_are_taken_back(tmp_path
             with lab.world.clock.lock:
                 lab.world.clock.sleep(3600)
             entered = run_command(lab, enter.replace("ex1", name), settings)
-            assert (entered.status, lab.world.referee.witness.state(name)) == (0, "out_of_service"), problems(entered)
+            assert entered.status == 0, problems(entered)
+            assert lab.world.referee.witness.state(name) == "out_of_service", problems(entered)
             uninstall_and_restart(lab, name)
             assert lab.world.referee.witness.without_mail() == []
             left = run_command(lab, leave.replace("ex1", name), settings)
-            assert (left.status, unavailable(lab)) == (0, []), problems(left)
+            assert left.status == 0, problems(left)
+            assert unavailable(lab) == [], problems(left)
 
         verified = run_command(lab, verify, settings)
         assert verified.status == 0, problems(verified)
@@ -89,6 +91,7 @@ def test_a_suppressed_switchover_leaves_the_server_in_service_and_says_to_wait(t
     suppressed = {"dag": "DAG1", "on": "move DB01", "do": "suppressed"}
     with bench(estate(), tmp_path, faults=[suppressed], extra=QUICK) as lab:
         stopped = run_command(lab, enter, {})
-        assert (stopped.status, unavailable(lab)) == (2, [])
+        assert stopped.status == 2
+        assert unavailable(lab) == []
         assert "DB01 -SkipMoveSuppressionChecks" in str(stopped.record["problems"]).replace("'", "")
         assert run_command(lab, enter, {}).status == 0

@@ -64,7 +64,9 @@ def test_the_lab_outranks_the_site_only_for_its_own_servers(tmp_path, real):
         echo("{{ hostvars.monitor.ansible_user }} >" + str(tmp_path / "called"), delegate_to="monitor"),
     ]
     status, last_line, calls = run(tmp_path, tasks, "-i", str(further), variables={"ansible_host": address})
-    assert (status, NO_CALL in last_line, (tmp_path / "called").read_text()) == (0, False, "nagios\n")
+    assert status == 0
+    assert NO_CALL not in last_line
+    assert (tmp_path / "called").read_text() == "nagios\n"
     for word in ("echo play", "echo fact", "echo delegate", "-EncodedCommand", "Get-MailboxDatabase"):
         assert any(word in call for call in calls), word
 
@@ -86,7 +88,7 @@ def test_a_server_that_the_estate_lacks_is_refused_before_any_task(tmp_path, rea
     further = write(tmp_path, "hosts.yml", {group: {"hosts": {"ex9": real}}})
     status, last_line, calls = run(tmp_path, [echo("first")], "-i", str(further), "-e", "mailops_exchange_hosts=mail")
     assert status == 2
-    assert (NO_CALL in last_line) is True
+    assert NO_CALL in last_line
     assert calls == []
     assert "ex9" in capfd.readouterr().err
 
@@ -94,7 +96,7 @@ def test_a_server_that_the_estate_lacks_is_refused_before_any_task(tmp_path, rea
 def test_a_syntax_check_succeeds_without_a_call(tmp_path):
     status, last_line, _calls = run(tmp_path, [echo("never")], "--syntax-check")
     assert status == 0
-    assert (NO_CALL in last_line) is True
+    assert NO_CALL in last_line
 
 
 def test_the_metrics_and_confirmations_of_the_site_stay_as_they_are(tmp_path):

@@ -139,16 +139,16 @@ def test_three_wrong_answers_are_named_without_the_sites_names(tmp_path: Path) -
 @pytest.mark.parametrize(("host", "why"), [("dc1", "is a domain controller"), ("ex1", "has Exchange")])
 def test_a_machine_that_matters_is_refused(site: Site, host: str, why: str) -> None:
     status, said = site.run(host=host)
-    assert bool(status) is True, said
-    assert (why in said) is True, said
+    assert status, said
+    assert why in said, said
     assert site.changes == [], said
 
 
 def test_a_state_folder_of_the_collection_is_refused(site: Site) -> None:
     site.lab.world.machines["srv1"].files.make_dirs(r"C:\Windows\mailops\roll")
     status, said = site.run()
-    assert bool(status) is True, said
-    assert ("which the tests have not created" in said) is True, said
+    assert status, said
+    assert "which the tests have not created" in said, said
     assert site.changes == [], said
     assert site.left().lower() == r"left behind: file c:\windows\mailops, file c:\windows\mailops\roll"
 

@@ -38,7 +38,7 @@ def test_success_needs_exit_code_0_and_no_violation(tmp_path, task, status, line
     command = [sys.executable, ROOT / "lab", "rehearse", "estate.yml", "--playbook", "site.yml"]
     done = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, timeout=LIMIT, check=False)
     assert done.returncode == status, done.stdout + done.stderr
-    assert (line in done.stdout) is True, done.stdout + done.stderr
+    assert line in done.stdout, done.stdout + done.stderr
     assert "Your own tasks in site.yml really run" in done.stdout
 
 

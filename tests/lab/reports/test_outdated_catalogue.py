@@ -59,7 +59,8 @@ def test_in_june_2027_a_wsus_site_is_missing_something_and_then_patched(tmp_path
         assert update_guide.refresh(address, builds)["changed"]
     with real_plugin(site(JUNE, windows_revision=6500), tmp_path) as lab:
         run = lab.run("verify", extra=settings([NEWEST, WINDOWS], builds))
-        assert (run.status, codes(run)) == (2, ["newer", "old_windows"])
+        assert run.status == 2
+        assert codes(run) == ["newer", "old_windows"]
         assert "is missing something" in problems(run)
         assert "KB5999905" in problems(run)
         # The administrator downloads the package, and approves the Windows update.
@@ -133,9 +134,11 @@ def test_a_windows_update_that_waits_gets_its_restart_in_maintenance_mode(tmp_pa
             )
         )
         run = lab.run("verify")
-        assert (run.status, codes(run)[0]) == (2, "restart")
+        assert run.status == 2
+        assert codes(run)[0] == "restart"
         run = lab.run()
-        assert (run.status, list(map(bool, offline))) == (0, [True] * restarts), problems(run)
+        assert run.status == 0, problems(run)
+        assert list(map(bool, offline)) == [True] * restarts, problems(run)
         assert codes(lab.run("verify")) == []
 
 

@@ -95,4 +95,5 @@ def test_a_refusal_that_does_not_end_the_play_of_a_user_is_shown(keyword, tmp_pa
     estate = {"update": SU, "speed": 0, "hosts": {"ex1": SERVER}, "operator": {"read_release_notes": False}}
     with serving(tmp_path, estate) as lab:
         run = lab.play(str(playbook))
-    assert (run.status, " ".join(run.output.split()).lower().count("nobody has confirmed")) == (0, 1), run.output
+    assert run.status == 0, run.output
+    assert " ".join(run.output.split()).lower().count("nobody has confirmed") == 1, run.output

@@ -84,7 +84,8 @@ def test_the_newest_alone_asks_windows_update_and_names_the_download(tmp_path, c
     with real_plugin(estate(windows_updates=offers), tmp_path, extra=extra) as lab:
         run = lab.run("verify")
         assert "Nothing to do" not in capsys.readouterr().out
-        assert (run.status, CU in problems(run)) == (2, False)
+        assert run.status == 2
+        assert CU not in problems(run)
         assert "(KB5999901): https://www.catalog.update.microsoft.com/Search.aspx?q=KB5999901" in problems(run)
         assert [entry for entry in run.calls if entry["changes"]] == []
 
@@ -120,7 +121,8 @@ def test_no_server_is_patched_if_the_checks_do_not_come_to_an_end(tmp_path):
     with bench(complete({"update": OCTOBER, "speed": 0, "hosts": hosts}), tmp_path) as lab:
         directory = inventory(lab.lab, tmp_path)["all"]["children"]["exchange_servers"]["vars"][DIRECTORY]
         run = lab.run("verify", extra={DIRECTORY: {**directory, "password": "mistyped"}})
-    assert (run.status, codes(run)) == (2, ["unchecked"]), problems(run)
+    assert run.status == 2, problems(run)
+    assert codes(run) == ["unchecked"], problems(run)
     assert {each["verdict"] for each in run.record["verdicts"].values()} == {"not_known"}
 
 

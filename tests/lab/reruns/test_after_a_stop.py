@@ -129,7 +129,8 @@ def test_a_failed_recovery_is_retried_and_reported_until_it_succeeds(tmp_path: P
         lab.world.faults.faults.clear()
         for playbook in ("apply", "verify"):
             run = lab.run(playbook)
-            assert (run.status, told(run)) == (0, "[]"), playbook
+            assert run.status == 0, playbook
+            assert told(run) == "[]", playbook
         assert lab.world.referee.report()["final"]["ex1"]["services_down"] == []
 
 

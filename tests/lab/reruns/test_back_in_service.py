@@ -63,7 +63,8 @@ def test_by_another_node_after_the_owner_of_a_virtual_server_has_crashed(tmp_pat
     with bench_with_short_setups(tmp_path, topologies.ESTATES["2003 cluster"]) as lab:
         after(lab, "owner", 5, lambda: lab.world.hosts["n2"].crash(comes_back=False))
         run = lab.run()
-        assert (run.status, unavailable(lab)) == (FAILED, []), run.record["problems"]
+        assert run.status == FAILED, run.record["problems"]
+        assert unavailable(lab) == [], run.record["problems"]
         assert [step["step"] for step in run.record["steps"] if step["status"] == "ok"][-1] == "bring_online"
 
 
@@ -73,7 +74,9 @@ def test_after_a_failed_installer_on_one_front_end_of_a_pool(tmp_path: Path) -> 
     estate = merge(topologies.ESTATES["2003 front ends"], {"hosts": {"fe2": {"services": {"SNMP": "running"}}}})
     with bench_with_short_setups(tmp_path, estate, {"host": "fe2", "on": "install", "do": "exit", "code": 1603}) as lab:
         run = lab.run(extra={"mailops_exchange_set_failure": "serve_with_updated"})
-        assert (run.status, unavailable(lab), [*run.record["out_of_service"]]) == (FAILED, ["fe2: web"], ["fe2"])
+        assert run.status == FAILED
+        assert unavailable(lab) == ["fe2: web"]
+        assert [*run.record["out_of_service"]] == ["fe2"]
         assert {("fe2", "stop_services", True), ("fe2", "start_services", True)} <= {
             (host, step, changed) for host, step, _object, changed in run.steps
         }
@@ -90,7 +93,8 @@ def test_after_a_front_end_could_not_leave_its_pool(tmp_path: Path) -> None:
     with bench_with_short_setups(tmp_path, topologies.ESTATES["2003 front ends"]) as lab:
         run = lab.run(extra=own)
         assert_restored(lab, run, "exchange2003_frontend", "abort")
-        assert (("fe1", "leave_rotation", "web", True) in run.steps, installations(lab)) == (True, {})
+        assert ("fe1", "leave_rotation", "web", True) in run.steps
+        assert installations(lab) == {}
 
 
 @pytest.mark.explore(release=["exchange_mailbox_server"])
@@ -128,7 +132,8 @@ def test_after_a_hook_that_could_not_reach_its_delegate(tmp_path: Path) -> None:
         lab._inventory["all"]["children"]["others"] = {"hosts": {"monitoring": monitoring}}
         run = lab.run(extra={"mailops_exchange_hooks": {"before_installation": str(hook)}})
         assert_restored(lab, run, "exchange_mailbox_server", "put_back")
-        assert ("could not reach monitoring" in str(run.record["problems"]), installations(lab)) == (True, {})
+        assert "could not reach monitoring" in str(run.record["problems"])
+        assert installations(lab) == {}
 
 
 @pytest.mark.ci
@@ -149,7 +154,9 @@ def test_by_a_rerun_before_it_waits_for_its_window(tmp_path: Path) -> None:
 
         run = lab.run(extra=in_three_hours(), between=stop_at_the_wait)
         lab.settle()
-        assert (run.killed, unavailable(lab), lab.world.hosts["post"].pending_restart) == (True, [], False)
+        assert run.killed is True
+        assert unavailable(lab) == []
+        assert lab.world.hosts["post"].pending_restart is False
         assert "roles/exchange_roll/tasks/run/interrupted_server.yml" in run.files
 
 
@@ -160,7 +167,8 @@ def test_by_a_rerun_whose_plan_is_not_approved(tmp_path: Path) -> None:
         assert list(killed.record["out_of_service"]) == ["bergen"]
         run = lab.run(extra={"approved_plan": killed.plan["digest"]})
         assert_restored(lab, run, "exchange_roll", "run/interrupted_server")
-        assert (run.outcome, installations(lab)) == ("stopped", {"bergen": 1})
+        assert run.outcome == "stopped"
+        assert installations(lab) == {"bergen": 1}
 
 
 def test_by_a_rerun_in_which_the_server_fails_a_preflight_check(tmp_path: Path) -> None:
@@ -187,7 +195,8 @@ def test_by_a_rerun_that_starts_what_did_not_recover(tmp_path: Path) -> None:
     with bench_with_short_setups(
         tmp_path, ALONE, {"host": "post", "on": "start MSExchangeIS", "do": "fail", "times": 99}
     ) as lab:
-        assert (lab.run().status, bool(unavailable(lab))) == (FAILED, True)
+        assert lab.run().status == FAILED
+        assert unavailable(lab)
         lab.world.faults.faults.clear()
         assert_restored(lab, lab.run(), "exchange_recovery", "recover_unhealthy", status=0)
 

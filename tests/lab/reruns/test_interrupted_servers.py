@@ -138,7 +138,8 @@ def test_a_member_that_nobody_has_touched_is_not_begun_without_a_backup(tmp_path
     }
     with killed_while_installing(estate, tmp_path, "ex2") as lab:
         run = lab.run(extra={"mailops_exchange_backup_age": 1})
-        assert (run.outcome, builds(lab)) == ("stopped", {"ex1": "15.2.1748.10", "ex2": UPDATED})
+        assert run.outcome == "stopped"
+        assert builds(lab) == {"ex1": "15.2.1748.10", "ex2": UPDATED}
         assert lab.world.referee.report()["violations"] == []
         assert run.record["out_of_service"] == {}
 
@@ -176,7 +177,9 @@ def test_a_server_that_fails_its_own_check_is_returned_to_service_as_it_is(tmp_p
         assert killed.killed
         assert list(killed.record["out_of_service"]) == ["s1"]
         run = lab.run(extra={"mailops_exchange_disk_space": 99999999})
-        assert (run.outcome, builds(lab), run.record["out_of_service"]) == ("stopped", {"s1": "15.2.1748.10"}, {})
+        assert run.outcome == "stopped"
+        assert builds(lab) == {"s1": "15.2.1748.10"}
+        assert run.record["out_of_service"] == {}
         assert lab.world.referee.report()["violations"] == []
 
 

@@ -29,7 +29,8 @@ def interrupted_pilot(estate, folder):
 def test_all_copies_come_between_the_return_and_the_next_outage(tmp_path):
     with interrupted_pilot(ONE_BY_ONE, tmp_path) as lab:
         run = lab.run()
-        assert (run.outcome, lab.world.referee.report()["violations"]) == ("done", [])
+        assert run.outcome == "done"
+        assert lab.world.referee.report()["violations"] == []
     steps = [(step["host"], step["step"]) for step in sorted(run.record["steps"], key=lambda step: step["started"])]
     for host in ("ex2", "ex3"):
         copied = steps.index((host, "stage_package"))

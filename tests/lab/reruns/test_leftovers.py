@@ -48,7 +48,8 @@ def test_an_installer_that_has_ended_unobserved_leaves_no_task_and_no_job(
         lab.settle()
         lab.run("preflight")
         assert "has left the scheduled task mailops-" in " ".join(capsys.readouterr().out.split())
-        assert (lab.run().outcome, left_behind(lab)) == ("done", [])
+        assert lab.run().outcome == "done"
+        assert left_behind(lab) == []
 
 
 @pytest.mark.parametrize("earlier_release", [False, True])
@@ -67,7 +68,9 @@ def test_the_hook_of_an_installer_that_has_ended_unobserved_runs(tmp_path: Path,
             files.write(STATE_FILE, json.dumps(saved).encode())
             files.delete(STATE_FILE.replace("server.json", "hooks.json"))
         run = lab.run(extra=hooks)
-        assert (run.outcome, run.said.count("post: hook has run"), left_behind(lab)) == ("done", 1, [])
+        assert run.outcome == "done"
+        assert run.said.count("post: hook has run") == 1
+        assert left_behind(lab) == []
 
 
 @pytest.mark.parametrize(("days", "out", "stays"), [(28, "", False), (1, "", True), (28, "post", True)])
@@ -110,7 +113,8 @@ def test_the_task_of_a_local_shell_is_deleted_after_a_crash(tmp_path: Path) -> N
         lab.world.observers.remove(crash)
         lab.settle()
         assert left_behind(lab)
-        assert (lab.run().outcome, left_behind(lab)) == ("done", [])
+        assert lab.run().outcome == "done"
+        assert left_behind(lab) == []
 
 
 @pytest.mark.parametrize("dead", ["oslo", "m1"])
@@ -122,7 +126,8 @@ def test_a_silent_server_keeps_no_other_one_in_maintenance_mode(tmp_path: Path, 
         lab.world.hosts[dead].crash(comes_back=False)
         administrator.wait(lab, 1800)
         run = lab.run()
-        assert (run.outcome, server(lab, "bergen").offline) == ("stopped", False)
+        assert run.outcome == "stopped"
+        assert server(lab, "bergen").offline is False
         assert dead in str(run.record["problems"])
         assert [name for name, host in lab.world.hosts.items() if host.exchange_build == UPDATED] == ["bergen"]
 
@@ -147,7 +152,9 @@ def test_a_full_drive_keeps_no_server_in_maintenance_mode(tmp_path: Path, estate
 
         after(lab, "installer_started", 60, lambda: setattr(files, "_put", refuse))
         run = lab.run(extra=LOCAL)
-        assert (run.outcome, server(lab, name).offline, run.record["out_of_service"]) == ("stopped", False, {})
+        assert run.outcome == "stopped"
+        assert server(lab, name).offline is False
+        assert run.record["out_of_service"] == {}
         assert "dropped out" not in last_lines(run)
 
 
@@ -211,7 +218,9 @@ def test_a_server_without_mail_does_not_wait_for_the_window(tmp_path: Path, even
         assert server(lab, "post").offline is False
         assert host.pending_restart is False
         assert host.services["SNMP"].state == "running"
-        assert (lab.run().outcome, host.exchange_build, left_behind(lab)) == ("done", UPDATED, [])
+        assert lab.run().outcome == "done"
+        assert host.exchange_build == UPDATED
+        assert left_behind(lab) == []
         assert lab.world.referee.report()["violations"] == []
 
 

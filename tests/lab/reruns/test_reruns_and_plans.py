@@ -72,7 +72,8 @@ def test_an_approved_run_ends_maintenance_mode_although_a_server_is_silent(tmp_p
         wait(lab, 1800)
         run = lab.run(extra={"approved_plan": killed.plan["digest"]})
         problems = str(run.record["problems"])
-        assert (run.outcome, server(lab, "bergen").offline) == ("stopped", False), problems
+        assert run.outcome == "stopped", problems
+        assert server(lab, "bergen").offline is False, problems
         assert not run.record["out_of_service"]
 
         if has_plan:

@@ -110,7 +110,9 @@ def test_an_unreadable_server_is_restarted_if_the_result_of_its_tasks_was_refuse
         run = lab.run(extra=site_tool(tmp_path, [{"ansible.builtin.set_fact": endless}]))
         lab.settle()
         assert "was installed twice" in run.record["problems"][0]["what"]
-        assert (run.status, seen.restarts, unavailable(lab)) == (FAILED, ["post"], [])
+        assert run.status == FAILED
+        assert seen.restarts == ["post"]
+        assert unavailable(lab) == []
 
 
 @pytest.mark.parametrize("night", ["ordinary", "failed", "interrupted"])
@@ -124,14 +126,17 @@ def test_the_mail_scanner_runs_before_the_server_takes_mail(tmp_path: Path, nigh
         changes = [entry["call"].lower() for entry in run.calls if entry["changes"]]
         scanning = max(at for at, call in enumerate(changes) if "scanmail_master" in call)
         mail = max(at for at, call in enumerate(changes) if "serverwideoffline" in call)
-        assert (scanning < mail, "inactive" in changes[mail], unavailable(lab)) == (True, False, [])
+        assert scanning < mail
+        assert "inactive" not in changes[mail]
+        assert unavailable(lab) == []
 
 
 def test_ending_maintenance_mode_by_its_playbook_starts_the_scanner_and_names_the_restart(tmp_path: Path) -> None:
     with bench_with_short_setups(tmp_path, SCANNED) as lab:
         interrupt(lab, "installer_started")
         run = lab.run("maintenance", limit=["post"], extra={"maintenance": "left"})
-        assert (run.status, unavailable(lab)) == (0, [])
+        assert run.status == 0
+        assert unavailable(lab) == []
         assert lab.world.hosts["post"].service_manager.find("ScanMail_Master").state == "running"
         assert "post needs a restart, which maintenance=left does not make" in last_lines(run)
 

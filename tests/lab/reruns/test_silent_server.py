@@ -93,7 +93,8 @@ def interrupted(
 
 def assert_only_oslo_is_open(lab: Bench, run: Ended) -> None:
     assert [each for each in unavailable(lab) if each.startswith("bergen")] == [], run.record["problems"]
-    assert (run.status, list(lab.world.referee.report()["installations"])) == (2, ["bergen"]), run.record["problems"]
+    assert run.status == 2, run.record["problems"]
+    assert list(lab.world.referee.report()["installations"]) == ["bergen"], run.record["problems"]
     assert "oslo" in str(run.record["problems"] + run.record["gates"])
     assert run.record["out_of_service"] == {}
 
@@ -141,7 +142,7 @@ def test_no_member_is_restarted_if_that_costs_the_quorum(tmp_path: Path, extra: 
         run = lab.run(extra=extra)
         assert run.status == 2, run.record["problems"]
         assert lab.world.hosts["bergen"].boot_time == started, run.record["problems"]
-        assert ("would lose quorum" in str(run.record["due"])) is True
+        assert "would lose quorum" in str(run.record["due"])
         assert run.record["out_of_service"] == {}
 
 

@@ -72,9 +72,12 @@ def test_a_member_comes_back_and_its_partner_is_not_begun(tmp_path: Path, role: 
         MISHAPS["cabinet"][0](tmp_path)
         run = lab.run(extra=extra)
         lab.settle()
-        assert (run.status, unavailable(lab), list(installations(lab))) == (FAILED, [], [first])
+        assert run.status == FAILED
+        assert unavailable(lab) == []
+        assert list(installations(lab)) == [first]
         (tmp_path / f"{NEXT}.cab").unlink()
-        assert (lab.run(extra=extra).status, lab.world.referee.report()["violations"]) == (0, [])
+        assert lab.run(extra=extra).status == 0
+        assert lab.world.referee.report()["violations"] == []
 
 
 def test_a_run_does_not_wait_for_its_window_with_an_unusable_file(tmp_path: Path) -> None:
@@ -93,7 +96,9 @@ def test_an_override_of_the_check_does_not_hide_the_file(tmp_path: Path) -> None
         extra = with_folder(tmp_path)
         MISHAPS["cabinet"][0](tmp_path)
         run = lab.run(extra=extra | override)
-        assert (run.status, installations(lab), "cabextract" in str(run.record["problems"])) == (FAILED, {}, True)
+        assert run.status == FAILED
+        assert installations(lab) == {}
+        assert "cabextract" in str(run.record["problems"])
 
 
 @pytest.mark.explore(release=["preflight-cabinet", "plan-no YAML", "verify-no YAML"])

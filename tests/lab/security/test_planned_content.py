@@ -56,7 +56,8 @@ def once_locked(lab: Bench, change: Callable[[], object]) -> Callable[[Any], Non
 
 def assert_refused(lab: Bench, run: Ended, words: str) -> None:
     lab.settle()
-    assert (run.status, unavailable(lab)) == (FAILED, [])
+    assert run.status == FAILED
+    assert unavailable(lab) == []
     assert words in str(run.record["problems"])
     assert "not approved" not in str(run.said)
 
@@ -85,7 +86,8 @@ def test_a_command_line_that_is_exchanged_after_the_plan_is_not_run(tmp_path: Pa
         change = once_locked(lab, lambda: supply(tmp_path, command='"{package}" /passive & other.exe'))
         run = lab.run(extra=supply(tmp_path), between=change)
         assert "other.exe" not in str(run.calls)
-        assert (run.status, installations(lab)) == (0, {"post": 1})
+        assert run.status == 0
+        assert installations(lab) == {"post": 1}
 
 
 def test_the_verified_copy_is_installed_whatever_happens_to_its_source(tmp_path: Path) -> None:
@@ -95,7 +97,8 @@ def test_the_verified_copy_is_installed_whatever_happens_to_its_source(tmp_path:
             extra=supply(tmp_path),
             between=lambda unused: disk.exists(rf"C:\Windows\mailops\{KEY}\{FILE}") and supply(tmp_path, "another"),
         )
-        assert (run.status, installations(lab)) == (0, {"post": 1}), run.record["problems"]
+        assert run.status == 0, run.record["problems"]
+        assert installations(lab) == {"post": 1}, run.record["problems"]
 
 
 @contextmanager
@@ -163,7 +166,8 @@ def test_a_server_rejoins_its_pool_by_the_planned_tasks(tmp_path: Path) -> None:
         run = lab.run(extra=settings)
         assert "post: ended join owa" in str(run.said), run.record["problems"]
         assert "not approved" not in str(run.said), run.record["problems"]
-        assert (run.status, unavailable(lab)) == (0, [])
+        assert run.status == 0
+        assert unavailable(lab) == []
         assert CHANGED in str(run.record["due"])
 
 

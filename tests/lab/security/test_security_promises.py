@@ -160,8 +160,8 @@ def test_no_password_is_in_the_most_verbose_output_or_in_a_file_of_the_run(tmp_p
         run = lab.play("apply", "-vvvv")
     files = [each.read_text(encoding="utf-8") for each in (lab.out / "record").iterdir() if each.is_file()]
     assert run.status == 0, run.output[-3000:]
-    assert (len(passwords) > 1) is True, run.output[-3000:]
-    assert (len(files) > 3) is True, run.output[-3000:]
+    assert len(passwords) > 1, run.output[-3000:]
+    assert len(files) > 3, run.output[-3000:]
     assert [each for each in passwords if each in "".join([run.output, *files])] == []
 
 

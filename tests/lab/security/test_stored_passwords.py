@@ -26,7 +26,8 @@ def accounts(lab: Bench) -> list[str]:
 @pytest.mark.parametrize("do", [{"do": "exit", "code": 1603}, {"do": "crash"}], ids=["it fails", "Windows crashes"])
 def test_a_failed_night_leaves_none(tmp_path: Path, do: dict[str, object]) -> None:
     with bench(complete(ESTATE), tmp_path, faults=[{**SETUP, **do}]) as lab:
-        assert (lab.run().outcome, accounts(lab)) == ("stopped", [])
+        assert lab.run().outcome == "stopped"
+        assert accounts(lab) == []
 
 
 def test_what_a_killed_run_has_left_goes_with_the_next(tmp_path: Path) -> None:
@@ -39,5 +40,6 @@ def test_what_a_killed_run_has_left_goes_with_the_next(tmp_path: Path) -> None:
         assert accounts(lab) != []
         lab.world.clock.sleep(7200)
         done = lab.run()
-        assert (done.outcome, accounts(lab)) == ("done", []), done.record["problems"]
+        assert done.outcome == "done", done.record["problems"]
+        assert accounts(lab) == [], done.record["problems"]
         assert lab.world.referee.report()["violations"] == []

@@ -80,4 +80,6 @@ def test_the_run_waits_for_the_dns_server(tmp_path: Path, monkeypatch: pytest.Mo
         name_server = NameServer(lab, monkeypatch, begins)
         run = lab.run()
         assert name_server.failed_queries > 1
-        assert (run.outcome, run.record["problems"], unavailable(lab)) == ("done", [], [])
+        assert run.outcome == "done"
+        assert run.record["problems"] == []
+        assert unavailable(lab) == []

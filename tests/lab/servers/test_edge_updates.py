@@ -51,7 +51,8 @@ def test_a_certificate_that_ends_is_found_in_the_registry(tmp_path: Path) -> Non
     with bench(alone(certificate_ends=5), tmp_path) as lab:
         gates = lab.run("preflight").record["gates"]
     (found,) = [row for row in gates if row["id"] == "certificates"]
-    assert (found["result"], found["observed"].partition(" expires")[0]) == ("warning", "CN=edge1.contoso.example")
+    assert found["result"] == "warning"
+    assert found["observed"].partition(" expires")[0] == "CN=edge1.contoso.example"
 
 
 def test_after_a_broken_installer_it_takes_mail_on_its_old_build(tmp_path: Path) -> None:

@@ -39,9 +39,11 @@ def test_what_failed_asks_for_no_restart(tmp_path: Path, update: str, pack: int)
     faults = [{"host": "mbx1", "on": "install", "do": "file_in_use", "file": "store.exe", "times": 1}]
     with bench(estate(update, mbx1=host), tmp_path, faults=faults) as lab:
         run = lab.run()
-        assert (run.outcome, restarts(run)) == ("stopped", [])
+        assert run.outcome == "stopped"
+        assert restarts(run) == []
         again = lab.run()
-        assert (again.outcome, restarts(again)) == ("done", [True]), again.record["problems"]
+        assert again.outcome == "done", again.record["problems"]
+        assert restarts(again) == [True], again.record["problems"]
         assert violations(lab) == []
 
 
@@ -49,14 +51,16 @@ def test_an_installer_that_restarts_the_host_itself(tmp_path: Path) -> None:
     """This happens between two updates of a set, and on a cluster node, which is down after the installation."""
     with bench(estate(["exchange2003-sp2", HOTFIX], fe1=WEB, fe2=WEB), tmp_path / "set") as lab:
         run = lab.run()
-        assert (run.outcome, restarts(run)) == ("done", [False] * 4), run.record["problems"]
+        assert run.outcome == "done", run.record["problems"]
+        assert restarts(run) == [False] * 4, run.record["problems"]
         assert violations(lab) == []
     node = {"cluster": "mail", "setup": {"exit_code": 1641}}
     written = {"update": "exchange2003-sp2", "speed": 0, "hosts": {"n1": node, "n2": node}}
     clusters = {"mail": {"virtual_servers": {"EVS1": {"owner": "n1"}}}}
     with bench(complete({**written, "clusters": clusters}), tmp_path / "cluster") as lab:
         run = lab.run()
-        assert (run.outcome, restarts(run)) == ("done", [False] * 2), run.record["problems"]
+        assert run.outcome == "done", run.record["problems"]
+        assert restarts(run) == [False] * 2, run.record["problems"]
         assert violations(lab) == []
 
 
@@ -120,7 +124,8 @@ def test_windows_that_restarts_once_more_by_itself_is_waited_for(tmp_path: Path,
     stopped = {"mailops_exchange_interfering_services": ["SNMP"], "mailops_exchange_verify_package": "size"}
     with bench(written, tmp_path, faults=faults, extra=stopped) as lab:
         run = lab.run()
-        assert (run.outcome, restarts(run)) == ("done", [True]), run.record["problems"]
+        assert run.outcome == "done", run.record["problems"]
+        assert restarts(run) == [True], run.record["problems"]
         assert violations(lab) == []
         assert [fault.struck for fault in lab.world.faults.faults] == [times]
         assert lab.world.hosts["ex1"].service_running("SNMP")
@@ -137,7 +142,8 @@ def test_the_next_update_waits_for_the_restart_by_an_exe(tmp_path: Path, lost: b
     host = {**SERVER, "setup": {"exit_code_lost": lost}}
     with bench(estate([SU, WINDOWS], ex1=host), tmp_path, faults=[RESTARTS]) as lab:
         run = lab.run()
-        assert (run.outcome, restarts(run)) == ("done", [True]), run.record["problems"]
+        assert run.outcome == "done", run.record["problems"]
+        assert restarts(run) == [True], run.record["problems"]
         assert violations(lab) == []
 
 
@@ -146,7 +152,8 @@ def test_a_rerun_accepts_an_update_whose_exe_has_restarted_windows(tmp_path: Pat
     host = {**SERVER, "setup": {"exit_code": 1641, "exit_code_lost": True}}
     with bench(estate(SU, ex1=host), tmp_path / "whole") as lab:
         run = lab.run()
-        assert (run.outcome, restarts(run)) == ("done", [False]), run.record["problems"]
+        assert run.outcome == "done", run.record["problems"]
+        assert restarts(run) == [False], run.record["problems"]
         start = max(number for number, call in enumerate(run.calls, 1) if "StartByPath" in call["call"])
     fault = {"controller": "run", "on": f"call {start + 1}", "do": "kill"}
     with bench(estate(SU, ex1=host), tmp_path / "cut", faults=[fault]) as lab:
@@ -154,6 +161,7 @@ def test_a_rerun_accepts_an_update_whose_exe_has_restarted_windows(tmp_path: Pat
         with lab.world.clock.lock:
             lab.world.clock.sleep(3600)
         again = lab.run()
-        assert (again.outcome, restarts(again)) == ("done", []), again.record["problems"]
+        assert again.outcome == "done", again.record["problems"]
+        assert restarts(again) == [], again.record["problems"]
         assert "install_update" not in [step["step"] for step in again.record["steps"]]
         assert violations(lab) == []

@@ -53,7 +53,9 @@ def slow_down(lab: Bench, host: str) -> None:
 
 
 def assert_done(lab: Bench, run: Ended) -> None:
-    assert (run.outcome, run.record["problems"], unavailable(lab)) == ("done", [], [])
+    assert run.outcome == "done"
+    assert run.record["problems"] == []
+    assert unavailable(lab) == []
     assert lab.world.referee.report()["violations"] == []
 
 
@@ -98,7 +100,8 @@ def test_a_member_gets_its_policy_back_after_a_directory_error(tmp_path: Path) -
         maintain(lab, "ex2", "entered")
         with delays.directory_away(lab.lab, 3, DatabaseCopyAutoActivationPolicy="Unrestricted") as failed:
             assert maintain(lab, "ex2", "left").status == 0
-        assert (failed[0], server(lab, "ex2").activation_policy) == ("Set-MailboxServer", "Unrestricted")
+        assert failed[0] == "Set-MailboxServer"
+        assert server(lab, "ex2").activation_policy == "Unrestricted"
 
 
 def test_a_run_waits_once_for_a_dead_shell_and_the_next_one_again(tmp_path: Path) -> None:
@@ -107,8 +110,9 @@ def test_a_run_waits_once_for_a_dead_shell_and_the_next_one_again(tmp_path: Path
         run, minutes = timed_run(lab)
         assert run.outcome == "stopped"
         assert len(run.record["problems"]) == 1
-        assert (45 < minutes < 60) is True
-        assert (maintain(lab, "ex1", "left").status, unavailable(lab)) == (0, [])
+        assert 45 < minutes < 60
+        assert maintain(lab, "ex1", "left").status == 0
+        assert unavailable(lab) == []
 
 
 def test_windows_update_gets_its_time_under_a_lock_that_outlasts_it(tmp_path: Path) -> None:
@@ -127,7 +131,7 @@ def test_the_store_of_55_gets_its_time_once(tmp_path: Path, database_minutes: in
     with lab_of(tmp_path, "exchange55-sp4", {"mbx1": mbx1}) as lab:
         run, minutes = timed_run(lab)
         assert run.outcome == outcome
-        assert (minutes < 2 * 240) is True
+        assert minutes < 2 * 240
         assert ("mailops_exchange_database_timeout" in str(run.record["problems"])) == (outcome == "stopped")
 
 

@@ -72,7 +72,8 @@ def test_the_request_that_an_installer_leaves_is_withdrawn(tmp_path: Path) -> No
             lambda: [server(lab, "ex2").ask(name, "Functional", "Inactive") for name in OF_SETUP],
         )
         run = lab.run()
-        assert (run.outcome, unavailable(lab)) == ("done", []), report(run)
+        assert run.outcome == "done", report(run)
+        assert unavailable(lab) == [], report(run)
         assert lab.world.hosts["ex2"].exchange_build == "15.0.1497.48"
 
 
@@ -81,7 +82,8 @@ def test_a_dag_with_a_failed_call_router_is_finished_after_a_kill(tmp_path: Path
         lab = here.bench
         interrupt(lab)
         run = lab.run()
-        assert (run.outcome, broken_rules(lab)) == ("done", []), report(run)
+        assert run.outcome == "done", report(run)
+        assert broken_rules(lab) == [], report(run)
         assert unavailable(lab) == ["ex1: UMCallRouter"]
 
 
@@ -110,7 +112,9 @@ def test_a_registry_of_another_form_stops_the_run_before_it_installs(
         lab = here.bench
         before = lab.world.hosts["ex2"].exchange_build
         run = lab.run()
-        assert (run.outcome, lab.world.hosts["ex2"].exchange_build, unavailable(lab)) == ("stopped", before, [])
+        assert run.outcome == "stopped"
+        assert lab.world.hosts["ex2"].exchange_build == before
+        assert unavailable(lab) == []
         assert "registry does not explain" in report(run)
 
 
@@ -120,4 +124,5 @@ def test_a_requester_that_was_typed_with_a_blank_is_not_the_run(tmp_path: Path) 
         for requester in ("Maintenance", "Maintenance "):
             server(lab, "ex2").ask("ServerWideOffline", requester, "Active")
         run = lab.run()
-        assert (run.outcome, unavailable(lab)) == ("done", []), report(run)
+        assert run.outcome == "done", report(run)
+        assert unavailable(lab) == [], report(run)

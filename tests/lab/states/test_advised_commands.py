@@ -63,7 +63,8 @@ def test_an_interrupted_reinstall_stays_with_its_server(tmp_path: Path) -> None:
         after(operator.lab, "installer_started", 30)
         cut_off = operator.type(typed)
         done = operator.obey(cut_off)
-        assert (cut_off.command, unavailable(operator.lab)) == (typed, [])
+        assert cut_off.command == typed
+        assert unavailable(operator.lab) == []
         assert (done.command, "ex1" in done.heading) == (typed.replace("reinstall", "verify"), True)
 
 
@@ -75,7 +76,8 @@ def test_only_the_interrupted_member_is_touched(tmp_path: Path, typed: str, stan
         operator = Operator(lab, standing)
         screen = operator.type(typed)
         operator.obey(screen)
-        assert (screen.command, unavailable(lab)) == ("apply --limit ex2", [])
+        assert screen.command == "apply --limit ex2"
+        assert unavailable(lab) == []
 
 
 @pytest.mark.explore(release=["at once", "other member"])
@@ -89,7 +91,8 @@ def test_an_interrupted_approved_run_keeps_its_digest(tmp_path: Path, typed: str
         if typed:
             screen = operator.type(f"{typed} {approval}")
         assert approval in screen.command
-        assert (operator.obey(screen).run.status, unavailable(operator.lab)) == (0, [])
+        assert operator.obey(screen).run.status == 0
+        assert unavailable(operator.lab) == []
 
 
 @pytest.mark.parametrize(("approved", "typed"), [("", "--limit ex1"), ("--limit ex1", "")], ids=["fewer", "more"])
@@ -97,7 +100,8 @@ def test_other_servers_than_the_approved_ones(tmp_path: Path, approved: str, typ
     with operator_of(PAIR, tmp_path) as operator:
         approval = approve(operator, tmp_path, approved)
         screen = operator.type(f"apply --check {typed} {approval}")
-        assert (screen.command, screen.run.record["due"]) == (f"apply --check {approval} {approved}".strip(), [])
+        assert screen.command == f"apply --check {approval} {approved}".strip()
+        assert screen.run.record["due"] == []
         assert operator.obey(screen).run.status == 0
 
 
@@ -114,7 +118,8 @@ def test_an_interrupted_node_is_advised_with_its_cluster_alone(tmp_path: Path, t
         wait(lab, 7200)
         screen = operator.type(typed)
         assert screen.command == "apply --limit n1,n2"
-        assert (operator.obey(screen).run.status, unavailable(lab)) == (0, [])
+        assert operator.obey(screen).run.status == 0
+        assert unavailable(lab) == []
 
 
 def test_a_virtual_server_is_upgraded_before_it_comes_online(tmp_path: Path) -> None:
@@ -124,7 +129,8 @@ def test_a_virtual_server_is_upgraded_before_it_comes_online(tmp_path: Path) -> 
     with operator_of(written, tmp_path) as operator:
         screen = operator.type("plan")
         assert "/online" not in screen.heading
-        assert (operator.obey(screen).run.status, unavailable(operator.lab)) == (0, [])
+        assert operator.obey(screen).run.status == 0
+        assert unavailable(operator.lab) == []
 
 
 def test_a_server_that_is_stopped_on_purpose_hides_no_step(tmp_path: Path) -> None:
@@ -135,7 +141,7 @@ def test_a_server_that_is_stopped_on_purpose_hides_no_step(tmp_path: Path) -> No
         for typed, advised in (("verify", "apply"), ("ready", "confirm")):
             screen = operator.type(typed)
             assert screen.command.split()[0] == advised
-            assert ("net start MSExchangeFrontEnd" in screen.heading) is True
+            assert "net start MSExchangeFrontEnd" in screen.heading
 
 
 @pytest.mark.parametrize("standing", [{}, WEEKLY_WINDOW], ids=["now", "weekly"])
@@ -176,7 +182,8 @@ def test_awx_relaunches_the_cancelled_job(tmp_path: Path) -> None:
     with operator_of(SINGLE, tmp_path) as operator:
         after(operator.lab, "out", 0)
         assert operator.launch("apply").run.killed
-        assert (operator.obey(operator.launch("preflight")).run.status, unavailable(operator.lab)) == (0, [])
+        assert operator.obey(operator.launch("preflight")).run.status == 0
+        assert unavailable(operator.lab) == []
 
 
 @pytest.mark.explore(release=["interrupted", "disabled"])
@@ -185,7 +192,8 @@ def test_awx_returns_one_server_outside_the_window(tmp_path: Path, state: str) -
     with server_in(state, "member" if state == "interrupted" else "standalone", tmp_path) as lab:
         wait(lab, 5 * 3600)
         operator = Operator(lab, WEEKLY_WINDOW)
-        assert (operator.obey(operator.launch("verify")).run.status, unavailable(lab)) == (0, [])
+        assert operator.obey(operator.launch("verify")).run.status == 0
+        assert unavailable(lab) == []
 
 
 def test_awx_is_ready_with_the_advised_answer(tmp_path: Path) -> None:

@@ -68,4 +68,6 @@ def test_next_months_update_starts_it_before_the_partner_leaves(tmp_path, member
         run = lab.run(extra={"mailops_exchange_update": NOVEMBER})
         assert run.outcome == "done", run.record["problems"]
         lab.settle()
-        assert (unavailable(lab), left_behind(lab), lab.world.referee.report()["violations"]) == ([], [], [])
+        assert unavailable(lab) == []
+        assert left_behind(lab) == []
+        assert lab.world.referee.report()["violations"] == []

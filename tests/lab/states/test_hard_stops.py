@@ -78,7 +78,7 @@ def test_nothing_resumes_where_nothing_has_begun(tmp_path: Path, capsys: pytest.
         for typed, advised in (("verify", "apply"), (restart, restart), (f"preflight {too_small}",) * 2):
             screen = type_command(lab, typed)
             assert screen.command == advised
-            assert ("resumes" in screen.last_lines) is False
+            assert "resumes" not in screen.last_lines
         capsys.readouterr()
         assert type_command(lab, f"apply {too_small} {BEFORE_WINDOW}").waited
         assert "disk_space" in " ".join(capsys.readouterr().out.split()).partition("THE UPDATE WILL NOT START")[2]
@@ -111,7 +111,7 @@ def test_a_mistyped_setting_comes_first(tmp_path: Path) -> None:
     with server_in("interrupted", "standalone", tmp_path) as lab:
         screen = type_command(lab, "apply -e mailops_exchange_canery=true")
         assert screen.heading == "Fix the problems, then rerun"
-        assert ("canery" in screen.last_lines) is True
+        assert "canery" in screen.last_lines
 
 
 @pytest.mark.explore(release=["apply"])
@@ -129,7 +129,7 @@ def test_a_newer_build_on_another_server(tmp_path: Path, typed: str) -> None:
         assert still_out(lab) == []
         assert lab.world.hosts["ex2"].pending_restart is False
         assert ("version_path" in screen.last_lines) == (typed == "apply")
-        assert ("OUT OF SERVICE" in screen.last_lines) is False
+        assert "OUT OF SERVICE" not in screen.last_lines
 
 
 @pytest.mark.explore(release=["", "--limit '!ex1' -e mailops_exchange_dead_members=EX1"])
@@ -148,7 +148,8 @@ def test_the_last_member_returns_without_its_restart(tmp_path: Path, options: st
         wait(lab, 600)
         organization(lab).refresh()
         assert [(each.server, each.mounted) for each in organization(lab).databases] == [("EX2", True)] * 2
-        assert (restarted, "ex2 needs a restart" in " ".join(screen.run.record["due"])) == ([], True)
+        assert restarted == []
+        assert "ex2 needs a restart" in " ".join(screen.run.record["due"])
 
 
 def test_a_member_that_was_only_blocked_takes_the_databases_of_its_partner(tmp_path: Path) -> None:
@@ -190,20 +191,25 @@ def test_a_member_that_has_lost_its_state_file_and_its_component_states(tmp_path
             assert f"OUT OF SERVICE: {name}" in screen.last_lines
             assert name.upper() not in {database.server for database in organization(lab).databases}
         do_handwork(lab, screen)
-        assert (type_command(lab, screen.command).run.status, still_out(lab)) == (0, [])
+        assert type_command(lab, screen.command).run.status == 0
+        assert still_out(lab) == []
 
 
 def test_a_run_that_stops_before_the_first_wave(tmp_path: Path) -> None:
     with server_in("interrupted", "standalone", tmp_path) as lab:
         run = lab.run(extra={"mailops_exchange_hooks": {"before_run": write_tasks(tmp_path, "hook", FAILS)}})
-        assert (run.status, still_out(lab), lab.world.hosts["ex2"].pending_restart) == (2, [], False)
+        assert run.status == 2
+        assert still_out(lab) == []
+        assert lab.world.hosts["ex2"].pending_restart is False
 
 
 def test_a_directory_that_cannot_be_read(tmp_path: Path) -> None:
     with server_in("interrupted", "standalone", tmp_path) as lab:
         directory = lab._inventory["all"]["children"]["exchange_servers"]["vars"]["mailops_exchange_directory"]
         run = lab.run(extra={"mailops_exchange_directory": {**directory, "password": "wrong"}})
-        assert (run.status, still_out(lab), "ex3" in {step[0] for step in run.steps}) == (2, [], False), report(run)
+        assert run.status == 2, report(run)
+        assert still_out(lab) == [], report(run)
+        assert "ex3" not in {step[0] for step in run.steps}, report(run)
 
 
 @pytest.mark.explore(release=["left", "not approved"])
@@ -234,7 +240,8 @@ def test_a_sites_step_that_fails_keeps_no_server_out(tmp_path: Path) -> None:
     steps = {"end_maintenance": write_tasks(tmp_path, "step", FAILS)}
     with estate(SINGLE, tmp_path) as here:
         run = here.bench.run(extra={"mailops_exchange_step_tasks": steps})
-        assert (run.status, still_out(here.bench)) == (2, [])
+        assert run.status == 2
+        assert still_out(here.bench) == []
         assert "Not tonight" in run.record["problems"][0]["what"]
         assert "has used the original step" in " ".join(run.record["due"])
 

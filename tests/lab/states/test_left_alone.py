@@ -32,7 +32,8 @@ def test_a_server_whose_exchange_is_disabled_is_not_patched(tmp_path: Path) -> N
             assert not lab.world.hosts["ex2"].service_running("MSExchangeIS")
         assert type_command(lab, screen.command).run.status == 0
         lab.settle()
-        assert (type_command(lab, "verify").run.status, unavailable(lab)) == (0, [])
+        assert type_command(lab, "verify").run.status == 0
+        assert unavailable(lab) == []
 
 
 def test_the_other_servers_are_updated_beside_it(tmp_path: Path) -> None:
@@ -59,7 +60,8 @@ def test_a_run_names_such_a_server_and_waits_for_its_window(tmp_path: Path, stat
     with server_in(state, place, tmp_path) as lab:
         before = unavailable(lab)
         screen = type_command(lab, f"apply {BEFORE_WINDOW}")
-        assert (screen.waited, unavailable(lab)) == (True, before)
+        assert screen.waited is True
+        assert unavailable(lab) == before
         assert "ex2 is OUT OF SERVICE, and the run leaves it alone" in " ".join(screen.run.said)
 
 

@@ -86,12 +86,11 @@ def test_a_member_that_could_not_be_resumed_is_resumed_before_the_wait(tmp_path:
     with estate(PAIR, tmp_path, {"host": "ex2", "on": "restart", "do": "quarantine", "minutes": 120}) as here:
         lab = here.bench
         screen = type_command(lab, "apply")
-        assert (screen.run.record["server_states"]["ex2"], false_statements(lab, screen.run.record)) == (
-            "interrupted",
-            [],
-        )
+        assert screen.run.record["server_states"]["ex2"] == "interrupted"
+        assert false_statements(lab, screen.run.record) == []
         wait(lab, 9 * 3600)
-        assert (type_command(lab, f"apply {BEFORE_WINDOW}").waited, unavailable(lab)) == (True, [])
+        assert type_command(lab, f"apply {BEFORE_WINDOW}").waited is True
+        assert unavailable(lab) == []
 
 
 @pytest.mark.parametrize("window", ["", AFTER_WINDOW], ids=["in the window", "after the window"])
@@ -132,7 +131,8 @@ def test_transport_that_a_killed_return_has_left_stopped(tmp_path: Path) -> None
         record = lab.run("verify").record
         assert record["server_states"] == {"ex2": "interrupted"}
         assert list(record["no_mail"]) == ["ex2"]
-        assert (type_command(lab, f"apply {BEFORE_WINDOW}").waited, unavailable(lab)) == (True, [])
+        assert type_command(lab, f"apply {BEFORE_WINDOW}").waited is True
+        assert unavailable(lab) == []
 
 
 def test_an_edge_server_that_takes_mail_again_is_not_out_of_service(tmp_path: Path) -> None:
@@ -148,7 +148,8 @@ def test_a_member_that_a_run_has_blocked_is_still_returned_next_month(tmp_path: 
     with server_in("activation_blocked", "member", tmp_path) as lab:
         wait(lab, MONTH)
         assert "OUT OF SERVICE: ex2" in type_command(lab, "verify").last_lines
-        assert (type_command(lab, f"apply {BEFORE_WINDOW}").waited, unavailable(lab)) == (True, [])
+        assert type_command(lab, f"apply {BEFORE_WINDOW}").waited is True
+        assert unavailable(lab) == []
 
 
 def test_next_months_run_updates_a_member_that_was_left_blocked(tmp_path: Path) -> None:
@@ -159,7 +160,8 @@ def test_next_months_run_updates_a_member_that_was_left_blocked(tmp_path: Path) 
             {"gate": gate, "reason": "A month has passed."} for gate in ("backup_system_state", "backup_databases")
         ]
         run = lab.run(extra={"mailops_exchange_overrides": overrides})
-        assert (run.outcome, unavailable(lab)) == ("done", []), run.record["problems"]
+        assert run.outcome == "done", run.record["problems"]
+        assert unavailable(lab) == [], run.record["problems"]
         assert set(run.record["server_states"].values()) == {"in_service"}
 
 

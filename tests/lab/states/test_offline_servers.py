@@ -55,7 +55,8 @@ def test_each_playbook_names_a_patched_server_and_the_advice_returns_it(tmp_path
             assert CURE in screen.last_lines
             assert "Restart-Service MSExchangeTransport" in screen.last_lines
         screen = type_command(here.bench, screen.command)
-        assert (screen.run.status, unavailable(here.bench)) == (0, [])
+        assert screen.run.status == 0
+        assert unavailable(here.bench) == []
         assert CURE not in screen.last_lines
 
 
@@ -66,7 +67,8 @@ def test_an_update_repairs_the_server_and_drops_the_advice(tmp_path: Path, place
         written = dag(2, A=["ex1", "ex2"]) | servers(ex1=PATCHED, ex2=SERVER | BY_SETUP)
     with estate(written, tmp_path) as here:
         run = here.bench.run()
-        assert (run.outcome, unavailable(here.bench)) == ("done", []), report(run)
+        assert run.outcome == "done", report(run)
+        assert unavailable(here.bench) == [], report(run)
     assert run.record["server_states"]["ex2"] == "in_service"
     assert "Set-ServerComponentState" not in report(run)
 

@@ -32,7 +32,7 @@ def test_the_only_server_does_not_come_back_from_its_restart(tmp_path: Path) -> 
         )
     last_task = done.stdout.rpartition("\nTASK [")[2]
     assert done.returncode == 2, last_task
-    assert ("CHANGE RECORD" in done.stdout) is False, last_task
+    assert "CHANGE RECORD" not in done.stdout, last_task
     for words in ("NO MAIL: ex2", "OUT OF SERVICE: ex2", "Next step: Bring ex2 up"):
         assert words in last_task
 

@@ -214,7 +214,8 @@ def test_a_service_pack_on_both_nodes(tmp_path: Path) -> None:
         with pytest.raises(Refused, match="it is unknown whether"):
             estate.install("n1", SP4, peers=[])
         first = estate.install("n1", SP4)
-        assert (first["success"], kinds(first["events"])) == (True, ["offline", "online"])
+        assert first["success"] is True
+        assert kinds(first["events"]) == ["offline", "online"]
         assert estate.group.owner == "N1"
         assert estate.group.state == "online"
         second = estate.install("n2", SP4)
@@ -259,7 +260,8 @@ def test_a_failed_service_pack_does_not_move_the_group(tmp_path: Path) -> None:
             assert (served["after"], kinds(served["events"])) == ({"owner": "N1", "state": "online"}, ["online"])
             again = cluster55.restore_group(session, "Exchange", estate.updates[SP4], "N2", 900)
             # The record gets the end of the outage even if setup itself has brought the group online.
-            assert (again["changed"], kinds(again["events"])) == (False, ["online"])
+            assert again["changed"] is False
+            assert kinds(again["events"]) == ["online"]
         assert estate.world.referee.report()["violations"] == []
 
 

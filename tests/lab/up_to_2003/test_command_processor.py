@@ -111,7 +111,9 @@ def test_answers_are_those_of_the_lines(odd: tuple[Lab, str]) -> None:
             assert output.stdout == "one\n"
             assert output.stderr == ""
             output = session.run("echo two! & echo three>&2", changes=False)
-            assert (output.exit_code, output.stdout.rstrip(), output.stderr) == (0, "two!", "three\n")
+            assert output.exit_code == 0
+            assert output.stdout.rstrip() == "two!"
+            assert output.stderr == "three\n"
             assert session.run("exit 7", changes=False).exit_code == 7
             assert session.run("(echo a!) & exit 9", changes=False).exit_code == 9
             answers = session.run_all(["echo four", "ver >nul", "echo five!"])

@@ -106,17 +106,21 @@ def test_the_passive_node_with_its_cluster_service_running(tmp_path: Path) -> No
     extra = {"mailops_exchange_passive_cluster_service": "running"}
     with bench(example(PACK), tmp_path, wire=True, extra=extra) as lab:
         run = lab.run()
-        assert (run.outcome, lab.world.referee.report()["violations"]) == ("done", [])
+        assert run.outcome == "done"
+        assert lab.world.referee.report()["violations"] == []
         assert words(run.record) == [word for word in OF_A_PACK if not word[1].endswith("cluster_service")]
 
 
 def test_a_hotfix_goes_on_an_offline_group(tmp_path: Path) -> None:
     with bench(example(HOTFIX), tmp_path, wire=True) as lab:
         run = lab.run()
-        assert (run.outcome, lab.world.referee.report()["violations"]) == ("done", [])
+        assert run.outcome == "done"
+        assert lab.world.referee.report()["violations"] == []
         assert words(run.record) == OF_A_HOTFIX
         told = run.record["virtual_servers"]["mail/Exchange"]
-        assert (len(told["outages"]), told["moves"], group(lab)) == (1, 2, ("N1", "online"))
+        assert len(told["outages"]) == 1
+        assert told["moves"] == 2
+        assert group(lab) == ("N1", "online")
 
 
 def test_a_service_pack_and_a_hotfix_are_two_runs(tmp_path: Path) -> None:
@@ -187,14 +191,17 @@ def test_a_node_that_goes_down_in_its_service_pack_is_looked_at_by_a_person_firs
 @pytest.mark.parametrize("host", ["n1", "n2"])
 def test_a_node_that_goes_down_in_its_hotfix_gets_it_in_the_next_run(tmp_path: Path, host: str) -> None:
     first, second, lab = failed(tmp_path, HOTFIX, fault(host, "crash"))
-    assert (first.outcome, second.outcome, group(lab)) == ("stopped", "done", ("N1", "online"))
+    assert first.outcome == "stopped"
+    assert second.outcome == "done"
+    assert group(lab) == ("N1", "online")
     assert lab.world.referee.report()["installations"] == {"n1": 1, "n2": 1} | {host: 2}
 
 
 def test_an_installer_that_hangs_on_the_owner_is_left_and_said_to_keep_mail_offline(tmp_path: Path) -> None:
     with bench(example(PACK), tmp_path, wire=True, faults=[{"times": 1, **fault("n1", "hang")}]) as lab:
         run = lab.run()
-        assert (run.outcome, lab.world.referee.report()["violations"]) == ("stopped", [])
+        assert run.outcome == "stopped"
+        assert lab.world.referee.report()["violations"] == []
         assert any("Exchange is offline until" in problem["remedy"] for problem in run.record["problems"])
         assert run.record["virtual_servers"]["mail/Exchange"]["outages"][0]["to"] is None
 
@@ -209,7 +216,8 @@ def test_an_installer_that_hangs_on_the_owner_is_left_and_said_to_keep_mail_offl
 
         on_host(lab.lab, 'cluster group "Exchange" /on /wait:900', "n1")
         told = lab.run()
-        assert (told.outcome, group(lab)) == ("stopped", ("N1", "online"))
+        assert told.outcome == "stopped"
+        assert group(lab) == ("N1", "online")
         assert any("exit code 1" in problem["what"] for problem in told.record["problems"])
 
         report = lab.world.referee.report()

@@ -58,7 +58,8 @@ def test_verify_fails_until_setup_is_repaired(tmp_path: Path, method: str, repai
         assert verdict["reasons"][0]["code"] == "unfinished"
         if repair == "manual":
             lab.world.hosts["s1"].files.delete(STATE_FILE)
-        assert (lab.run().outcome, lab.run("verify").status) == ("done", 0)
+        assert lab.run().outcome == "done"
+        assert lab.run("verify").status == 0
         assert lab.world.referee.report()["installations"] == {"s1": 1 if repair == "manual" else 2}
 
 

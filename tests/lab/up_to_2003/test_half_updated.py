@@ -52,7 +52,8 @@ def test_a_stop_in_the_users_own_task_has_the_warning(tmp_path):
 def test_a_server_that_runs_again_after_a_failed_setup_is_available(tmp_path, topology, host):
     with lab_of(topology, tmp_path, host) as lab:
         run = lab.run()
-        assert (run.outcome, lab.world.referee.witness.state(host)) == ("stopped", "in_service")
+        assert run.outcome == "stopped"
+        assert lab.world.referee.witness.state(host) == "in_service"
         assert "UNAVAILABLE" not in last_lines(run)
         assert "HALF UPDATED" not in last_lines(run)
         final = run.record["closing"]["servers"][host]

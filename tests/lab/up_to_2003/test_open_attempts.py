@@ -102,7 +102,8 @@ def test_an_operator_who_starts_just_after_the_timeout_is_not_forgotten(tmp_path
         assert lab.run().outcome == "done"
         assert service(host, SCANNER) == service(host, "MSExchangeIS") == RUNS
         assert host.pending_restart is topology.startswith("5.5")
-        assert (files_of_attempts(host), lab.world.referee.report()["installations"]) == ([], {"s1": 1})
+        assert files_of_attempts(host) == []
+        assert lab.world.referee.report()["installations"] == {"s1": 1}
 
 
 def test_the_passive_node_of_exchange_55_rejoins_after_an_unwatched_setup(tmp_path: Path) -> None:
@@ -140,7 +141,8 @@ def test_only_the_mail_scanner_runs_until_the_operator_is_there(tmp_path: Path, 
         run = lab.run()
         read()
         assert readings == [(RUNS, OFF), (OFF, OFF), (RUNS, RUNS)]
-        assert (run.outcome, lab.world.referee.report()["violations"]) == ("done", [])
+        assert run.outcome == "done"
+        assert lab.world.referee.report()["violations"] == []
         assert "unscanned" not in str(run.plan["notices"])
 
 
@@ -167,6 +169,7 @@ def test_the_rerun_reads_a_report_on_the_control_node(tmp_path: Path) -> None:
         report = tmp_path / "failed-s1.txt"
         report.write_text("a component is missing")
         run = lab.run()
-        assert (run.outcome, report.exists()) == ("stopped", False)
+        assert run.outcome == "stopped"
+        assert report.exists() is False
         assert "a component is missing" in str(run.record["problems"])
         assert service(lab.world.hosts["s1"], SCANNER) == RUNS

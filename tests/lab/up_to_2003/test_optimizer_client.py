@@ -212,7 +212,8 @@ def test_the_optimizer_runs_once_if_it_is_required(lab: Lab) -> None:
         assert read_optimizer_state(session) is None
         assert optimizer.run(session, settings=ANSWERS, **account(lab))["changed"] is False
         assert session.list_dir(session.run_path(optimizer.FOLDER)) == []
-    assert (optimized(lab), down(lab)) == (1, [])
+    assert optimized(lab) == 1
+    assert down(lab) == []
 
 
 def test_the_optimizer_is_not_started_while_exchange_is_stopped(lab: Lab) -> None:
@@ -256,12 +257,14 @@ def test_a_hanging_optimizer_is_reported_and_rerun_after_it_was_ended(
             assert down(lab) == ["MSExchangeKMS"]
             assert optimizer.restore(session, 600)["after"]["MSExchangeKMS"] == "running"
     assert optimizer.exchange55_data()["services"] == table
-    assert (optimized(lab), down(lab)) == (0, [])
+    assert optimized(lab) == 0
+    assert down(lab) == []
     end(lab, "perfwiz.exe")
     with opened(lab) as session:
         assert optimizer.run(session, settings=ANSWERS, **account(lab))["success"] is True
         assert read_optimizer_state(session) is None
-    assert (optimized(lab), down(lab)) == (1, [])
+    assert optimized(lab) == 1
+    assert down(lab) == []
 
 
 def test_an_optimizer_interrupted_by_a_restart_is_reported_and_rerun(lab: Lab) -> None:
@@ -279,7 +282,8 @@ def test_an_optimizer_interrupted_by_a_restart_is_reported_and_rerun(lab: Lab) -
             "the Performance Optimizer was interrupted by a restart of the host"
         ]
         assert optimizer.run(session, settings=ANSWERS, **account(lab))["success"] is True
-    assert (optimized(lab), down(lab)) == (1, [])
+    assert optimized(lab) == 1
+    assert down(lab) == []
 
 
 @pytest.mark.parametrize("has_started", [True, False])

@@ -25,7 +25,8 @@ def test_stores_that_cannot_have_a_backup_need_none_before_or_after(tmp_path: Pa
     }
     with bench(complete({**SP2, "hosts": hosts}), tmp_path) as lab:
         run = lab.run()
-        assert (run.outcome, lab.world.referee.report()["violations"]) == ("done", []), run.record["problems"]
+        assert run.outcome == "done", run.record["problems"]
+        assert lab.world.referee.report()["violations"] == [], run.record["problems"]
         with lab.world.clock.lock:
             lab.world.clock.sleep(3600)
             lab.world.backups.take(lab.world.hosts["mbx1"])
@@ -38,7 +39,8 @@ def test_a_virtual_server_on_a_vendors_disk_is_upgraded(tmp_path: Path) -> None:
     clusters = {"mail": {"virtual_servers": {"EVS1": {"disk_type": "Vendor Disk"}}}}
     with bench(complete({**SP2, "hosts": hosts, "clusters": clusters}), tmp_path) as lab:
         run = lab.run()
-        assert (run.outcome, lab.world.referee.report()["violations"]) == ("done", []), run.record["problems"]
+        assert run.outcome == "done", run.record["problems"]
+        assert lab.world.referee.report()["violations"] == [], run.record["problems"]
 
 
 def with_package(folder: Path, key: str, path: str) -> dict[str, list[str]]:

@@ -62,10 +62,13 @@ def let_setup_fail(lab: Bench, *hosts: str) -> None:
 
 
 def assert_returned(lab: Bench, run: Ended) -> None:
-    assert (run.status, in_pool(lab), run.record["out_of_service"]) == (2, BOTH, {}), last_lines(run)
+    assert run.status == 2, last_lines(run)
+    assert in_pool(lab) == BOTH, last_lines(run)
+    assert run.record["out_of_service"] == {}, last_lines(run)
     assert "stays out" not in last_lines(run)
     for host in lab.world.hosts.values():
-        assert (host.services["SMSMSE"].state, host.files.exists(CALL)) == ("running", False)
+        assert host.services["SMSMSE"].state == "running"
+        assert host.files.exists(CALL) is False
 
 
 @pytest.mark.parametrize("balancer", [pytest.param("nlb", marks=pytest.mark.ci), "hardware"])
@@ -106,7 +109,8 @@ def test_after_a_rejected_answer_file_the_next_outage_needs_an_approval_and_a_wi
         assert lab.run(extra={"approved_plan": first.plan["digest"]}).outcome == "refused"
         lab.run(extra={"mailops_exchange_stop_after": "2000-01-01 00:00"})
         assert lab.world.referee.report()["sets"]["web"]["times"] == 1
-        assert (lab.run().outcome, in_pool(lab)) == ("done", BOTH)
+        assert lab.run().outcome == "done"
+        assert in_pool(lab) == BOTH
 
 
 def test_a_member_that_an_administrator_has_taken_out_stays_out_in_every_run(tmp_path: Path) -> None:
@@ -117,7 +121,8 @@ def test_a_member_that_an_administrator_has_taken_out_stays_out_in_every_run(tmp
             run = lab.run(extra=hook(tmp_path, "before_installation", FAIL))
             assert in_pool(lab) == ["fe1"], last_lines(run)
         # That member is no reason to finish the pool with another content than the approved one.
-        assert (lab.run(extra={"approved_plan": run.plan["digest"]}).outcome, in_pool(lab)) == ("refused", ["fe1"])
+        assert lab.run(extra={"approved_plan": run.plan["digest"]}).outcome == "refused"
+        assert in_pool(lab) == ["fe1"]
 
 
 def test_a_member_that_was_taken_out_with_the_module_stays_out(tmp_path: Path) -> None:
@@ -158,5 +163,7 @@ def test_a_half_updated_pool_serves_with_one_version_by_the_advice(tmp_path: Pat
             assert "ansible fe1 -m mailops.exchange.nlb_node -a state=in" in last_lines(run)
         switch_by_module(lab, tmp_path, "fe1", "in")
         let_setup_fail(lab, "fe2")
-        assert (lab.run().outcome, in_pool(lab)) == ("stopped", ["fe1"])
-        assert (lab.run().outcome, in_pool(lab)) == ("done", BOTH)
+        assert lab.run().outcome == "stopped"
+        assert in_pool(lab) == ["fe1"]
+        assert lab.run().outcome == "done"
+        assert in_pool(lab) == BOTH

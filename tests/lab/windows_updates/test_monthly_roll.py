@@ -142,7 +142,7 @@ def test_a_pending_restart_in_the_same_list_comes_before_windows_updates(tmp_pat
         seen = Seen(lab)
         refused = lab.run()
         assert refused.outcome == "refused"
-        assert ("pending-restart" in refused.record["problems"][0]["remedy"]) is True
+        assert "pending-restart" in refused.record["problems"][0]["remedy"]
         done(lab.run(extra={"mailops_exchange_update": ["windows-updates", "pending-restart"]}))
         assert (seen.installed("ex1"), seen.restarts, seen.violations()) == (MONTH, ["ex1", "ex1"], [])
 

@@ -56,7 +56,9 @@ def test_articles_and_categories_of_any_shape(tmp_path: Path, monkeypatch: pytes
     titles = {CU: "Monthly fixes", OTHER: "Agent 7.1 (x64)", LATER: "Further fixes"}
     with win_updates.real_plugin(server(*({"kb": kb, "title": each} for kb, each in titles.items())), tmp_path) as lab:
         seen, run = Seen(lab), lab.run()
-        assert (run.status, seen.installed("ex1"), seen.restarts) == (0, [CU, OTHER, LATER], ["ex1"])
+        assert run.status == 0
+        assert seen.installed("ex1") == [CU, OTHER, LATER]
+        assert seen.restarts == ["ex1"]
         recorded = {each["title"]: each["kb"] for each in run.record["hosts"]["ex1"]["articles"]}
         assert recorded == {"Monthly fixes": "", "Agent 7.1 (x64)": "", "Further fixes": LATER}
 
@@ -73,8 +75,8 @@ def test_a_failure_with_a_negative_code_beside_a_success(tmp_path: Path, monkeyp
         seen, run = Seen(lab), lab.run()
         (problem,) = run.record["problems"]
         assert run.status == 2
-        assert (OTHER in problem["what"]) is True
-        assert ("80070643" in problem["what"]) is True
+        assert OTHER in problem["what"]
+        assert "80070643" in problem["what"]
         assert (seen.installed("ex1"), seen.restarts, serves(lab)) == ([CU], ["ex1"], True)
 
 

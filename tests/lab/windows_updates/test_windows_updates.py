@@ -65,7 +65,9 @@ def test_accepted_definitions_are_installed_unless_their_title_is_rejected(
     lists = {"mailops_exchange_windows_accept": [CU, DEFINITIONS], "mailops_exchange_windows_reject": [reject]}
     with real_plugin(server({"kb": CU}, definitions), tmp_path, extra=lists) as lab:
         seen, run = Seen(lab), lab.run()
-        assert (run.status, sorted(seen.installed("ex1")), seen.restarts) == (0, installed, ["ex1"])
+        assert run.status == 0
+        assert sorted(seen.installed("ex1")) == installed
+        assert seen.restarts == ["ex1"]
 
 
 def test_if_one_update_fails_the_others_get_their_restart_and_are_recorded(tmp_path: Path) -> None:
@@ -73,8 +75,8 @@ def test_if_one_update_fails_the_others_get_their_restart_and_are_recorded(tmp_p
         seen, run = Seen(lab), lab.run()
         (problem,) = run.record["problems"]
         assert run.status == 2
-        assert (OTHER in problem["what"]) is True
-        assert ("0x80070643" in problem["what"]) is True
+        assert OTHER in problem["what"]
+        assert "0x80070643" in problem["what"]
         assert (seen.installed("ex1"), recorded(run), seen.restarts) == ([CU], [CU], ["ex1"])
         assert serves(lab)
 
@@ -84,7 +86,7 @@ def test_a_server_whose_updates_ended_unseen_gets_its_restart_before_it_serves(t
     with real_plugin(server({"kb": CU}), tmp_path, faults=faults) as lab:
         seen, run = Seen(lab), lab.run()
         assert run.status == 2
-        assert ("6 times in a row" in run.record["problems"][0]["what"]) is True
+        assert "6 times in a row" in run.record["problems"][0]["what"]
         assert (seen.installed("ex1"), seen.restarts, serves(lab), seen.violations()) == ([CU], ["ex1"], True, [])
 
 
@@ -102,7 +104,7 @@ def test_an_installation_that_hangs_ends_the_run_and_keeps_the_server_in_mainten
         seen, begun = Seen(lab), lab.world.clock.time
         run = lab.run()
         assert run.status == 2
-        assert ("mailops_exchange_install_timeout" in run.record["problems"][0]["remedy"]) is True
+        assert "mailops_exchange_install_timeout" in run.record["problems"][0]["remedy"]
         assert 1800 < lab.world.clock.time - begun < 7200
         assert serves(lab) is False
         assert seen.restarts == []
@@ -118,7 +120,9 @@ def test_after_a_result_the_installation_is_over_whatever_the_registry_says(
     monkeypatch.setattr(registry_views, "servicing", lambda host: {key: {"ServicingInProgress": ("REG_DWORD", 2)}})
     with bench(server({"kb": CU, "fails": 9}), tmp_path) as lab:
         begun = lab.world.clock.time
-        assert (lab.run().status, serves(lab), lab.world.clock.time - begun < 7200) == (2, True, True)
+        assert lab.run().status == 2
+        assert serves(lab) is True
+        assert lab.world.clock.time - begun < 7200
 
 
 def test_without_that_value_a_lost_call_is_repeated_until_windows_is_free(
@@ -142,7 +146,9 @@ def test_an_update_gets_its_second_pass_and_a_mark_that_stays_costs_no_restart(t
     estate = server({"kb": CU, "passes": 2}, restart_mark_stays="servicing")
     with real_plugin(estate, tmp_path) as lab:
         seen, run = Seen(lab), lab.run()
-        assert (run.status, seen.installed("ex1"), seen.restarts) == (0, [CU], ["ex1", "ex1"])
+        assert run.status == 0
+        assert seen.installed("ex1") == [CU]
+        assert seen.restarts == ["ex1", "ex1"]
         assert any("still pending" in text for text in run.record["due"])
 
 
@@ -152,7 +158,8 @@ def test_a_mark_that_survives_pending_restart_is_named_by_every_run_and_restarts
         seen = Seen(lab)
         for playbook in ("apply", "apply", "verify"):
             run = lab.run(playbook)
-            assert (run.status, any("still pending" in text for text in run.record["due"])) == (0, True), playbook
+            assert run.status == 0, playbook
+            assert any("still pending" in text for text in run.record["due"]), playbook
         assert seen.restarts == ["ex1"]
         gates = warned(lab.run("preflight", extra={"mailops_exchange_update": "windows-updates"}))
         assert gates["pending_restart"] == "warning"
@@ -164,7 +171,7 @@ def test_verify_fails_if_a_category_may_have_been_missed(tmp_path: Path, categor
     with real_plugin(server({"kb": CU, "category": category}, build="15.2.2562.58"), tmp_path, extra=extra) as lab:
         run = lab.run("verify")
         assert run.status == 2
-        assert (CU in run.record["problems"][0]["what"]) is True
+        assert CU in run.record["problems"][0]["what"]
     (row,) = json.loads((tmp_path / "patches.json").read_text(encoding="utf-8"))["servers"]
     assert row["complete"] is False
     assert row["lacks_articles"] == [CU]
@@ -213,6 +220,7 @@ def test_a_rerun_days_later_searches_the_finished_server_again(tmp_path: Path, s
             lab.world.hosts[name].more.update_client.offer(LATER)
         lab.world.faults.load([] if searches else [fault("windows_update searched", "fail", times=6)])
         run = lab.run()
-        assert (run.status, seen.installed("ex2")) == (0, [CU, LATER])
+        assert run.status == 0
+        assert seen.installed("ex2") == [CU, LATER]
         assert seen.installed("ex1") == ([CU, LATER] if searches else [CU])
         assert any(text.startswith("ex1: Run mailops.exchange.verify") for text in run.record["due"]) != searches

@@ -67,4 +67,6 @@ def assert_updated(lab: Bench, run: Ended, estate: dict[str, Any]) -> None:
     assert installations(lab).keys() == estate["hosts"].keys()
     # Follow-up tasks stay saved until an operator has done them.
     files = [file for file in left_behind(lab) if not file.endswith(("backup-due.json", "optimizer-by-hand.json"))]
-    assert (unavailable(lab), files, lab.world.referee.report()["violations"]) == ([], [], [])
+    assert unavailable(lab) == []
+    assert files == []
+    assert lab.world.referee.report()["violations"] == []

@@ -100,10 +100,8 @@ def test_an_invalid_argument_is_reported_with_the_expected_value(
 
 def test_a_password_that_is_a_common_word_leaves_the_names_readable() -> None:
     said, remedy = told(password="port", transport="port", sort="x")
-    assert (said, remedy.partition(".")[0]) == (
-        "sort is unknown; transport is '********'.",
-        "Did you mean port? transport must be kerberos, negotiate, or basic",
-    )
+    assert said == "sort is unknown; transport is '********'."
+    assert remedy.partition(".")[0] == "Did you mean port? transport must be kerberos, negotiate, or basic"
 
 
 def test_the_password_of_the_connection_is_no_more_shown() -> None:

@@ -165,7 +165,9 @@ def test_a_member_stays_if_another_one_goes_down_after_the_check(monkeypatch: py
         result = perform(lab, server_maintenance, state="entered")
         assert result["failed"], result
         assert "EX3 has gone down since the check" in result["msg"], result
-        assert (database(lab).server, server(lab).offline, lab.world.failover["DAG1"].paused) == ("EX1", False, [])
+        assert database(lab).server == "EX1"
+        assert server(lab).offline is False
+        assert lab.world.failover["DAG1"].paused == []
 
 
 def test_a_member_whose_database_does_not_move_is_not_taken_offline(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -174,7 +176,8 @@ def test_a_member_whose_database_does_not_move_is_not_taken_offline(monkeypatch:
         result = perform(lab, server_maintenance, state="entered")
         assert result["failed"], result
         assert "DB01 did not switch over from EX1" in result["msg"], result
-        assert (database(lab).server, server(lab).offline) == ("EX1", False)
+        assert database(lab).server == "EX1"
+        assert server(lab).offline is False
 
 
 @pytest.mark.parametrize(("fault", "fails"), [("suppressed", False), ("fail", True)])
@@ -186,7 +189,8 @@ def test_only_a_suppressed_failback_is_a_follow_up_task(fault: str, fails: bool)
         result = perform(lab, server_maintenance, state="left")
         assert bool(result.get("failed")) == fails, result
         assert ("To fail it back, wait an hour" in str(result.get("due"))) != fails
-        assert (database(lab).server, server(lab).offline) == ("EX2", False)
+        assert database(lab).server == "EX2"
+        assert server(lab).offline is False
 
 
 def test_a_primary_active_manager_without_a_successor_is_not_taken_offline(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -198,4 +202,5 @@ def test_a_primary_active_manager_without_a_successor_is_not_taken_offline(monke
         result = perform(lab, server_maintenance, state="entered")
         assert result["failed"], result
         assert "no other member of DAG1 can become" in result["msg"], result
-        assert (cluster.core_owner.name, server(lab).offline) == ("ex1", False)
+        assert cluster.core_owner.name == "ex1"
+        assert server(lab).offline is False

@@ -98,5 +98,6 @@ def test_nobody_can_answer_where_there_is_no_folder_to_write_to(
 ) -> None:
     monkeypatch.setattr(operator_action, "UNDER_AWX", under_awx)
     desk = terminal(monkeypatch, tmp_path if under_awx else tmp_path / "none")
-    assert (desk.failure_file, desk.read_failure_report()) == ("", None)
+    assert desk.failure_file == ""
+    assert desk.read_failure_report() is None
     desk.clear()

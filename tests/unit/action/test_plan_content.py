@@ -123,7 +123,7 @@ def test_the_digest_depends_on_no_path_or_line_end_and_shows_no_password(site: S
     again = other.plan(approved_digest=first["digest"])
     assert again["failed"] is False
     assert again["digest"] == first["digest"]
-    assert (NOT_COVERED_NOTICE in again["plan"]["notices"]) is False
+    assert NOT_COVERED_NOTICE not in again["plan"]["notices"]
 
 
 def test_a_package_without_a_checked_hash_is_hashed(site: Site) -> None:

@@ -113,11 +113,9 @@ def test_a_password_that_is_a_word_of_every_capture_is_not_told_by_its_absence(s
 
 def test_a_password_that_is_a_number_is_no_answer() -> None:
     names = disguise(secrets=("20261010",))
-    assert (names.number(20261010), names.number(2026), names.replace_in_text("0 20261010 7")) == (
-        0,
-        2026,
-        "0 removed 7",
-    )
+    assert names.number(20261010) == 0
+    assert names.number(2026) == 2026
+    assert names.replace_in_text("0 20261010 7") == "0 removed 7"
 
 
 @pytest.mark.parametrize(

@@ -281,7 +281,8 @@ def test_a_question_whose_answer_got_lost_is_asked_again(fate: str) -> None:
         for _again in range(3):
             assert len(opened.ask("Get-ExchangeServer")) == 3
         there = site.endpoints["ex1"].shells
-        assert (there.calls.number, there.open_shells(ADMIN)) == (4, 1), "the broken pool is not left open"
+        assert there.calls.number == 4, "the broken pool is not left open"
+        assert there.open_shells(ADMIN) == 1, "the broken pool is not left open"
 
 
 def test_a_change_with_a_lost_connection_is_reported() -> None:

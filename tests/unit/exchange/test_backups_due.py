@@ -69,7 +69,7 @@ def test_nothing_is_saved(session: LabSession) -> None:
     result = act(session, "due")
     assert result["backup"] is None
     assert result["changed"] is False
-    assert ("due" in result) is False
+    assert "due" not in result
 
 
 def test_from_the_installation_to_the_backup(world: Any, session: LabSession) -> None:

@@ -79,7 +79,8 @@ def test_an_oddity_changes_nothing(documents):
 def test_before_patch_tuesday_an_early_document_adds_its_updates_but_not_its_date():
     early = document("2027-Jun", JUNE, "Early Security Updates", "2027-06-02")
     guide = guide_of(half_year() | {"2027-Jun": early}, date(2027, 6, 7))
-    assert (guide.checked, guide.exchange) == (date(2027, 5, 11), USUAL.exchange)
+    assert guide.checked == date(2027, 5, 11)
+    assert guide.exchange == USUAL.exchange
 
 
 @pytest.mark.parametrize("subtype", ["Security Hotpatch Update", "SecurityHotpatchUpdate", "Security Update"])

@@ -140,7 +140,8 @@ def test_a_copy_of_other_files_is_made_again_unless_setup_needs_it(session: Copy
 
     assert is_staged()
     (tmp_path / "cu15" / "added.dll").unlink()
-    assert (is_staged(), is_staged(under_way=True)) == (False, True)
+    assert is_staged() is False
+    assert is_staged(under_way=True) is True
     assert medium.stage(session, planned(source), source, FOLDER)["changed"]
     assert not disk.exists(rf"{FOLDER}\medium\added.dll")
 

@@ -331,4 +331,5 @@ def test_a_host_that_was_taken_out_joins_although_its_state_is_unknown(monkeypat
     assert "wlbs query" in caught.value.remedy
     assert nlb.read(host).rotation == "unknown"
     nlb.join(host, 300)
-    assert (state(host), nlb.read(host).state_file) == ("converged", None)
+    assert state(host) == "converged"
+    assert nlb.read(host).state_file is None

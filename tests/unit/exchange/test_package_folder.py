@@ -257,7 +257,8 @@ def test_a_hash_of_the_site_counts_in_any_order(packages: Path, tmp_path: Path, 
     site.write_text(f"exchangese-rtm-kb5128895: {{package: {{sha256: '{given}'}}}}", encoding="utf-8")
     site.with_name("su.sha256").write_text("ab" * 32, encoding="utf-8")
     package = load([str(packages), str(site)][::order])["exchangese-rtm-kb5128895"]["package"]
-    assert (package["sha256"], Path(package["path"]).parent) == ("ab" * 32, packages)
+    assert package["sha256"] == "ab" * 32
+    assert Path(package["path"]).parent == packages
 
 
 def test_the_package_folder_is_scanned_once(packages: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -92,7 +92,10 @@ def test_prerequisites_that_do_not_hold() -> None:
 
 def test_a_setup_that_runs() -> None:
     run = read(HEAD, INSTALLING)
-    assert (run.result, run.at, run.exit_code, explain(run)) == ("unfinished", "Bridgehead Role Setter", None, [])
+    assert run.result == "unfinished"
+    assert run.at == "Bridgehead Role Setter"
+    assert run.exit_code is None
+    assert explain(run) == []
     assert "If ExSetup.exe is no longer running" in next_attempt_advice(run)
 
 
@@ -267,7 +270,8 @@ def test_a_log_in_another_encoding_than_it_was_read_with(written: str, seen: str
 def test_preparing_the_directory() -> None:
     given = HEAD.replace("Name='mode', Value='Upgrade'", "Name='preparead', Value=''")
     run = read(given, "[ERROR] The user has insufficient access rights.", "CurrentResult setupbase.maincore:396: 1")
-    assert (run.task, [each["id"] for each in explain(run)]) == ("preparead", ["directory_rights"])
+    assert run.task == "preparead"
+    assert [each["id"] for each in explain(run)] == ["directory_rights"]
     assert "same preparation" in next_attempt_advice(run)
 
 
@@ -280,7 +284,7 @@ HYBRID = (
 def test_a_hybrid_organization_is_told_the_key_for_its_file() -> None:
     (trouble,) = explain(read(HEAD, f"[REQUIRED] {HYBRID}", END))
     assert trouble["evidence"] == HYBRID
-    assert ("tenant_configuration" in trouble["remedy"]) is True
+    assert "tenant_configuration" in trouble["remedy"]
 
 
 def test_the_hybrid_sentence_alone_is_no_cause() -> None:

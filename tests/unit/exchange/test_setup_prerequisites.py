@@ -77,7 +77,8 @@ def test_packages_that_windows_has_lost() -> None:
 
 
 def test_what_the_registry_tells_beside_that() -> None:
-    assert (read("x")["script_policy"], read("x")["deleted_services"]) == (False, [])
+    assert read("x")["script_policy"] is False
+    assert read("x")["deleted_services"] == []
     assert read("x", policy={"ExecutionPolicy": ("REG_SZ", "RemoteSigned")})["script_policy"]
     assert not read("x", policy={"EnableModuleLogging": ("REG_DWORD", 1)})["script_policy"]
     keys = (r"MSExchangeRPC", r"MSExchangeRPC\Performance", "SomeDriver")

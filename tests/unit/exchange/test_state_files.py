@@ -96,10 +96,12 @@ def test_on_a_host(session: LabSession) -> None:
 
 def test_an_approved_plan_lies_on_a_host_until_it_is_carried_out(session: LabSession) -> None:
     plan = {**no_plan(), "digest": "3f9c", "steps": [{**no_step(), "words": f"Büro {each}"} for each in range(2000)]}
-    assert (approved_plan.read(session), approved_plan.remove(session)) == ("", False)
+    assert approved_plan.read(session) == ""
+    assert approved_plan.remove(session) is False
     assert approved_plan.save(session, pack(plan)) is True
     assert approved_plan.save(session, pack(plan)) is False
     assert unpack(approved_plan.read(session)) == plan
-    assert (approved_plan.remove(session), approved_plan.read(session)) == (True, "")
+    assert approved_plan.remove(session) is True
+    assert approved_plan.read(session) == ""
     write_json(session, approved_plan.STATE_FILE, {"plan": 5})
     assert approved_plan.read(session) == ""

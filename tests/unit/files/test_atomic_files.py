@@ -18,7 +18,9 @@ def test_what_a_link_leads_to_stays_as_it_is(tmp_path: Path) -> None:
     letter.write_text("a letter")
     record.symlink_to(letter)
     atomic_files.write(record, "{}")
-    assert (letter.read_text(), record.read_text(), record.is_symlink()) == ("a letter", "{}", False)
+    assert letter.read_text() == "a letter"
+    assert record.read_text() == "{}"
+    assert record.is_symlink() is False
     assert sorted(path.name for path in tmp_path.iterdir()) == ["letter", "record.json"]
 
 

@@ -199,7 +199,7 @@ def test_a_deleted_certificate_is_reported_if_it_broke_the_remote_shell() -> Non
     given.update(organization=None, organization_error="HTTP status 500")
     found = row(judged(given, STATEMENTS), "certificates", "ex1")
     assert found["result"] == "failed"
-    assert ("Exchange Back End" in found["remedy"]) is True
+    assert "Exchange Back End" in found["remedy"]
 
 
 def test_a_server_of_the_edge_tells_its_certificates_itself() -> None:
@@ -208,7 +208,7 @@ def test_a_server_of_the_edge_tells_its_certificates_itself() -> None:
     given["hosts"]["ex1"]["exchange"]["role"] = "edge"
     unknown = row(judged(given, STATEMENTS), "certificates", "ex1")
     assert unknown["result"] == "warning"
-    assert ("on ex1, in its own Exchange" in unknown["remedy"]) is True
+    assert "on ex1, in its own Exchange" in unknown["remedy"]
     found = {}
     for ends in (2000, 240):
         store = {"certificates": [{**certificate, "ends": at(ends)}], "unread_certificates": 0}
@@ -270,7 +270,7 @@ def test_maintenance_that_an_earlier_run_has_begun_is_gone_on_with() -> None:
     given["hosts"]["ex1"]["maintenance"] = {"offline": True}
     found = row(judged(given, STATEMENTS), "in_service", "ex1")
     assert found["result"] == "information"
-    assert ("an earlier run" in found["observed"]) is True
+    assert "an earlier run" in found["observed"]
 
 
 def test_messages_for_current_exchange_name_no_legacy_programs() -> None:

@@ -310,7 +310,7 @@ def test_the_action_tells_the_verdict_first_and_refuses_by_it_later() -> None:
     told = run(Preflight, arguments(statements=[], refuse=False))
     assert told["verdict"] == "failed"
     assert told["failed"] is False
-    assert bool(told["gates"]) is True
+    assert told["gates"]
     result = run(Preflight, {"judged": told})
     assert result["failed"] is True
     assert result["refused"] is True

@@ -55,7 +55,7 @@ def test_whether_the_run_can_begin(
     given["directory_preparation"] = who
     seen = row(judged(given, STATEMENTS), "directory_prepared")
     assert seen["result"] == result, seen
-    assert (words in seen["observed"]) is True, seen
+    assert words in seen["observed"], seen
     if result == "failed" and shown[1] is not None:
         assert COMMAND in seen["remedy"]
         assert "Enterprise Admins" in seen["remedy"]
@@ -156,7 +156,7 @@ def test_the_requirements_of_a_new_cumulative_update_are_confirmed_once() -> Non
     given["updates"][0] |= {"id": "exchange2019-cu16", "title": "Exchange 2019 CU16", "directory": None}
     seen = row(judged(given, STATEMENTS), "new_update")
     assert seen["result"] == "failed"
-    assert ("Exchange 2019 CU16" in seen["observed"]) is True
+    assert "Exchange 2019 CU16" in seen["observed"]
     assert COMMAND in seen["remedy"]
     word = {"gate": "new_update", "who": "A. Rossi", "when": "2026-11-20", "what": "Prepared.", "update": "other-cu"}
     result = judged(given, [*STATEMENTS, word])

@@ -134,7 +134,8 @@ def test_a_server_of_the_plan(site, expected, seconds):
         outages = check_planned(session, shell, site.plan())
     except Refused:
         outages = REFUSED
-    assert (outages, session.clock.now() - started) == (expected, seconds)
+    assert outages == expected
+    assert session.clock.now() - started == seconds
     assert any("Overridden" in warning for warning in session.caller.warnings) == bool(site.override)
     has_gone_unread = site in (PLANNED["the third server is silent"][0], PLANNED["no cmdlets"][0])
     assert any("was not checked" in warning for warning in session.caller.warnings) == has_gone_unread

@@ -66,6 +66,6 @@ def test_each_fault_of_a_certificate_has_its_own_sentence(ask: Callable[[int, st
         with listening(tmp_path / "server.pem") as port, pytest.raises(HostError) as told:
             ask(port, str(trusted))
         assert ("certificate" in told.value.message) == bool(words)
-        assert (words in told.value.message) is True
+        assert words in told.value.message
         remedies.add(told.value.remedy)
     assert len(remedies) == len(cases)

@@ -138,7 +138,7 @@ def test_a_line_reaches_the_second_cmd_as_it_stands(line: str) -> None:
         " /d /v:off /s /c "
     )
     assert program == environment["COMSPEC"]
-    assert bool(switches) is True
+    assert switches
     assert handed == f'"{line}"'
 
 

@@ -67,7 +67,8 @@ def refused(ask: Callable[[], Any], elsewhere: Front) -> Unreachable:
     """Return the error for a redirect, and check that it was not followed."""
     with pytest.raises(Unreachable) as caught:
         ask()
-    assert (elsewhere.connections, bytes(elsewhere.heard)) == (0, b"")
+    assert elsewhere.connections == 0
+    assert bytes(elsewhere.heard) == b""
     return caught.value
 
 

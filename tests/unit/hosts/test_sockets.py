@@ -77,8 +77,8 @@ def test_the_address_that_responds_is_used_and_the_other_one_is_reported(
     assert answers == [(LIVE, 0)], "nobody waits for the other one"
     found = diagnosis.check_port("ex1", port, "WinRM", timeout=0.3)
     assert found.result == "warning"
-    assert (DEAD in found.seen) is True
-    assert (LIVE in found.seen) is False
+    assert DEAD in found.seen
+    assert LIVE not in found.seen
     assert diagnosis.check_port(DEAD, port, "WinRM", timeout=0.3).result == "failed"
 
 

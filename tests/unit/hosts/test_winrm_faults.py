@@ -41,7 +41,8 @@ BY_WMI = """<p:MSFT_WmiError xmlns:p="http://schemas.dmtf.org/wbem/wscim/1/cim-s
 def test_number_and_sentence(error: Exception, number: int, sentence: str) -> None:
     found = translate(error, Endpoint("127.0.0.1"), "n1", may_have_run=True)
     assert isinstance(found, Unreachable)
-    assert (fault_code(found), found.message.rpartition(", ")[2]) == (number, sentence)
+    assert fault_code(found) == number
+    assert found.message.rpartition(", ")[2] == sentence
     assert parse_wmi_error(error) == (None if number in NOT_EXECUTED else (number, f"error {number}, {sentence}"))
 
 

@@ -99,7 +99,8 @@ def test_a_named_server_is_refused_unless_a_check_is_left_out(dag: Dag, spoil: A
     dag.server("EX3").max_preferred, dag.server("EX3").version = None if spoil else 1, OLDER
     with pytest.raises(Problem, match=text):
         move(dag, "DB02", "EX3")
-    assert (database(dag).server, database(dag).mounted) == ("EX2", True)
+    assert database(dag).server == "EX2"
+    assert database(dag).mounted is True
     assert move(dag, "DB02", "EX3", switch) >= 12
     assert database(dag).server == "EX3"
 
@@ -117,7 +118,8 @@ def test_where_none_fits_the_database_stays_and_every_copy_has_its_reason(dag: D
         move(dag)
     assert "EX1:\nThe auto activation policy of server 'EX1' is 'Blocked'" in caught.value.text
     assert "EX3:\nDatabase copy 'DB02' on server 'EX3' is in the following state: 'Suspended'" in caught.value.text
-    assert (database(dag).server, database(dag).mounted) == ("EX2", True)
+    assert database(dag).server == "EX2"
+    assert database(dag).mounted is True
     with pytest.raises(Problem, match="only one copy"):
         move(dag, "Archive")
 

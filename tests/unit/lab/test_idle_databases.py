@@ -69,7 +69,8 @@ def test_a_restart_mounts_none_that_was_dismounted(shell: Shell, name: str) -> N
 
 def test_a_switchover_takes_it_along_as_it_is(shell: Shell) -> None:
     shell("Move-ActiveMailboxDatabase", Server="ex1", Confirm=False)
-    assert (found(shell, "OLD02").server, found(shell, "OLD02").mounted) == ("EX2", False)
+    assert found(shell, "OLD02").server == "EX2"
+    assert found(shell, "OLD02").mounted is False
     # Unlike a database in use, a dismounted one need not be moved back by the run.
     shell.organization.dags["DAG1"].moves_home_every = None
     for host in ("ex1", "ex2"):

@@ -75,7 +75,7 @@ def test_the_same_by_wmic() -> None:
     assert [text for text in made.lines(line) if text] == ["Name=Spooler"]
     assert [text for text in made.lines(line) if text] == ["Name=Spooler", "State=Running"]
     refused = console("Win32_Service", "refused").run(line)
-    assert ("Access denied" in refused.stderr) is True
+    assert "Access denied" in refused.stderr
     assert refused.stdout == ""
     assert "No Instance" in console("Win32_Service", "missing").run(line).stderr
 
@@ -102,7 +102,7 @@ def test_a_key_of_the_registry() -> None:
         made = console(KEY.replace("HKLM", "HKEY_LOCAL_MACHINE").upper(), do)
         result = made.run(f'reg query "{KEY}"')
         assert result.exit_code == 1
-        assert (said in result.stderr) is True
+        assert said in result.stderr
         assert result.stdout == ""
         assert made.code(f'reg query "{KEY}"') == 0
 
@@ -119,7 +119,9 @@ def test_a_key_of_the_registry() -> None:
 def test_a_program(do: str, more: dict[str, Any], code: int, out: str, err: str) -> None:
     made = console("sc.exe", do, **more)
     result = made.run("sc query Spooler")
-    assert (result.exit_code, result.stdout.strip(), result.stderr.strip()) == (code, out, err)
+    assert result.exit_code == code
+    assert result.stdout.strip() == out
+    assert result.stderr.strip() == err
     assert "RUNNING" in made.out("sc query Spooler")
 
 
@@ -127,7 +129,7 @@ def test_a_program_with_another_exit_code() -> None:
     made = console("sc.exe", "exit", code=1722)
     result = made.run("sc stop Spooler")
     assert result.exit_code == 1722
-    assert ("STOP_PENDING" in result.stdout) is True
+    assert "STOP_PENDING" in result.stdout
 
 
 def test_only_since_the_restart() -> None:

@@ -132,7 +132,7 @@ def test_inheritance_is_cut_off_and_comes_back(today: Console) -> None:
 def test_what_is_wrong_is_said(today: Console, line: str, code: int, said: str) -> None:
     result = today.run(line)
     assert result.exit_code == code
-    assert (said in result.stderr) is True
+    assert said in result.stderr
 
 
 def test_an_owner_is_set(today: Console, scanner: Console) -> None:

@@ -136,7 +136,7 @@ def test_a_service_refuses_to_stop_whoever_asks(
     assert console.run("sc stop Spooler").stdout.replace("\r\n", "\n").startswith(by_sc)
     result = console.run("net stop Spooler")
     assert result.exit_code == 2
-    assert (by_net in result.stderr) is True
+    assert by_net in result.stderr
     assert console.code("sc config Spooler start= disabled") == configured
     service = console.host.services["Spooler"]
     assert service.state == "running"

@@ -37,7 +37,8 @@ def test_its_own_place_goes_first() -> None:
     found = book(
         {"program": READ.format(BESIDE), "output": ["left"]}, {"program": READ.format(INSIDE), "output": ["now"]}
     )
-    assert (said(found, READ.format(BESIDE)), said(found, READ.format(INSIDE))) == ("left", "now")
+    assert said(found, READ.format(BESIDE)) == "left"
+    assert said(found, READ.format(INSIDE)) == "now"
 
 
 def test_files_that_wmi_is_asked_for() -> None:

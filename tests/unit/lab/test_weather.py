@@ -105,7 +105,8 @@ def test_a_client_without_the_cookie_finds_no_shell(lab: Lab, monkeypatch: pytes
     with to_shell(lab) as shell:
         shell.ask("Get-ExchangeServer")
         user = f"{lab.world.prefix}\\exsetup"
-        assert (first.shells.open_shells(user), second.shells.open_shells(user)) == (0, 1)
+        assert first.shells.open_shells(user) == 0
+        assert second.shells.open_shells(user) == 1
         monkeypatch.setattr(Cookies, "take", lambda self, answer: None)
     with to_shell(lab) as shell, pytest.raises(Unreachable, match="shell was not found") as lost:
         shell.ask("Get-ExchangeServer")

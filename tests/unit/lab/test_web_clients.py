@@ -83,7 +83,8 @@ def test_a_deleted_certificate_kills_the_back_end_with_the_next_restart(lost: bo
             found: list[str] = lab.world.referee.report()["final"]["ex1"]["protocols_down"]
             return found
 
-        assert (ask(), dead()) == (401, [])
+        assert ask() == 401
+        assert dead() == []
         host.shutdown()
         lab.world.clock.sleep(1800)
         assert ask() == 500

@@ -157,7 +157,9 @@ def test_a_pool_answers_for_its_runspaces(site: Site) -> None:
     with pool(site, min_runspaces=1, max_runspaces=3) as opened:
         assert opened.get_available_runspaces() == 3
         opened.min_runspaces, opened.max_runspaces = 2, 5
-        assert (opened.min_runspaces, opened.max_runspaces, opened.get_available_runspaces()) == (2, 5, 5)
+        assert opened.min_runspaces == 2
+        assert opened.max_runspaces == 5
+        assert opened.get_available_runspaces() == 5
         opened.reset_runspace_state()
         opened.exchange_keys()
         servers, databases = (
@@ -165,7 +167,8 @@ def test_a_pool_answers_for_its_runspaces(site: Site) -> None:
         )
         servers.begin_invoke()
         databases.begin_invoke()
-        assert (len(databases.end_invoke()), len(servers.end_invoke())) == (2, 3)
+        assert len(databases.end_invoke()) == 2
+        assert len(servers.end_invoke()) == 3
 
 
 def test_an_idle_pool_holds_the_question(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:

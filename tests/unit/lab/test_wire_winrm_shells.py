@@ -67,7 +67,8 @@ def test_a_command_that_waits_times_out_and_can_be_ended(lab: Lab) -> None:
         process.begin_invoke()
         with pytest.raises(WSManFaultError) as caught:
             opened.receive("stdout stderr", process.id, timeout=5)
-        assert (caught.value.code, caught.value.reason.split(" ")[0]) == (2150858793, "The")
+        assert caught.value.code == 2150858793
+        assert caught.value.reason.split(" ")[0] == "The"
         process.signal(SignalCode.CTRL_C)
         process.end_invoke()
         assert process.rc == 0xC000013A

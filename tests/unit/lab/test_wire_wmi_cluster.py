@@ -76,7 +76,8 @@ def test_the_majority(client: WSMan, lab: Lab) -> None:
         lab.world.hosts["mbx3"].crash(comes_back=False)
         lab.world.clock.sleep(30)
     # if two nodes are left without a witness, only one of them has a vote
-    assert (lost("MBX1"), lost("MBX2")) == ("true", "false")
+    assert lost("MBX1") == "true"
+    assert lost("MBX2") == "false"
 
 
 def test_the_core_group(client: WSMan, lab: Lab) -> None:

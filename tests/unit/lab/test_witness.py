@@ -114,7 +114,8 @@ def test_a_crash_takes_the_mailboxes_with_it(name: str, lost: str, reported: str
     before = estate.world.referee.report()["final"]
     with estate.world.clock.lock:
         estate.world.hosts["a"].crash(comes_back=False)
-    assert (estate.witness.state("a"), estate.witness.serves("a")) == ("down", set())
+    assert estate.witness.state("a") == "down"
+    assert estate.witness.serves("a") == set()
     assert estate.without_mail() == {lost: "offline"}
     assert reported_without_mail(before, estate.witness) == [reported]
 
@@ -124,14 +125,16 @@ def test_a_paused_member_is_out_of_service_while_its_users_have_mail() -> None:
     with estate.world.clock.lock:
         estate.world.failover["DAG1"].pause(estate.world.hosts["b"])
     assert [lack.kind for lack in estate.witness.lacks("b")] == ["node"]
-    assert (estate.witness.state("b"), estate.without_mail()) == ("out_of_service", {})
+    assert estate.witness.state("b") == "out_of_service"
+    assert estate.without_mail() == {}
 
 
 def test_a_protocol_is_lost_with_its_last_server() -> None:
     estate = Estate("dag")
     witness = estate.witness
     estate.ask("a", "MapiProxy", "HealthAPI")
-    assert (witness.state("a"), witness.clients("a")["mapi"]) == ("in_service", "by_health")
+    assert witness.state("a") == "in_service"
+    assert witness.clients("a")["mapi"] == "by_health"
     assert witness.unserved("a") == set()
     estate.ask("b", "ServerWideOffline", "Maintenance")
     assert (witness.state("b"), witness.unserved("b"), estate.without_mail()) == ("out_of_service", {"mapi"}, {})
@@ -141,5 +144,6 @@ def test_a_member_that_is_out_of_its_pool_serves_no_clients() -> None:
     estate = Estate("front-ends")
     with estate.world.clock.lock:
         estate.world.balancing.stop(estate.world.balancing.sets["web"].members[0])
-    assert (estate.witness.state("a"), estate.witness.serves("a")) == ("out_of_service", {"smtp"})
+    assert estate.witness.state("a") == "out_of_service"
+    assert estate.witness.serves("a") == {"smtp"}
     assert (estate.witness.partners("a"), estate.witness.unserved("a")) == (["b"], set())

@@ -94,7 +94,8 @@ def test_jump_goes_to_the_next_event_or_a_minute_on() -> None:
     seen: list[float] = []
     clock.after(200, lambda: seen.append(clock.now()))
     clock.jump()
-    assert (seen, clock.now()) == ([1200], 1200)
+    assert seen == [1200]
+    assert clock.now() == 1200
     clock.jump()
     assert clock.now() == 1260
 
@@ -364,13 +365,16 @@ def test_time_stands_still_until_everybody_who_is_at_work_waits() -> None:
     clock.working = lambda waiting: clients - waiting
     long = Client(clock, 1800)
     long.join(0.1)
-    assert (long.is_alive(), clock.now()) == (True, START)
+    assert long.is_alive() is True
+    assert clock.now() == START
     # The other client continues first, and while it works the first one still waits.
     short = Client(clock, 60)
     short.join(600)
-    assert (short.went_on, long.is_alive()) == (START + 60, True)
+    assert short.went_on == START + 60
+    assert long.is_alive() is True
     long.join(0.1)
-    assert (long.is_alive(), clock.now()) == (True, START + 60)
+    assert long.is_alive() is True
+    assert clock.now() == START + 60
     clients = 1
     long.join(600)
     assert long.went_on == START + 1800
@@ -412,4 +416,5 @@ def test_a_program_that_nobody_awaits_does_not_end_a_jump(awaited: bool, ended: 
     clock.at(START + 30, lambda: clock.spawn(lambda: ran.append(clock.time), awaited=awaited), awaited=False)
     clock.after(200, lambda: None)
     clock.jump()
-    assert (ran, clock.now()) == ([START + 30], START + ended)
+    assert ran == [START + 30]
+    assert clock.now() == START + ended

@@ -74,7 +74,7 @@ def test_the_upgrade_is_refused_where_it_cannot_succeed(ready: World) -> None:
     rest(ready, cluster.quorum_group)
     code, reason = upgrade(ready)
     assert code == WRONG_STATE
-    assert ("Transaction" in reason) is True
+    assert "Transaction" in reason
     assert level(ready)[0] == 1
 
 

@@ -81,10 +81,10 @@ def test_exported_and_unchanged(options: dict[str, Any], policy: dict[str, Any])
     compared = act(options, "compared")
     assert compared["failed"] is False
     assert compared["differences"] == []
-    assert ("due" in compared) is False
+    assert "due" not in compared
     assert result["before"] == {"exported": False}
     assert result["after"] == {"exported": True}
-    assert ("due" in result) is False
+    assert "due" not in result
     assert not compared["changed"]
     assert act(options, "compared", step=STEP)["changed"]
     back.unlink()

@@ -76,7 +76,7 @@ def test_the_command_upgrades_it(server: LabSession) -> None:
     assert result["connector"]["version"] == "6.5.7638.0"
     assert result["before"] == {"due": True}
     assert result["restart_required"] is False
-    assert ("due" in result) is False
+    assert "due" not in result
 
 
 def test_an_operator_upgrades_it(server: LabSession, capsys: pytest.CaptureFixture[str]) -> None:
@@ -255,7 +255,8 @@ def test_a_missing_setup_is_unpacked_from_the_service_pack(server: LabSession, t
 
     result = adc_upgrade(server, catalogue=catalogue)
 
-    assert (result["failed"], setups(server.world)) == (False, 1), result["msg"]
+    assert result["failed"] is False, result["msg"]
+    assert setups(server.world) == 1, result["msg"]
 
 
 @pytest.mark.release

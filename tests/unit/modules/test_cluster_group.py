@@ -215,7 +215,8 @@ def test_a_command_that_returns_early_is_followed_to_its_end(
     store_is_late(node.world, monkeypatch, state)
     cluster_returns_early(monkeypatch)
     result = cluster_group(node, name="EVS1", timeout=3600, **options)
-    assert (result["failed"], evs1(node)["state"]) == (False, state), result["msg"]
+    assert result["failed"] is False, result["msg"]
+    assert evs1(node)["state"] == state, result["msg"]
 
 
 @pytest.mark.ci

@@ -107,7 +107,9 @@ def test_a_failed_command_fails_the_task(node: LabSession, switch: str, before: 
     with failing(f"cluster {switch}"):
         result = cluster_owners(node, nodes=wanted)
 
-    assert (result["failed"], result["exit_code"], possible_owners(node)) == (True, 5, before)
+    assert result["failed"] is True
+    assert result["exit_code"] == 5
+    assert possible_owners(node) == before
 
 
 def test_check_mode_refuses_a_cluster_that_stops_between_its_readings(node: LabSession) -> None:

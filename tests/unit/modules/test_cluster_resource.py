@@ -92,7 +92,9 @@ def test_what_the_state_file_lists_as_offline_stays_so(node: LabSession) -> None
 
     result = cluster_resource(node, state="online")
 
-    assert (result["failed"], result["changed"], states(node)[smtp]) == (False, False, "offline")
+    assert result["failed"] is False
+    assert result["changed"] is False
+    assert states(node)[smtp] == "offline"
     cluster_resource(node, state="offline")
     assert cluster_resource(node, state="online", check_mode=True)["after"]["resources"][smtp] == "offline"
 
@@ -181,7 +183,9 @@ def test_a_failed_command_fails_the_task(node: LabSession, before: str, state: s
     with failing(f"cluster {switch}"):
         result = cluster_resource(node, state=state)
 
-    assert (result["failed"], result["exit_code"], states(node)[ATTENDANT]) == (True, 5, before)
+    assert result["failed"] is True
+    assert result["exit_code"] == 5
+    assert states(node)[ATTENDANT] == before
 
 
 @pytest.mark.release

@@ -36,7 +36,8 @@ def test_databases_move_where_they_are_named() -> None:
     wanted = [{"database": "db01", "to": "ex2"}, {"database": "DB03", "to": "EX2"}, {"database": "DB02", "to": "EX3"}]
     with estate() as lab:
         would = perform(lab, database_move, moves=wanted, check=True)
-        assert (would["changed"], active(lab)["DB01"]) == (True, "EX1"), would
+        assert would["changed"] is True, would
+        assert active(lab)["DB01"] == "EX1", would
         done = perform(lab, database_move, moves=wanted)
         assert done["failed"] is False, done
         assert done["msg"] == "2 databases switched over.", done

@@ -188,7 +188,7 @@ def test_a_host_without_a_cluster_service_has_no_quorum_to_keep() -> None:
         session = session_to(lab)
         result = run(ActionModule, {"reason": "test", "cluster_node": "EX1", "web_port": 0}, session)
         assert result["failed"] is False, result
-        assert (here.boot_time != started) is True, result
+        assert here.boot_time != started, result
 
 
 @both_timeouts
@@ -242,7 +242,8 @@ def test_a_vote_that_returns_late_is_waited_for() -> None:
 
         result = run(ActionModule, {"reason": "test", "only_check": True, "cluster_node": "EX1"}, session_to(lab))
 
-        assert (result["failed"], cluster.state(lab.world.hosts["ex3"])) == (False, "up")
+        assert result["failed"] is False
+        assert cluster.state(lab.world.hosts["ex3"]) == "up"
 
 
 def test_a_failed_shutdown_fails_the_task(server: LabSession) -> None:

@@ -43,7 +43,8 @@ def timed(lab: Lab, state: str, **options: Any) -> tuple[dict[str, Any], float]:
 def test_a_late_shell_is_waited_for_but_not_in_check_mode(lab: Lab) -> None:
     delays.refuse_shell(lab, "ex1", delays.for_minutes(lab, 5))
     assert perform(lab, "left", check=True)["failed"]
-    assert (perform(lab, "left")["failed"], server(lab).offline) == (False, False)
+    assert perform(lab, "left")["failed"] is False
+    assert server(lab).offline is False
 
 
 @pytest.mark.ci
@@ -51,7 +52,9 @@ def test_a_directory_error_hides_no_request_of_setup(lab: Lab) -> None:
     server(lab).ask("ServerWideOffline", "Functional", "Inactive")
     with delays.directory_away(lab, 2):
         result = perform(lab, "left")
-    assert (result["failed"], result["lifted"], server(lab).offline) == (False, ["ServerWideOffline"], False)
+    assert result["failed"] is False
+    assert result["lifted"] == ["ServerWideOffline"]
+    assert server(lab).offline is False
 
 
 @pytest.mark.release
@@ -66,7 +69,7 @@ def test_nothing_waits_before_the_snap_in(lab: Lab) -> None:
     delays.refuse_shell(lab, "ex1", lambda: True)
     _result, minutes = timed(lab, "left", snap_in=True)
     assert server(lab).offline is False
-    assert (minutes < 10) is True
+    assert minutes < 10
 
 
 @pytest.mark.ci
@@ -97,7 +100,7 @@ def test_a_stuck_message_does_not_get_the_timeout_of_services() -> None:
     with estate() as lab:
         result, minutes = timed(lab, "entered", hand_to=["ex9.contoso.example"], service_timeout=3600, timeout=60)
     assert result["messages_left"] == 3
-    assert (minutes < 10) is True
+    assert minutes < 10
 
 
 @pytest.mark.ci

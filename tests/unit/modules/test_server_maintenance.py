@@ -300,7 +300,9 @@ def test_a_database_has_to_be_mounted_again(mounts: bool) -> None:
         with nullcontext() if mounts else failing_cmdlet(lab.world, "Mount-Database"):
             result = perform(lab, "left")
 
-        assert (result["failed"], fault.left, server(lab).offline) == (not mounts, not mounts, False)
+        assert result["failed"] == (not mounts)
+        assert fault.left == (not mounts)
+        assert server(lab).offline is False
 
 
 @both_timeouts
@@ -465,7 +467,8 @@ def test_a_database_that_leaves_late_is_waited_for(seconds: int, in_time: bool) 
         with patch.object(group, "moving", move_later):
             result = modern.perform(lab, server_maintenance, state="entered")
 
-        assert (result["failed"], server(lab).offline) == (not in_time, in_time), result["msg"]
+        assert result["failed"] == (not in_time), result["msg"]
+        assert server(lab).offline == in_time, result["msg"]
         assert ("DB01 did not switch over" in result["msg"]) is not in_time
 
 
@@ -508,7 +511,8 @@ def test_a_node_that_stays_paused_fails_the_task_but_transports_mail() -> None:
         with denied(lab.world.failover["DAG1"], "resume"):
             result = modern.perform(lab, server_maintenance, state="left")
 
-        assert (lab.world.hosts["ex1"].service_running("MSExchangeTransport"), asked(lab)) == (True, {})
+        assert lab.world.hosts["ex1"].service_running("MSExchangeTransport") is True
+        assert asked(lab) == {}
         assert result["failed"]
         assert "cluster" in result["msg"]
         assert not modern.perform(lab, server_maintenance, state="left")["failed"]

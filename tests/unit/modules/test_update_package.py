@@ -229,7 +229,8 @@ def test_the_medium_of_a_cumulative_update_is_copied_on_request(tmp_path: Path, 
         }
         result = on(session_to(lab), ActionModule, task)
     assert not result["failed"], result["msg"]
-    assert (result["changed"], result["package"]["path"].startswith("C:")) == (True, copy_medium)
+    assert result["changed"] is True
+    assert result["package"]["path"].startswith("C:") == copy_medium
 
 
 @pytest.mark.release

@@ -149,7 +149,8 @@ def test_without_its_upgrade_it_goes_online_on_the_fallback_node(node: LabSessio
 
     assert cluster_commands(node)[0] == 'cluster group "EVS1" /moveto:"N2"'
     assert result["changed"]
-    assert (evs1(node).owner, evs1(node).state) == ("N2", "online")
+    assert evs1(node).owner == "N2"
+    assert evs1(node).state == "online"
     assert virtual_server(node, task, state="verified", timeout=10)["failed"], "the directory still shows SP1"
     assert [event["event"] for event in result["events"]] == ["moved", "online"]
     assert result["before"]["owner"] == "N1"
@@ -338,7 +339,8 @@ def test_a_command_that_returns_early_is_followed_to_its_end(
     store_is_late(node.world, monkeypatch, "online")
     cluster_returns_early(monkeypatch)
     result = virtual_server(node, task, state="serving", fallback_node="N2")
-    assert (result["failed"], evs1(node).state) == (False, "online"), result["msg"]
+    assert result["failed"] is False, result["msg"]
+    assert evs1(node).state == "online", result["msg"]
 
 
 @pytest.mark.release
@@ -365,7 +367,9 @@ def test_exit_code_0_without_an_effect_fails_the_task(
 def test_a_move_that_was_lost_is_repeated(node: LabSession, task: dict[str, Any]) -> None:
     with losing("/moveto", 1, arrives=False) as sent:
         result = virtual_server(node, task, state="serving", fallback_node="N2")
-    assert (result["failed"], len(sent), evs1(node).owner) == (False, 2, "N2")
+    assert result["failed"] is False
+    assert len(sent) == 2
+    assert evs1(node).owner == "N2"
 
 
 @pytest.mark.release
@@ -376,7 +380,9 @@ def test_a_rerun_waits_for_the_group_that_is_coming_online(
     store_is_late(node.world, monkeypatch, "online")
     assert virtual_server(node, task, state="serving", timeout=30)["failed"]
     result = virtual_server(node, task, state="serving")
-    assert (result["failed"], result["changed"], evs1(node).state) == (False, False, "online")
+    assert result["failed"] is False
+    assert result["changed"] is False
+    assert evs1(node).state == "online"
 
 
 @pytest.fixture

@@ -55,7 +55,7 @@ def test_a_protocol_that_was_healthy_before_must_be_healthy_again(lab: Lab) -> N
     # It was so before the update, which is therefore not to blame.
     good = on(lab, before={**WELL, "owa": "500 Internal Server Error"})
     assert good["failed"] is False
-    assert ("owa" in good["pages"]) is False
+    assert "owa" not in good["pages"]
 
 
 def test_a_port_that_is_not_reached_stops_nothing(lab: Lab) -> None:

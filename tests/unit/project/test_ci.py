@@ -52,13 +52,15 @@ def test_the_oldest_tested_ansible_core_is_the_oldest_supported_one() -> None:
 
 def test_targets_that_pass_end_with_zero(tmp_path: Path) -> None:
     done = run_targets(tmp_path, "good", "better")
-    assert (done.returncode, done.stdout.splitlines()[-1]) == (0, "2 passed, 0 failed")
+    assert done.returncode == 0
+    assert done.stdout.splitlines()[-1] == "2 passed, 0 failed"
 
 
 @pytest.mark.parametrize("lanes", [("bad good", "better"), ("good", "better bad"), ("good better", "missing")])
 def test_one_failed_target_fails_the_check_and_the_others_still_run(tmp_path: Path, lanes: tuple[str, str]) -> None:
     done = run_targets(tmp_path, *lanes)
-    assert (done.returncode, done.stdout.splitlines()[-1]) == (1, "2 passed, 1 failed")
+    assert done.returncode == 1
+    assert done.stdout.splitlines()[-1] == "2 passed, 1 failed"
     assert ("No rule to make target" if "missing" in lanes else "the reason") in done.stdout
     assert sorted(path.stem for path in tmp_path.glob("*.ran")) == ["better", "good"]
 

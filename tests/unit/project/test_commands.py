@@ -76,7 +76,8 @@ def test_plain_pytest_finds_the_collection() -> None:
 )
 def test_a_command_runs_its_own_tests(tmp_path: Path, argument: str, ran: str) -> None:
     done = run_tests(tmp_path, TESTS, argument)
-    assert (done.returncode, sorted(re.findall(r"<(\w)>", done.stdout))) == (0, list(ran)), done.stdout + done.stderr
+    assert done.returncode == 0, done.stdout + done.stderr
+    assert sorted(re.findall(r"<(\w)>", done.stdout)) == list(ran), done.stdout + done.stderr
 
 
 @pytest.mark.parametrize(
@@ -88,7 +89,7 @@ def test_no_table_drops_out_of_the_release_check(tmp_path: Path, rows: str, erro
     )
     done = run_tests(tmp_path, text)
     assert done.returncode == 2, done.stdout
-    assert (error in done.stdout) is True, done.stdout
+    assert error in done.stdout, done.stdout
 
 
 def test_the_seed_gives_the_order_and_a_large_table_does_not_crowd_out_a_small_one() -> None:

@@ -48,7 +48,8 @@ def test_an_old_python_reads_what_comes_first(first: str) -> None:
 @pytest.mark.parametrize("playbook", ["begin", "apply"])
 def test_a_playbook_says_it(tmp_path: Path, playbook: str) -> None:
     status, text = said(tmp_path, PLAYBOOK.format(OLD_PYTHON), f"mailops.exchange.{playbook}")
-    assert (status, text.splitlines()[0]) == (1, f"This needs Python 3.11 or newer; this is 3.9 ({sys.executable}).")
+    assert status == 1
+    assert text.splitlines()[0] == f"This needs Python 3.11 or newer; this is 3.9 ({sys.executable})."
     assert "python3.12 -m venv" in text
     assert len(text.splitlines()) == 3
 

@@ -77,22 +77,27 @@ def test_after_a_late_repair_ci_has_to_pass_again(clone: Path) -> None:
     commits = dict(re.findall(r"^(\S+) +passed on (\w+)$", done.stdout, re.MULTILINE))
     assert commits["year"] == first != commits["ci"] == commits["lab-dags"]
     assert check(clone, "--status").returncode == 0
-    assert (WHOLE in done.stdout) is False
+    assert WHOLE not in done.stdout
     git(clone, "checkout", "--quiet", first)
     assert check(clone, "--status").stdout.endswith('PARTS="ci lab-dags"\n')
 
 
 def test_a_failed_part_fails_the_check_and_is_the_only_one_to_run_again(clone: Path) -> None:
     done = check(clone, FAILS="import")
-    assert (done.returncode, results(done.stdout)["import"], results(done.stdout)["ci"]) == (1, "FAILED", "passed")
+    assert done.returncode == 1
+    assert results(done.stdout)["import"] == "FAILED"
+    assert results(done.stdout)["ci"] == "passed"
     assert WHOLE not in done.stdout
     again = check(clone)
-    assert (again.returncode, results(again.stdout), WHOLE in again.stdout) == (0, {"import": "passed"}, True)
+    assert again.returncode == 0
+    assert results(again.stdout) == {"import": "passed"}
+    assert WHOLE in again.stdout
 
 
 def test_some_parts_are_not_the_whole_check(clone: Path) -> None:
     done = check(clone, "year", "import")
-    assert (done.returncode, list(results(done.stdout))) == (0, ["year", "import"])
+    assert done.returncode == 0
+    assert list(results(done.stdout)) == ["year", "import"]
     assert "has not passed yet" in done.stdout.splitlines()[-1]
 
 
@@ -117,7 +122,7 @@ def test_clones_share_the_answers_of_the_last_release_while_the_lab_is_the_same(
 def test_files_that_differ_from_the_commit_do_not_count(clone: Path) -> None:
     changed_meanwhile = check(clone, EDITS="year")
     assert changed_meanwhile.returncode == 1
-    assert (WHOLE in changed_meanwhile.stdout) is False
+    assert WHOLE not in changed_meanwhile.stdout
     changed_before = check(clone)
     assert changed_before.returncode == 2
     assert changed_before.stdout == ""
@@ -125,7 +130,9 @@ def test_files_that_differ_from_the_commit_do_not_count(clone: Path) -> None:
 
 def test_an_unknown_part_and_a_shorter_year_are_refused(clone: Path) -> None:
     for word, done in {"yaer": check(clone, "yaer"), "MONTHS": check(clone, MONTHS="1")}.items():
-        assert (done.returncode, done.stdout, done.stderr.split()[0]) == (2, "", word)
+        assert done.returncode == 2
+        assert done.stdout == ""
+        assert done.stderr.split()[0] == word
 
 
 def test_a_release_is_not_its_own_last_release(tmp_path: Path) -> None:

@@ -52,7 +52,8 @@ def disk(monkeypatch: pytest.MonkeyPatch) -> Disk:
 def test_the_folder_is_created_with_its_parents(tmp_path: Path) -> None:
     folder = RecordFolder(str(tmp_path / "a" / "b"))
     folder.write(FILES)
-    assert (folder.complete, folder.describe_location()) == (True, str(tmp_path / "a" / "b" / "record.html"))
+    assert folder.complete is True
+    assert folder.describe_location() == str(tmp_path / "a" / "b" / "record.html")
     assert sorted(path.name for path in (tmp_path / "a" / "b").iterdir()) == ["record.html", "record.json"]
 
 

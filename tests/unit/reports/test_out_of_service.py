@@ -125,7 +125,8 @@ def test_a_run_that_is_refused_before_it_reads_a_server_repeats_the_last_record(
     record = Record(LATER, out_of_service_since={"s1": AT})
     record.task_failed("", "mailops_exchange_canery is not known", refusal=True)
     record.run_finished(LATER)
-    assert (record.to_dict()["outcome"], record.to_dict()["out_of_service"]) == ("refused", {"s1": AT})
+    assert record.to_dict()["outcome"] == "refused"
+    assert record.to_dict()["out_of_service"] == {"s1": AT}
     assert summary(record.to_dict(), "record.html")[2].startswith("  OUT OF SERVICE: s1 since ")
 
 

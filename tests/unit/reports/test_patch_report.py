@@ -159,10 +159,8 @@ def test_a_missing_update_is_listed_by_its_searchable_name() -> None:
         "ExchangeSubscriptionEdition-KB5133453-x64-en.exe, https://support.microsoft.com/help/5133453)"
         in (found["new"]["to_get"])
     )
-    assert (found["last"]["state"], describe_verdict(found["last"])) == (
-        "current",
-        "is patched, and gets no more updates.",
-    )
+    assert found["last"]["state"] == "current"
+    assert describe_verdict(found["last"]) == "is patched, and gets no more updates."
     assert "updates needed a paid contract" in found["late"]["to_get"]
     assert "Exchange2019-KB5066367-x64-en.exe" in found["bare"]["to_get"].partition("The last public one")[2]
     assert any("nothing (no more updates)" in line for line in table(list(found.values())))

@@ -277,7 +277,9 @@ def test_the_last_stage_shows_the_pilot(plan):
     (first,), (second,) = plan["waves"]
     pilot = stage(plan, first, 0)
     for last in (stage(plan, second, DAY, pilot), rerun(plan, pilot, start=DAY, resumes=False).to_dict()):
-        assert (last["outcome"], earlier_starts(last), last["missing_before"]) == ("done", [0], None)
+        assert last["outcome"] == "done"
+        assert earlier_starts(last) == [0]
+        assert last["missing_before"] is None
         assert last["closing"]["servers"][first]["away"] == pilot["closing"]["servers"][first]["away"] > 0
         assert f"Restore a setting of {first}." in render(last)
         assert sum("Mail flow" in task for task in last["due"]) == 1

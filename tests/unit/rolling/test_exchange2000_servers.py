@@ -26,7 +26,7 @@ def test_b1_a_server_by_itself() -> None:
     assert steps == ["install_update", "restart_host", "verify_host", "note_backup_due"]
     verified = turn["steps"][2]
     assert verified["seconds"] == 5 + 30 * 60
-    assert ("upgrades" in verified) is False
+    assert "upgrades" not in verified
     assert "the run waits until the store has upgraded its databases" in verified["reason"]
     times = make_schedule(plan, {SP3_2000["id"]: 30})["steps"][verified["index"]]
     assert times["to"] - times["from"] == 5 + 30 * 60

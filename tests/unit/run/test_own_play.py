@@ -45,7 +45,7 @@ def refusal(batches: str, strategy: str = "linear", *, done: str = "fe1 fe2", pl
 )
 def test_a_play_is_refused_for_its_first_mistake(batches: str, strategy: str, done: str, words: str) -> None:
     text = refusal(batches, strategy, done=done)
-    assert (words in text) is True
+    assert words in text
     assert bool(text) == bool(words)
 
 
@@ -88,5 +88,5 @@ def test_batches_are_those_of_ansible(serial: Any, sizes: list[int]) -> None:
 )
 def test_the_keyword_order_is_refused_if_it_can_break_the_order_of_the_plan(hosts: str, order: str, words: str) -> None:
     text = order_refusal(PLAN, hosts.split(), order)
-    assert (words in text) is True
+    assert words in text
     assert bool(text) == bool(words)

@@ -59,7 +59,7 @@ def test_the_way_back(case: str) -> None:
     now, before, installed, word, untouched, restarts = CASES[case]
     way = decide_way_back(now, "failure", before=before, installed=installed)
     assert bool(way["stays"]) == bool(word)
-    assert (word in way["stays"]) is True
+    assert word in way["stays"]
     assert way["untouched"] == untouched
     assert way["restarts"] == restarts
 

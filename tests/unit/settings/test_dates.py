@@ -133,7 +133,8 @@ def test_every_spelling_is_read_as_meant_and_printed_as_understood(
         tzinfo=zone if offset else None,
     )
     moment = dates.read(at.replace(tzinfo=zone).strftime(f"{day}{between}{clock}{offset}"))
-    assert (moment.at.isoformat(), moment.whole_day) == (meant.isoformat(), False)
+    assert moment.at.isoformat() == meant.isoformat()
+    assert moment.whole_day is False
     assert str(moment).startswith(f"{meant:%Y-%m-%d %H:%M}")
     assert dates.read(str(moment)) == moment
 

@@ -49,4 +49,5 @@ def test_cmdlets_are_asked_of_the_servers_that_have_them() -> None:
 def test_run_once_queries_use_the_account_of_a_reachable_server() -> None:
     older, edge, today = {"build": 7638}, {"build": "15.2.1748.24", "role": "edge"}, {"build": "15.2.1748.24"}
     found = {"a": None, "b": {"exchange": older}, "c": {"exchange": edge}, "d": {"exchange": today}}
-    assert (shell_host(found, "a"), shell_host({"a": {"unreachable": "gone"}}, "a")) == ("d", "a")
+    assert shell_host(found, "a") == "d"
+    assert shell_host({"a": {"unreachable": "gone"}}, "a") == "a"

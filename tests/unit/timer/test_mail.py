@@ -248,7 +248,7 @@ def test_without_the_callback_nobody_is_told_that_nothing_has_changed(mail_of):
 def test_the_catalogue_has_no_record(mail_of):
     mail = mail_of("catalogue", 0, {}, "builds.yml was written\n", has_begun=False, location="")
     assert mail.subject == "Microsoft's list of builds was read"
-    assert ("builds.yml was written" in mail.body) is True
+    assert "builds.yml was written" in mail.body
 
 
 def test_a_long_output_is_cut_and_says_so(mail_of, monkeypatch):
@@ -259,7 +259,8 @@ def test_a_long_output_is_cut_and_says_so(mail_of, monkeypatch):
 
 def test_a_playbook_that_a_custom_task_starts_does_not_get_the_folder(tmp_path, monkeypatch):
     monkeypatch.setenv(run_folder.VARIABLE, str(tmp_path))
-    assert (bool(RunFolder.claim()), RunFolder.claim()) == (True, None)
+    assert RunFolder.claim()
+    assert RunFolder.claim() is None
 
 
 def test_a_mail_that_is_too_large_is_sent_without_attachments_and_fails_the_unit(tmp_path, monkeypatch, capsys):

@@ -151,4 +151,4 @@ def test_every_package_that_is_installed_is_looked_at() -> None:
     view = replace(view, updates=[{**each, "package": known.get(each["id"], {})} for each in view.updates])
     (row,) = packages_and_levels.package(view)
     assert row.result == "failed"
-    assert ("the package is damaged" in row.observed) is True
+    assert "the package is damaged" in row.observed

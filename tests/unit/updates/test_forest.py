@@ -107,10 +107,8 @@ def test_a_hybrid_organisation_gives_the_settings_of_exchange_online() -> None:
 
 def test_nothing_is_left_when_every_controller_shows_it() -> None:
     shown = found(controller("dc1", NEW), controller("dc2", (17003, 16763, 13244)))
-    assert (find_pending_preparation(UPDATE, complete(shown)), lagging_controllers(UPDATE, complete(shown))) == (
-        None,
-        {},
-    )
+    assert find_pending_preparation(UPDATE, complete(shown)) is None
+    assert lagging_controllers(UPDATE, complete(shown)) == {}
     assert find_pending_preparation(UPDATE, complete(UPDATE["directory"])) is None, "one that was asked alone"
 
 

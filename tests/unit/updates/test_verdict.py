@@ -211,9 +211,9 @@ def test_whatever_fails_verify_shows_in_a_verdict(other, checks, verdicts):
 def test_the_advice_for_a_server_names_no_playbook(offer, launch, words):
     (row,) = rows_of({"ex1": se(offer)}, [NEWEST, WINDOWS])
     text = advise_on_server(row, launch, has_steps=offer is CU)
-    assert (words in text) is True
+    assert words in text
     assert bool(text) == bool(words)
-    assert ("apply" in text) is False
+    assert "apply" not in text
 
 
 @pytest.mark.parametrize(("path", "codes"), [("packages/su.msp", ["specified"]), (None, ["specified", "offered"])])

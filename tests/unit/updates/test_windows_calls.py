@@ -138,7 +138,7 @@ def test_what_follows_each_result(goal: str, case: str) -> None:
     for result, follows in results:
         assert calls.evaluate_result(result, SELECTION, result.get("marks", ())) == follows
     assert calls.installed == read_articles(installed)
-    assert (problem in calls.problem) is True
+    assert problem in calls.problem
     assert bool(calls.problem) == bool(problem)
     assert bool(calls.remedy) == bool(problem)
 

@@ -82,7 +82,8 @@ def test_a_number_or_a_title_rejects_an_update_or_accepts_it_in_any_category(ent
 
 @pytest.mark.parametrize("entry", ["cumulative", r"^\d{4}-10", "KB51266..$", r"(?<month>\d+) (?i)cumul"])
 def test_a_pattern_works_within_the_categories(entry: str) -> None:
-    assert (reason(result(), reject=[entry]), reason(result(), accept=[entry])) == ("rejected", "")
+    assert reason(result(), reject=[entry]) == "rejected"
+    assert reason(result(), accept=[entry]) == ""
     assert reason(result(category="Updates"), accept=[entry]) == "category"
 
 

@@ -46,4 +46,5 @@ def test_the_questions_are_those_of_the_surveys():
 
 @pytest.mark.parametrize("name", ['a" & b "', "%PATH%", "$(b)", "a\nb", "a\\", "a\u201d"])
 def test_a_name_that_a_shell_would_interpret_is_not_offered_for_copying(name):
-    assert (windows_name(name), windows_name("R&D Città")) == ('"ITS NAME"', '"R&D Città"')
+    assert windows_name(name) == '"ITS NAME"'
+    assert windows_name("R&D Città") == '"R&D Città"'

@@ -39,12 +39,11 @@ def test_a_health_page_without_an_answer(monkeypatch):
 
 def test_the_parts_that_a_shorter_output_leaves_out():
     unreachable = repeated_parts.not_reachable("timed out")
-    assert (unreachable, repeated_parts.only_cause(unreachable)) == (
-        "The host is not reachable: timed out",
-        "timed out",
-    )
+    assert unreachable == "The host is not reachable: timed out"
+    assert repeated_parts.only_cause(unreachable) == "timed out"
     several = repeated_parts.with_first_problem("2 failed.", "clock")
-    assert (several, repeated_parts.without_first_problem(several)) == ("2 failed. The first: clock", "2 failed.")
+    assert several == "2 failed. The first: clock"
+    assert repeated_parts.without_first_problem(several) == "2 failed."
 
 
 def test_an_expected_value_continues_the_sentence_of_its_problem():

@@ -118,4 +118,6 @@ def test_the_answers_of_a_killed_run_are_removed_by_the_next(tmp_path: Path) -> 
         with fault_at(lab, at_command("mbx1", "/UnattendFile")(lab), "kill"):
             assert lab.run().killed
         assert host.files.exists(copy)
-        assert (lab.run().outcome, host.service_pack, host.files.exists(copy)) == ("done", 2, False)
+        assert lab.run().outcome == "done"
+        assert host.service_pack == 2
+        assert host.files.exists(copy) is False

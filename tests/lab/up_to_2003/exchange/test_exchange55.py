@@ -105,7 +105,8 @@ def test_an_optimizer_is_due_once_the_service_pack_is_there(tmp_path: Path) -> N
             note = read_optimizer_state(session) or {}
             found = read_exchange(session)
         # The run was interrupted before its service pack, which the next run may not include.
-        assert (note["optimizer"], observed(lab)["optimizer"]) == ("due", None)
+        assert note["optimizer"] == "due"
+        assert observed(lab)["optimizer"] is None
         assert optimizer_due(note, {**found, "service_pack": 4, "build": 2653}) == "due"
         assert optimizer_due({**note, "optimizer": "begun"}, found) == "begun"
         with opened(lab) as session:

@@ -310,7 +310,8 @@ def test_files_of_an_earlier_release_are_used_if_no_other_account_can_write_them
             assert read_json(session, "services.json") == {"SNMP": {}}
             remove_json(session, "services.json")
             assert owners.read_state_file(session) == owners.make_state_file({"EVS1": "N1"})
-            assert (owners.remove_state_file(session), owners.read_state_file(session)) == (True, None)
+            assert owners.remove_state_file(session) is True
+            assert owners.read_state_file(session) is None
             put_legacy_folder_away(session)
             assert backups_due.read_state_file(session) == due
             backups_due.forget(session)

@@ -117,7 +117,8 @@ def test_the_network_name_is_the_one_that_the_attendant_depends_on() -> None:
         "Exchange Name": resource("Network Name", name="MAIL55"),
         "SA": resource("Generic Service", ["Exchange Name"], servicename="msexchangesa"),
     }
-    assert (system_attendant_of(members), network_name_of(members)) == ("SA", "MAIL55")
+    assert system_attendant_of(members) == "SA"
+    assert network_name_of(members) == "MAIL55"
 
 
 @given(name=st.text(max_size=20), service=st.sampled_from([*SERVICES, "Spooler", ""]))

@@ -111,7 +111,7 @@ OTHER_NAMES = {
 @pytest.mark.parametrize(("operation", "arguments", "words"), OTHER_NAMES.values(), ids=OTHER_NAMES)
 def test_other_groups_and_nodes(operation, arguments, words):
     outcome, events = ScriptedNode().attempt(operation, *arguments)
-    assert (words in outcome) is True
+    assert words in outcome
     assert events == ""
 
 
@@ -173,7 +173,7 @@ UNSETTLED = {
 def test_no_command_is_sent_to_an_unsettled_group(before, later, operation, words):
     session = ScriptedNode(before, later=later)
     outcome, _events = session.attempt(operation, "EVS1")
-    assert (words in outcome) is True
+    assert words in outcome
     assert session.commands == []
 
 
@@ -187,5 +187,5 @@ def test_nothing_goes_offline_in_an_unknown_language(keeps_all, words):
     session = ScriptedNode(words={"Online": "En ligne"})
     types = [resource.type for resource in session.cluster.resources.values()]
     outcome, _events = session.attempt(take_offline, "EVS1", types if keeps_all else [])
-    assert (words in outcome) is True
+    assert words in outcome
     assert session.commands == []

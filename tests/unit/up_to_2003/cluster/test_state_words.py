@@ -43,7 +43,9 @@ def test_no_kind_is_empty_and_every_english_word_is_known() -> None:
 
 def test_online_and_up_are_learnt_from_the_quorum_resource() -> None:
     words = learn_words("En ligne", "Actif", {"En ligne", "Hors connexion"})
-    assert (words.resource("En ligne"), words.group("en ligne"), words.node("Actif")) == ("online", "online", "up")
+    assert words.resource("En ligne") == "online"
+    assert words.group("en ligne") == "online"
+    assert words.node("Actif") == "up"
     assert words.resource("Hors connexion") == "unknown"
     assert words.node("Inactif") == "unknown"
 
@@ -56,4 +58,5 @@ def test_a_word_that_no_group_shows_is_not_learnt_for_online() -> None:
 
 def test_words_of_the_dictionary_keep_their_meaning() -> None:
     words = learn_words("Failed", "Paused", {"Failed"})
-    assert (words.resource("Failed"), words.node("Paused")) == ("failed", "paused")
+    assert words.resource("Failed") == "failed"
+    assert words.node("Paused") == "paused"

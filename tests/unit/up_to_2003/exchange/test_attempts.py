@@ -172,7 +172,8 @@ def test_another_setup_is_not_that_of_an_operator_who_never_came() -> None:
     with pytest.raises(WaitTimeout):
         server.by_operator(timeout=60)
     server.host.spawn("setup.exe", r"CONTOSO\exsetup", "interactive")
-    assert (server.observe()["attempt"], server.observe()["phase"]) == ("waiting", "none")
+    assert server.observe()["attempt"] == "waiting"
+    assert server.observe()["phase"] == "none"
     server.host.files.write(LOG, b"Beginning Exchange Server setup actions\r\n")
     assert server.observe()["phase"] == "running"
 

@@ -203,7 +203,8 @@ def test_only_an_operator_runs_a_setup_that_cannot_be_hashed(
 
 def test_the_doctor_warns_only_if_there_is_no_way_to_a_hash(site: Site) -> None:
     without_smb = LabSession(site.lab.world, "mbx1")
-    assert (tools(site.session()).result, tools(without_smb).result) == ("ok", "warning")
+    assert tools(site.session()).result == "ok"
+    assert tools(without_smb).result == "warning"
     site.host.lacks.clear()
     assert tools(without_smb).result == "ok"
 

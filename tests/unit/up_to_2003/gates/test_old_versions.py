@@ -190,7 +190,7 @@ def test_an_application_server_is_a_warning() -> None:
     given["hosts"]["old1"]["facts"]["application_server"] = True
     found = row(judged(given), "terminal_services", "old1")
     assert found["result"] == "warning"
-    assert ("change user /install" in found["remedy"]) is True
+    assert "change user /install" in found["remedy"]
 
 
 @pytest.mark.parametrize("left", [{"note": {"MSExchangeSA": {}}}, {"optimizer": "due"}])

@@ -123,7 +123,8 @@ def test_once_upgraded_it_comes_online_on_no_older_node() -> None:
     result = hand.run("n2", "cluster group EVS1 /move:N1 /wait:3600")
     assert result.exit_code != 0 or hand.group("EVS1").owner == "N2"
     hand.wait(1800)
-    assert (hand.group("EVS1").owner, hand.group("EVS1").state) == ("N2", "online")
+    assert hand.group("EVS1").owner == "N2"
+    assert hand.group("EVS1").state == "online"
     assert {event.id for event in hand.host("n1").events if event.source == "MSExchangeCluster"} == {1025}
     assert (4, "n1") in hand.violations
 

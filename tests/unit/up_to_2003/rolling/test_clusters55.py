@@ -149,7 +149,8 @@ def test_every_moment_of_a_service_pack(quorum: str, service: str) -> None:
             world.do(step)
         assert world.installed == [("n1", SP4["id"]), ("n2", SP4["id"])]
         assert world.outages == {"mail/Exchange": 1}
-        assert (row(world)["owner"], row(world)["state"]) == ("N1", "online")
+        assert row(world)["owner"] == "N1"
+        assert row(world)["state"] == "online"
         assert plan_of(world, **options)["changes"] is False
 
 
@@ -347,7 +348,8 @@ def test_a_group_brought_online_in_between_is_taken_offline_again() -> None:
     assert words(turn_steps(plan["turns"]["n2"]))[:3] == ["take_offline", "move_group", "install_update"]
     for step in plan["steps"]:
         world.do(step)
-    assert (row(world)["owner"], row(world)["state"]) == ("N1", "online")
+    assert row(world)["owner"] == "N1"
+    assert row(world)["state"] == "online"
 
 
 @pytest.mark.parametrize("fixed", ["n1", "n2"])
@@ -361,7 +363,8 @@ def test_the_hotfix_is_finished_if_the_group_was_moved_in_between(fixed: str) ->
     for step in plan["steps"]:
         world.do(step)
     assert world.installed == [("n2" if fixed == "n1" else "n1", FIX["id"])]
-    assert (row(world)["owner"], row(world)["state"]) == ("N1", "online")
+    assert row(world)["owner"] == "N1"
+    assert row(world)["state"] == "online"
     assert plan_of(world)["changes"] is False
 
 

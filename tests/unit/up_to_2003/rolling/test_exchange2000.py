@@ -255,7 +255,7 @@ def test_a_store_hotfix_upgrades_databases_only() -> None:
     assert [step["step"] for step in over] == ["move_group", "limit_owners", "verify_virtual_server"]
     assert over[0]["upgrades"] is True
     assert over[0]["seconds"] == 90 + 600
-    assert ("version" in over[0]) is False
+    assert "version" not in over[0]
     assert over[0]["reason"].endswith("On N2 the store upgrades its databases as it starts.")
     assert "EVS1 from N1 to N2, where its databases are upgraded" in runbook(plan)
     assert not any(step.get("upgrades") for step in plan["steps"] if step["phase"] == "finish")

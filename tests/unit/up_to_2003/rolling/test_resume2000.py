@@ -132,7 +132,7 @@ def test_offline_on_the_updated_node_and_upgraded() -> None:
     assert short(again) == ["limit_owners", "bring_online", "verify_virtual_server"]
     step = next(step for step in again["steps"] if step["step"] == "bring_online")
     assert step["upgrades"] is True
-    assert ("version" in step) is False
+    assert "version" not in step
     carried_out(world, SP3_2000)
 
 
@@ -173,7 +173,7 @@ def test_a_hotfix_found_offline() -> None:
     step = next(step for step in again["steps"] if step["step"] == "bring_online")
     assert step["upgrades"] is True
     assert step["seconds"] == 90 + 600
-    assert ("version" in step) is False
+    assert "version" not in step
     carried_out(world, ROLLUP)
 
 
