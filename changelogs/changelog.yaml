@@ -3,19 +3,21 @@ ancestor: null
 releases:
   1.0.0:
     changes:
-      release_summary: "The first release installs updates on whole estates of Microsoft\
-        \ Exchange, in the right order and with little outage:\n\n* security and cumulative\
-        \ updates on Exchange 2013, 2016, 2019 and Subscription Edition, with availability\
-        \ groups\n  and Edge Transport servers\n* service packs and hotfixes on Exchange\
-        \ 5.5, 2000 and 2003, with their clusters\n\nIt checks every condition first,\
-        \ shows its plan for approval, continues after an interruption, and writes\
-        \ a change\nrecord. You can rehearse an update on a model of your own servers.\n\
-        \n**Tested with** ansible-core 2.18 to 2.22, simulated servers made from Microsoft's\
-        \ documents and public recordings, and\nreal programs in place of single parts\
-        \ of Windows and AWX: Samba (domain controller and file server), OpenLDAP,\
-        \ MIT\nKerberos, PowerShell 7 and ansible-runner.\n\n**Not tested yet with**\
-        \ a real Windows, Exchange or AWX. Start with a server whose outage harms\
-        \ nobody."
+      release_summary: |-
+        The first release installs updates on whole estates of Microsoft Exchange, in the right order and with little outage:
+
+        * security and cumulative updates on Exchange 2013, 2016, 2019 and Subscription Edition, with availability groups
+          and Edge Transport servers
+        * service packs and hotfixes on Exchange 5.5, 2000 and 2003, with their clusters
+
+        It checks every condition first, shows its plan for approval, continues after an interruption, and writes a change
+        record. You can rehearse an update on a model of your own servers.
+
+        **Tested with** ansible-core 2.18 to 2.22, simulated servers made from Microsoft's documents and public recordings, and
+        real programs in place of single parts of Windows and AWX: Samba (domain controller and file server), OpenLDAP, MIT
+        Kerberos, PowerShell 7 and ansible-runner.
+
+        **Not tested yet with** a real Windows, Exchange or AWX. Start with a server whose outage harms nobody.
     release_date: '2026-12-24'
   1.1.0:
     changes:
@@ -284,18 +286,19 @@ releases:
           mode. They are installed only if the accept list has their number.
         - windows-updates - a new .NET Framework is installed only if the accept list
           specifies it, and the category ``*`` brings no upgrade of Windows.
-      release_summary: "A month can run by itself, from a systemd timer or an AWX\
-        \ schedule, in a recurring maintenance window. A run proves the\nresult of\
-        \ Windows updates and custom tasks before it ends with 0, and an approval\
-        \ also covers packages and custom tasks.\nPlaybooks can follow each other\
-        \ in a ``site.yml``. A server spends less time in maintenance mode.\n\nThis\
-        \ release finishes an update that 1.1.0 has begun, and approved plans stay\
-        \ approved. After the upgrade:\n\n* Use ansible-core 2.18.1 or later, and\
-        \ read the security fixes.\n* AWX: rerun the playbook ``awx``, and rebuild\
-        \ the execution environment.\n* Run ``preflight``. ``windows-updates`` now\
-        \ needs 5000 MB more on the system drive, and custom tasks that could leave\
-        \ a\n  server in maintenance mode are refused.\n\nIt has not yet updated a\
-        \ real Windows or Exchange server.\n"
+      release_summary: |
+        A month can run by itself, from a systemd timer or an AWX schedule, in a recurring maintenance window. A run proves the
+        result of Windows updates and custom tasks before it ends with 0, and an approval also covers packages and custom tasks.
+        Playbooks can follow each other in a ``site.yml``. A server spends less time in maintenance mode.
+
+        This release finishes an update that 1.1.0 has begun, and approved plans stay approved. After the upgrade:
+
+        * Use ansible-core 2.18.1 or later, and read the security fixes.
+        * AWX: rerun the playbook ``awx``, and rebuild the execution environment.
+        * Run ``preflight``. ``windows-updates`` now needs 5000 MB more on the system drive, and custom tasks that could leave a
+          server in maintenance mode are refused.
+
+        It has not yet updated a real Windows or Exchange server.
       security_fixes:
         - Active Directory - NTLM is no longer used if Kerberos is chosen for any
           host of the run.
@@ -440,27 +443,28 @@ releases:
         - verify - with ``exchange-newest-su`` or ``newest``, Windows Update is asked
           for updates of Exchange also without ``windows-updates``, if the connection
           allows it.
-      release_summary: "``verify`` gives each server one verdict: patched, missing\
-        \ something, or not known. After a failure or an interruption,\na server with\
-        \ Exchange 2013 or later comes back even if a package is unusable or another\
-        \ server cannot be read. A run\ninstalls only packages that are proved to\
-        \ be updates, and that its plan has seen.\n\n**verify now fails where 1.2.0\
-        \ succeeded**, if you specify ``exchange-newest-su`` or ``newest``. Your timer's\
-        \ mail and\nAWX's workflow then report a failure, too:\n\n* Windows Update\
-        \ offers an update of Exchange, even one that the collection does not know.\
-        \ Download and install it. To go\n  without it, put its KB number into ``mailops_exchange_windows_reject``.\n\
-        * A server lacks a known security update that no run would install, because\
-        \ it needs a paid contract or a later\n  cumulative update. To accept that,\
-        \ specify one release, such as ``exchange-2026-10-su``, which gives a warning.\n\
-        \nThis release finishes an update that 1.2.0 has begun, and approved plans\
-        \ stay approved. After the upgrade:\n\n* Run ``make install`` again, or rebuild\
-        \ the execution environment, to get the library ``tzlocal``.\n* Run ``preflight``.\
-        \ It refuses a package that only its file name identifies, and shows the two\
-        \ lines that accept a\n  genuine one.\n* A maintenance window from ``Saturday\
-        \ 22:00`` to ``Saturday 04:00`` is now refused. Write ``Sunday 04:00``.\n\
-        * If you use the timer, add ``exchange@preflight.timer`` and take the new\
-        \ service from ``docs/unattended.md``.\n\nIt has not yet updated a real Windows\
-        \ or Exchange server.\n"
+      release_summary: |
+        ``verify`` gives each server one verdict: patched, missing something, or not known. After a failure or an interruption,
+        a server with Exchange 2013 or later comes back even if a package is unusable or another server cannot be read. A run
+        installs only packages that are proved to be updates, and that its plan has seen.
+
+        **verify now fails where 1.2.0 succeeded**, if you specify ``exchange-newest-su`` or ``newest``. Your timer's mail and
+        AWX's workflow then report a failure, too:
+
+        * Windows Update offers an update of Exchange, even one that the collection does not know. Download and install it. To go
+          without it, put its KB number into ``mailops_exchange_windows_reject``.
+        * A server lacks a known security update that no run would install, because it needs a paid contract or a later
+          cumulative update. To accept that, specify one release, such as ``exchange-2026-10-su``, which gives a warning.
+
+        This release finishes an update that 1.2.0 has begun, and approved plans stay approved. After the upgrade:
+
+        * Run ``make install`` again, or rebuild the execution environment, to get the library ``tzlocal``.
+        * Run ``preflight``. It refuses a package that only its file name identifies, and shows the two lines that accept a
+          genuine one.
+        * A maintenance window from ``Saturday 22:00`` to ``Saturday 04:00`` is now refused. Write ``Sunday 04:00``.
+        * If you use the timer, add ``exchange@preflight.timer`` and take the new service from ``docs/unattended.md``.
+
+        It has not yet updated a real Windows or Exchange server.
       security_fixes:
         - apply - packages, installation media and custom tasks that change after
           the plan are no longer copied or included.
@@ -592,23 +596,24 @@ releases:
         - The new playbook ``ready`` runs the preflight checks, makes the plan, and
           lists what is still to download or to confirm. The new playbook ``confirm``
           stores that you have read the release notes of a KB number.
-      release_summary: "The modules that install, restart or end maintenance mode\
-        \ now check the server themselves, whichever playbook calls them. The last\n\
-        lines of every run give each server one state, and you one next step. One\
-        \ playbook sets up a timer, whose mails have the result in\ntheir subject.\
-        \ A topology's role runs under ``serial: 1`` in a playbook of ten lines.\n\
-        \nThis release finishes an update that 1.3.0 has begun, and approved plans\
-        \ stay approved. Units that you have copied from the manual go\non working.\
-        \ **Some runs that worked are now refused, or fail**: read the breaking changes.\
-        \ ``docs/upgrading.md`` has the steps.\n\n**After the upgrade:**\n\n* If you\
-        \ have systemd units that you have copied from the manual: The units continue\
-        \ to work. If you want the\n  timer's mails, replace the units: run the playbook\
-        \ ``timer`` with ``--vault-password-file .vault-password``,\n  so that the\
-        \ playbook can read your vault. It keeps your vault, window and override,\
-        \ and disables the old\n  timers. See ``docs/unattended.md``.\n* If you have\
-        \ an installation with ``KERBEROS=no``: When you upgrade, run ``make install``\
-        \ with ``KERBEROS=no``\n  again. It may also ask you to specify ``FOLDER``.\n\
-        \nIt has not yet updated a real Windows or Exchange server.\n"
+      release_summary: |
+        The modules that install, restart or end maintenance mode now check the server themselves, whichever playbook calls them. The last
+        lines of every run give each server one state, and you one next step. One playbook sets up a timer, whose mails have the result in
+        their subject. A topology's role runs under ``serial: 1`` in a playbook of ten lines.
+
+        This release finishes an update that 1.3.0 has begun, and approved plans stay approved. Units that you have copied from the manual go
+        on working. **Some runs that worked are now refused, or fail**: read the breaking changes. ``docs/upgrading.md`` has the steps.
+
+        **After the upgrade:**
+
+        * If you have systemd units that you have copied from the manual: The units continue to work. If you want the
+          timer's mails, replace the units: run the playbook ``timer`` with ``--vault-password-file .vault-password``,
+          so that the playbook can read your vault. It keeps your vault, window and override, and disables the old
+          timers. See ``docs/unattended.md``.
+        * If you have an installation with ``KERBEROS=no``: When you upgrade, run ``make install`` with ``KERBEROS=no``
+          again. It may also ask you to specify ``FOLDER``.
+
+        It has not yet updated a real Windows or Exchange server.
     fragments:
       - 1.4.0.yml
     release_date: '2026-12-29'
@@ -688,20 +693,22 @@ releases:
           the servers that ``--limit`` names, which is Microsoft's first cure for
           a broken OWA or ECP. The next step after a failed web check names it.
         - timer - ``timer_delay=yes`` updates one week later each month.
-      release_summary: "A run keeps the last working server for a client protocol\
-        \ in service, and keeps an update that has damaged one server off the others.\n\
-        In your own play, a role fails like any other, so ``rescue`` and ``always``\
-        \ run. The timer's mails have the date of its next update,\nand it can update\
-        \ one week later. The new playbook ``reinstall`` installs a security update\
-        \ again. The manual has one first path:\n``begin``, ``doctor``, ``ready``,\
-        \ ``apply`` and ``verify``.\n\nThis release has no breaking changes. It finishes\
-        \ an update that 1.4.0 has begun, and approved plans stay approved. Some runs\
-        \ that\nwould have harmed users, or have reported a false result, now stop:\
-        \ the bugfixes below list them.\n**If you have a timer, rerun the playbook**\
-        \ ``timer``.\n\n**After the upgrade:**\n\n* If you have an interrupted update,\
-        \ after which the control node was restarted: When you rerun the update,\n\
-        \  ``apply`` prints an option for taking over the old run's locks. Rerun with\
-        \ that option.\n\nIt has not yet updated a real Windows or Exchange server.\n"
+      release_summary: |
+        A run keeps the last working server for a client protocol in service, and keeps an update that has damaged one server off the others.
+        In your own play, a role fails like any other, so ``rescue`` and ``always`` run. The timer's mails have the date of its next update,
+        and it can update one week later. The new playbook ``reinstall`` installs a security update again. The manual has one first path:
+        ``begin``, ``doctor``, ``ready``, ``apply`` and ``verify``.
+
+        This release has no breaking changes. It finishes an update that 1.4.0 has begun, and approved plans stay approved. Some runs that
+        would have harmed users, or have reported a false result, now stop: the bugfixes below list them.
+        **If you have a timer, rerun the playbook** ``timer``.
+
+        **After the upgrade:**
+
+        * If you have an interrupted update, after which the control node was restarted: When you rerun the update,
+          ``apply`` prints an option for taking over the old run's locks. Rerun with that option.
+
+        It has not yet updated a real Windows or Exchange server.
       security_fixes:
         - locks - a text in a server's lock file could become a template on the control
           node if an operator copied the advised option to take over. Values in printed
@@ -859,29 +866,29 @@ releases:
         - timer - the questions tell the backup of the system state from that of the
           databases. ``timer_override_databases=yes`` extends the override to the
           databases. A stored answer stays as it is.
-      release_summary: "A run does no more than it was asked to. ``apply`` can ask\
-        \ before it changes anything, and refuses slips that Ansible ignores, such\
-        \ as\n``-check``. The suggested next command stays within your limit and your\
-        \ approval. A rollout in stages has one change record.\n``make rehearse PLAYBOOK=site.yml``\
-        \ tries a playbook of your own. The guides are half as long, and troubleshooting\
-        \ begins with symptoms.\n\nThis release has no breaking changes. It finishes\
-        \ an update that 1.5.0 has begun, and approved plans stay approved. Some runs\
-        \ that\nwould have harmed users, or have reported a false result, now stop:\
-        \ the entries below list them.\n\n**After the upgrade:**\n\n* If you have\
-        \ AWX, with settings in the group ``all``: Move them to ``exchange_servers``.\
-        \ See ``docs/awx.md``.\n* If you have AWX, with a template *Exchange reinstall*\
-        \ that you have made yourself: The playbook ``awx`` adds a\n  survey that\
-        \ asks for the server's name, so remove the name from the template's *Limit*\
-        \ field.\n* If you have a world-writable installation folder, such as one\
-        \ on a Windows drive under WSL: When you upgrade,\n  name that folder: ``make\
-        \ install FOLDER=...``.\n* If you have your own tasks with the collection's\
-        \ modules: The modules now take more defaults from your\n  settings. If a\
-        \ task needs a different value, specify the option there. See\n  ``docs/reference/own-playbooks.md``.\n\
-        * If you have a playbook that restarts a node without ``host_restart``, and\
-        \ then runs a ``cluster_*`` module:\n  Add a task that waits for the node.\
-        \ If the node is not responding yet, the ``cluster_*`` module now reports\
-        \ it\n  as unreachable.\n\nIt has not yet updated a real Windows or Exchange\
-        \ server.\n"
+      release_summary: |
+        A run does no more than it was asked to. ``apply`` can ask before it changes anything, and refuses slips that Ansible ignores, such as
+        ``-check``. The suggested next command stays within your limit and your approval. A rollout in stages has one change record.
+        ``make rehearse PLAYBOOK=site.yml`` tries a playbook of your own. The guides are half as long, and troubleshooting begins with symptoms.
+
+        This release has no breaking changes. It finishes an update that 1.5.0 has begun, and approved plans stay approved. Some runs that
+        would have harmed users, or have reported a false result, now stop: the entries below list them.
+
+        **After the upgrade:**
+
+        * If you have AWX, with settings in the group ``all``: Move them to ``exchange_servers``. See ``docs/awx.md``.
+        * If you have AWX, with a template *Exchange reinstall* that you have made yourself: The playbook ``awx`` adds a
+          survey that asks for the server's name, so remove the name from the template's *Limit* field.
+        * If you have a world-writable installation folder, such as one on a Windows drive under WSL: When you upgrade,
+          name that folder: ``make install FOLDER=...``.
+        * If you have your own tasks with the collection's modules: The modules now take more defaults from your
+          settings. If a task needs a different value, specify the option there. See
+          ``docs/reference/own-playbooks.md``.
+        * If you have a playbook that restarts a node without ``host_restart``, and then runs a ``cluster_*`` module:
+          Add a task that waits for the node. If the node is not responding yet, the ``cluster_*`` module now reports it
+          as unreachable.
+
+        It has not yet updated a real Windows or Exchange server.
       security_fixes:
         - make install - installs ansible-core 2.21.6 (2.19.15 on Python 3.11) and
           pyspnego 0.13.0, which have security fixes.
@@ -1018,25 +1025,27 @@ releases:
           are mounted.
         - update_install - warns if a service pack or cumulative update still awaits
           its restart.
-      release_summary: "Exchange 5.5, 2000 and 2003 have the guards of the newer versions.\
-        \ What ran before an update runs after it, the scanner starts\nbefore the\
-        \ mail, and a failure counts until it is repaired: a rerun no longer spreads\
-        \ it to the next server.\nA task with ``delegate_to`` obeys the settings of\
-        \ the server that it contacts.\n\nThis release has no breaking changes. It\
-        \ finishes an update that 1.6.0 has begun, and approved plans stay approved.\
-        \ Some runs that\nwould have harmed users, or have reported a false result,\
-        \ now stop: the entries below list them.\n\n**After the upgrade:**\n\n* If\
-        \ you have a task that runs one of the collection's modules with ``delegate_to``:\
-        \ The settings of the\n  delegated server now take precedence. To keep using\
-        \ a setting of the play's host, pass it as a module option.\n  Do the same\
-        \ if the task warns that it cannot tell whether a value comes from ``set_fact``.\
-        \ See\n  ``docs/reference/own-playbooks.md``.\n* If you have an unused back-end\
-        \ with Exchange 2003 or earlier, whose Information Store service you have\n\
-        \  disabled: A disabled store now makes ``apply`` and ``verify`` fail. Override\
-        \ the preflight check\n  ``services_enabled`` for that server. See ``docs/reference/server-states.md``.\n\
-        * If you have ``mailops_exchange_ask: true``: If you want ``apply`` to prompt\
-        \ for ``yes`` even when you pipe its\n  output to ``tee``, change the value\
-        \ to ``always``.\n\nIt has not yet updated a real Windows or Exchange server.\n"
+      release_summary: |
+        Exchange 5.5, 2000 and 2003 have the guards of the newer versions. What ran before an update runs after it, the scanner starts
+        before the mail, and a failure counts until it is repaired: a rerun no longer spreads it to the next server.
+        A task with ``delegate_to`` obeys the settings of the server that it contacts.
+
+        This release has no breaking changes. It finishes an update that 1.6.0 has begun, and approved plans stay approved. Some runs that
+        would have harmed users, or have reported a false result, now stop: the entries below list them.
+
+        **After the upgrade:**
+
+        * If you have a task that runs one of the collection's modules with ``delegate_to``: The settings of the
+          delegated server now take precedence. To keep using a setting of the play's host, pass it as a module option.
+          Do the same if the task warns that it cannot tell whether a value comes from ``set_fact``. See
+          ``docs/reference/own-playbooks.md``.
+        * If you have an unused back-end with Exchange 2003 or earlier, whose Information Store service you have
+          disabled: A disabled store now makes ``apply`` and ``verify`` fail. Override the preflight check
+          ``services_enabled`` for that server. See ``docs/reference/server-states.md``.
+        * If you have ``mailops_exchange_ask: true``: If you want ``apply`` to prompt for ``yes`` even when you pipe its
+          output to ``tee``, change the value to ``always``.
+
+        It has not yet updated a real Windows or Exchange server.
       security_fixes:
         - last lines - the advised command repeats only ``-e @FILE``, ``ansible_user``
           and the collection's variables without a password.
@@ -1171,31 +1180,32 @@ releases:
           are faster.
         - server_maintenance, update_install - add the results ``stranded`` and ``stopped_at``,
           respectively.
-      release_summary: "The job of KB 328839 works from the manual alone. A hotfix\
-        \ needs only its name and its package, and a service pack of Exchange 2003\n\
-        can run unattended outside clusters. What a server shows counts more than\
-        \ what a run has saved, and no advised command confirms\nanything in your\
-        \ name.\n\nThis release has no breaking changes. It finishes an update that\
-        \ 1.7.0 has begun, and approved plans stay approved. Some runs that\nwould\
-        \ have harmed users, or have reported a false result, now stop: the entries\
-        \ below list them.\n\n**After the upgrade:**\n\n* If you have Exchange 5.5:\
-        \ Confirm the backup of the databases before each update, and after a service\
-        \ pack.\n  Configure the Performance Optimizer's answers, or run the Optimizer\
-        \ yourself. See ``docs/gates.md`` and\n  ``docs/exchange-2003/versions.md``.\n\
-        * If you have Mailbox Manager or InterOrg Replication on 5.5: Set ``mailops_exchange_addon_source``,\
-        \ or upgrade\n  these add-ons yourself. See ``docs/exchange-2003/versions.md``.\n\
-        * If you have an operator who installs Exchange 5.5 service packs: The Exchange\
-        \ services now keep running during\n  the hook ``before_installation``. The\
-        \ operator stops them later, when prompted. If your hook needs the\n  services\
-        \ stopped, begin it with the task ``mailops.exchange.exchange_services: {state:\
-        \ stopped}``. See\n  ``docs/exchange-2003/versions.md``.\n* If you have a\
-        \ mounted store with *Do not mount this store at start-up*: Clear that box.\
-        \ Otherwise, the store\n  stays dismounted after the update, and the health\
-        \ check ``databases`` may fail. See\n  ``docs/exchange-2003/reference.md``.\n\
-        * If you have an Exchange 2003 pool under Network Load Balancing that needs\
-        \ over 60 seconds to drain: Set\n  ``mailops_exchange_drain_timeout`` to the\
-        \ number of seconds that the pool needs.\n\nIt has not yet updated a real\
-        \ Windows or Exchange server.\n"
+      release_summary: |
+        The job of KB 328839 works from the manual alone. A hotfix needs only its name and its package, and a service pack of Exchange 2003
+        can run unattended outside clusters. What a server shows counts more than what a run has saved, and no advised command confirms
+        anything in your name.
+
+        This release has no breaking changes. It finishes an update that 1.7.0 has begun, and approved plans stay approved. Some runs that
+        would have harmed users, or have reported a false result, now stop: the entries below list them.
+
+        **After the upgrade:**
+
+        * If you have Exchange 5.5: Confirm the backup of the databases before each update, and after a service pack.
+          Configure the Performance Optimizer's answers, or run the Optimizer yourself. See ``docs/gates.md`` and
+          ``docs/exchange-2003/versions.md``.
+        * If you have Mailbox Manager or InterOrg Replication on 5.5: Set ``mailops_exchange_addon_source``, or upgrade
+          these add-ons yourself. See ``docs/exchange-2003/versions.md``.
+        * If you have an operator who installs Exchange 5.5 service packs: The Exchange services now keep running during
+          the hook ``before_installation``. The operator stops them later, when prompted. If your hook needs the
+          services stopped, begin it with the task ``mailops.exchange.exchange_services: {state: stopped}``. See
+          ``docs/exchange-2003/versions.md``.
+        * If you have a mounted store with *Do not mount this store at start-up*: Clear that box. Otherwise, the store
+          stays dismounted after the update, and the health check ``databases`` may fail. See
+          ``docs/exchange-2003/reference.md``.
+        * If you have an Exchange 2003 pool under Network Load Balancing that needs over 60 seconds to drain: Set
+          ``mailops_exchange_drain_timeout`` to the number of seconds that the pool needs.
+
+        It has not yet updated a real Windows or Exchange server.
     fragments:
       - advice-and-downtime.yml
       - clone.yml
@@ -1347,20 +1357,22 @@ releases:
           matters.
         - update_install - ``state=evaluated`` checks a Setup that has ended while
           no task was watching, and never starts one.
-      release_summary: "What a run has not seen no longer counts as good. The next\
-        \ run evaluates a Setup that has ended after a kill or a timeout, and a\n\
-        server that Setup has left offline no longer counts as in service. Exchange\
-        \ 2013 can be updated, slow servers get more time, and\nPython 3.15 is supported.\n\
-        \nThis release has no breaking changes. It finishes an update that 1.8.0 has\
-        \ begun, and approved plans stay approved. Some runs that\nwould have harmed\
-        \ users, or have reported a false result, now stop: the entries below list\
-        \ them.\n\n**After the upgrade:**\n\n* If you take an Edge Transport server\
-        \ offline with ``Set-ServerComponentState`` before a run: Earlier releases\
-        \ wrongly\n  reported that such a server accepts mail, and ended ``done``\
-        \ while it was still offline. The run now refuses to update that\n  server.\
-        \ Leave the server online, because the run pauses transport itself, or override\
-        \ the check ``in_service`` for it. See\n  ``docs/reference/server-states.md``.\n\
-        \nIt has not yet updated a real Windows or Exchange server.\n"
+      release_summary: |
+        What a run has not seen no longer counts as good. The next run evaluates a Setup that has ended after a kill or a timeout, and a
+        server that Setup has left offline no longer counts as in service. Exchange 2013 can be updated, slow servers get more time, and
+        Python 3.15 is supported.
+
+        This release has no breaking changes. It finishes an update that 1.8.0 has begun, and approved plans stay approved. Some runs that
+        would have harmed users, or have reported a false result, now stop: the entries below list them.
+
+        **After the upgrade:**
+
+        * If you take an Edge Transport server offline with ``Set-ServerComponentState`` before a run: Earlier releases wrongly
+          reported that such a server accepts mail, and ended ``done`` while it was still offline. The run now refuses to update that
+          server. Leave the server online, because the run pauses transport itself, or override the check ``in_service`` for it. See
+          ``docs/reference/server-states.md``.
+
+        It has not yet updated a real Windows or Exchange server.
       security_fixes:
         - catalogue - the text of an answer file that is pasted into ``answer_file``
           no longer appears in the output and the change record.
@@ -1462,28 +1474,27 @@ releases:
           one page each.
         - plan - a notice says that a lookup in ``ansible_password``, other than ``env``
           or ``file``, must work until the run ends.
-      release_summary: 'An operator who runs Setup may now restart the server, cancel
-        Setup, try again, come late, or take another server first.
+      release_summary: |
+        An operator who runs Setup may now restart the server, cancel Setup, try again, come late, or take another server first.
+        Check mode runs the tasks of the roles, so it reports what a real run would change.
 
-        Check mode runs the tasks of the roles, so it reports what a real run would
-        change.
-
-
-        This release has no breaking changes. It finishes an update that 1.9.0 has
-        begun, and approved plans stay approved. Some runs that
-
+        This release has no breaking changes. It finishes an update that 1.9.0 has begun, and approved plans stay approved. Some runs that
         would have reported a false result now stop: the entries below list them.
 
+        **After the upgrade:**
 
-        **If your operators install security updates, if a script reads the result
-        of check mode, or if your catalogue file has**
-
-        ``exit_codes`` **or** ``log``, **see** ``docs/upgrading.md``.
-
+        * If your operators install security updates (``mailops_exchange_setup_method: operator``), or repeat a failed Setup: The run
+          now waits for proof of success. Tell them to delete the file that the prompt names if the run still waits after a successful
+          Setup. See ``docs/maintenance-window.md``.
+        * If a script or pipeline reads the result of ``apply --check``: Check mode now reports ``changed`` for each server that would be
+          updated, and takes longer. It exits with 2 where the real run would, as for a server whose Exchange services are disabled. Do
+          not take ``changed=0`` as proof of a dry run. For a quick answer, use ``ready``.
+        * If your catalogue file has ``exit_codes`` or ``log`` for a security or cumulative update: Your keys now add to the built-in ones
+          instead of replacing them. Check that the built-in exit codes suit you, and that a good log has none of your ``log.failure``
+          phrases. An unattended CU uses neither your codes nor your phrases, and the ``.exe`` of an SU writes no log at the default
+          ``log.path``. See ``docs/reference/packages.md``.
 
         It has not yet updated a real Windows or Exchange server.
-
-        '
     fragments:
       - catalogue-keys.yml
       - examples-run-twice.yml
@@ -1495,3 +1506,126 @@ releases:
       - summary.yml
       - timeout-advice.yml
     release_date: '2027-01-01'
+  1.11.0:
+    changes:
+      bugfixes:
+        - The change record counts a restart at a prompt as an outage, and no longer
+          the whole wait that follows it.
+        - apply - a failed mail test after Windows updates no longer leaves a ``server.json``
+          that every later run refuses. Such files of earlier releases are read.
+        - apply - a rerun makes the checks that an updated server has failed or not
+          reached (``verify_host``, the mail test, the canary) before it begins another
+          server. It no longer goes past an old ``store.exe``.
+        - apply - a rerun that returns a DAG member to service is no longer refused
+          because that member was out of service. If only ``dag_members`` or ``dag_copies``
+          had failed, it repeats the preflight checks once, and continues.
+        - apply - a run that leaves a virtual server failed gives the commands without
+          which its rerun would be refused.
+        - apply - after a Setup that somebody ran ahead of its prompt, the restart
+          and the next installer wait while the store of Exchange 5.5 or 2000 upgrades
+          its databases, also in a rerun.
+        - 'apply - custom tasks that replace ``install_update`` no longer cause a
+          needless restart, or a follow-up task about an unchecked Setup. An update
+          with ``restart: always`` still gets its restart.'
+        - apply - custom tasks that replace ``restart_host`` and end with the original
+          step no longer restart a server twice if the restart was already pending,
+          as in a rerun.
+        - apply - if Setup of a cumulative update fails after its last role, the server
+          is restarted before it returns to service, and the rerun has a follow-up
+          task that names Setup's log.
+        - apply - if Setup of a cumulative update fails before its first role and
+          leaves no watermark, the server stays in maintenance mode, and the rerun
+          repeats Setup. Before, the rerun was done without Setup, or was refused.
+        - apply - if a node is lost after the run has restarted it, a virtual server
+          that is offline for its move or upgrade no longer waits two hours for that
+          node.
+        - apply - if one resource of a virtual server fails, the others come online,
+          on a node of its version. On Exchange 2000, a failed search resource could
+          end a run without mail.
+        - apply, verify - a follow-up task names a standalone server whose old version
+          Active Directory still shows.
+        - apply, verify - messages name a failed cluster resource, and say ``NO MAIL``
+          only if the store, SMTP or a resource that they depend on is down.
+        - apply, verify - the advice ``net start`` says that it does not apply while
+          Setup is running.
+        - awx - a launch of apply, reinstall or server_maintenance with the job type
+          Check no longer changes the servers, and Show Changes can be chosen. Rerun
+          the playbook ``awx`` to upgrade the templates.
+        - catalogue - a list of hashes from ``Get-FileHash | Format-List Path,Hash``
+          no longer yields the hash of another file.
+        - catalogue files - ``log.path`` may begin with ``%windir%`` or any spelling
+          of ``%SystemRoot%``, and a phrase may contain ``!``, ``%`` or ``"``.
+        - catalogue files - an empty ``log:`` no longer turns off the built-in checks
+          of the installer's log. Approved digests stay valid.
+        - cluster_resource - for a resource that fails while it stops, the remedy
+          names the cluster's ``PendingTimeout``.
+        - exchange55_cluster - the rescue brings the group online from the other node
+          if the Cluster service of the failed node does not start.
+        - lab - Exchange 2013 and later retry a test message whose database is being
+          moved.
+        - plan, change record, patch report - the pages keep full server names readable,
+          and the link to the Update Catalog no longer ends in a semicolon.
+        - preflight - the check ``package`` reports a ``log.path`` that cannot work,
+          with its file and key. Before, the run stopped at the installation.
+        - preflight - the setup trial also runs for an update whose prerequisite is
+          already installed, such as Service Pack 2 on an Exchange 2003 cluster. Closed
+          SMB, a wrong share and an unfit setup account now stop such a run before
+          its first change. If custom tasks replace the tested step, this new test
+          only warns. ``mailops_exchange_setup_trial`` turns the trial off.
+        - rpc - a server's clock that is set ahead by more than five minutes, up to
+          a day, is no longer taken for a wrapped uptime counter, which counted as
+          a restart.
+        - rpc, winrm - a mistyped short name is no longer blamed on the DNS servers.
+        - settings - a semicolon separates the names in ``mailops_exchange_interfering_services``
+          and ``mailops_exchange_keep_services``.
+        - update_install - a cumulative update that an operator installs is also evaluated
+          by Setup's log, and a failure shows Setup's own error.
+        - update_install - the prompts of two servers no longer forbid each other's
+          server.
+        - update_install, virtual_server - a server that restarts at a prompt is prepared
+          again. The run stops the Cluster service, moves an offline group back, keeps
+          the mail scanner running, and pauses an Edge Transport server. If an offline
+          group cannot return, the rescue begins without waiting for the timeout.
+        - verify - the last lines no longer read as if the whole change had installed
+          nothing.
+        - winrm - DNS errors are recognized with urllib3 1.26.
+      minor_changes:
+        - apply - with an override of ``cluster_groups``, a rerun finishes a cluster
+          without a failed resource that mail does not need, and that you have taken
+          offline.
+        - apply - without the callback ``change_record``, a successful run ends with
+          its result, its follow-up tasks and the next command. Follow-up tasks also
+          appear as warnings when they arise, and the plan no longer refers to ``plan.html``.
+        - lab - services start in the order of their dependencies, and the operator
+          begins only when the prompt allows it.
+        - ready - without the callback ``change_record``, the playbook also says that
+          everything is ready.
+        - roles - each task file says what it does and when it runs. Some tasks have
+          plainer names in the output.
+        - update_install - the prompt says how to unpack a downloaded service pack.
+          On a cluster node of Exchange 2003 or earlier, it says not to restart first,
+          and in which state of the node Setup may begin. The new result ``restart_outages``
+          has the times of such restarts on other servers of these versions.
+      release_summary: |
+        A rerun makes the checks that an updated server has failed or not reached, before it begins another server. The run prepares
+        a server again that has restarted at a prompt. A virtual server keeps its mail if a resource fails that mail does not need.
+
+        This release has no breaking changes. It finishes an update that 1.10.0 has begun, and approved plans stay approved. Some runs that
+        would have harmed users, or have reported a false result, now stop: the entries below list them.
+
+        **If you use AWX, rerun the playbook** ``awx``. **Until then, a launch with the job type Check changes the servers.**
+        ``docs/upgrading.md`` has the other actions.
+
+        It has not yet updated a real Windows or Exchange server.
+    fragments:
+      - catalogue-log.yml
+      - dry-run-and-typed-forms.yml
+      - failed-cluster-resource.yml
+      - failed-cumulative-update.yml
+      - rerun-checks.yml
+      - restart-at-a-prompt.yml
+      - returned-member.yml
+      - summary.yml
+      - trial-and-summary.yml
+      - uncalled-setup.yml
+    release_date: '2027-01-02'
