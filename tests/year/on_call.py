@@ -27,6 +27,7 @@ _UNDERSTOOD = (
     r"^Start \w+ and its Cluster service",
     r"^Wait (?:until|for) ",
     r"^Let a run complete",
+    r"^The playbook apply makes these checks",
     # This site has no access to the Security Update Guide, and lives with the warning.
     r"^Add Microsoft's current builds",
     # This site overrides the check backup_system_state. After an installer has started, it is a warning instead.
