@@ -26,6 +26,7 @@ from ..hosts.errors import HostError, Unreachable, Unreadable, WaitTimeout
 from ..hosts.own_events import own_events
 from ..hosts.restart import NODE_LOST_SECONDS, RESTART_SECONDS, SETTLE_SECONDS, SHUTDOWN_SECONDS, settle
 from ..hosts.session import Session
+from ..rolling.data_format import Step
 from .folders import own_folder
 from .reachability import file_name_of, read_when_reachable
 
@@ -37,8 +38,6 @@ _SHUTDOWN_SOURCE = "User32"
 _SHUTDOWN_EVENT = 1074
 """Event of a shutdown that a program has requested. It is logged before anything is stopped [V, its message]."""
 _PAUSE = 10.0
-_STEPS_WITHOUT_MAIL = ("take_offline", "move_group", "upgrade_virtual_server")
-"""Steps in which a virtual server is offline, and the rescue can still bring it online on its previous node."""
 
 
 def remember_restart(address: str, boot_time: str) -> None:
@@ -65,17 +64,17 @@ def may_restart_again() -> bool:
     return False
 
 
-def wait_after_restart(session: Session, address: str, step: str = "") -> bool:
+def wait_after_restart(session: Session, address: str, step: Step | None = None) -> bool:
     """Return whether Windows has restarted by itself since its last known start, or is about to. Wait until it is back.
 
-    ``step``: the name of the planned step that has failed. Raises Unreachable if the host does not come back, and
-    WaitTimeout if it restarts too often.
+    ``step``: the planned step that has failed. Raises Unreachable if the host does not come back, and WaitTimeout if it
+    restarts too often.
     """
     boot_times = _read_boot_times(address)
     if not boot_times:
         return False
 
-    seconds = NODE_LOST_SECONDS if step in _STEPS_WITHOUT_MAIL else RESTART_SECONDS
+    seconds = NODE_LOST_SECONDS if step and _keeps_mail_offline(step) else RESTART_SECONDS
     started = session.clock.now()
     while True:
         try:
@@ -114,6 +113,14 @@ def starts_in(result: Mapping[str, Any]) -> Iterator[tuple[WindowsStart, bool]]:
                 uptime = part.get("uptime")
                 start = WindowsStart(boot_epoch(str(part["boot_time"])), uptime if isinstance(uptime, int) else None)
                 yield start, key == "after"
+
+
+def _keeps_mail_offline(step: Step) -> bool:
+    """Return whether a virtual server is offline in a step, and the rescue can bring it online on its previous node."""
+    if step["step"] == "move_group":
+        # A move that empties a node takes an online group. Only the group of Exchange 5.5 has ``node_host``.
+        return step["phase"] == "bring_over" or "node_host" in step
+    return step["step"] in ("take_offline", "upgrade_virtual_server")
 
 
 def _boot_time(session: Session) -> str:

@@ -1,6 +1,6 @@
 ---
 # Internal task file.
-# Fails now if the update would be refused in its maintenance window, so that nobody approves it or waits in vain. For
+# Fails now if the update would be refused in its maintenance window, so that nobody approves it or waits for it. For
 # example, the confirmed backup may be too old by then. window.yml and the playbook preflight import this.
 # `stated` has the operator's confirmations, and `stated_at` their time.
 

@@ -15,6 +15,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock impor
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Unreachable, WaitTimeout
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.models import Event, RegistryReading
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.wait import wait_for
+from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.data_format import read_step
 
 FIRST = "20261122101500.500000+000"
 SECOND = "20261122103000.500000+000"
@@ -118,6 +119,24 @@ def test_a_server_that_stays_unreachable_is_waited_for_once() -> None:
     host = Host(None)
     assert not came_back(host)
     assert host.clock.time == 0
+
+
+@pytest.mark.parametrize(
+    ("step", "minutes"),
+    [
+        ({"step": "move_group", "phase": "free"}, 120),
+        ({"step": "move_group", "phase": "free", "node_host": "ex2"}, 5),
+        ({"step": "move_group", "phase": "bring_over"}, 5),
+        ({"step": "upgrade_virtual_server", "phase": "bring_over"}, 5),
+        ({"step": "verify_host", "phase": "update"}, 120),
+    ],
+)
+def test_the_wait_is_short_only_while_mail_is_offline(step: dict[str, str], minutes: int) -> None:
+    restarts.remember_restart("ex1", FIRST)
+    host = Host(None)
+    with pytest.raises(Unreachable):
+        restarts.wait_after_restart(host, "ex1", read_step(step, "step"))  # type: ignore[arg-type]
+    assert round(host.clock.time / 60) == minutes
 
 
 def test_restarts_without_an_end_are_not_followed_for_ever() -> None:
