@@ -163,8 +163,16 @@ def _lacks_its_update(view: View, health: FailedHealth) -> bool:
         return False
     level = levels.Level.of(health["unverified"])
     tried = [update for update in view.updates if update["id"] in health["updates"]]
-    # Windows may decline an update of its own, because it has a later one.
-    return any(kind_of(update).is_for_exchange and not levels.has_update(update, level) for update in tried)
+    if for_exchange := [update for update in tried if kind_of(update).is_for_exchange]:
+        return any(not levels.has_update(update, level) for update in for_exchange)
+    return bool(tried) and all(_lacks_windows_update(update, level) for update in tried)
+
+
+def _lacks_windows_update(update: Update, level: levels.Level) -> bool:
+    """Return whether the hotfixes prove that an update is missing. Windows may decline one if it has a later one."""
+    if kind_of(update).shown_by != "hotfix" or levels.has_update(update, level):
+        return False
+    return not levels.later_hotfixes(update, level.hotfixes)
 
 
 def _is_new_for(update: Update, build: object) -> bool:

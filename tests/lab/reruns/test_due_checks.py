@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import json
 from pathlib import Path
+from typing import Any
 
 import pytest
 
@@ -54,8 +55,13 @@ def test_a_repaired_server_gets_its_mail_test(tmp_path: Path, generation: str, s
         assert site.type("apply -e mailops_exchange_mail_failure=continue").run.outcome == "done"
 
 
-def test_a_limit_leads_past_a_server_whose_installer_has_failed(tmp_path: Path) -> None:
-    with site_of(tmp_path, two_servers("2003")) as site:
+@pytest.mark.parametrize(
+    "estate",
+    [two_servers("2003"), two_servers("SE", server={"os": "server2022"}, update="windows2022-kb5066782")],
+    ids=["Exchange", "Windows"],
+)
+def test_a_limit_leads_past_a_server_whose_installer_has_failed(tmp_path: Path, estate: dict[str, Any]) -> None:
+    with site_of(tmp_path, estate) as site:
         failing_step("verify_host")(site)
         site.cure()
         injected("install", "exit", code=1603)(site)
@@ -63,6 +69,17 @@ def test_a_limit_leads_past_a_server_whose_installer_has_failed(tmp_path: Path) 
 
         assert site.type("apply --limit ex2").run.outcome == "done"
         assert site.installed == ["ex1", "ex2"]
+
+
+def test_a_declined_windows_update_does_not_excuse_an_excluded_server(tmp_path: Path) -> None:
+    estate = two_servers("SE", server={"os": "server2022"}, update="windows2022-kb5066782")
+    estate["hosts"]["ex1"] |= {"hotfixes": ["KB5131085"], "superseded": ["KB5066782"]}
+    with site_of(tmp_path, estate) as site:
+        failing_step("verify_host")(site)
+        assert site.type("apply").run.outcome == "stopped"
+
+        assert "override the check earlier_health" in site.type("apply --limit ex2").last_lines
+        assert "ex2" not in site.installed
 
 
 @pytest.mark.parametrize(("since", "installed"), [("ever", ["ex1", "ex2"]), ("the update", ["ex1"])])
