@@ -70,8 +70,9 @@ def test_maintenance_does_not_return_half_a_cumulative_update(tmp_path: Path, st
     with estate(BEFORE_CU, tmp_path, SETUP_FAILS) as here:
         lab = here.bench
         assert lab.run().status == 2
+        if state == "restarted":
+            lab.may_break(8, because="the administrator asks for a restart that no installer has required")
         run = lab.run("maintenance", limit=["ex2"], extra={"maintenance": state})
-        # Rule 8 knows no restart that an operator asks for.
         assert [rule for rule in broken_rules(lab) if not rule.startswith("8:")] == []
         assert is_out(lab) is True
         assert run.status == 2

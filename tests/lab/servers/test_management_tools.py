@@ -34,6 +34,7 @@ def test_one_that_fails_keeps_no_server_from_its_update(tmp_path: Path) -> None:
     """The next run completes the update, and the one after that has nothing to do."""
     written = {"update": "exchange-2026-10-su", "speed": 0, "hosts": TWO}
     with bench(complete(written), tmp_path, faults=BROKEN) as lab:
+        lab.may_break(9, because="a failure on a computer with only the management tools stops no server")
         stopped = lab.run()
         after = {name: each["after"]["build"] for name, each in stopped.record["hosts"].items()}
         assert stopped.record["outcome"] == "stopped"
