@@ -51,7 +51,7 @@ def save_result(action: str, task: Any, result: Mapping[str, Any], variables: Ma
 def load_results(variables: Mapping[str, Any]) -> list[tuple[dict[str, Any], dict[str, Any]]]:
     """Return each task of this run with its result, in their order. Raises OSError, ValueError."""
     with _path(variables).open(encoding="utf-8") as file:
-        return [(task, result) for task, result in map(json.loads, file)]
+        return [tuple(json.loads(line)) for line in file]
 
 
 def _unshown_follow_up_tasks(result: Mapping[str, Any]) -> list[str]:
