@@ -1594,8 +1594,8 @@ releases:
           without a failed resource that mail does not need, and that you have taken
           offline.
         - apply - without the callback ``change_record``, a successful run ends with
-          its result, its follow-up tasks and the next command. Follow-up tasks also
-          appear as warnings when they arise, and the plan no longer refers to ``plan.html``.
+          its result, its follow-up tasks and the next command. Some follow-up tasks
+          also appear as warnings when they arise, and the plan no longer refers to ``plan.html``.
         - lab - services start in the order of their dependencies, and the operator
           begins only when the prompt allows it.
         - ready - without the callback ``change_record``, the playbook also says that
