@@ -142,7 +142,6 @@ class _ClusterBuilder:
         self._world = world
         self._settings = settings
         self._cluster = Cluster(world, name)
-        self._cluster.rules = ExchangeRules()
         self._letters = iter(_LETTERS)
         self._address = 10
         self._number = len(world.clusters) + 1
@@ -163,11 +162,13 @@ class _ClusterBuilder:
         if not cluster.nodes:
             raise EstateError(f"clusters.{cluster.name}: has no nodes")
         cluster.breaks_off = self._settings.get("wait_over") == "breaks_off"
+        cluster.keeps_failures = self._settings.get("failed_resource") != "goes_offline"
         self._core_group()
         first = True
         for name, settings in (self._settings.get("virtual_servers") or {}).items():
             self._virtual_server(name, settings or {}, first)
             first = False
+        cluster.rules = ExchangeRules(self._shares_nodes())
 
         for name, settings in (self._settings.get("other_groups") or {}).items():
             group = self._group(name, (settings or {}).get("owner"))
@@ -180,6 +181,14 @@ class _ClusterBuilder:
             if resource.state == "online" and resource.service:
                 cluster.work.follow(cluster.groups[resource.group].owner, resource.service, "boot")
         return cluster
+
+    def _shares_nodes(self) -> bool:
+        """Return whether the estate says that two virtual servers can run on one node, or begins that way."""
+        if "second_virtual_server" in self._settings:
+            return bool(self._settings["second_virtual_server"] == "starts")
+        groups = self._cluster.groups.values()
+        owners = [group.owner for group in groups if group.virtual_server and group.state == "online"]
+        return len(set(owners)) < len(owners)
 
     def _services(self, node: Node) -> None:
         members = self._cluster.members

@@ -56,8 +56,10 @@ class Receiver:
         rules = table("mail")
         if self._group is not None and host.product != "5.5":
             return any(r.type == rules["resource"] and r.state == "online" for r in self._group.resources)
-        online = self._group is None or self._group.state == "online"
-        return host.up and online and host.service_running(rules["service"][host.product])
+        service = rules["service"][host.product]
+        resources = self._group.resources if self._group else []
+        online = all(r.state == "online" for r in resources if r.service in (service, "MSExchangeIS"))
+        return host.up and online and host.service_running(service)
 
     def refuses(self) -> bool:
         """Return whether a fault makes the server refuse messages now."""

@@ -15,6 +15,9 @@ from .servers import INFORMATION_STORE, SYSTEM_ATTENDANT, VERSION_MISMATCH, fits
 class ExchangeRules(Rules):
     """The rules of Exchange: a virtual server comes online if its version fits, or if it can upgrade itself."""
 
+    def __init__(self, shares_nodes: bool = False) -> None:
+        self.shares_nodes = shares_nodes
+
     def comes_online(self, group: Group, resource: Resource, host: Host) -> bool:
         """Return whether a resource can come online on a host.
 
@@ -38,6 +41,8 @@ class ExchangeRules(Rules):
             host.log_event("Application", "MSExchangeCluster", 1025, "error", text, strings)
             return False
 
+        if self.avoids(group, group.owner):
+            return False
         if host.reinstall_needed:
             text = f"{resource.name}: Failed to bring the resource online. Exchange is not set up for this cluster."
             host.log_event(
@@ -49,3 +54,15 @@ class ExchangeRules(Rules):
     def seconds(self, group: Group, resource: Resource, host: Host) -> float:
         """Return how many seconds longer the resource takes because of an upgrade."""
         return upgrade_seconds(group, resource, host)
+
+    def avoids(self, group: Group, node: str) -> bool:
+        """Return whether another virtual server leaves no room on a node.
+
+        From three nodes up, Exchange 2003 starts no second one on a node [V, TechNet aa998107]. A failover prefers a
+        free node [V, TechNet bb124140: AntiAffinityClassNames]. That the System Attendant is what fails is [U].
+        """
+        server = group.virtual_server
+        if self.shares_nodes or server is None or server.product != "2003" or len(group.cluster.nodes) < 3:
+            return False
+        neighbours = [other for other in group.cluster.groups.values() if other is not group and other.owner == node]
+        return any(r.type == SYSTEM_ATTENDANT and r.state == "online" for other in neighbours for r in other.resources)

@@ -16,7 +16,7 @@ from typing import TYPE_CHECKING, Any
 from ..errors import Win32Error
 from ..tables import table
 from .clock import Course, Flow
-from .cluster_group_work import GroupWork
+from .cluster_group_work import RESOURCE_FAILED, GroupWork
 from .cluster_membership import Membership
 
 if TYPE_CHECKING:
@@ -132,6 +132,8 @@ class Group:
     def state(self) -> str:
         """The state: online, offline, failed, partially_online or pending."""
         states = {resource.state for resource in self.resources}
+        if "failed" in states and self.cluster.keeps_failures:
+            return "failed"  # also while other resources are pending [V, MS-CMRP 3.1.4.1.46]
         if (self.busy and self.whole) or states & set(PENDING):
             return "pending"
         if "failed" in states:
@@ -158,6 +160,10 @@ class Rules:
         """Return how many seconds longer than usual the resource takes there."""
         return 0.0
 
+    def avoids(self, group: Group, node: str) -> bool:
+        """Return whether a failover tries this node only after the others."""
+        return False
+
 
 class Cluster:
     """A cluster. `name`: in the estate and in Windows."""
@@ -175,6 +181,8 @@ class Cluster:
         self.quorum_known = True
         # True if a change is interrupted when the command that began it stops waiting
         self.breaks_off = False
+        # True if a failed resource stays so until it is started or moved. That is specified, but nobody has recorded it
+        self.keeps_failures = True
         self.copies_events = True
         self.rules = Rules()
         self.work = GroupWork(self)
@@ -352,7 +360,10 @@ class Cluster:
         self.work.begin(group, self.work.online(group, wanted, cause, requested=True))
 
     def offline_resource(self, name: str) -> None:
-        """Start to take a resource offline after its dependents; raises Win32Error 5007, 5023, 5050, 5068."""
+        """Start to take a resource offline after its dependents; raises Win32Error 5007, 5023, 5050, 5068.
+
+        Of a failed resource only the persistent state changes, and the error is 5038 [V, MS-CMRP 3.1.4.1.19].
+        """
         resource = self.resource(name)
         group = self.groups[resource.group]
         affected = [*self.dependents(resource), resource]
@@ -363,6 +374,8 @@ class Cluster:
         for each in affected:
             each.persistent_state = 0
         self.work.begin(group, self.work.offline(self.in_order(affected), "command"))
+        if resource.state == "failed" and self.keeps_failures:
+            raise Win32Error(RESOURCE_FAILED, name)
 
     def fail_resource(self, name: str) -> None:
         """Make an online resource fail, as `cluster res /fail` does; raises Win32Error 5007 or 5004 (not online)."""
@@ -398,10 +411,11 @@ class Cluster:
         self.world.changed()
 
     def candidates(self, group: Group, without: set[str]) -> list[Node]:
-        """Return the nodes that can take a group, the preferred ones first, then by number."""
+        """Return the nodes that can take a group, the preferred ones first, then by number, the avoided last."""
         possible = [self.nodes[n] for n in group.possible_owners if n not in without and self.nodes[n].takes_groups]
         preferred = {name: place for place, name in enumerate(group.preferred_owners)}
-        return sorted(possible, key=lambda node: (preferred.get(node.name, len(preferred)), node.id))
+        possible.sort(key=lambda node: (preferred.get(node.name, len(preferred)), node.id))
+        return sorted(possible, key=lambda node: self.rules.avoids(group, node.name))
 
     # -- inside
 

@@ -89,6 +89,8 @@ class GroupWork:
     def offline(self, resources: list[Resource], cause: str) -> Course:
         """Take resources offline, in the reverse order of their dependencies."""
         for resource in reversed(self._cluster.in_order(resources)):
+            if resource.state == "failed" and self._cluster.keeps_failures:  # [V, MS-CMRP 3.1.4.1.19]
+                continue
             if resource.state in ("online", "online_pending"):
                 self.set_state(resource, "offline_pending", cause)
                 limit = resource.properties["PendingTimeout"] / 1000
@@ -264,6 +266,11 @@ class GroupWork:
         return True
 
     def _own(self, group: Group, node: Node, cause: str) -> None:
+        # On its new node, each resource goes to its persistent state [V, MS-CMRP 3.1.4.1.53].
+        for resource in group.resources:
+            if resource.state == "failed" and self._cluster.keeps_failures:
+                self.set_state(resource, "offline", cause)
+
         before = group.owner
         group.owner = node.name
         for service in sorted({resource.service for resource in group.resources} - {""}):
