@@ -22,4 +22,4 @@ class Offer(Article):
     kbs: list[str]
     categories: list[str]
     reason: str
-    """A key of ``windows_offers.WHY``, or "" if it is to be installed."""
+    """A key of ``windows_offers.REASON_TEXTS``, or "" if it is to be installed."""

@@ -26,7 +26,6 @@
   mailops.exchange.cluster_group:
     name: "{{ item.object }}"
     node: "{{ item.node }}"
-    # A move takes longer if it triggers an upgrade of the virtual server or its databases.
     timeout: "{{ exchange_roll_database_timeout if item.upgrades | default(false) else exchange_roll_group_timeout }}"
     step: "{{ item }}"
   loop: "{{ exchange_roll_todo.move_group | default([]) }}"

@@ -39,7 +39,6 @@
   mailops.exchange.cluster_group:
     name: "{{ item.object }}"
     node: "{{ item.node }}"
-    # A move takes longer if it triggers an upgrade of the virtual server or its databases.
     timeout: "{{ exchange_roll_database_timeout if item.upgrades | default(false) else exchange_roll_group_timeout }}"
     step: "{{ item }}"
   loop: "{{ exchange_roll_todo.move_group | default([]) }}"
@@ -78,7 +77,6 @@
   mailops.exchange.cluster_group:
     name: "{{ item.object }}"
     node: "{{ item.node }}"
-    # A move takes longer if it triggers an upgrade of the virtual server or its databases.
     timeout: "{{ exchange_roll_database_timeout if item.upgrades | default(false) else exchange_roll_group_timeout }}"
     step: "{{ item }}"
   loop: "{{ exchange_roll_todo.move_offline_group | default([]) }}"

@@ -42,7 +42,7 @@
       {{ exchange_roll_progress.failed_in_pool | join(', ') }}.
   when:
     - exchange_roll_this_update.install_update is defined
-    - exchange_roll_other_pool_members_update_now # Other members of its load balancer's pool are updated at the same time.
+    - exchange_roll_other_pool_members_update_now
     - not exchange_roll_under_way
     - exchange_roll_progress.failed_in_pool | length > 0
 

@@ -33,7 +33,7 @@
     # sections from the same input: the plans of all servers in their wave.
     exchange_roll_turns: >-
       {{ exchange_roll_current.waves[exchange_roll_turn.wave] | map('extract', exchange_roll_current.turns) | list
-         if exchange_roll_parallel
+         if exchange_roll_is_front_end
          else [exchange_roll_turn] }}
 
 # The plan sets `retries_agents_of` on the server after whose update the retry is due.

@@ -22,7 +22,7 @@
       ansible.builtin.debug:
         msg: "The other servers wait for the canary. {{ inventory_hostname | mailops.exchange.way_past_checks }}"
       vars:
-        follow_up_task: true # The change record lists this message as a follow-up task.
+        follow_up_task: true
 
     - name: Stop with the failure of the check
       ansible.builtin.fail:

@@ -45,7 +45,7 @@
       ansible.builtin.debug:
         msg: "{{ exchange_roll_pool.advice }}"
       vars:
-        follow_up_task: true # The change record lists this message as a follow-up task.
+        follow_up_task: true
       when: exchange_roll_pool.advice | length > 0
 
     - name: Put the front-end back into its pool, if clients can reach it

@@ -18,9 +18,8 @@
   block:
     - name: Restore what was stopped for this server's update
       ansible.builtin.include_role:
-        # Normally the role that updates this server, such as exchange_dag. exchange_roll_parallel is true for a
-        # front-end of Exchange 2000 or 2003, which only starts its services here, and does not join its pool.
-        name: "mailops.exchange.{{ 'exchange_roll' if exchange_roll_parallel else exchange_roll_turn.role }}"
+        # A front-end only starts its services here, and does not join its pool.
+        name: "mailops.exchange.{{ 'exchange_roll' if exchange_roll_is_front_end else exchange_roll_turn.role }}"
         tasks_from: put_back
         rolespec_validate: false
       when: not exchange_roll_taken_over # exchange_roll_lock, registered above, shows no takeover by another run.

@@ -45,7 +45,7 @@
   ansible.builtin.debug:
     msg: "{{ inventory_hostname }} stays in maintenance mode: {{ exchange_roll_way.stays }}"
   vars:
-    follow_up_task: true # The change record lists this message as a follow-up task.
+    follow_up_task: true
   when: exchange_roll_way.stays | length > 0
 
 - name: Report that a restart is pending
@@ -54,7 +54,7 @@
       {{ inventory_hostname }} needs a restart, which maintenance=left does not make.
       {{ exchange_roll_restart_later }}
   vars:
-    follow_up_task: true # The change record lists this message as a follow-up task.
+    follow_up_task: true
   when: exchange_roll_way.reports_restart
 
 # Until the restart, Exchange's files are only partly replaced. If the restart fails, the server still returns to
@@ -83,7 +83,7 @@
           {{ exchange_roll_failure }}
           {{ exchange_roll_restart_later }}
       vars:
-        follow_up_task: true # The change record lists this message as a follow-up task.
+        follow_up_task: true
         replaces_failure: true # The change record lists this message instead of the failure.
 
 # In this block, each module also runs after the custom tasks that replace its step, because those may have failed.

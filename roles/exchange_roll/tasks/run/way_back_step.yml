@@ -31,5 +31,5 @@
           {{ inventory_hostname }}: Your tasks for the step {{ exchange_roll_step.step }} have failed,
           so the run has used the original step. Complete their work. {{ exchange_roll_failure }}
       vars:
-        follow_up_task: true # The change record lists this message as a follow-up task.
+        follow_up_task: true
         replaces_failure: true # The change record lists this message instead of the failure.
