@@ -11,11 +11,13 @@ from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.tests.support.estates.topologies import ESTATES, extra
 from ansible_collections.mailops.exchange.tests.support.playbooks.bench import bench
 from ansible_collections.mailops.exchange.tests.support.playbooks.predictions import final_as_planned
+from ansible_collections.mailops.exchange.tests.support.playbooks.server_files import unlisted, written_files
 
 
 def test_the_cluster_of_the_article_is_updated_as_planned(tmp_path: Path) -> None:
     with bench(complete({"speed": 0, **ESTATES["2003 cluster"]}), tmp_path, extra=extra("2003 cluster")) as lab:
-        run = lab.run()
+        with written_files() as written:
+            run = lab.run()
         assert run.status == 0, run.record["problems"]
         assert run.outcome == "done", run.record["problems"]
         lab.settle()
@@ -23,3 +25,5 @@ def test_the_cluster_of_the_article_is_updated_as_planned(tmp_path: Path) -> Non
         report = lab.world.referee.report()
     assert report["violations"] == []
     assert report["installations"] == {"n1": 1, "n2": 1}
+    assert r"roll\owners.json" in written
+    assert unlisted(written) == set()
