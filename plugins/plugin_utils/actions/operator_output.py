@@ -43,9 +43,14 @@ def _replace_broken_pipes() -> None:
         outputs.register(descriptor, select.POLLOUT)
     for descriptor, events in outputs.poll(0):
         if events & (select.POLLERR | select.POLLHUP):
-            try:
-                terminal = os.open("/dev/tty", os.O_WRONLY)
-            except OSError:
-                terminal = os.dup(2)
-            os.dup2(terminal, descriptor)
-            os.close(terminal)
+            redirect_to_terminal(descriptor)
+
+
+def redirect_to_terminal(descriptor: int) -> None:
+    """Send an output to the terminal, or to standard error if the run has none."""
+    try:
+        terminal = os.open("/dev/tty", os.O_WRONLY)
+    except OSError:
+        terminal = os.dup(2)
+    os.dup2(terminal, descriptor)
+    os.close(terminal)

@@ -72,3 +72,4 @@ def test_the_last_lines_arrive_once(tmp_path: Path, redirection: str, hangs: boo
 
     assert screen.count("CHANGE RECORD") == 1
     assert "record is not complete" not in screen
+    assert "output cannot be written" not in screen

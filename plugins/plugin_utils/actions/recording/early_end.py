@@ -13,6 +13,8 @@ from collections.abc import Callable
 from types import FrameType
 from typing import Any
 
+from ..lost_output import OUTPUT_GUARD
+
 SECONDS_TO_EXIT = 3.0
 """How long the last lines wait for Ansible's own after Ctrl-C. It hangs if a worker has died with a queue's lock."""
 
@@ -45,6 +47,7 @@ class EarlyEnd:
     def _on_signal(self, number: int, frame: FrameType | None) -> None:
         is_first_interrupt = number == signal.SIGINT and not self.by_signal
         self.by_signal = True
+        OUTPUT_GUARD.is_run_stopping = True
         if os.getpid() != self._main_process:
             self._pass_on(number, frame)
         elif is_first_interrupt:
@@ -73,8 +76,10 @@ class EarlyEnd:
         self._end()
 
     def _end_undisturbed(self) -> None:
-        handler = signal.signal(signal.SIGINT, signal.SIG_IGN)
+        # A lost terminal may first fail a write, and then send SIGHUP.
+        handlers = {number: signal.signal(number, signal.SIG_IGN) for number in (signal.SIGINT, signal.SIGHUP)}
         try:
             self._end()
         finally:
-            signal.signal(signal.SIGINT, handler)
+            for number, handler in handlers.items():
+                signal.signal(number, handler)
