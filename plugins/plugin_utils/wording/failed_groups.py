@@ -27,7 +27,8 @@ def advise_online(group: str, *, may_await_upgrade: bool = False) -> str:
     """Return how to bring a failed group online."""
     advice = f"Bring the group online (cluster group {windows_name(group)} /on)"
     if may_await_upgrade:
-        return f"{advice}, or take the failed resources offline if {group} has not been upgraded yet."
+        alternative = f"take the failed resources offline if {group} has not been upgraded yet"
+        return f"{advice}, or {alternative} (error 5038 is expected)."
     return f"{advice}."
 
 
@@ -38,5 +39,6 @@ def advise_doing_without(resources: Sequence[str]) -> str:
     commands = "; ".join(f"cluster res {windows_name(name)} /off" for name in resources)
     return (
         f"Or go on without what mail does not need: take it offline ({commands}), and override the check"
-        " cluster_groups (mailops_exchange_overrides)."
+        " cluster_groups (mailops_exchange_overrides). For a failed resource, error 5038 is expected, and it may still"
+        " show Failed."
     )

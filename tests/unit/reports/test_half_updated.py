@@ -87,13 +87,14 @@ REMEDIES = {
     "on the updated node": (
         [2, 1, 1],
         {},
-        f"{ONLINE}, or take the failed resources offline if EVS1 has not been upgraded yet.",
+        f"{ONLINE}, or take the failed resources offline if EVS1 has not been upgraded yet (error 5038 is expected).",
     ),
     "mail works": (
         [1, 2, 1],
         SEARCH_HAS_FAILED,
         f'{ONLINE}. Or go on without what mail does not need: take it offline (cluster res "Search" /off), and override'
-        " the check cluster_groups (mailops_exchange_overrides).",
+        " the check cluster_groups (mailops_exchange_overrides). For a failed resource, error 5038 is expected, and it"
+        " may still show Failed.",
     ),
 }
 

@@ -25,7 +25,7 @@ from ..cluster.model import ClusterState, Group
 from ..cluster.owners import set_owners
 from ..cluster.state_reader import read_cluster, require_group
 from ..exchange.installer.virtual_server import ServerDirectory
-from ..exchange.maintenance.offline_resources import effective_group_state, left_offline
+from ..exchange.maintenance.offline_resources import bring_online_after_failure, effective_group_state, left_offline
 
 _RESTRICTION_SECONDS = 60.0
 """The longest time for which mail waits for a change of the possible owners."""
@@ -71,7 +71,7 @@ def restore_virtual_server(
                     events += _move(session, state, name, target, seconds_left(session.clock, started, timeout))
                 _restrict(session, current, target, update, directory, updated_nodes)
                 offline_before = left_offline(session, name)
-                change = operations.bring_online(
+                change = bring_online_after_failure(
                     session, name, seconds_left(session.clock, started, timeout), leave_offline=offline_before
                 )
             except CommandFailed as error:

@@ -9,9 +9,9 @@ nodes, groups and resources, with their types, dependencies and possible owners,
 
 Documented are the value names ``ClusterName``, ``Resources\<GUID>\Name`` and ``Parameters``, and the meaning of
 ``AutoFailbackType``: with 1 a group moves back to its preferred owner when that node joins again; with 0, the default,
-it stays. ``Contains``, ``PreferredOwners``, ``Type``, ``DependsOn``, ``PossibleOwners``, ``Nodes\<n>\NodeName`` and
-``Quorum\Resource`` are general knowledge. Therefore their data is compared with the tables of cluster.exe, and nothing
-is concluded from a missing value.
+it stays. ``Contains``, ``PreferredOwners``, ``Type``, ``DependsOn``, ``PossibleOwners``, ``PersistentState``,
+``Nodes\<n>\NodeName`` and ``Quorum\Resource`` are general knowledge. Therefore their data is compared with the tables
+of cluster.exe, and nothing is concluded from a missing value.
 """
 
 from __future__ import annotations
@@ -42,6 +42,8 @@ class ResourceConfiguration:
     """Its private properties, such as ``address`` or ``servicename``, by their names in lower case."""
     key: str
     """Its key in the registry."""
+    persistent_state: int | None = None
+    """1 if the cluster tries to keep it online, 0 if it was taken offline, and None if the registry does not say."""
 
 
 @dataclass(frozen=True)
@@ -90,6 +92,7 @@ def read_configuration(tree: Mapping[str, Key]) -> Configuration:
             key=f"{CLUSTER_KEY}\\{key}",
             group=group_by_resource.get(name),
             type=_read_text(keys, key, "Type"),
+            persistent_state=keys[key].value("PersistentState"),
             # Without a list of possible owners, every node is one.
             possible_owners=[node for node in ordered_nodes if not owners or node in owners],
             depends_on=_resolve_names(keys, key, "DependsOn", resource_names),

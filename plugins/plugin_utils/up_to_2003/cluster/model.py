@@ -6,7 +6,8 @@
 
 from __future__ import annotations
 
-from dataclasses import asdict, dataclass, field
+from collections.abc import Collection
+from dataclasses import asdict, dataclass, field, replace
 from typing import NotRequired, TypedDict
 
 from ...formats.cluster import ClusterFacts, GroupFacts, Hold, NodeFacts, ResourceFacts, ServerEvent
@@ -96,6 +97,43 @@ class ClusterState:
     words: StateWords = field(default_factory=StateWords, compare=False, repr=False)
     """Translates the words that cluster.exe prints in the language of this cluster into states."""
     configuration: Configuration | None = field(default=None, compare=False, repr=False)
+    original: ClusterState | None = field(default=None, compare=False, repr=False)
+    """The state from which ``normalized`` has made this one."""
+
+    @property
+    def as_shown(self) -> ClusterState:
+        """The state in the cluster's own words."""
+        return self.original or self
+
+    def normalized(self, taken_offline: Collection[str]) -> ClusterState:
+        """Return the state in which "failed" means only that something should be online, and has failed.
+
+        A failed resource stays so after it was ``taken_offline`` [V, MS-CMRP 3.1.4.1.19]: it counts as offline. A group
+        shows Failed even while resources are pending [V, MS-CMRP 3.1.4.1.46]: it counts as pending.
+        """
+        shown = self.as_shown
+        resources = dict(shown.resources)
+        changed_groups = set()
+        for name, resource in shown.resources.items():
+            if resource.state == "failed" and name in taken_offline:
+                resources[name] = replace(resource, state="offline")
+                changed_groups.add(resource.group)
+
+        groups = dict(shown.groups)
+        for name, group in shown.groups.items():
+            if group.state != "failed":
+                continue
+            states = {resources[member].state for member in shown.resources_of(name)}
+            if states & PENDING_RESOURCE_STATES:
+                groups[name] = replace(group, state="pending")
+            elif name in changed_groups and states <= {"online", "offline"}:
+                groups[name] = replace(group, state="partially_online" if "online" in states else "offline")
+        return replace(shown, groups=groups, resources=resources, original=shown)
+
+    def with_persistent_state(self, wanted: int) -> set[str]:
+        """Return the resources that are known to have this persistent state: 0 is offline, and 1 is online."""
+        configured = self.configuration.resources if self.configuration else {}
+        return {name for name, resource in configured.items() if resource.persistent_state == wanted}
 
     def to_dict(self) -> ClusterFacts:
         """Return the state as plain JSON types, without the words learnt from the cluster and its configuration."""
@@ -165,8 +203,17 @@ class ClusterState:
 
     def is_in_service(self, group: str) -> bool:
         """Return whether a virtual server is in service: it is online, or at least its store is."""
-        stores = [resource for resource in self.resources_of(group).values() if resource.type == INFORMATION_STORE]
-        return self.groups[group].state == "online" or any(store.state == "online" for store in stores)
+        return self.groups[group].state == "online" or "online" in self.store_states(group)
+
+    def store_states(self, group: str) -> set[ResourceState]:
+        """Return the states of a group's stores. That of Exchange 5.5 is a Generic Service."""
+        configured = self.configuration.resources if self.configuration else {}
+        services = {name: entry.private.get("servicename", "").lower() for name, entry in configured.items()}
+        return {
+            resource.state
+            for name, resource in self.resources_of(group).items()
+            if resource.type == INFORMATION_STORE or services.get(name) == "msexchangeis"
+        }
 
     def resources_of(self, group: str) -> dict[str, Resource]:
         """Return the resources of a group."""

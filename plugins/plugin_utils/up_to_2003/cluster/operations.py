@@ -36,6 +36,7 @@ from .staying_online import staying_online
 UNDECIDED_STATES = PENDING_RESOURCE_STATES | {"unknown"}
 """States from which nothing is concluded. An unknown word may stand for a transient state."""
 _REPORT_INTERVAL_SECONDS = 600.0
+_RESOURCE_FAILED_CODES = (5018, 5038)
 _STORE_UPGRADE_HINT = "if the store has to upgrade its databases first, that can take hours"
 _ADD_LANGUAGE = "Add the language to data/words.yml: a resource that is offline shows the word (cluster res)."
 _CHECK_EVENT_LOGS = "Check the Application and System logs of the node (sources MSExchangeCluster, ClusSvc)."
@@ -50,7 +51,7 @@ __all__ = [
 
 
 def move_group(session: Session, group: str, node: str, timeout: float) -> Change:
-    """Move a group to a node, and wait until its state there is as before or online.
+    """Move a group to a node, and wait until its state there is as before or online, and not failed.
 
     Raises Refused if the node is not up or may not own the group, and ``CommandFailed`` if the group stays failed on
     the target or returns to its previous node. ``timeout``: seconds.
@@ -80,11 +81,21 @@ def move_group(session: Session, group: str, node: str, timeout: float) -> Chang
     pending_reporter = _PendingReporter(session, state, name)
     in_service_states = ("online", initial.state) if state.is_in_service(name) else ("online",)
 
+    # A failed group arrives with those resources offline that were taken offline.
+    arrival_states = (
+        ("online", "partially_online", "offline") if initial.state == "failed" else ("online", initial.state)
+    )
+
     last_state = ""
 
     def read_status() -> Reading:
         nonlocal last_state
         owner, group_state = read_group_status(session, name, state.words)
+        if group_state == "failed":
+            # Only the resources tell what that word means.
+            current = read_running_cluster(session).groups[name]
+            owner = current.owner
+            group_state = current.state
         owner = spelled_as_in(owner, state.nodes)
         last_state = group_state
         snapshot = (owner, group_state)
@@ -93,7 +104,7 @@ def move_group(session: Session, group: str, node: str, timeout: float) -> Chang
             pending_reporter.report_if_due()
             return Reading("pending", snapshot, "")
         if owner == target:
-            if group_state == "online" or (group_state == initial.state and group_state != "failed"):
+            if group_state in arrival_states:
                 return Reading("done", snapshot, group_state)
             return Reading("bad", snapshot, f"{name} is {group_state} on {target}", _CHECK_EVENT_LOGS)
         if owner == initial.owner:
@@ -128,7 +139,8 @@ def move_group(session: Session, group: str, node: str, timeout: float) -> Chang
             raise
         now = session.clock.now()
         events.add("moved", now)
-        if final_reading.detail in in_service_states:
+        has_recovered = initial.state == "failed" and read_running_cluster(session).is_in_service(name)
+        if has_recovered or final_reading.detail in in_service_states:
             events.add("online", now)
     return {
         "changed": True,
@@ -143,18 +155,18 @@ def take_offline(
 ) -> Change:
     """Take the resources of a group offline, dependent ones first. ``keep_types``: see ``staying_online``.
 
-    Raises Refused for the group of the quorum resource. Raises it also if the word for "offline" is unknown, because
-    this run or a later one must recognise that state before it can bring the group online again. ``timeout``: seconds
-    for all resources together.
+    Raises Refused for the group of the quorum resource, unless it is a virtual server and that resource stays online.
+    Raises it also if the word for "offline" is unknown, because this run or a later one must recognise that state
+    before it can bring the group online again. ``timeout``: seconds for all resources together.
     """
     started = session.clock.now()
     state, name, initial = _read_settled_group(session, group, timeout)
-    if initial.quorum:
-        raise Refused(
-            f"{name} holds the quorum resource; its resources are not taken offline",
-            remedy="Specify the group of a virtual server.",
-        )
     kept = staying_online(state.to_dict(), name, keep_types)
+    if initial.quorum and not (initial.virtual_server and state.quorum_resource in kept):
+        remedy = "Specify the group of a virtual server."
+        if initial.virtual_server:
+            remedy = f"Use cluster_resource with its default keep_types, which leaves {state.quorum_resource} online."
+        raise Refused(f"{name} holds the quorum resource; its resources are not taken offline", remedy=remedy)
     targets = [resource for resource in _dependents_first(state, name) if resource not in kept]
     if targets and not state.words.language_known:
         raise Refused(
@@ -174,6 +186,10 @@ def take_offline(
         snapshot = (resource, resource_state)
         if resource_state == "offline":
             return Reading("done", snapshot, resource_state)
+        # Of a failed resource, the command changes only the persistent state [V, MS-CMRP 3.1.4.1.19].
+        stays_failed = resource_state == previous_state == "failed"
+        if stays_failed and resource not in read_running_cluster(session).with_persistent_state(1):
+            return Reading("done", snapshot, resource_state)
         if resource_state in UNDECIDED_STATES:
             return Reading("pending", snapshot, resource_state)
         return Reading(
@@ -185,7 +201,7 @@ def take_offline(
 
     with events.attach_to_errors():
         for resource in targets:
-            previous_state = current.resources[resource].state
+            previous_state = current.normalized(already_offline).resources[resource].state
             if previous_state == "offline":
                 continue
             if not taken_offline and state.is_in_service(name):
@@ -213,7 +229,7 @@ def take_offline(
     return {
         "changed": bool(taken_offline),
         "before": before,
-        "after": _describe_group(current, name),
+        "after": _describe_group(current.normalized(targets), name),
         "taken": taken_offline,
         "left": already_offline,
         "events": events.recorded,
@@ -298,6 +314,10 @@ def bring_online(session: Session, group: str, timeout: float, leave_offline: Se
             run_online_command(command("cluster", kind, quote(subject), switch("on")), resources, subject)
         except CommandFailed as error:
             failed = [resource for resource in resources if current.resources[resource].state == "failed"]
+            if kind == "group" and _was_refused(error, failed, state):
+                # That may happen beside another virtual server [V, MS-CMRP 3.1.4.1.50], but not for one resource.
+                session.progress(f"{error.message}; starting its resources one by one")
+                return
             if not failed and not errors:
                 raise
             errors.append(error)
@@ -325,9 +345,17 @@ def bring_online(session: Session, group: str, timeout: float, leave_offline: Se
     return {
         "changed": bool(offline),
         "before": before,
-        "after": _describe_group(current, name),
+        "after": _describe_group(current.normalized(state.with_persistent_state(0)), name),
         "events": events.recorded,
     }
+
+
+def _was_refused(error: CommandFailed, failed: Sequence[str], before: ClusterState) -> bool:
+    """Return whether the cluster has not tried to start a group. ``failed``: its resources that are failed now."""
+    if not failed:
+        return True
+    has_new_failure = any(before.as_shown.resources[resource].state != "failed" for resource in failed)
+    return not has_new_failure and error.exit_code not in (None, *_RESOURCE_FAILED_CODES)
 
 
 class _Events:

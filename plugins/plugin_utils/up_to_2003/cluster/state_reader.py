@@ -49,7 +49,7 @@ def read_cluster(
     *,
     restoring: bool = False,
 ) -> ClusterState:
-    """Return the state of the cluster to which the host belongs.
+    """Return the state of the cluster to which the host belongs. It is ``normalized``.
 
     ``settle``: seconds to wait until no state is transient and no node is joining; with 0 the current state is
     returned. ``on_unsettled`` receives each reading in which a state is transient or unknown. If the Cluster service is
@@ -106,9 +106,12 @@ def expect_service_running(session: Session, state: ClusterState) -> Expected | 
 
 
 def refresh_states(session: Session, state: ClusterState) -> ClusterState:
-    """Return the cluster with its current owners and states, but without reading the configuration again."""
+    """Return the cluster with its current owners and states, but without reading the configuration again.
+
+    The states are the cluster's own words, because an outdated persistent state would hide a failure.
+    """
     if state.configuration is None:
-        return _read_consistently(session)
+        return _read_consistently(session).as_shown
     configuration = state.configuration
     return _retry_while_changing(
         session, lambda: _parse_tables(session, configuration, session.run_all(_TABLE_COMMANDS))
@@ -169,7 +172,8 @@ def _read_once(session: Session) -> ClusterState:
             f"the cluster's configuration ({CLUSTER_KEY}) cannot be read",
             remedy="Use an account that is a local administrator of every node.",
         )
-    return _parse_tables(session, read_configuration(tree), answers.outputs)
+    state = _parse_tables(session, read_configuration(tree), answers.outputs)
+    return state.normalized(taken_offline=state.with_persistent_state(0))
 
 
 def _checked_stdout(command_line: str, output: Output) -> str:

@@ -22,6 +22,8 @@ def staying_online(cluster: ClusterFacts, group: str, kept_types: Iterable[str] 
     kept = {name for name, resource in resources.items() if resource["type"].lower() in types}
     if all(kind.lower() in types for kind in STAY_ONLINE_TYPES):
         kept |= needed_by_attendant(cluster["groups"][group], resources)
+        if cluster["groups"][group].get("quorum") and (quorum := cluster["quorum_resource"]):
+            kept |= {quorum, *providers_of([quorum], resources)}
     return kept
 
 

@@ -486,7 +486,9 @@ ACTIONS = st.lists(
 @settings(max_examples=40, deadline=None)
 @given(ACTIONS)
 def test_whatever_is_done_the_cluster_stays_consistent_and_comes_to_rest(actions) -> None:
-    world = make(many_nodes(3, servers=2))
+    settings = many_nodes(3, servers=2)
+    settings["clusters"]["mail"]["second_virtual_server"] = "starts"
+    world = make(settings)
     cluster = mail(world)
     for what, number, group in actions:
         host = world.hosts[f"n{number}"]

@@ -37,6 +37,7 @@ from ...cluster.model import ClusterState
 from ...cluster.run_and_wait import TRANSIENT_ERRORS
 from ...cluster.state_reader import read_cluster, require_group
 from ...cluster.staying_online import staying_online
+from ..maintenance.offline_resources import bring_online_after_failure
 from .virtual_server import UnmetPrecondition
 
 GENERIC_SERVICE = "Generic Service"
@@ -277,7 +278,7 @@ def restore_group(session: Session, group: str, update: Update, first_owner: str
     try:
         if original_node is not None and original_node != current.owner:
             events += move_back(session, name, original_node, seconds_left(session.clock, started, timeout))
-        change = operations.bring_online(session, name, seconds_left(session.clock, started, timeout))
+        change = bring_online_after_failure(session, name, seconds_left(session.clock, started, timeout))
     except HostError as error:
         error.typed_details["events"] = [*events, *error.typed_details.get("events", [])]
         raise

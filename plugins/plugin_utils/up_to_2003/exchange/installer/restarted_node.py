@@ -9,13 +9,10 @@ from collections.abc import Callable
 from functools import partial
 
 from ....exchange.installer.preparations import FAILURES, MailStaysOffline, Preparation, has_started
-from ....exchange.servers.service_startup import STORE
 from ....formats.host import CLUSTER_SERVICE
 from ....hosts.errors import Refused
 from ....hosts.session import Session
-from ....wording.names import is_among
 from ...cluster import operations
-from ...cluster.configuration import INFORMATION_STORE
 from ...cluster.model import ClusterState
 from ...cluster.state_reader import read_cluster, read_running_cluster
 from ...cluster.staying_online import staying_online
@@ -91,7 +88,7 @@ def _fetch_offline_group(session: Session, node: str, find_group: FindGroup) -> 
     try:
         state = read_running_cluster(session)
         group = find_group(state)
-        if not _has_users(state, group):
+        if state.store_states(group).isdisjoint({"online", "online_pending"}):
             _check_offline(state, group)
             operations.move_group(session, group, node, _SECONDS)
             return
@@ -102,17 +99,6 @@ def _fetch_offline_group(session: Session, node: str, find_group: FindGroup) -> 
             taken_over=bool(error.typed_details.get("taken_over")),
         ) from error
     raise Refused(f"{group} has users on {state.groups[group].owner} now")
-
-
-def _has_users(state: ClusterState, group: str) -> bool:
-    """Return whether the group's store is online, or about to be. That of Exchange 5.5 is a Generic Service."""
-    configured = state.configuration.resources if state.configuration else {}
-    for name, resource in state.resources_of(group).items():
-        service = configured[name].private.get("servicename", "")
-        is_store = resource.type == INFORMATION_STORE or is_among(service, [STORE])
-        if is_store and resource.state in ("online", "online_pending"):
-            return True
-    return False
 
 
 def _check_offline(state: ClusterState, group: str) -> None:

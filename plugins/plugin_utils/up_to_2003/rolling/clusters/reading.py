@@ -15,7 +15,7 @@ from collections.abc import Iterable, Mapping
 from dataclasses import replace
 
 from ....formats.cluster import STAY_ONLINE_TYPES, ClusterFacts, GroupFacts, ResourceFacts
-from ....formats.cluster_resources import Resources, dispensable_failures, failed_resources, resources_of
+from ....formats.cluster_resources import Resources, dispensable_failures, failed_resources, resources_of, stores_of
 from ....formats.host import DirectoryServer
 from ....formats.incoming import read_as
 from ....formats.state_files import SavedOwners
@@ -36,6 +36,10 @@ COORDINATOR_TYPE = "Distributed Transaction Coordinator"
 NODE_STATES = frozenset({"up", "down", "paused", "joining", "unknown"})
 GROUP_STATES = frozenset({"online", "offline", "failed", "partially_online", "pending", "unknown"})
 PENDING_STATES = frozenset({"online_pending", "offline_pending", "pending", "initializing"})
+_NEWER_DATABASES = (
+    " (events 1197 and 1005 of MSExchangeIS Private: a newer Exchange build has opened its databases, so it must run on"
+    " the updated node)"
+)
 
 
 def cluster_from_facts(
@@ -76,6 +80,8 @@ def cluster_from_facts(
         if group.virtual_server and read_for_product:
             owner = hosts.get(nodes.get(group.owner, ""))
             groups[group_name] = read_for_product(f"{name}/{group_name}", group, owner, updates, problems)
+            if group.state == "failed":
+                _refuse_failed(name, group, resources_of(view, group_name), nodes, hosts, problems)
             continue
 
         if group.virtual_server:
@@ -466,6 +472,10 @@ def _refuse_failed(
     check_logs = f"Check the Application and System logs of {group.owner}"
     if dispensable and dispensable == failed:
         remedies = [f"{check_logs}.", advise_online(group.name), advise_doing_without(dispensable)]
+    elif any(PROCEDURES[hosts[host].product].upgrade == "none" for host in nodes.values()):
+        # A group of Exchange 5.5 has no version of its own, but its databases have.
+        store_events = "" if failed and stores_of(resources).isdisjoint(failed) else _NEWER_DATABASES
+        remedies = [f"{check_logs}{store_events}.", advise_online(group.name)]
     else:
         upgrade_events = "; 2146 and 2065: its upgrade failed" if upgrades_itself else ""
         remedies = [

@@ -197,7 +197,7 @@ def _check_group(draft: Draft, cluster: Cluster, group: Group, problems: Problem
             "one-away",
         )
 
-    if group.state == ONLINE or _is_caused_by_setup(owner, group, draft.updates):
+    if group.state in (ONLINE, "failed") or _is_caused_by_setup(owner, group, draft.updates):
         return
     if group.state == "pending":
         problems.add(
@@ -233,24 +233,18 @@ def _is_caused_by_setup(owner: Host, group: Group, updates: Updates) -> bool:
 
 
 def _check_state(where: str, group: Group, owner: Host | None, updates: Updates, problems: Problems) -> None:
-    """Refuse states of the group that always need an operator, even if there is nothing to install."""
-    if group.state == "failed":
-        problems.add(
-            where,
-            f"The group {group.name} has failed on {group.owner}.",
-            f"Check the Application and System logs of {group.owner}: events 1197 and 1005 of MSExchangeIS Private "
-            "mean that a newer Exchange build has opened its databases, so it must run on the updated node. Bring "
-            f"the group online there (cluster group {windows_name(group.name)} /on).",
-            "group-state",
-        )
-    elif group.state == "pending" and (owner is None or not _is_caused_by_setup(owner, group, updates)):
+    """Refuse states of the group that always need an operator, even if there is nothing to install.
+
+    A failed group is refused where those of all versions are, in ``clusters/reading.py``.
+    """
+    if group.state == "pending" and (owner is None or not _is_caused_by_setup(owner, group, updates)):
         problems.add(
             where,
             f"The group {group.name} is still coming online or going offline.",
             "Wait until it is online, or check the cluster if it stays pending.",
             "group-state",
         )
-    elif group.state not in (ONLINE, OFFLINE, PARKED, MIXED, "pending", "partially_online"):
+    elif group.state not in (ONLINE, OFFLINE, PARKED, MIXED, "pending", "partially_online", "failed"):
         problems.add(
             where,
             f"The state of the group {group.name} is unknown ({group.state}).",
