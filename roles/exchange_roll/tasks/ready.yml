@@ -34,7 +34,9 @@
         name: mailops.exchange.update_tasks
         tasks_from: exchange_search
         rolespec_validate: false
-      when: exchange_roll_asks_windows_update
+      when:
+        - exchange_roll_asks_windows_update
+        - not exchange_roll_interrupted # This surveys all servers, so it is an item of its own.
 
   always:
     - name: Tell whether everything is ready
