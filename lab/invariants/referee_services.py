@@ -23,8 +23,8 @@ _BY_THE_RUN = ("command", "installer")
 #: Short names of file scanners that an administrator can stop [R], in lower case. Microsoft says to stop antivirus
 #: before an update (KB 328839). Microsoft Defender and endpoint detection get exclusions instead, and keep running.
 _ANTIVIRUS = ("trendserver", "ntrtscan", "mcshield", "savservice", "inort", "norton antivirus*", "symantec antivirus*")
-#: Short names of mail scanners [R], in lower case.
-_MAIL_SCANNERS = ("smsmse*", "scanmail*", "antigen*")
+#: Short names of mail scanners [R], in lower case. The last one is GroupShield's [V, Q271758].
+_MAIL_SCANNERS = ("smsmse*", "scanmail*", "antigen*", "avexch32service")
 _KEEP = "mailops_exchange_keep_services"
 
 

@@ -75,7 +75,7 @@ def services_to_stop(
     check_extra(extra_patterns)
     to_stop: dict[str, InterferingService] = {}
     for name, service, entry in _running_interfering_services(services, extra_patterns):
-        if entry.get("control", True) and not _matches_any(name, keep_patterns):
+        if entry.get("control", True) and not _is_listed(name, service, keep_patterns):
             to_stop[name] = _describe_service(name, service, entry)
     return to_stop
 
@@ -90,7 +90,7 @@ def services_left_running(
     keep_patterns = list(keep)
     still_running: dict[str, InterferingService] = {}
     for name, service, entry in _running_interfering_services(services, []):
-        is_kept = _matches_any(name, keep_patterns)
+        is_kept = _is_listed(name, service, keep_patterns)
         if is_kept or not entry.get("control", True):
             still_running[name] = {**_describe_service(name, service, entry), "kept": is_kept}
     return still_running
@@ -180,10 +180,16 @@ def _running_interfering_services(
         if service.get("state") not in ACTIVE_STATES or is_never_stopped(name, display):
             continue
         entry = _service_entry(name, display)
-        if _matches_any(name, extra):
+        if _is_listed(name, service, extra):
             entry = {"kind": "site"} if entry is None else {**entry, "control": True}
         if entry is not None:
             yield name, service, entry
+
+
+def _is_listed(name: str, service: ServiceFacts, entries: list[str]) -> bool:
+    """Return whether a site's list has a service. A pattern matches short names only, a display name as a whole."""
+    display = str(service.get("display_name") or name).strip()
+    return _matches_any(name, entries) or display.casefold() in map(str.casefold, entries)
 
 
 def _service_entry(name: str, display: str) -> _Entry | None:
@@ -221,7 +227,7 @@ def check_extra(extra: list[str]) -> None:
         if not name.strip() or not name.strip("*?"):
             raise Refused(
                 f"mailops_exchange_interfering_services: {name!r} is not a service name",
-                remedy="Specify short service names, or patterns such as Acme*.",
+                remedy="Specify service names, patterns such as Acme*, or whole display names.",
             )
         protected = next((pattern for pattern in interference_table()["never"] if _matches_any(name, [pattern])), None)
         if protected is not None:

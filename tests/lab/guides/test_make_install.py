@@ -66,6 +66,8 @@ def test_it_writes_into_two_folders_and_brings_impacket_only_on_request_and_with
     before = set(ROOT.iterdir())
     run(["make", "install"], ROOT, home, temporary)
     assert list(tmp_path.rglob("impacket*")) == []
+    has_ntlm = "import winrm.transport; assert winrm.transport.HAVE_NTLM"
+    subprocess.run([home / "exchange/venv/bin/python", "-c", has_ntlm], check=True)
     run(["make", "install", "LEGACY=1"], ROOT, home, temporary)
     assert {each.name for each in home.iterdir()} - {".cache"} == {"exchange", ".ansible"}
     assert {each.name for each in home.glob(".cache/*")} <= {"uv", "pip"}

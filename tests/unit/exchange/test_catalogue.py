@@ -71,6 +71,22 @@ def test_hotfixes_are_installed_quietly_and_without_a_restart() -> None:
     assert log_path(update, folder) == folder + r"\update.log"
 
 
+@pytest.mark.parametrize(
+    ("written", "in_digest", "executed"),
+    [
+        (">\n    {package}\n    /q", "{package} /q\n", "fix.exe /q"),
+        (">\n    {package}\n      /q\n      /z", "{package}\n  /q\n  /z\n", "fix.exe /q /z"),
+        (">\n    {package} /x:'a  b'", "{package} /x:'a  b'\n", "fix.exe /x:'a  b'"),
+        ("|\n    {package}\n      /q\n    other", "{package}\n  /q\nother\n", "fix.exe\n  /q\nother"),
+    ],
+    ids=["folded", "indented", "two blanks", "two commands"],
+)
+def test_a_folded_command_is_one_line(tmp_path: Path, written: str, in_digest: str, executed: str) -> None:
+    update = load([site_file(tmp_path, f"exchange2003-kb912442:\n  command: {written}\n")])["exchange2003-kb912442"]
+    assert update["command"] == in_digest
+    assert fill_command_line(update["command"], update, "fix.exe", "") == executed
+
+
 def test_a_site_file_is_merged_key_by_key(tmp_path: Path) -> None:
     path = site_file(
         tmp_path,

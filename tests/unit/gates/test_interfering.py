@@ -61,6 +61,21 @@ def test_the_operator_adds_and_keeps() -> None:
     assert services_left_running(services, keep=["SNMP"])["SNMP"]["kept"] is True
 
 
+@pytest.mark.parametrize(
+    ("entry", "counts"),
+    [("Acme Guard [x64]", True), ("ACME guard [X64]", True), ("Acme Guard", False), ("Acme*", False), ("*64?", False)],
+)
+def test_a_display_name_counts_only_as_a_whole(entry: str, counts: bool) -> None:
+    agent = service("Acme Guard [x64]")
+    assert bool(services_to_stop({"Unknown": agent}, extra=[entry])) is counts
+    assert bool(services_to_stop({"SNMP": agent}, keep=[entry])) is not counts
+    assert bool(services_left_running({"SNMP": agent}, keep=[entry])) is counts
+
+
+def test_a_needed_service_is_not_stopped_by_its_display_name() -> None:
+    assert services_to_stop({"ClusSvc": service("Cluster Service")}, extra=["Cluster Service"]) == {}
+
+
 def test_what_does_not_obey_is_told_and_not_stopped_unless_the_operator_says_so() -> None:
     services = {"SmcService": service("Symantec Management Client")}
     assert services_to_stop(services) == {}

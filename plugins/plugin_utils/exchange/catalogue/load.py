@@ -59,6 +59,7 @@ __all__ = [
     "fill_folder",
     "load",
     "log_path",
+    "unfold",
 ]
 
 EXCHANGE_ROOT = r"C:\EXCHSRVR"
@@ -270,10 +271,22 @@ def log_path(update: Update, folder: str) -> str | None:
     return path.format(folder=folder, exchange=exchange, drive=exchange[:2]) if path else None
 
 
+def unfold(command: str) -> str:
+    """Return a command without the line breaks that YAML's ``>`` leaves: the last one, and those before indented lines.
+
+    That is not done while loading, because approved digests cover a command as it is written.
+    """
+    lines = command.strip().split("\n")
+    if all(line.startswith(" ") for line in lines[1:]):
+        return " ".join(line.strip() for line in lines)
+    # These may be several commands.
+    return command.strip()
+
+
 def fill_command_line(template: str, update: Update, package: str, folder: str) -> str:
     """Return a command line of the catalogue with its placeholders filled in. ``folder``: the update's own."""
     try:
-        return template.format(package=package, folder=folder, log=log_path(update, folder) or "")
+        return unfold(template).format(package=package, folder=folder, log=log_path(update, folder) or "")
     except (KeyError, IndexError, ValueError, AttributeError) as error:
         raise CatalogueError(
             "(command line)", template, "no placeholder but {folder}, {log}, {package} is expected"
@@ -291,7 +304,7 @@ def fill_folder(line: str | None, folder: str, title: str, variable: str) -> str
             remedy=f"Use the method operator, or specify your own command line ({variable}).",
         )
     try:
-        return line.format(folder=folder)
+        return unfold(line).format(folder=folder)
     except (KeyError, IndexError, ValueError, AttributeError) as error:
         raise Refused(
             f"the Setup command line for {title} contains an unknown placeholder: {error}",

@@ -22,8 +22,9 @@ COMMAND = {"step": "install_update"}
 
 
 def test_only_mail_scanners_are_marked() -> None:
-    names = ["SMSMSE", "ScanMail_RealTimeScan", "AntigenService", "McShield", "SNMP", "BackupExecAgentAccelerator"]
-    assert list(filter(is_mail_scanner, names)) == names[:3]
+    scanners = ["SMSMSE", "ScanMail_RealTimeScan", "AntigenService", "AVExch32Service"]
+    others = ["McShield", "AVUPDService", "SNMP", "BackupExecAgentAccelerator"]
+    assert list(filter(is_mail_scanner, scanners + others)) == scanners
 
 
 def test_a_scanner_stops_with_a_service_that_it_needs() -> None:

@@ -18,6 +18,7 @@ from contextlib import suppress
 from dataclasses import dataclass
 from typing import Protocol, TypedDict
 
+from ....exchange.catalogue.load import unfold
 from ....exchange.directory.entries import has_service_pack
 from ....exchange.directory.ldap_errors import DirectoryError
 from ....exchange.installer import failed_setup
@@ -458,7 +459,7 @@ def fill_command(template: str, group: str, network_name: str, node: str) -> str
             f"the command line contains unknown placeholders: {', '.join(sorted(fields - PLACEHOLDERS))}",
             remedy="Use {group}, {network_name} or {node}, and double any literal brace.",
         )
-    return template.format(**values).replace("%", "%%")
+    return unfold(template).format(**values).replace("%", "%%")
 
 
 def _describe_exit_code(exit_code: int | None) -> str:
