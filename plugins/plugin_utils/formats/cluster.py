@@ -91,3 +91,5 @@ class ServerEvent(TypedDict):
     """offline, online or moved."""
     at: float
     """Epoch seconds by the session's clock."""
+    found_without_mail: NotRequired[float]
+    """In the first event of an operation: when it read the virtual server, if that had no mail."""

@@ -338,6 +338,15 @@ class Location(TypedDict):
     last: str
 
 
+class LostMail(TypedDict):
+    """An entry of ``no_mail`` at the end of a run."""
+
+    since: str
+    """The beginning of its last outage if mail has not returned after that, or else the time of the reading."""
+    was_found: bool
+    """True if it had no mail when the run began, either."""
+
+
 class Observed(TypedDict):
     """The observations with which a later run continues this record."""
 
@@ -348,7 +357,8 @@ class Observed(TypedDict):
     servers: dict[str, ObservedServer]
     locations: dict[str, Location]
     lasting_tasks: list[str]
-    """The follow-up tasks that its installations have caused."""
+    """The follow-up tasks that no rerun does away with."""
+    lost_mail: NotRequired[dict[str, LostMail]]
 
 
 class Activity(TypedDict):

@@ -49,6 +49,11 @@ def mail_lines(mail: Mapping[str, MailTest]) -> list[str]:
     return lines
 
 
+def has_failed_mail_test(mail: Mapping[str, MailTest]) -> bool:
+    """Return whether the last test message of any server has failed."""
+    return any(test["result"] in _FAILURES for test in mail.values())
+
+
 def describe_address_source(*, has_survey: bool) -> str:
     """Return where the run gets an address for test messages from. has_survey: a survey of AWX asks for it."""
     return f'an answer to "{QUESTION}"' if has_survey else "an address in mailops_exchange_mail_test"

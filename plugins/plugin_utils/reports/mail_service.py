@@ -23,7 +23,7 @@ NO_STAND_IN = "no other server has its mailboxes"
 NOT_RECOVERED = "not running or not mounted: {}"
 _OFFLINE = "offline"
 _NOT_MOUNTED = "not mounted"
-_NO_MAILBOX_STORE = "no mailbox store is mounted"
+NO_MAILBOX_STORE = "no mailbox store is mounted"
 
 
 class MailService:
@@ -228,7 +228,7 @@ class MailService:
                 reasons[name] = _NOT_MOUNTED
 
         reasons |= dict.fromkeys(sorted(self._stranded), _NOT_MOUNTED)
-        reasons |= {name: _NO_MAILBOX_STORE for name in self._without_mailbox_stores(status) if name not in reasons}
+        reasons |= {name: NO_MAILBOX_STORE for name in self._without_mailbox_stores(status) if name not in reasons}
         if status and status["none_mounted"] and not reasons:
             reasons = dict.fromkeys(status["dismounted"], _NOT_MOUNTED)
         return reasons

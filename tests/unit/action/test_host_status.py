@@ -84,7 +84,7 @@ def test_the_status_of_every_server_is_read(lab: Lab) -> None:
         record.status_read(name, each, AT)
 
     said = estate_status_lines(record.to_dict()["standing"])
-    assert said[0].endswith("NO MAIL: mail/EVS2. UNKNOWN: mbx4. Mail is available elsewhere.")
+    assert said[0].endswith("NO MAIL: mail/EVS2. UNKNOWN: mbx4.")
     assert "mbx3: Exchange is partly running; still stopped: MSExchangeIS" in said
 
 

@@ -55,14 +55,12 @@ def test_servers_that_could_not_be_read_prove_no_mail() -> None:
 
 
 @pytest.mark.parametrize("second", [False, True])
-def test_there_is_mail_only_if_a_database_is_mounted(second: bool) -> None:
+def test_mail_is_not_called_available_beside_a_dismounted_database(second: bool) -> None:
     answers = {
         "s1": single(today={"service": "in", "databases": {"DB1": False}}),
         "s2": single(today={"service": "in", "databases": {"DB2": second}}),
     }
-    assert told(answers, ["s1", "s2"])[0].endswith(
-        "Mail is available elsewhere." if second else "NOT MOUNTED: DB1, DB2."
-    )
+    assert told(answers, ["s1", "s2"])[0].endswith("NOT MOUNTED: DB1." if second else "NOT MOUNTED: DB1, DB2.")
 
 
 @pytest.mark.parametrize(
@@ -84,7 +82,7 @@ def test_there_is_mail_only_if_a_database_is_mounted(second: bool) -> None:
         (
             {"n1": {"problem": "n1 does not answer"}, "mbx1": single(stopped=["SNMP", "Trend"])},
             [
-                "UNKNOWN: c/EVS1. Mail is available elsewhere.",
+                "UNKNOWN: c/EVS1.",
                 "c/EVS1: unknown",
                 "mbx1: Exchange is running; still stopped: SNMP, Trend",
                 "n1: could not be read: n1 does not answer",

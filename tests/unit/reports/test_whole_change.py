@@ -57,7 +57,7 @@ def minute_of(plan: dict[str, Any], host: str, word: str) -> float:
     return next(float(step["index"]) for step in plan["steps"] if (step["host"], step["step"]) == (host, word)) + 0.5
 
 
-def test_a_restart_in_service_is_reported_and_its_databases_get_no_figure(plan: dict[str, Any]) -> None:
+def test_a_restart_in_service_is_reported_and_its_databases_get_a_caveat(plan: dict[str, Any]) -> None:
     (first,), (second,) = plan["waves"]
     record = carried_out(plan, [first, second])
     record.start_seen(second, epoch(minute_of(plan, first, "install_update")))
@@ -66,8 +66,8 @@ def test_a_restart_in_service_is_reported_and_its_databases_get_no_figure(plan: 
     assert made["due"][0].startswith(f"{second}: Windows restarted")
     assert [each["unmeasured"] for each in made["databases"].values()] == [[second], [second]]
     text = "\n".join(summary(made, "record.html"))
-    assert f"DAG1/DB01, DAG1/DB02: downtime unknown, because {second} restarted" in text
-    assert "offline for" not in text
+    assert f"DAG1/DB01, DAG1/DB02: further downtime unknown, because {second} restarted" in text
+    assert "offline for at least 1 min" in text
     assert render(made).count("downtime unknown") == 2
 
 
@@ -200,7 +200,7 @@ def test_the_approved_plan_shows_that_a_part_is_missing(plan: dict[str, Any]) ->
     assert made["missing_before"] == at(60)
 
 
-def test_what_has_happened_between_two_runs_gets_no_figure(plan: dict[str, Any]) -> None:
+def test_what_has_happened_between_two_runs_gets_a_caveat(plan: dict[str, Any]) -> None:
     (first,), (second,) = plan["waves"]
     earlier = stopped_after_first_server(plan)
     earlier["observed"]["locations"]["DAG1/DB01"]["last"] = "ELSEWHERE"

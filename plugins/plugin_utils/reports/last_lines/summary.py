@@ -14,7 +14,7 @@ from ...wording.counts import format_count, inflect
 from ...wording.durations import format_duration
 from ...wording.lists import summarise_names
 from ...wording.repeated_parts import RECORD_HEADING
-from ..data_format import Availability, ChangeRecord, EstateStatus, RecordedOutage
+from ..data_format import Availability, ChangeRecord, RecordedOutage
 from ..databases import merge_databases
 from ..follow_up import merge_equal_tasks
 from ..gate_summary import has_only_passed_checks, merge_hosts, summarise_gates
@@ -24,7 +24,13 @@ from ..record.failure_status import estate_status_lines
 from ..record.final_locations import list_final_locations
 from ..record.final_state import new_articles
 from ..record.out_of_service import out_of_service_lines
-from ..record.unknowns import describe_missing_part, describe_unknown_downtime, describe_untimed_switchovers
+from ..record.unknowns import (
+    describe_missing_part,
+    describe_unknown_downtime,
+    describe_untimed_switchovers,
+    is_in_doubt,
+    outages_to_show,
+)
 from ..service_gaps import OUTAGE_KINDS
 from ..times import format_time_of_day, seconds_between
 from ..verdicts import count_verdicts
@@ -59,7 +65,7 @@ def summary(record: ChangeRecord, path: str, outlook: Sequence[str] = ()) -> lis
         lines.append(f"  {missing_part}")
 
     status = record["standing"] or {}
-    status_lines = _status_lines(status)
+    status_lines = _status_lines(record)
     lacks_mail = bool(status.get("away") or status.get("none_mounted"))
     if lacks_mail:
         # Users without mail come first.
@@ -113,8 +119,8 @@ def _follow_up_lines(record: ChangeRecord) -> list[str]:
     return ["  Follow-up tasks:", *tasks] if tasks else []
 
 
-def _status_lines(status: EstateStatus) -> list[str]:
-    lines = estate_status_lines(status)
+def _status_lines(record: ChangeRecord) -> list[str]:
+    lines = estate_status_lines(record["standing"], record["mail"])
     return [f"  {lines[0]}", *(f"  - {line}" for line in lines[1:])] if lines else []
 
 
@@ -231,7 +237,7 @@ def _expected_outage_lines(record: ChangeRecord) -> list[str]:
 
 
 def _outage_lines(record: ChangeRecord) -> list[str]:
-    """Return the outages. What was not observed completely gets no figure."""
+    """Return the measured outages, and then what is unknown."""
     names_by_reason: dict[str, list[str]] = {}
     measured = record.copy()
     for kind in OUTAGE_KINDS:
@@ -243,27 +249,27 @@ def _outage_lines(record: ChangeRecord) -> list[str]:
             reason = describe_unknown_downtime(entry)
             if reason:
                 names_by_reason.setdefault(reason, []).append(name)
-            # An outage that lasts is always shown.
-            if not reason or not all(outage["to"] for outage in entry["outages"]):
-                measured[kind][name] = entry
+            outages = outages_to_show(entry)
+            if outages or not reason:
+                measured[kind][name] = {**entry, "outages": outages}
     lines = [f"  {summarise_names(names)}: {reason}" for reason, names in names_by_reason.items()]
-    return [*lines, *_measured_outage_lines(measured)]
+    return [*_measured_outage_lines(measured), *lines]
 
 
 def _measured_outage_lines(record: ChangeRecord) -> list[str]:
     lines = []
     for name, pool in record["sets"].items():
-        text = _describe_outages(pool["outages"], "no member in service for", "NO MEMBER IN SERVICE")
+        text = _describe_outages(pool, "no member in service for", "NO MEMBER IN SERVICE")
         lines.append(f"  Load-balanced pool {name}: {text or 'always available'}")
 
     lines += _server_outage_lines(record["servers"])
     for name, clients in record["clients"].items():
-        if text := _describe_outages(clients["outages"], "unavailable for", "UNAVAILABLE"):
-            lines.append(f"  {name}: {text}{_describe_user_downtime(clients['outages'])}")
+        if text := _describe_outages(clients, "unavailable for", "UNAVAILABLE"):
+            lines.append(f"  {name}: {text}{_describe_user_downtime(clients)}")
 
     for name, virtual_server in record["virtual_servers"].items():
         if virtual_server["outages"] or record["steps"]:
-            text = _describe_outages(virtual_server["outages"], "offline", "STILL OFFLINE")
+            text = _describe_outages(virtual_server, "offline", "STILL OFFLINE")
             lines.append(f"  {name}: {text or 'never offline'}")
 
     dismounted = (record["standing"] or {}).get("dismounted") or ()
@@ -271,7 +277,7 @@ def _measured_outage_lines(record: ChangeRecord) -> list[str]:
     for name, database in record["databases"].items():
         # The status says which databases are not mounted. Since when is unknown if no step has caused it.
         if database["outages"] or (record["steps"] and name.rpartition("/")[2] not in dismounted):
-            parts = (_describe_database_outages(database["outages"]), describe_untimed_switchovers(database))
+            parts = (_describe_database_outages(database), describe_untimed_switchovers(database))
             if any(parts):
                 lines.append(f"  {name}: {'; '.join(filter(None, parts))}")
             else:
@@ -282,51 +288,60 @@ def _measured_outage_lines(record: ChangeRecord) -> list[str]:
 
 
 def _server_outage_lines(servers: Mapping[str, Availability]) -> list[str]:
-    outages_by_server = {name: server["outages"] for name, server in servers.items() if server["outages"]}
-    if len(outages_by_server) > _MOST_LINES:
-        longest = max(outages_by_server, key=lambda name: _total_seconds(outages_by_server[name]))
-        return [
-            f"  {len(outages_by_server)} servers were unavailable during their update, {longest} for the longest time"
-            f" ({format_duration(_total_seconds(outages_by_server[longest]))})"
-        ]
-    return [
-        f"  {name}: {_describe_outages(outages, 'unavailable for', 'UNAVAILABLE')}{_describe_user_downtime(outages)}"
-        for name, outages in outages_by_server.items()
+    shown = {name: server for name, server in servers.items() if server["outages"]}
+    lines = []
+    if len(shown) > _MOST_LINES:
+        longest = max(shown, key=lambda name: _total_seconds(servers[name]["outages"]))
+        duration = format_duration(_total_seconds(shown[longest]["outages"]))
+        lines.append(
+            f"  {len(shown)} servers were unavailable during their update, {longest} for the longest time"
+            f" ({_as_far_as_known(duration, shown[longest])})"
+        )
+        shown = {name: server for name, server in shown.items() if not server["outages"][-1]["to"]}
+    return lines + [
+        f"  {name}: {_describe_outages(server, 'unavailable for', 'UNAVAILABLE')}{_describe_user_downtime(server)}"
+        for name, server in shown.items()
     ]
 
 
-def _describe_database_outages(outages: Sequence[RecordedOutage]) -> str:
+def _describe_database_outages(database: Availability) -> str:
+    outages = database["outages"]
     if len(outages) <= _MOST_LINES:
-        return _describe_outages(outages, "offline for", "STILL OFFLINE")
+        return _describe_outages(database, "offline for", "STILL OFFLINE")
     longest = max(seconds_between(outage["from"], outage["to"] or outage["from"]) for outage in outages)
-    text = f"{len(outages)} outages, the longest {format_duration(longest)}"
+    text = _as_far_as_known(f"{len(outages)} outages, the longest {format_duration(longest)}", database)
     if lasting := [outage for outage in outages if not outage["to"]]:
-        text += f"; {_describe_outages(lasting, '', 'STILL OFFLINE')}"
+        text += f"; {_describe_outages({'outages': lasting[:1]}, '', 'STILL OFFLINE')}"
     return text
 
 
-def _describe_user_downtime(outages: Sequence[RecordedOutage]) -> str:
+def _as_far_as_known(figure: str, entry: Availability) -> str:
+    return f"at least {figure}" if is_in_doubt(entry) else figure
+
+
+def _describe_user_downtime(entry: Availability) -> str:
     """Return a server's user downtime, which excludes the time in which it was drained. Empty if it is unknown."""
     downtimes = [
         seconds_between(outage["missed_from"], outage["missed_to"])
-        for outage in outages
+        for outage in entry["outages"]
         if outage.keys() >= _USER_DOWNTIME_KEYS
     ]
-    return f"; user downtime {format_duration(sum(downtimes))}" if downtimes else ""
+    return f"; user downtime {_as_far_as_known(format_duration(sum(downtimes)), entry)}" if downtimes else ""
 
 
 def _total_seconds(outages: Sequence[RecordedOutage]) -> float:
     return sum(seconds_between(outage["from"], outage["to"]) for outage in outages if outage["to"])
 
 
-def _describe_outages(outages: Sequence[RecordedOutage], label_of_ended: str, label_of_lasting: str) -> str:
+def _describe_outages(entry: Availability, label_of_ended: str, label_of_lasting: str) -> str:
     """Return the outages that have ended, and then those that last, in a sentence. Empty if there are none."""
+    outages = entry["outages"]
     durations = []
     for outage in outages:
         if outage["to"]:
             remark = " in the failover test" if outage.get("phase") == "finish" else ""
             durations.append(f"{format_duration(seconds_between(outage['from'], outage['to']))}{remark}")
-    parts = [f"{label_of_ended} {', '.join(durations)}"] if durations else []
+    parts = [f"{label_of_ended} {_as_far_as_known(', '.join(durations), entry)}"] if durations else []
     parts += [
         f"{label_of_lasting} since {format_time_of_day(outage['from'])}" for outage in outages if not outage["to"]
     ]

@@ -11,7 +11,8 @@ from typing import Literal
 
 from ...formats.windows_start import WindowsStart, is_restart
 from ...rolling.steps import DATABASE_MOVES, MOVES
-from ..data_format import Availability, ChangeRecord, ObservedServer, RecordedOutage, RecordedStep
+from ...updates.server_state import ServerState
+from ..data_format import Availability, ChangeRecord, LostMail, ObservedServer, RecordedOutage, RecordedStep
 from ..service_gaps import END_MAINTENANCE, STOPPING_STEPS, Gap, common_gaps
 from ..times import seconds_between
 
@@ -56,12 +57,18 @@ class OutageHistory:
         """Mark the outages as incomplete. The first reason stays."""
         self.not_known = self.not_known or reason
 
-    def add_run(self, run: ChangeRecord, outages: Iterable[RecordedOutage], *, began_earlier: bool) -> None:
-        """Add the outages of the next run. began_earlier: its first one had begun before that run."""
+    def add_run(
+        self, run: ChangeRecord, outages: Iterable[RecordedOutage], *, began_earlier: bool, loss: LostMail | None = None
+    ) -> None:
+        """Add the outages of the next run.
+
+        began_earlier: its first one had begun before that run. loss: from ``find_loss``.
+        """
         added = [outage.copy() for outage in outages]
-        if self.is_out and began_earlier and added:
+        was_found_without_mail = bool(loss and loss["was_found"])
+        if self.is_out and (began_earlier or was_found_without_mail) and added:
             self.outages[-1] |= {**added.pop(0), "from": self.outages[-1]["from"]}
-        elif self.is_out:
+        elif self.is_out and not was_found_without_mail:
             self.outages[-1]["to"] = max(self.seen_until, self.outages[-1]["from"])
             self.outages[-1]["end_unknown"] = True
         elif began_earlier and added and self.outages and added[0]["from"] < str(self.outages[-1]["to"]):
@@ -69,9 +76,42 @@ class OutageHistory:
             added[0]["from"] = run["started"]
             self.mark_incomplete(BEGIN_NOT_SEEN)
         self.outages += added
+        self.add_loss(run, loss)
         self.seen_until = last_seen(run)
         if any(outage.get("end_unknown") for outage in self.outages):
             self.mark_incomplete(END_NOT_SEEN)
+
+    def add_loss(self, run: ChangeRecord, loss: LostMail | None) -> None:
+        """Leave an outage open if a run has ended without mail: the last one if mail never returned, else a new one."""
+        if not loss or self.is_out:
+            return
+        has_acted = bool(run["steps"] or run["changed"])
+        if has_acted and self.outages and loss["since"] < str(self.outages[-1]["to"]):
+            self.outages[-1]["to"] = None
+            self.outages[-1].pop("end_unknown", None)
+            return
+        self.mark_incomplete(BEGIN_NOT_SEEN)
+        if has_acted:
+            self.outages.append({"from": loss["since"], "to": None})
+
+    def add_own_losses(self, name: str, runs: Sequence[ChangeRecord]) -> None:
+        """Add what the runs have read of a pool or a database whose outages are otherwise those of its servers."""
+        for run in runs[:-1]:
+            end = last_seen(run)
+            is_covered = any(outage["from"] <= end <= (outage["to"] or end) for outage in self.outages)
+            if find_loss(name, run) and not is_covered:
+                self.mark_incomplete(BEGIN_NOT_SEEN)
+        self.add_loss(runs[-1], find_loss(name, runs[-1]))
+
+
+def find_loss(name: str, run: ChangeRecord) -> LostMail | None:
+    """Return since when something had no mail at the end of a run, or None if it had mail."""
+    if run["observed"] and "lost_mail" in run["observed"]:
+        return run["observed"]["lost_mail"].get(name)
+    # Releases up to 1.11.0 did not save the time.
+    if run["ended"] and name in run.get("no_mail", ()):
+        return {"since": last_seen(run), "was_found": not run["steps"]}
+    return None
 
 
 def last_seen(run: ChangeRecord) -> str:
@@ -97,7 +137,7 @@ def track_server(host: str, runs: Sequence[ChangeRecord]) -> OutageHistory:
         elif observed := observed_server(run, host):
             if previous and not (history.is_out or observed["found_out"]) and _has_changed_between(host, previous, run):
                 history.mark_incomplete(CHANGED_UNSEEN)
-            _add_observed(history, observed, run)
+            _add_observed(history, observed, run, find_loss(host, run))
         else:
             continue
         if has_lost_contact(run, host) and not history.is_out:
@@ -115,20 +155,22 @@ def observed_server(run: ChangeRecord, host: str) -> ObservedServer | None:
     return run["observed"]["servers"].get(host) if run["observed"] else None
 
 
-def _add_observed(history: OutageHistory, observed: ObservedServer, run: ChangeRecord) -> None:
+def _add_observed(history: OutageHistory, observed: ObservedServer, run: ChangeRecord, loss: LostMail | None) -> None:
     # A run that has not read the server, and has no plan, knows at most when the server returned.
     if not (observed["was_read"] or run["digest"] or observed["outages"]):
         if observed["returned"] and history.is_out:
             history.outages[-1]["to"] = observed["returned"]
         elif observed["returned"]:
             history.mark_incomplete(BEGIN_NOT_SEEN)
+        history.add_loss(run, loss)
+        history.seen_until = last_seen(run) if loss else history.seen_until
         return
     found_outage = observed["found_out"]
     if found_outage and not found_outage["since"] and not history.is_out:
         history.mark_incomplete(BEGIN_NOT_SEEN)
     if found_outage and found_outage["partly_returned"]:
         history.mark_incomplete(END_NOT_SEEN)
-    history.add_run(run, observed["outages"], began_earlier=bool(found_outage))
+    history.add_run(run, observed["outages"], began_earlier=bool(found_outage), loss=loss)
     if not history.is_out and _UNDATED_STOPS & set(observed["next_steps"]):
         history.mark_incomplete(NO_RESULT)
 
@@ -197,19 +239,31 @@ def track_movable(
     servers: Mapping[str, OutageHistory],
 ) -> OutageHistory:
     """Return when a database of a DAG, or a virtual server, was offline."""
-    runs = [run for run in runs if name in run[kind]]
-    only_on = runs[-1]["plan"].get("databases", {}).get(name, {}).get("only_on", "")
+    group, _slash, own_name = name.partition("/")
+    subject = own_name if kind == "databases" else name
+    planning_runs = [run for run in runs if name in run[kind]]
+    only_on = planning_runs[-1]["plan"].get("databases", {}).get(name, {}).get("only_on", "")
     if only_on in servers and not servers[only_on].undated_seconds:
-        return OutageHistory(
+        history = OutageHistory(
             [{**outage, "phase": "update"} for outage in servers[only_on].outages], servers[only_on].not_known
         )
+        history.add_own_losses(subject, runs)
+        return history
 
     history = OutageHistory()
     last_location = None
+    members = {turn["host"] for run in runs for turn in run["turns"] if turn["cluster"] == group}
     for run in runs:
+        loss = find_loss(subject, run)
+        if name not in run[kind]:
+            # A run without a plan for it has still read whether it has mail.
+            if loss or any(run["server_states"].get(host) == ServerState.IN_SERVICE.value for host in members):
+                history.add_run(run, (), began_earlier=False, loss=loss)
+            continue
+
         outages = run[kind][name]["outages"]
         began_earlier = kind == "virtual_servers" and bool(outages) and _was_found_offline(outages[0], run)
-        if began_earlier and not history.is_out and run is not runs[0]:
+        if began_earlier and not history.is_out and run is not planning_runs[0]:
             history.mark_incomplete(BEGIN_NOT_SEEN)
 
         location = run["observed"]["locations"].get(name) if run["observed"] else None
@@ -219,11 +273,11 @@ def track_movable(
             history.mark_incomplete(MOVED_UNSEEN)
         last_location = location["last"] if location else None
 
-        history.add_run(run, outages, began_earlier=began_earlier)
+        history.add_run(run, outages, began_earlier=began_earlier, loss=loss)
         if not run["observed"] and not run["ended"]:
             history.mark_incomplete(OLD_RECORD)
         if not history.is_out:
-            history.mark_incomplete(_find_doubt_in_group(name, run, servers, is_last=run is runs[-1]))
+            history.mark_incomplete(_find_doubt_in_group(name, run, servers, is_last=run is planning_runs[-1]))
     return history
 
 

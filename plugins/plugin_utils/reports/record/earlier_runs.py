@@ -51,7 +51,8 @@ class History:
 
         status: the servers and databases as this run knows them. left_out: the servers that its limit excludes.
         """
-        if not this_run["digest"] or this_run["other_runs"]:
+        was_refused_a_plan = this_run["ended"] and this_run["problems"] and update_keys(this_run)
+        if not (this_run["digest"] or was_refused_a_plan) or this_run["other_runs"]:
             return join_runs([], this_run, status)
         # If somebody has edited a saved record, this run must still get its own.
         with suppress(*_DAMAGED):

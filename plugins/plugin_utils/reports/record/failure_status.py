@@ -15,7 +15,8 @@ from ...formats.states import OUT_OF_POOL
 from ...updates.serving import ServiceFaults
 from ...wording.failed_groups import name_failures
 from ...wording.lists import summarise_names
-from ..data_format import EstateStatus, ServerStatus
+from ..data_format import EstateStatus, MailTest, ServerStatus
+from ..mail import has_failed_mail_test
 from ..times import format_time_of_day
 
 PUT_BACK = "put_back"
@@ -163,11 +164,13 @@ def _may_be_in_service(servers: Mapping[str, ServerStatus], host: str) -> bool:
     return server["exchange"] == "running" and server["rotation"] not in OUT_OF_POOL and server["service"] != "out"
 
 
-def estate_status_lines(status: EstateStatus | None) -> list[str]:
+def estate_status_lines(status: EstateStatus | None, mail_tests: Mapping[str, MailTest] | None = None) -> list[str]:
     """Return the status as lines, first whether there is mail. Empty if no server was read."""
     if not status:
         return []
-    lines = [f"Status at {format_time_of_day(str(status['at']))}: {' '.join(_describe_mail(status))}"]
+    lines = [
+        " ".join([f"Status at {format_time_of_day(str(status['at']))}:", *_describe_mail(status, mail_tests or {})])
+    ]
     for name, group in status["virtual_servers"].items():
         on_node = f" on {group['owner']}" if group["owner"] else ""
         lines.append(f"{name}: {group['state'].replace('_', ' ')}{on_node}{name_failures(group.get('failed', []))}")
@@ -182,7 +185,7 @@ def estate_status_lines(status: EstateStatus | None) -> list[str]:
     return lines
 
 
-def _describe_mail(status: EstateStatus) -> list[str]:
+def _describe_mail(status: EstateStatus, mail_tests: Mapping[str, MailTest]) -> list[str]:
     """Return sentences on whether users have mail."""
     servers = status["servers"]
     sentences = []
@@ -192,35 +195,17 @@ def _describe_mail(status: EstateStatus) -> list[str]:
         sentences.append(f"NOT MOUNTED: {_join_names(status['dismounted'])}.")
     if status["unknown"]:
         sentences.append(f"UNKNOWN: {_join_names(status['unknown'])}.")
-    elsewhere = " elsewhere" if sentences else ""
+    has_alarm = bool(sentences) or has_failed_mail_test(mail_tests)
     if status.get("one_copy"):
         # These databases are mounted, but the next failure would dismount them.
         sentences.append(f"DOWN TO ONE HEALTHY COPY: {_join_names(status['one_copy'])}.")
     if servers and all(server["exchange"] == "tools" for server in servers.values()):
         sentences.append("The run had no Exchange server.")
-    elif _has_mail_anywhere(status) or not sentences:
-        sentences.append(f"Mail is available{elsewhere}.")
+    elif not has_alarm:
+        sentences.append("Mail is available.")
     if impaired := [name for name, server in servers.items() if server.get("unreached")]:
         sentences.append(f"CLIENT ACCESS IS IMPAIRED: {_join_names(impaired)}.")
     return sentences
-
-
-def _has_mail_anywhere(status: EstateStatus) -> bool:
-    if status.get("none_mounted"):
-        return False
-    if status.get("dismounted") and not any(server.get("service") for server in status["servers"].values()):
-        # Up to Exchange 2003 only the stores that have failed are known, and there may be no others.
-        return False
-    if any(serves_users(group) for group in status["virtual_servers"].values()):
-        return True
-    return any(_is_known_in_service(server) for server in status["servers"].values())
-
-
-def _is_known_in_service(server: ServerStatus) -> bool:
-    # A server that was read only in part may be out of service.
-    if server["exchange"] != "running" or server["problem"]:
-        return False
-    return server.get("service") != "out" and not server.get("missing")
 
 
 def _condition_for_commands(server: ServerStatus) -> str:

@@ -115,14 +115,15 @@ def server_rows(record: ChangeRecord, versions: Mapping[str, str]) -> list[dict[
     for name, server in record["closing"]["servers"].items():
         newest_update = [f"{update} (newer)" for update in server.get("newer", [])[-1:]]
         restarted = any(restart["host"] == name for restart in record["restarts"])
+        doubt = "it restarted unexpectedly" if restarted else server.get("not_known", "")
         rows.append(
             {
                 "name": name,
                 "version": versions.get(name, ""),
                 "serves": _YES_OR_NO[server["in_service"]],
                 "protocols": _describe_client_access(server["protocols"]),
-                "away": "unknown: it restarted unexpectedly" if restarted else _describe_downtime(server),
-                "not_known": server.get("not_known", ""),
+                "away": _describe_downtime(server, is_in_doubt=bool(doubt)),
+                "not_known": doubt,
                 "lacks": ", ".join([*server["lacks"], *newest_update]) or _describe_nothing_missing(record, name),
             }
         )
@@ -143,9 +144,9 @@ def _describe_client_access(pages: Mapping[str, str] | None) -> str:
     return f"not {', '.join(failing)}" if failing else "all protocols work"
 
 
-def _describe_downtime(server: FinalServer) -> str:
-    if server.get("not_known"):
-        return "unknown"
+def _describe_downtime(server: FinalServer, *, is_in_doubt: bool) -> str:
+    if is_in_doubt:
+        return f"at least {format_duration(server['away'])}" if server["away"] else "unknown"
     if server["away"]:
         return format_duration(server["away"])
     return "never" if server["in_service"] else "unknown"

@@ -8,7 +8,7 @@ A run may make a new plan after it has taken steps. The outages under its earlie
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
 from ...formats.clients import ClientOutage
@@ -53,9 +53,9 @@ class MeasuredOutages:
         self._outages_of_earlier_plans: OutagesByKind = {}
         self._gaps_of_earlier_plans: dict[str, list[Gap]] = {}
 
-    def close_plan(self, run: RunSoFar, still_without_mail: Collection[str]) -> None:
+    def close_plan(self, run: RunSoFar) -> None:
         """Keep the outages under a plan that another one is about to replace."""
-        self._outages_of_earlier_plans = self.to_dict(run, still_without_mail)
+        self._outages_of_earlier_plans = self.to_dict(run)
         self._gaps_of_earlier_plans = self.gaps_by_host(run)
 
     def gaps_by_host(self, run: RunSoFar) -> dict[str, list[Gap]]:
@@ -63,26 +63,21 @@ class MeasuredOutages:
         gaps = gaps_by_host(run.plan, _step_spans(run), run.started, self._out_since(run))
         return {**self._gaps_of_earlier_plans, **gaps}
 
-    def to_dict(self, run: RunSoFar, still_without_mail: Collection[str]) -> OutagesByKind:
-        """Return the outages. still_without_mail: the servers that a stopped run has read as not working at its end."""
+    def to_dict(self, run: RunSoFar) -> OutagesByKind:
+        """Return the outages."""
         spans = _step_spans(run)
         gaps = server_and_pool_gaps(run.plan, spans, run.started, self._out_since(run))
         return {
-            "servers": self._server_outages(run, gaps["servers"], still_without_mail),
+            "servers": self._server_outages(run, gaps["servers"]),
             "sets": self._pool_outages(run, gaps["sets"]),
             "databases": self._database_outages(run, spans),
             "clients": self._client_outages(run),
         }
 
-    def _server_outages(
-        self, run: RunSoFar, gaps_by_server: Mapping[str, list[Gap]], still_without_mail: Collection[str]
-    ) -> dict[str, Availability]:
+    def _server_outages(self, run: RunSoFar, gaps_by_server: Mapping[str, list[Gap]]) -> dict[str, Availability]:
         servers = dict(self._outages_of_earlier_plans.get("servers", {}))
         for name, gaps in gaps_by_server.items():
             outages = _as_outages(gaps, run)
-            if outages and name in still_without_mail:
-                # The return to service does not retry a start that has just failed.
-                outages[-1]["to"] = None
             switching_steps = [step for step in run.steps if step["host"] == name and "switched" in step]
             outages = [with_user_downtime(outage, switching_steps) for outage in outages]
             earlier = servers[name]["outages"] if name in servers else []

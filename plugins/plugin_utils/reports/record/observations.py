@@ -12,10 +12,20 @@ from ...rolling.data_format import Plan, Step
 from ...rolling.steps import DATABASE_MOVES, MOVES
 from ...updates.saved_progress import is_held_out, saved_progress
 from ...updates.task_updates import article_names
-from ..data_format import ChangeRecord, FoundOutage, Location, Observed, ObservedServer, RecordedOutage, RecordedStep
+from ..data_format import (
+    ChangeRecord,
+    EstateStatus,
+    FoundOutage,
+    Location,
+    Observed,
+    ObservedServer,
+    RecordedOutage,
+    RecordedStep,
+)
 from ..plan.schedule import turn_steps
 from ..service_gaps import END_MAINTENANCE, JOIN_POOL, Gap, tools_only_hosts
 from ..times import timestamp_or_default
+from .failure_status import PUT_BACK
 from .final_state import missing_updates_by_host
 from .unplanned_restarts import WindowsStarts
 
@@ -77,7 +87,7 @@ class Observer:
             "updates": plan["entries"],
             "tools": sorted(tools_only_hosts(plan)),
             "servers": servers,
-            "locations": _find_locations(plan, service_steps),
+            "locations": _find_locations(plan, service_steps, record["standing"] or {}),
             "lasting_tasks": lasting_tasks,
         }
 
@@ -91,9 +101,8 @@ class Observer:
                 return [{"from": outage["from"], "to": outage["to"]} for outage in record["servers"][host]["outages"]]
             return [{"from": gap.begin, "to": gap.end} for gap in gaps]
         outages = _follow_steps(found_outage, steps, record["started"])
-        if outages and host in (record["standing"] or {}).get("away", ()):
-            outages[-1]["to"] = None
-        elif outages and not outages[-1]["to"] and host not in record["out_of_service"]:
+        is_still_out = host in record["out_of_service"] or host in record["no_mail"]
+        if outages and not outages[-1]["to"] and not is_still_out:
             outages[-1]["to"] = until
             outages[-1]["end_unknown"] = True
         return outages
@@ -179,7 +188,7 @@ def _waits_for_copy(plan: Plan, wave: Sequence[str], last_index: Mapping[str, in
     return any(step["index"] > last_index.get(step["host"], -1) for step in copies)
 
 
-def _find_locations(plan: Plan, taken: Iterable[RecordedStep]) -> dict[str, Location]:
+def _find_locations(plan: Plan, taken: Iterable[RecordedStep], status: EstateStatus) -> dict[str, Location]:
     """Return where each database and virtual server was at first, and after the last move that has a result."""
     first_locations: dict[str, str | None] = {
         name: group["owner"] for name, group in plan["predicted"]["groups"].items()
@@ -191,12 +200,24 @@ def _find_locations(plan: Plan, taken: Iterable[RecordedStep]) -> dict[str, Loca
         first_locations |= _read_location(planned, planned["before"])
     last_locations = dict(first_locations)
     for step in taken:
-        if step["status"] == "ok" and step["changed"]:
+        if step["step"] == "bring_online" and step.get("phase") == PUT_BACK:
+            last_locations |= _location_after_rescue(step, status)
+        elif step["status"] == "ok" and step["changed"]:
             last_locations |= _read_location(step, step.get("after", {}))
     return {
         name: {"first": str(server).upper(), "last": str(last_locations[name]).upper()}
         for name, server in first_locations.items()
     }
+
+
+def _location_after_rescue(step: RecordedStep, status: EstateStatus) -> dict[str, str]:
+    """Return a virtual server with the node to which its rescue has taken it. A rescue that fails reports none."""
+    name = f"{step['cluster']}/{step['object']}"
+    owner = step.get("after", {}).get("owner")
+    if not owner and name in status.get("virtual_servers", {}):
+        owner = status["virtual_servers"][name]["owner"]
+    was_online = step.get("before", {}).get("state") == "online"
+    return {name: owner} if owner and not was_online else {}
 
 
 def _read_location(step: Step | RecordedStep, state: Mapping[str, object]) -> dict[str, str]:

@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from typing import Any
 
 from ...formats.cluster_resources import serves_users
@@ -14,7 +14,8 @@ from ...formats.states import StepPhase
 from ...rolling.data_format import Plan
 from ...rolling.steps import MOVES
 from ..data_format import Availability, RecordedOutage, RecordedStep
-from ..times import timestamp_or_default
+from ..times import format_time_of_day, timestamp_or_default
+from .change_outages import BEGIN_NOT_SEEN
 
 
 class VirtualServerOutages:
@@ -29,13 +30,17 @@ class VirtualServerOutages:
         self._moves: dict[str, int] = {}
         self._found_offline_phases: dict[str, StepPhase] = {}
         """Virtual servers that were found offline, and have had no step yet -> the phase in which they come online."""
+        self._expected_without_mail: set[str] = set()
+        self._unexplained: list[tuple[str, str]] = []
+        """Each virtual server that a step has found without mail for no known reason, with the time."""
 
-    def read_plan(self, plan: Plan) -> None:
+    def read_plan(self, plan: Plan, without_mail: Collection[str] = ()) -> None:
         """Record the virtual servers of the plan, and those of them that were found offline.
 
         These count as offline from the beginning of the run, because a step brings them online that no other one took
-        offline.
+        offline. without_mail: those that had no mail when the plan was made.
         """
+        self._expected_without_mail = set(without_mail)
         self.planned_names = set(plan["outages"])
         taken_offline: set[str] = set()
         for step in plan["steps"]:
@@ -68,10 +73,41 @@ class VirtualServerOutages:
             if serves_users(status) and self._is_offline(name) and self._outages[name][-1]["from"] <= at:
                 self._end_outage(name, at)
 
+    def add_reading(self, cluster: Mapping[str, Any], at: str) -> None:
+        """End an unexplained outage whose group is online again. No step is planned that would end it."""
+        for name, found_at in self._unexplained:
+            cluster_name, _slash, group = name.partition("/")
+            is_online = cluster.get("groups", {}).get(group, {}).get("state") == "online"
+            is_lasting = self._is_offline(name) and self._outages[name][-1]["from"] == found_at
+            if cluster.get("name") == cluster_name and is_online and is_lasting:
+                self._end_outage(name, at)
+
+    def follow_up_tasks(self) -> list[str]:
+        """Return a task for each unexplained outage."""
+        return [
+            f"{name}: It was found without mail at {format_time_of_day(at)}, and no step of this run had taken it"
+            " offline. Find the cause in the Application and System logs of its nodes (sources MSExchangeCluster,"
+            " ClusSvc)."
+            for name, at in self._unexplained
+        ]
+
+    def _add_found_outage(self, name: str, at: str, step: RecordedStep) -> None:
+        """Begin an outage for a virtual server that a step has found without mail, unless one is open."""
+        if self._is_offline(name):
+            return
+        is_expected = name in self._expected_without_mail or name in self._found_offline_phases
+        if is_expected and name not in self._outages:
+            self._begin_outage(name, self.run_started, self._found_offline_phases.pop(name, step.get("phase")))
+        else:
+            self._unexplained.append((name, at))
+            self._begin_outage(name, at, step.get("phase"))
+
     def _add_event(self, name: str, event: Mapping[str, Any], step: RecordedStep) -> None:
         if self.planned_names and name not in self.planned_names:
             return
         at = timestamp_or_default(event.get("at"), step["ended"])
+        if "found_without_mail" in event:
+            self._add_found_outage(name, timestamp_or_default(event["found_without_mail"], at), step)
         kind = event.get("event")
         if kind == "offline":
             self._begin_outage(name, at, step.get("phase"))
@@ -94,6 +130,9 @@ class VirtualServerOutages:
                 if step["status"] == "ok":
                     self._end_outage(name, step["ended"])
         elif step_name == "take_offline":
+            # It reports no event if the store was down before.
+            if step["status"] == "ok" and step.get("before", {}).get("state") in ("failed", "partially_online"):
+                self._add_found_outage(name, step["started"], step)
             self._begin_outage(name, step["started"], step.get("phase"))
         elif step_name == "bring_online" and step["status"] == "ok":
             self._begin_unseen_outage(name, step)
@@ -110,7 +149,7 @@ class VirtualServerOutages:
 
     def _begin_outage(self, name: str, at: str, phase: Any) -> None:
         if not self._is_offline(name):
-            self._outages.setdefault(name, []).append({"from": at, "to": None, "phase": phase})
+            self._outages.setdefault(name, []).append({"from": at, "to": None, "phase": phase or ""})
 
     def _end_outage(self, name: str, at: str) -> None:
         if self._is_offline(name):
@@ -119,10 +158,13 @@ class VirtualServerOutages:
     def to_dict(self) -> dict[str, Availability]:
         """Return "CLUSTER/GROUP" -> outages (from, to, phase; to is None while it lasts) and moves (a number)."""
         names = self.planned_names | set(self._outages) | set(self._moves)
-        return {
+        entries: dict[str, Availability] = {
             name: {
                 "outages": [outage.copy() for outage in self._outages.get(name, [])],
                 "moves": self._moves.get(name, 0),
             }
             for name in sorted(names)
         }
+        for name, _found_at in self._unexplained:
+            entries[name]["not_known"] = BEGIN_NOT_SEEN
+        return entries

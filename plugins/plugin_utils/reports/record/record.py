@@ -36,6 +36,7 @@ from ..data_format import (
     FinalState,
     Launch,
     MailTest,
+    Observed,
     Origin,
     Readiness,
     ReadinessPart,
@@ -56,6 +57,7 @@ from .earlier_runs import History
 from .excluded_servers import EarlierKnowledge
 from .failure_status import PUT_BACK, StatusCollector
 from .host_levels import HostLevels
+from .lost_mail import HealthCheck, add_missing_entries, date_loss, subjects_without_mail
 from .measured_outages import MeasuredOutages, RunSoFar
 from .observations import Observer
 from .outages import VirtualServerOutages
@@ -168,6 +170,9 @@ class Record:
         self._recovered_on: dict[str, str] = {}
         """Virtual server -> the node on which it is online again after a failure."""
 
+        self._found_without_mail: set[str] | None = None
+        """Those that had no mail when the first plan was made."""
+        self._health_checks: list[HealthCheck] = []
         self._statuses = StatusCollector()
         self._manual_commands: dict[str, list[str]] = {}
         """Server -> the commands that return it to service."""
@@ -225,13 +230,15 @@ class Record:
         if self._plan.get("digest") == plan.get("digest") and len(self._plan["steps"]) == len(plan["steps"]):
             return
         if self._steps_of_plan:
-            self._outages.close_plan(self._run_so_far(), _without_mail(self._estate_status()))
+            self._outages.close_plan(self._run_so_far())
+        if self._found_without_mail is None:
+            self._found_without_mail = set(self.servers.to_dict()["no_mail"])
         self._plan = read_plan(scrub(dict(plan)), "plan")
         self._plan_text = scrub(text)
         self._plan_in_short = {key: self._plan[key] for key in PLAN_KEYS if key in plan}
         self._planned_updates = sorted({*self._planned_updates, *planned_hosts_by_update(self._plan)})
         self._steps_of_plan = []
-        self._virtual_server_outages.read_plan(self._plan)
+        self._virtual_server_outages.read_plan(self._plan, self._found_without_mail)
 
     def started_by(self, **origin: str) -> None:
         """Record the origin of the run: user, control_node, job (of AWX)."""
@@ -321,8 +328,9 @@ class Record:
             self.servers.clusters.cut_off_while_installing(host, self._plan["steps"])
 
     def cluster_seen(self, cluster: Mapping[str, Any]) -> None:
-        """Record the names that the virtual servers of a cluster have in the directory."""
+        """Record the names that the virtual servers of a cluster have in the directory, and their states."""
         self._virtual_server_versions.add_network_names(cluster)
+        self._virtual_server_outages.add_reading(cluster, self._clock.latest)
 
     def directory_seen(self, servers: Mapping[str, DirectoryServer]) -> None:
         """Record the version of each server and virtual server from the directory."""
@@ -430,6 +438,9 @@ class Record:
     def server_checked(self, host: str, facts: Mapping[str, Any]) -> None:
         """Record what clients can reach on a server, by its health check. The last check counts."""
         self._client_access[host] = scrub(final_state.read_client_access(facts))
+        if "since" in facts:
+            failed_stores = frozenset(facts["since"].get("databases", ()))
+            self._health_checks.append(HealthCheck(self._clock.latest, host, failed_stores))
         if "uncovered" in facts:
             self._outages.uncovered[host] = read_as(list[ClientOutage], scrub(facts["uncovered"]), "uncovered")
 
@@ -496,7 +507,7 @@ class Record:
         follow_up_tasks = without_repeated_backups(self._follow_up_tasks(upgraded), self.servers.units.cluster_of)
 
         status = self._estate_status()
-        outages = self._outages.to_dict(self._run_so_far(), _without_mail(status))
+        outages = self._outages.to_dict(self._run_so_far())
         virtual_servers = self._virtual_servers(upgraded)
         states = self.servers.to_dict(
             gone=self._removed_servers(problems), status=status, taken_offline=_still_offline(virtual_servers)
@@ -560,15 +571,29 @@ class Record:
 
         if self.check_mode:
             return record
-        record["observed"] = self.observer.to_dict(
+        without_mail = subjects_without_mail(record, self._plan, self._databases, self.servers.mail)
+        if self._steps:
+            add_missing_entries(record, self._plan, without_mail)
+        record["observed"] = self._observations(record, without_mail)
+        return self.history.complete(record, record["closing"] or self._final_state(), self._plan.get("left_out") or ())
+
+    def _observations(self, record: ChangeRecord, without_mail: list[str]) -> Observed:
+        """Return what the record of the whole change needs of this run."""
+        planned_tasks = planned_follow_up_tasks(self._plan, self._steps, self._reported_tasks)
+        observed = self.observer.to_dict(
             record,
             self._plan,
             gaps=self._outages.gaps_by_host(self._run_so_far()),
             service_steps=self._service_steps,
             until=self._clock.latest,
-            lasting_tasks=planned_follow_up_tasks(self._plan, self._steps, self._reported_tasks),
+            lasting_tasks=[*planned_tasks, *self._virtual_server_outages.follow_up_tasks()],
         )
-        return self.history.complete(record, record["closing"] or self._final_state(), self._plan.get("left_out") or ())
+        found = self._found_without_mail if self._steps else without_mail
+        observed["lost_mail"] = {
+            name: date_loss(name, record, observed, self._health_checks, was_found=name in (found or ()))
+            for name in without_mail
+        }
+        return observed
 
     def _run_so_far(self) -> RunSoFar:
         return RunSoFar(
@@ -661,6 +686,7 @@ class Record:
         if self.check_mode:
             # Nothing was installed.
             return tasks
+        tasks += self._virtual_server_outages.follow_up_tasks()
         tasks += planned_follow_up_tasks(self._plan, self._steps, self._reported_tasks)
         # The texts of modules are more precise, because these have read the host itself.
         with_reported_backup = {name for task in self._reported_tasks for name in servers_to_back_up(task)}
@@ -678,7 +704,3 @@ def _still_offline(virtual_servers: Mapping[str, Availability]) -> list[str]:
         for name, virtual_server in virtual_servers.items()
         if any(not outage["to"] for outage in virtual_server["outages"])
     ]
-
-
-def _without_mail(status: EstateStatus | None) -> list[str]:
-    return status["away"] if status else []

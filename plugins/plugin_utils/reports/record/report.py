@@ -33,7 +33,7 @@ from .final_locations import list_final_locations
 from .final_state import database_rows, has_servers_left, new_articles, server_rows
 from .out_of_service import out_of_service_lines
 from .step_changes import describe_change
-from .unknowns import describe_missing_part, describe_unknown_downtime, describe_untimed_switchovers
+from .unknowns import describe_missing_part, describe_unknown_downtime, describe_untimed_switchovers, outages_to_show
 
 SENTENCES = {
     "done": "The update is complete on every server of this change.",
@@ -153,7 +153,7 @@ def render(record: ChangeRecord) -> str:
             notes=_notices(record),
             mail=mail_lines(record["mail"]),
             gates=gate_rows(record["gates"]),
-            status_lines=estate_status_lines(record["standing"]),
+            status_lines=estate_status_lines(record["standing"], record["mail"]),
             servers=server_rows(record, versions),
             databases=database_rows(record),
         )
@@ -342,21 +342,31 @@ def _outage_rows(record: ChangeRecord) -> list[_OutageRow]:
     rows: list[_OutageRow] = []
     for name, entry in affected.items():
         outages: list[_ShownOutage] = []
-        for outage in entry["outages"]:
+        for outage in outages_to_show(entry):
             seconds = seconds_between(outage["from"], outage["to"] or last_seen(record))
             outages.append({"phase": "", **outage, "seconds": seconds, "took": format_duration(seconds)})
+        caveat = describe_unknown_downtime(entry)
+        untimed = describe_untimed_switchovers(entry) if name in databases else ""
         rows.append(
             {
                 "name": name,
                 "moves": entry.get("moves", ""),
                 "outages": outages,
                 "lasts": "still offline" if name in record["virtual_servers"] else "not confirmed back in service",
-                "total": format_duration(sum(outage["seconds"] for outage in outages)),
-                "unknown": describe_unknown_downtime(entry),
-                "untimed": describe_untimed_switchovers(entry) if name in databases else "",
+                "total": _describe_total(outages, is_complete=not (caveat or untimed)),
+                "unknown": caveat,
+                "untimed": untimed,
             }
         )
     return rows
+
+
+def _describe_total(outages: list[_ShownOutage], *, is_complete: bool) -> str:
+    """Return the sum of the outages, or an empty text if there certainly was none."""
+    seconds = sum(outage["seconds"] for outage in outages)
+    if is_complete:
+        return format_duration(seconds) if outages else ""
+    return f"at least {format_duration(seconds)}" if seconds >= 1 else "unknown"
 
 
 def _notices(record: ChangeRecord) -> list[str]:

@@ -5,16 +5,32 @@
 
 from __future__ import annotations
 
-from ..data_format import Availability, ChangeRecord
-from ..times import format_date
-from .unplanned_restarts import describe_unmeasured
+from ..data_format import Availability, ChangeRecord, RecordedOutage
+from ..times import format_date, seconds_between
+
+
+def is_in_doubt(entry: Availability) -> bool:
+    """Return whether something may have had more outages than the recorded ones, or longer ones."""
+    return bool(entry.get("unmeasured") or entry.get("not_known"))
+
+
+def outages_to_show(entry: Availability) -> list[RecordedOutage]:
+    """Return the outages without those of which a run has seen only a moment. The caveat stands for these."""
+    return [
+        outage
+        for outage in entry["outages"]
+        if not (is_in_doubt(entry) and outage["to"] and seconds_between(outage["from"], outage["to"]) < 1)
+    ]
 
 
 def describe_unknown_downtime(entry: Availability) -> str:
-    """Return why something has no total downtime, or an empty text if it has one."""
-    if entry.get("unmeasured"):
-        return describe_unmeasured(entry["unmeasured"])
-    return f"downtime unknown, because {entry['not_known']}" if entry.get("not_known") else ""
+    """Return the caveat that follows the measured outages, or an empty text if these are complete."""
+    if not is_in_doubt(entry):
+        return ""
+    restarted = ", ".join(entry.get("unmeasured", ()))
+    reason = f"{restarted} restarted unexpectedly" if restarted else entry["not_known"]
+    subject = "further downtime" if outages_to_show(entry) else "downtime"
+    return f"{subject} unknown, because {reason}"
 
 
 def describe_untimed_switchovers(database: Availability) -> str:

@@ -84,8 +84,3 @@ def describe_restarts(restarts: Sequence[Mapping[str, str]]) -> Iterator[str]:
             " service, and no step of this run did that. Find the cause in the System log (event 1074 or 6008), such as"
             " automatic updates."
         )
-
-
-def describe_unmeasured(hosts: Sequence[str]) -> str:
-    """Return the text that replaces a downtime, if these servers have restarted unexpectedly."""
-    return f"downtime unknown, because {', '.join(hosts)} restarted unexpectedly"

@@ -156,8 +156,9 @@ def _join_outages(
                 history = change_outages.track_movable("databases", name, runs, server_histories)
             elif kind == "virtual_servers":
                 history = change_outages.track_movable("virtual_servers", name, runs, server_histories)
-            elif kind == "sets" and (len(runs) > 1 or was_found_out_of_service):
+            elif kind == "sets" and (len(runs) > 1 or was_found_out_of_service or _has_lost_pool(name, runs[-1])):
                 history = change_outages.track_pool(entries[-1]["hosts"], server_histories)
+                history.add_own_losses(name, runs)
             elif kind == "clients":
                 history = change_outages.track_clients(name, runs, server_histories)
             elif kind == "servers" and name in server_histories:
@@ -177,6 +178,11 @@ def _join_outages(
         whole[kind] = joined
 
 
+def _has_lost_pool(name: str, run: ChangeRecord) -> bool:
+    """Return whether a pool has no mail, although the steps of the run have left a member in it."""
+    return name in run["no_mail"] and not OutageHistory(run["sets"][name]["outages"]).is_out
+
+
 def _join_status(
     runs: Sequence[ChangeRecord], status: FinalState, histories: Mapping[str, OutageHistory]
 ) -> FinalState:
@@ -187,13 +193,15 @@ def _join_status(
         if not closing:
             continue
         for host, final in closing["servers"].items():
-            servers[host] = _update_status(host, servers.get(host), final, run)
+            # Only a plan knows which hosts have nothing but the management tools.
+            if run["digest"] or host not in _tools_hosts(runs):
+                servers[host] = _update_status(host, servers.get(host), final, run)
     for host, final in servers.items():
         history = histories[host]
         final["away"] = round(history.seconds)
         if history.not_known:
             final["not_known"] = history.not_known
-        if history.is_out:
+        if history.is_out or host in runs[-1]["no_mail"] or host in runs[-1]["out_of_service"]:
             final["in_service"] = False
         elif final["in_service"] and (host not in status["servers"] or change_outages.has_lost_contact(runs[-1], host)):
             final["in_service"] = None
@@ -286,5 +294,6 @@ def _join_rollback(runs: Sequence[ChangeRecord]) -> list[str]:
     for run in runs:
         checked_hosts = {gate["host"] for gate in gates}
         gates += [gate for gate in run["gates"] if gate["host"] not in checked_hosts]
-    not_upgraded = lines_on_not_upgraded(runs[-1]["rollback"])
+    last_planned = next((run for run in reversed(runs) if run["digest"]), runs[-1])
+    not_upgraded = lines_on_not_upgraded(last_planned["rollback"])
     return [*not_upgraded, *describe_rollback(list(updates.values()), hosts_by_update, gates, tools=_tools_hosts(runs))]
