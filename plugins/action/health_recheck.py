@@ -11,6 +11,7 @@ from ..plugin_utils.actions import health_baseline
 from ..plugin_utils.actions.action import Session
 from ..plugin_utils.actions.health_action import HealthAction
 from ..plugin_utils.actions.health_messages import TITLES, describe_problems, remedies, web_cure
+from ..plugin_utils.actions.update_action import UpdateAction
 from ..plugin_utils.exchange.catalogue.modern_exchange import read_installed
 from ..plugin_utils.exchange.guards import verification
 from ..plugin_utils.exchange.maintenance import incomplete_recovery, obsolete_state
@@ -23,7 +24,7 @@ from ..plugin_utils.formats.health import FailedHealth, RecheckResult, unknown_h
 from ..plugin_utils.hosts.errors import HostError
 
 
-class ActionModule(HealthAction):
+class ActionModule(UpdateAction, HealthAction):
     """Reads the server once, and changes nothing."""
 
     def perform(self, session: Session, options: dict[str, Any]) -> RecheckResult:
@@ -43,7 +44,7 @@ class ActionModule(HealthAction):
             return None
         health = self._read_again(session, options, recovery, in_maintenance=MAINTENANCE in record.entries)
         if MAINTENANCE not in record.entries:
-            health = _with_last_checks(session, options, recovery, health)
+            health = self._with_last_checks(session, options, recovery, health)
         if not recovery.mail or not options["tests_mail"]:
             return health
         health = health or unknown_health(session.host, "")
@@ -97,30 +98,44 @@ class ActionModule(HealthAction):
             or not has_failed_before,
         }
 
+    def _with_last_checks(
+        self, session: Session, options: dict[str, Any], recovery: IncompleteRecovery, health: FailedHealth | None
+    ) -> FailedHealth | None:
+        """Add the other checks that the server has yet to pass."""
+        saved_checks = incomplete_recovery.unchecked(session, recovery)
+        checks = [check for check in saved_checks if check != "mail" or options["tests_mail"]]
+        if not checks:
+            return health
+        if health is None:
+            updates = (recovery.before_installer or {}).get("updates", [])
+            health = {**unknown_health(session.host, ""), "build": _read_build(session), "updates": updates}
+        if not options["excluded"]:
+            return {**health, "unchecked": list(checks)}
 
-def _with_last_checks(
-    session: Session, options: dict[str, Any], recovery: IncompleteRecovery, health: FailedHealth | None
-) -> FailedHealth | None:
-    """Add the other checks that the server has yet to pass. An excluded one gets no tasks, so it is verified here."""
-    checks = [
-        check for check in incomplete_recovery.unchecked(session, recovery) if check != "mail" or options["tests_mail"]
-    ]
-    if not checks:
-        return health
-    if health is None:
-        updates = (recovery.before_installer or {}).get("updates", [])
-        health = {**unknown_health(session.host, ""), "build": _read_build(session), "updates": updates}
-    if not options["excluded"]:
-        return {**health, "unchecked": list(checks)}
+        if "verify_host" in checks and not health["problem"]:
+            health = self._verify_excluded(session, options, recovery, health)
+            if health["problem"]:
+                return health
+        return {**health, "failed_mail": [session.host]} if "mail" in checks else health
 
-    if "verify_host" in checks and not health["problem"]:
+    def _verify_excluded(
+        self, session: Session, options: dict[str, Any], recovery: IncompleteRecovery, health: FailedHealth
+    ) -> FailedHealth:
+        """Add the result of ``verify_host`` for a server that gets no tasks."""
         exchange = read_exchange(session)
-        if not recovery.mail:
+        has_failed = options["own_verification"] and recovery.custom_result == "failed"
+        if not recovery.mail and not has_failed:
             health = {**health, "unverified": exchange}
-        if found := verification.find_problem(session.host, exchange, omits_custom_tasks=options["own_verification"]):
-            problem, remedy = found
-            return {**health, "problem": problem, "remedy": remedy}
-    return {**health, "failed_mail": [session.host]} if "mail" in checks else health
+
+        objection = verification.find_problem(session.host, exchange)
+        if not objection and options["own_verification"]:
+            is_updated = verification.shows_update(exchange, health["updates"], self.known_updates(options, []))
+            objection = verification.evaluate_custom_result(session.host, recovery.custom_result, is_updated=is_updated)
+        if not objection:
+            return health
+        if objection.only_warns:
+            return {**health, "warning": objection.problem, "remedy": objection.remedy}
+        return {**health, "problem": objection.problem, "remedy": objection.remedy}
 
 
 def _read_build(session: Session) -> str:

@@ -15,6 +15,7 @@ from ..plugin_utils.actions.run_identity import other_run
 from ..plugin_utils.actions.server_name_action import ServerNameAction
 from ..plugin_utils.actions.update_action import UpdateAction
 from ..plugin_utils.dag.offline_advice import describe_other_requests
+from ..plugin_utils.exchange.guards.verification import shows_update
 from ..plugin_utils.exchange.installer.wmi_recovery import SetupAtWork
 from ..plugin_utils.exchange.maintenance import obsolete_state
 from ..plugin_utils.exchange.maintenance.maintenance_status import how_to_end_maintenance
@@ -81,6 +82,9 @@ class ActionModule(UpdateAction, ServerNameAction):
             facts["gate_facts"]["account"] = self.job_account()
         if self._is_retired(exchange):
             facts["retired"] = True
+        if (unrecovered := facts["unwell"]) and "unchecked" in unrecovered:
+            begun_updates = (unrecovered["before"] or {}).get("updates", ())
+            unrecovered["shows_update"] = shows_update(exchange, begun_updates, known)
 
         cluster = facts["cluster"]
         resource_tasks = mark_abandoned(session, self._host_name, cluster, self._overrides()) if cluster else []

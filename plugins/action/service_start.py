@@ -23,6 +23,6 @@ class ActionModule(FrontEndAction):
             forget_what_runs(session, front_end=self.is_front_end())
             return {"changed": False, "msg": "No later run starts the services that run now."}
         # The list counts now, even if no run has seen the installer start.
-        incomplete_recovery.reset_health_baseline(session)
+        incomplete_recovery.reset_health_baseline(session, keeps_custom_result=True)
         started = start_what_ran(session, front_end=self.is_front_end())
         return {"changed": bool(started), "msg": f"Services that had to be started: {', '.join(started) or 'none'}."}

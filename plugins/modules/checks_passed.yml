@@ -7,7 +7,15 @@ DOCUMENTATION:
   short_description: "Internal: Save that a server has passed the checks that end its update"
   version_added: 1.11.0
   description: Only for the collection's own roles and playbooks.
-  options: {}
+  options:
+    custom_result:
+      description: Save only this result of the custom tasks that replace C(verify_host). All checks stay due.
+      type: str
+      choices:
+        - passed
+        - failed
+        - due
+      version_added: 1.12.0
   extends_documentation_fragment:
     - mailops.exchange.attributes
     - mailops.exchange.attributes.CHANGES

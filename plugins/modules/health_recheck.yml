@@ -77,6 +77,7 @@ DOCUMENTATION:
     - mailops.exchange.attributes
     - mailops.exchange.attributes.READS
     - mailops.exchange.shell
+    - mailops.exchange.update.CATALOGUE
   author:
     - the mailops.exchange contributors (@mailops-exchange)
 

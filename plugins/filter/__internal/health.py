@@ -44,11 +44,16 @@ def to_recheck(host: str, facts: Mapping[str, Any], estate: Estate | None) -> li
 
 
 def _with_same_older_product(hosts: Iterable[str], estate: Estate) -> list[str]:
-    """Return the servers that the directory lists with the Exchange 2003 or earlier of one of these hosts."""
+    """Return the servers that may have the Exchange 2003 or earlier of one of these hosts.
+
+    The directory lists no cluster node, and a run for Exchange 5.5 needs no directory.
+    """
     installed = [estate["hosts"][host]["exchange"] for host in hosts]
     products = {exchange["product"] for exchange in installed if not is_modern(exchange)}
-    computers = {name for name, entry in directory_servers(estate).items() if entry["product"] in products}
-    return [host for host, computer in computer_names(estate).items() if computer in computers]
+    if not products:
+        return []
+    with_other_product = {name for name, entry in directory_servers(estate).items() if entry["product"] not in products}
+    return [host for host, computer in computer_names(estate).items() if computer not in with_other_product]
 
 
 def checks_of_server(host: str, facts: object, plan: Plan, gates: list[CheckResult], *, tests_mail: bool) -> LastChecks:
@@ -56,14 +61,21 @@ def checks_of_server(host: str, facts: object, plan: Plan, gates: list[CheckResu
     return last_checks(host, read_host_facts(facts, "facts"), plan or no_plan(), gates, tests_mail=tests_mail)
 
 
-def verification_failure(host: str, facts: object, *, omits_custom_tasks: bool) -> str:
-    """Return why an updated server does not pass ``verify_host``, with the remedy, or an empty text."""
-    exchange = read_host_facts(facts, "facts")["exchange"]
-    found = verification.find_problem(host, exchange, omits_custom_tasks=omits_custom_tasks)
-    if found is None:
-        return ""
-    problem, remedy = found
-    return f"{host} is not as expected: {problem}. {remedy}"
+def repeated_verification(host: str, facts: object, *, omits_custom_tasks: bool) -> dict[str, str]:
+    """Return the ``failure`` or the ``warning`` of ``verify_host`` on an updated server, or nothing if it passes.
+
+    ``omits_custom_tasks``: the site has replaced the step, and this run cannot run those tasks.
+    """
+    host_facts = read_host_facts(facts, "facts")
+    objection = verification.find_problem(host, host_facts["exchange"])
+    if not objection and omits_custom_tasks and (saved := host_facts["unwell"]):
+        is_updated = saved.get("shows_update", False)
+        objection = verification.evaluate_custom_result(host, saved.get("custom_result"), is_updated=is_updated)
+    if not objection:
+        return {}
+    if objection.only_warns:
+        return {"warning": f"WARNING: On {host}, {objection.problem}. {objection.remedy}"}
+    return {"failure": f"{host} is not as expected: {objection.problem}. {objection.remedy}"}
 
 
 def shows_cover(reading: Mapping[str, object], partner: str, host: str, servers: Iterable[ClientServer]) -> bool:
@@ -110,7 +122,7 @@ class FilterModule:
         return {
             "to_recheck": to_recheck,
             "last_checks": checks_of_server,
-            "verification_failure": verification_failure,
+            "repeated_verification": repeated_verification,
             "way_past_checks": verification.way_past,
             "shows_cover": shows_cover,
             "without_skipped": without_skipped,

@@ -38,6 +38,8 @@ class FailedHealth(TypedDict):
     """The checks at the end of its update that ``apply`` has yet to run."""
     unverified: NotRequired[Exchange]
     """The facts of an excluded server that has failed no health check or mail test. Its installer may have failed."""
+    warning: NotRequired[str]
+    """What is open about an excluded server, but holds no other."""
 
 
 class RecheckResult(Result, total=False):

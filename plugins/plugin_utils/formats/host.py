@@ -16,7 +16,7 @@ from .articles import Article, Offer
 from .cluster import ClusterFacts
 from .incoming import read_as
 from .organization import Certificates
-from .state_files import SavedDatabases, SavedMember, SavedOwners, SavedService
+from .state_files import CustomResult, SavedDatabases, SavedMember, SavedOwners, SavedService
 from .states import AttemptStatus, JobPhase, PoolState, ServerRole, ServiceState, StartType
 
 CLUSTER_SERVICE = "ClusSvc"
@@ -311,6 +311,10 @@ class Unrecovered(TypedDict, total=False):
     """Only if its mail test has failed, and has not passed since."""
     unchecked: list[str]
     """Only if it has yet to pass checks that end its update: their names, as in ``LastCheck``."""
+    custom_result: CustomResult
+    """With ``verify_host`` among these, if custom tasks for it have ended since the last installer."""
+    shows_update: bool
+    """With ``unchecked``: whether the server provably has the update that has made them due."""
 
 
 class Reinstallation(TypedDict):

@@ -18,6 +18,8 @@ from .articles import Article, Offer
 from .states import ServiceState, StartType
 from .stored import Check
 
+CustomResult = Literal["passed", "failed"]
+"""How the custom tasks that replace the step ``verify_host`` have ended."""
 LastCheck = Literal["verify_host", "mail", "canary"]
 """A check that ends a server's update, besides the health checks."""
 
@@ -146,6 +148,8 @@ class SavedHealth(TypedDict, total=False):
     """The checks that the server has yet to pass. Releases up to 1.10.0 have not saved them."""
     refusing_mail: list[str]
     """With a mail test among these: the servers that did not accept the test address before the update."""
+    custom_result: CustomResult
+    """It counts until the next installer starts. Releases up to 1.11.0 have not saved it."""
 
 
 class SavedMailFailure(TypedDict):

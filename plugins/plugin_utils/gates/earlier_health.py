@@ -31,6 +31,8 @@ _CHECKS_FOLLOW = "The playbook apply makes these checks before another server ge
 def earlier_health(view: View) -> Iterator[Finding]:
     """Check that no updated server still fails a health check that is set to stop."""
     for host, health in view.failed_health.items():
+        if "warning" in health:
+            yield Finding(host, WARNING, health["warning"], health["remedy"])
         if _has_new_package(view, health) or _lacks_its_update(view, health):
             continue
         if health["problem"]:
@@ -48,7 +50,7 @@ def earlier_health(view: View) -> Iterator[Finding]:
         elif health["unknown"]:
             observed = f"it has not passed its health checks yet, and cannot be checked now: {health['unknown']}"
             yield Finding(host, WARNING, observed, _CHECK_MANUALLY)
-        else:
+        elif "warning" not in health:
             yield Finding(host, PASSED, "no problem since its update holds other servers")
 
 

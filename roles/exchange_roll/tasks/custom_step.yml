@@ -33,6 +33,14 @@
     - not exchange_roll_on_way_back # After a failure or an interruption, run/way_back_pool.yml makes this check.
     - exchange_roll_step.phase | default('') != 'put_back' # No check if the plan returns the server without an update.
 
+- name: Forget the result of verify_host before custom tasks install an update
+  mailops.exchange.checks_passed:
+    custom_result: due
+  when:
+    - exchange_roll_step.step | default('') == 'install_update'
+    - exchange_roll_facts.unwell.custom_result is defined
+    - not exchange_roll_check_mode
+
 - name: Run the custom tasks for this step
   ansible.builtin.include_tasks:
     file: "{{ 'run/custom_verification.yml' if exchange_roll_step.step == 'verify_host' else 'run/custom_tasks.yml' }}"

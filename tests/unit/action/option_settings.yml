@@ -109,6 +109,7 @@ exchange_services:
   - database_timeout <- database_timeout
   - timeout <- service_timeout
 health_recheck:
+  - catalogue <- catalogue
   - cmdlets <- cmdlets
   - components_failure <- components_failure
   - copies_failure <- copies_failure

@@ -5,10 +5,25 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping, Sequence
+from typing import NamedTuple
+
 from ...formats.host import Exchange
+from ...formats.state_files import CustomResult
+from ...formats.update import Update
+from ...updates.kinds import kind_of
+from ...updates.levels import Level, has_update
 from ...updates.procedures import procedure_of
 from ...updates.versions import is_modern
 from ..catalogue.builds import store_version_mismatch
+
+
+class Objection(NamedTuple):
+    """Why a server has not passed, and what to do."""
+
+    problem: str
+    remedy: str
+    only_warns: bool = False
 
 
 def way_past(host: str) -> str:
@@ -29,17 +44,31 @@ def store_remedy(host: str, exchange: Exchange) -> str:
     )
 
 
-def find_problem(host: str, exchange: Exchange, *, omits_custom_tasks: bool) -> tuple[str, str] | None:
-    """Return why a server does not pass, and the remedy. Its services are a matter of the health checks.
-
-    ``omits_custom_tasks``: the site has replaced the step, and this run cannot run those tasks on the server.
-    """
+def find_problem(host: str, exchange: Exchange) -> Objection | None:
+    """Return why the files of a server do not pass. Its services are a matter of the health checks."""
     version = exchange["store_version"]
     if version and not is_modern(exchange):
         product = str(exchange["product"])
         if mismatch := store_version_mismatch(product, exchange["service_pack"] or 0, exchange["hotfixes"], version):
-            return mismatch, store_remedy(host, exchange)
-    if omits_custom_tasks:
-        remedy = f"The playbook apply repeats them if it includes {host}. {way_past(host)}"
-        return "your custom tasks for verify_host have not passed", remedy
+            return Objection(mismatch, store_remedy(host, exchange))
     return None
+
+
+def evaluate_custom_result(host: str, result: CustomResult | None, *, is_updated: bool) -> Objection | None:
+    """Return what the saved result of a site's own tasks means to a run that cannot run them on the server."""
+    if result == "passed":
+        return None
+    remedy = f"The playbook apply runs them if it includes {host}."
+    if result == "failed" or is_updated:
+        return Objection("your custom tasks for verify_host have not passed", f"{remedy} {way_past(host)}")
+    problem = "an update was begun and may not be installed, and your custom tasks for verify_host have no result"
+    return Objection(problem, remedy, only_warns=True)
+
+
+def shows_update(exchange: Exchange, keys: Sequence[str], catalogue: Mapping[str, Update]) -> bool:
+    """Return whether a server provably has the updates of Exchange among these, or without any, one of Windows."""
+    level = Level.of(exchange)
+    updates = [catalogue[key] for key in keys if key in catalogue]
+    if for_exchange := [update for update in updates if kind_of(update).is_for_exchange]:
+        return all(has_update(update, level) for update in for_exchange)
+    return any(has_update(update, level) for update in updates)

@@ -15,6 +15,7 @@ from typing import Final, cast
 
 from ...formats.host import HostFacts, Unrecovered
 from ...formats.state_files import (
+    CustomResult,
     LastCheck,
     RecordChanges,
     SavedHealth,
@@ -86,6 +87,11 @@ class IncompleteRecovery:
         if not self.before:
             return None
         return self.before.get(NO_INSTALLER_YET, self.before) or None
+
+    @property
+    def custom_result(self) -> CustomResult | None:
+        """How the custom tasks for ``verify_host`` have ended since that installer."""
+        return (self.before_installer or {}).get("custom_result")
 
     @classmethod
     def read(cls, state_file: SavedRecovery | None) -> IncompleteRecovery:
@@ -191,17 +197,33 @@ def save_checks_passed(session: Session) -> None:
         save_health_baseline(session, {**health, "unchecked": []} if health.get("found") else None)
 
 
+def save_custom_result(session: Session, result: CustomResult | None) -> None:
+    """Save how the custom tasks for ``verify_host`` have ended, or None if they have yet to run."""
+    health = read_current(session).before
+    if health and health.get("custom_result") != result:
+        save_health_baseline(session, {**health, "custom_result": result} if result else _without_result(health))
+
+
+def _without_result(health: SavedHealth) -> SavedHealth:
+    health = health.copy()
+    health.pop("custom_result", None)
+    return health
+
+
 def without_expired(session: Session, recovery: IncompleteRecovery) -> IncompleteRecovery:
     """Return the state file without a mail test that failed before the last Patch Tuesday."""
     has_expired = recovery.mail and not is_current({"at": recovery.mail["at"]}, session.host_time())
     return replace(recovery, mail=None) if has_expired else recovery
 
 
-def reset_health_baseline(session: Session) -> None:
-    """Forget the health before earlier updates, because an installer starts."""
+def reset_health_baseline(session: Session, *, keeps_custom_result: bool = False) -> None:
+    """Forget the health before earlier updates, and the result of custom tasks, because an installer starts."""
     saved = IncompleteRecovery.read(read_entry(session, UNRECOVERED))
-    if saved.before and NO_INSTALLER_YET in saved.before and not session.read_only:
-        write_entries(session, {UNRECOVERED: replace(saved, before=_after_installer(saved.before)).plain()})
+    if not saved.before or session.read_only:
+        return
+    health = _after_installer(saved.before if keeps_custom_result else _without_result(saved.before))
+    if health != saved.before:
+        write_entries(session, {UNRECOVERED: replace(saved, before=health).plain()})
 
 
 def _after_installer(health: SavedHealth) -> SavedHealth:
@@ -232,7 +254,7 @@ def _read_without_maintenance(session: Session, installed: Collection[str]) -> I
     health = recovery.before_installer
     saved = recovery.before or {}
     if (called := saved.get("called")) and (called in installed or not attempts.is_unanswered(session, called)):
-        health = _after_installer(saved)
+        health = _without_result(_after_installer(saved))
     if health and not health.get("last") and session.local_time() - (health.get("at") or 0) > EXPIRY_SECONDS:
         health = None
     return replace(recovery, before=_with_manual_services(session, health) if health else None)
@@ -276,4 +298,6 @@ def observe(session: Session, *, member: bool = False, installed: Collection[str
     }
     if checks := unchecked(session, recovery):
         unrecovered["unchecked"] = list(checks)
+    if "verify_host" in checks and recovery.custom_result:
+        unrecovered["custom_result"] = recovery.custom_result
     return {**unrecovered, "mail_failed": True} if recovery.mail else unrecovered

@@ -12,6 +12,14 @@
       ansible.builtin.import_tasks: custom_tasks.yml
 
   rescue:
+    - name: Save that the custom tasks have failed
+      mailops.exchange.checks_passed:
+        custom_result: failed
+      register: exchange_roll_ignored
+      ignore_errors: true # Without a result, they stay due.
+      ignore_unreachable: true
+      when: not exchange_roll_check_mode
+
     - name: Report how to override this check
       ansible.builtin.debug:
         msg: "Each rerun repeats verify_host. {{ inventory_hostname | mailops.exchange.way_past_checks }}"
@@ -21,3 +29,8 @@
     - name: Stop with the failure of the check
       ansible.builtin.fail:
         msg: "{{ exchange_roll_failure }}"
+
+- name: Save that the custom tasks have passed
+  mailops.exchange.checks_passed:
+    custom_result: passed
+  when: not exchange_roll_check_mode

@@ -7,20 +7,28 @@
 # longer has that step. before_server.yml, after_server.yml and the role exchange_recovery use this file.
 # Parameters: exchange_roll_read_only (true in the playbook verify, which runs no custom tasks in place of a step).
 
-- name: Fail if Exchange's file versions do not match the registry, or a read-only run would need custom tasks
-  ansible.builtin.fail:
-    msg: "{{ exchange_roll_verification_failure }}"
+- name: Evaluate the file versions, and in a read-only run the saved result of the custom tasks
   vars:
     exchange_roll_custom_verification_cannot_run: >-
       {{ 'verify_host' in exchange_roll_step_tasks and exchange_roll_read_only | default(false) }}
-    # The problem and its remedy, or empty if the server passes
-    exchange_roll_verification_failure: >-
-      {{ inventory_hostname | mailops.exchange.verification_failure(
+    exchange_roll_verification: >-
+      {{ inventory_hostname | mailops.exchange.repeated_verification(
            exchange_roll_facts,
            omits_custom_tasks=exchange_roll_custom_verification_cannot_run) }}
-  when: exchange_roll_verification_failure | length > 0
+  block:
+    - name: Fail if the server does not pass verify_host
+      ansible.builtin.fail:
+        msg: "{{ exchange_roll_verification.failure }}"
+      when: exchange_roll_verification.failure is defined
 
-- name: Run the custom tasks that replace the step verify_host
+    - name: Warn that the custom tasks have no result
+      ansible.builtin.debug:
+        msg: "{{ exchange_roll_verification.warning }}"
+      vars:
+        follow_up_task: true
+      when: exchange_roll_verification.warning is defined
+
+- name: Run the custom tasks that replace the step verify_host, unless they have passed
   ansible.builtin.include_role:
     name: mailops.exchange.exchange_roll
     tasks_from: custom_step
@@ -28,4 +36,7 @@
   vars:
     exchange_roll_steps:
       - "{{ exchange_roll_checks.step }}" # The step verify_host
-  when: "'verify_host' in exchange_roll_step_tasks"
+  when:
+    - "'verify_host' in exchange_roll_step_tasks"
+    - exchange_roll_facts.unwell.custom_result | default('') != 'passed'
+    - not exchange_roll_read_only | default(false)

@@ -1,0 +1,6 @@
+bugfixes:
+  - apply - custom tasks for ``verify_host`` that have passed are no longer repeated by a rerun, where they could meet a server
+    with users. Their result is saved when they end, and counts until the next installer starts.
+  - verify - custom tasks for ``verify_host`` that have never run only cause a warning, unless the server provably has its
+    update. The same holds for a server that ``--limit`` excludes.
+  - apply - ``--limit`` no longer leads past a failed check on a server with Exchange 5.5, or on a node of an excluded cluster.
