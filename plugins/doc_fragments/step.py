@@ -13,6 +13,7 @@ class ModuleDocFragment:
 options:
   step:
     description:
+      - Only the collection's roles, and custom tasks that replace their steps, need this option.
       - The plan step that the task performs, such as C(exchange_roll_step) in custom tasks.
       - The change record lists the task under this step.
       - In check mode, the states before and after are taken from the step, because earlier steps have not changed

@@ -14,8 +14,8 @@ options:
   update:
     description:
       - Key of the update in the catalogue, for example V(exchange2003-sp2).
-      - A security update release, such as V(exchange-2026-10-su), selects the package for the host's cumulative update.
-        V(exchange-newest-su) selects the latest one for it.
+      - With Exchange 2013 and later, a security update release, such as V(exchange-2026-10-su), selects the package for
+        the host's cumulative update. V(exchange-newest-su) selects the latest one for it.
     type: str
     required: true
   catalogue:

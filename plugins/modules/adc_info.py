@@ -14,7 +14,7 @@ version_added: 1.0.0
 description:
   - Detects Active Directory Connector (ADC) by its service, reads its version, and compares its map files with the
     original ones.
-  - An Exchange service pack does not upgrade the connector, even on the same server.
+  - The module changes nothing. An Exchange service pack does not upgrade the connector, even on the same server.
 options:
   updates:
     description:
@@ -48,6 +48,7 @@ options:
         type: str
   leave:
     description:
+      - Only the collection's roles need this option.
       - Whether to leave the connector unchanged. The change record then lists its upgrade as a follow-up task.
     type: bool
     aliases: [leave_unchanged]

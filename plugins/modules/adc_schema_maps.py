@@ -12,18 +12,16 @@ module: adc_schema_maps
 short_description: Export the Active Directory Connector schema maps, or compare them with the export
 version_added: 1.0.0
 description:
-  - Reads the C(msExchServer1SchemaMap) and C(msExchServer2SchemaMap) attributes of the default Active Directory
-    Connector policy over LDAP from the control node, and writes them to C(connector-maps-HOST.json). You can restore
-    them with C(ldapmodify) from the C(.ldif) file next to it.
-  - The module can also compare the attributes with that export. The change record then lists the differences and the
-    restore command as a follow-up task. Sources disagree on whether the connector's Setup replaces the maps.
-  - An export from an earlier upgrade is renamed with its timestamp.
+  - Exports the schema maps of Active Directory Connector to files on the control node, or compares them with that
+    export after the connector's upgrade.
+  - The module only reads Active Directory, and does not restore the maps.
 requirements:
   - sansldap and pyspnego on the control node
 options:
   state:
     description:
       - V(exported) writes the maps to files. V(compared) compares the maps with these files.
+      - After V(compared), the change record lists the differences and the restore command as a follow-up task.
     type: str
     required: true
     choices:
@@ -37,6 +35,7 @@ options:
   folder:
     description:
       - Folder for the files on the control node. Defaults to the folder of the change record.
+      - The export is C(connector-maps-HOST.json). An export from an earlier upgrade is renamed with its timestamp.
     type: path
   begun:
     description:
@@ -91,6 +90,11 @@ options:
 extends_documentation_fragment:
   - mailops.exchange.attributes.CONTROL
   - mailops.exchange.step
+notes:
+  - Sources disagree on whether the connector's Setup replaces the maps. You can restore them with C(ldapmodify) from
+    the C(.ldif) file next to the export.
+  - The maps are the attributes C(msExchServer1SchemaMap) and C(msExchServer2SchemaMap) of the default connector policy.
+    They are read over LDAP from the control node.
 seealso:
   - module: mailops.exchange.adc_upgrade
   - module: mailops.exchange.directory_info
@@ -100,6 +104,13 @@ author:
 
 EXAMPLES = r"""
 ---
+# With the domain controller of mailops_exchange_directory.
+- name: Export the schema maps
+  mailops.exchange.adc_schema_maps:
+    state: exported
+    host: mbx1
+
+# Around the upgrade of the connector.
 - name: Read the connector
   mailops.exchange.adc_info:
     updates:

@@ -12,12 +12,9 @@ module: adc_upgrade
 short_description: Upgrade Active Directory Connector from a service pack, exactly once
 version_added: 1.0.0
 description:
-  - Runs Setup from the C(ADC\I386) folder of an Exchange service pack on the host. The module either runs a custom
-    command line as a job, or calls an operator and waits for the new version of C(adc.exe).
+  - Upgrades Active Directory Connector with the Setup in the C(ADC\I386) folder of an Exchange 2000 or 2003 service
+    pack, and waits for the new version of C(adc.exe). The module does not update Exchange.
   - This Setup has no known unattended mode, so an operator runs it unless you specify a command line.
-  - If the connector has customized map files, you must specify customized files for the new version, or the task fails.
-    They are copied to the Setup folder first.
-  - After an interruption, a rerun picks up the Setup that was already started.
 options:
   updates:
     description:
@@ -73,6 +70,8 @@ options:
     description:
       - Customized map files for the new version, as paths on the host, on a share that O(share_user) can read, or on
         the control node.
+      - If the connector has customized map files, you must specify customized files for the new version, or the task
+        fails. They are copied to the Setup folder first.
       - By default C(mailops_exchange_connector_maps).
     type: dict
     suboptions:
@@ -131,6 +130,9 @@ extends_documentation_fragment:
   - mailops.exchange.call
   - mailops.exchange.step
   - mailops.exchange.update.CATALOGUE
+notes:
+  - Setup may replace the schema maps in Active Directory. Export them first, with M(mailops.exchange.adc_schema_maps).
+  - After an interruption, a rerun picks up the Setup that was already started.
 seealso:
   - module: mailops.exchange.adc_info
   - module: mailops.exchange.adc_schema_maps
@@ -147,7 +149,6 @@ EXAMPLES = r"""
   mailops.exchange.adc_upgrade:
     updates:
       - exchange2003-sp2
-    method: operator
 
 # With your own command line and customized maps.
 - name: Copy the service pack, which contains the connector

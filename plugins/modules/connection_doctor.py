@@ -13,18 +13,8 @@ short_description: Diagnose whether the collection can manage a host
 version_added: 1.0.0
 description:
   - Checks everything that the collection needs on the control node, in the connection and on the host, and reports a
-    result and remedy for each check. After a failed check, the remaining checks still run where possible.
-  - The checks cover the host name and port, the service on that port, the logon, permissions, clock, code page,
-    Windows, required programs, Exchange and remote PowerShell, disk space, the Setup account, the packages and their
-    share, Active Directory, and the libraries on the control node.
-  - The module also makes each kind of reading that an update relies on, including the objects of the server's DAG. An
-    answer that cannot be read fails the check if an update needs it, and is a warning otherwise.
-  - If the host has Ansible's connection C(psrp) or C(winrm), and that would use a proxy from the control node's
-    environment, the module sends a request without an account through the proxy, to see whether it reaches the host.
-  - The terminal shows warnings and failures. With C(-v) or in AWX, it shows all checks. The task fails if any check
-    fails. A host that does not respond is reported as a failed check, not as unreachable.
-  - Nothing is left on the host. The module creates an empty scheduled task to test the logon of the Setup account, and
-    connects to the share. It removes both afterward, and skips both in check mode.
+    result and remedy for each check.
+  - The task fails if any check fails. The module repairs nothing, and leaves nothing on the host.
 options:
   updates:
     description:
@@ -148,19 +138,23 @@ options:
     version_added: 1.5.0
   judged:
     description:
+      - Only the collection's roles need this option.
       - Result of an earlier task whose failure was ignored. With this option, no checks run. The task fails if that
         result has a failed check, and shows the first remedy instead of the full list.
     type: dict
     aliases: [earlier_result]
   report:
     description:
+      - Only the collection's roles need this option.
       - Results of an earlier task, by host. With this option, no checks run. The task shows each warning and failure
         once for all hosts, and the number of hosts that are ready.
     type: dict
     version_added: 1.1.0
   show_problems:
     description:
+      - Only the collection's roles need this option.
       - Whether this task shows warnings and failures. Turn it off if a task with O(report) shows them.
+      - The terminal shows warnings and failures. With C(-v) or in AWX, it shows all checks.
     type: bool
     default: true
     version_added: 1.1.0
@@ -169,6 +163,18 @@ extends_documentation_fragment:
   - mailops.exchange.attributes.READS
   - mailops.exchange.update.CATALOGUE
   - mailops.exchange.directory
+notes:
+  - The module creates an empty scheduled task to test the logon of the Setup account, and connects to the share. It
+    removes both afterward, and skips both in check mode.
+  - A host that does not respond is reported as a failed check, not as unreachable. After a failed check, the remaining
+    checks still run where possible.
+  - The checks cover the host name and port, the service on that port, the logon, permissions, clock, code page,
+    Windows, required programs, Exchange and remote PowerShell, disk space, the Setup account, the packages and their
+    share, Active Directory, and the libraries on the control node.
+  - The module also makes each kind of reading that an update relies on, including the objects of the server's DAG. An
+    answer that cannot be read fails the check if an update needs it, and is a warning otherwise.
+  - If the host has Ansible's connection C(psrp) or C(winrm), and that would use a proxy from the control node's
+    environment, the module sends a request without an account through the proxy, to see whether it reaches the host.
 seealso:
   - module: mailops.exchange.directory_info
   - plugin: mailops.exchange.winrm
@@ -180,6 +186,9 @@ author:
 EXAMPLES = r"""
 ---
 - name: Diagnose a host
+  mailops.exchange.connection_doctor:
+
+- name: Also check the package of an update, and the account for its Setup
   mailops.exchange.connection_doctor:
     updates:
       - exchange2003-sp2

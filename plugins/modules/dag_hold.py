@@ -14,14 +14,7 @@ version_added: 1.0.0
 description:
   - In Exchange 2016 and later, a database availability group (DAG) moves every database back to its preferred copy once
     an hour. V(held) suspends this while members are being updated, and V(released) restores the original setting.
-  - Before it changes the DAG, the module saves the location of each active copy and the rebalancing interval in a state
-    file on the member (C(C:\Windows\mailops\roll\server.json)). A later run can read it from any control node.
-  - The module uses C(Set-DatabaseAvailabilityGroup -SkipDagValidation), which leaves quorum model and witness alone.
-  - A member's Replication service (C(MSExchangeRepl)) might read the interval only at startup, so a member that reboots
-    during the pause could stay paused. After the reboot, a run therefore restarts the service with your original value.
-    The member can still miss that value if it reboots again during the pause, or uses a domain controller in another
-    site. In either case, restart the service yourself afterwards.
-  - If an interrupted run has blocked the member for its switchovers, every state restores its activation policy.
+  - The module switches over no database, and does not prevent a failover.
 requirements:
   - psrpcore and pypsrp on the control node, pypsrp[kerberos] for O(transport=kerberos)
 options:
@@ -29,6 +22,7 @@ options:
     description:
       - V(held) suspends automatic rebalancing. V(released) resumes it.
       - V(saved) only saves where the databases are active.
+      - If an interrupted run has blocked the member for its switchovers, every state restores its activation policy.
     type: str
     choices:
       - held
@@ -42,18 +36,21 @@ options:
     required: true
   databases:
     description:
+      - Only the collection's roles need this option.
       - The member to save for each database, with O(state=held) or O(state=saved). Defaults to the member where the
         database is active.
       - With an empty mapping, no database is saved.
     type: dict
   moves_home_every:
     description:
+      - Only the collection's roles need this option.
       - Rebalancing interval to save, in seconds, if an earlier run saved it on another member. Defaults to the current
         value with O(state=held).
     type: float
     aliases: [rebalance_interval]
   keep_note:
     description:
+      - Only the collection's roles need this option.
       - Whether to keep the saved database layout on the member for a later run, with O(state=released).
     type: bool
     aliases: [keep_saved_layout]
@@ -63,6 +60,14 @@ extends_documentation_fragment:
   - mailops.exchange.attributes.CHANGES
   - mailops.exchange.shell
   - mailops.exchange.step
+notes:
+  - A member's Replication service (C(MSExchangeRepl)) might read the interval only at startup, so a member that reboots
+    during the pause could stay paused. After the reboot, a run therefore restarts the service with your original value.
+    The member can still miss that value if it reboots again during the pause, or uses a domain controller in another
+    site. In either case, restart the service yourself afterwards.
+  - Before it changes the DAG, the module saves the location of each active copy and the rebalancing interval in a state
+    file on the member (C(C:\Windows\mailops\roll\server.json)). A later run can read it from any control node.
+  - The module uses C(Set-DatabaseAvailabilityGroup -SkipDagValidation), which leaves quorum model and witness alone.
 seealso:
   - module: mailops.exchange.dag_info
   - module: mailops.exchange.database_move
@@ -78,8 +83,6 @@ EXAMPLES = r"""
     servers:
       - ex1.contoso.example
       - ex2.contoso.example
-    user: exadmin@CONTOSO.EXAMPLE
-    password: "{{ vault_exadmin_password }}"
 
 - name: Resume automatic rebalancing
   mailops.exchange.dag_hold:
@@ -88,8 +91,6 @@ EXAMPLES = r"""
     servers:
       - ex1.contoso.example
       - ex2.contoso.example
-    user: exadmin@CONTOSO.EXAMPLE
-    password: "{{ vault_exadmin_password }}"
 """
 
 RETURN = r"""

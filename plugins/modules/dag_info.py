@@ -13,16 +13,14 @@ short_description: Read the status of database availability groups (DAGs)
 version_added: 1.0.0
 description:
   - Reads each database availability group (DAG) of Exchange 2013 and later, with its members, its databases, and their
-    active and passive copies. The module uses remote PowerShell on one Exchange server.
-  - The module runs five read-only cmdlets plus one per member, regardless of the number of databases. It shares
-    many members among up to 8 Exchange sessions.
-  - If O(only) names a single DAG, it runs up to five cmdlets per member instead, and reads no other DAG.
+    active and passive copies. The module uses remote PowerShell on one Exchange server. It changes nothing.
 requirements:
   - psrpcore and pypsrp on the control node, pypsrp[kerberos] for O(transport=kerberos)
 options:
   only:
     description:
       - Names of the DAGs to read. Defaults to all DAGs in the organization.
+      - If O(only) names a single DAG, it runs up to five cmdlets per member instead, and reads no other DAG.
     type: list
     elements: str
     default: []
@@ -36,6 +34,9 @@ options:
 extends_documentation_fragment:
   - mailops.exchange.attributes.CONTROL
   - mailops.exchange.shell
+notes:
+  - The module runs five read-only cmdlets plus one per member, regardless of the number of databases. It shares many
+    members among up to 8 Exchange sessions.
 seealso:
   - module: mailops.exchange.database_move
   - module: mailops.exchange.organization_info
@@ -50,8 +51,6 @@ EXAMPLES = r"""
     servers:
       - ex1.contoso.example
       - ex2.contoso.example
-    user: reader@CONTOSO.EXAMPLE
-    password: "{{ vault_reader_password }}"
   run_once: true
   register: found
 

@@ -13,8 +13,7 @@ short_description: Read where databases are active and how many copies are healt
 version_added: 1.0.0
 description:
   - Reads the databases of Exchange 2013 and later, both standalone and in a database availability group (DAG), using
-    remote PowerShell on one Exchange server. Recovery databases are excluded.
-  - The module runs two read-only cmdlets, regardless of the number of databases.
+    remote PowerShell on one Exchange server. Recovery databases are excluded. The module changes nothing.
 requirements:
   - psrpcore and pypsrp on the control node, pypsrp[kerberos] for O(transport=kerberos)
 options:
@@ -27,6 +26,8 @@ options:
 extends_documentation_fragment:
   - mailops.exchange.attributes.CONTROL
   - mailops.exchange.shell
+notes:
+  - The module runs two read-only cmdlets, regardless of the number of databases.
 seealso:
   - module: mailops.exchange.dag_info
   - module: mailops.exchange.organization_info
@@ -40,8 +41,6 @@ EXAMPLES = r"""
   mailops.exchange.database_info:
     servers:
       - ex1.contoso.example
-    user: exadmin@CONTOSO.EXAMPLE
-    password: "{{ vault_exadmin_password }}"
 """
 
 RETURN = r"""

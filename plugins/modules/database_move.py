@@ -12,11 +12,9 @@ module: database_move
 short_description: Switch over databases to other DAG members
 version_added: 1.0.0
 description:
-  - Performs database switchovers in a database availability group (DAG), one at a time. Before each one, the module
-    waits for the target copy to catch up. A database is unavailable for a few seconds during its switchover. A database
-    that is already active on the target is not changed.
-  - After each switchover, the module verifies that the database is mounted on the target. A failed switchover is
-    retried after one minute. If the retry also fails, no more databases are moved.
+  - Switches over databases in a database availability group (DAG) of Exchange 2013 or later, one at a time. The module
+    does not put a member into maintenance mode.
+  - A database is unavailable for a few seconds during its switchover.
 requirements:
   - psrpcore and pypsrp on the control node, pypsrp[kerberos] for O(transport=kerberos)
 options:
@@ -24,6 +22,7 @@ options:
     description:
       - The databases to switch over, in order. Either this option or O(steps) is required.
       - An empty list changes nothing.
+      - A database that is already active on the target is not changed.
     type: list
     elements: dict
     suboptions:
@@ -37,6 +36,7 @@ options:
         required: true
   steps:
     description:
+      - Only the collection's roles, and custom tasks that replace their steps, need this option.
       - The plan steps that the task performs, such as C(exchange_roll_steps) in custom tasks.
       - The change record lists each step. In check mode, the states before and after are taken from the steps.
       - A database that was dismounted after the plan was made is not moved.
@@ -52,6 +52,10 @@ extends_documentation_fragment:
   - mailops.exchange.attributes
   - mailops.exchange.attributes.CHANGES
   - mailops.exchange.shell
+notes:
+  - Before each switchover, the module waits for the target copy to catch up. Afterward, it verifies that the database
+    is mounted on the target. A failed switchover is retried after one minute. If the retry also fails, no more
+    databases are moved.
 seealso:
   - module: mailops.exchange.dag_info
   - module: mailops.exchange.dag_hold
@@ -71,8 +75,6 @@ EXAMPLES = r"""
     servers:
       - ex2.contoso.example
       - ex1.contoso.example
-    user: exadmin@CONTOSO.EXAMPLE
-    password: "{{ vault_exadmin_password }}"
 """
 
 RETURN = r"""

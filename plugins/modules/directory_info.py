@@ -13,13 +13,9 @@ short_description: Read the Exchange servers from Active Directory
 version_added: 1.0.0
 description:
   - Reads every Exchange server and virtual server in the forest, with its version and whether it is a front-end server.
-    The module uses LDAP from the control node.
+    The module uses LDAP from the control node. It changes nothing.
   - A virtual server is upgraded once Active Directory shows its new version. For Exchange 2013 and later, Active
     Directory shows cumulative updates but not security updates.
-  - The task also succeeds if the forest has no Exchange, or if the account can see the organization but cannot read its
-    version numbers. RV(msg) then contains the remedy.
-  - All traffic is encrypted, by Kerberos, NTLM or TLS. The module changes nothing.
-  - A task with its own address, account or TLS option takes nothing from C(mailops_exchange_directory).
 requirements:
   - sansldap and pyspnego on the control node
 options:
@@ -127,6 +123,11 @@ options:
 extends_documentation_fragment:
   - mailops.exchange.attributes.CONTROL
   - mailops.exchange.update.CATALOGUE
+notes:
+  - A task with its own address, account or TLS option takes nothing from C(mailops_exchange_directory).
+  - The task also succeeds if the forest has no Exchange, or if the account can see the organization but cannot read its
+    version numbers. RV(msg) then contains the remedy.
+  - All traffic is encrypted, by Kerberos, NTLM or TLS.
 seealso:
   - module: mailops.exchange.exchange_info
   - module: mailops.exchange.virtual_server
@@ -137,7 +138,12 @@ author:
 EXAMPLES = r"""
 ---
 # Read the versions.
-- name: Read the versions of all servers and virtual servers
+- name: Read the versions of all servers and virtual servers, with mailops_exchange_directory
+  mailops.exchange.directory_info:
+  run_once: true
+  register: directory
+
+- name: Read them without that setting
   mailops.exchange.directory_info:
     uri: ldap://dc1.contoso.example
     user: reader@contoso.example

@@ -12,14 +12,16 @@ module: directory_preparation
 short_description: Prepare Active Directory for an Exchange cumulative update, exactly once
 version_added: 1.0.0
 description:
-  - Runs Setup from a cumulative update with C(/PrepareAD), C(/PrepareAllDomains) or C(/PrepareDomain), as needed, as a
-    job on the host. Alternatively, the module calls an operator and waits until a domain controller shows the result.
-  - The module then waits until the prepared schema, organization and domains have replicated to every relevant domain
-    controller.
-  - Nothing runs if Active Directory is already prepared. After an interruption, a rerun picks up the Setup that was
-    already started.
-  - The schema and the organization can be prepared only from a host in the same domain and site as the schema master.
+  - Prepares Active Directory for a cumulative update of Exchange 2013 or later, and waits until the schema,
+    organization and domains have replicated to every relevant domain controller.
+  - Nothing runs if Active Directory is already prepared. The module does not install the update, and cannot undo the
+    preparation.
 options:
+  update:
+    description:
+      - Key of the cumulative update in the catalogue, for example V(exchange2019-cu15).
+    type: str
+    required: true
   controllers:
     description:
       - Names of the domain controllers that must show Active Directory as prepared. By default
@@ -37,6 +39,8 @@ options:
   method:
     description:
       - V(run) runs Setup in a job as O(account). V(person) calls an operator.
+      - The job runs on the host, with C(/PrepareAD), C(/PrepareAllDomains) or C(/PrepareDomain), as needed. With an
+        operator, the module waits until a domain controller shows the result.
       - By default C(mailops_exchange_directory_preparation).
     type: str
     choices:
@@ -89,7 +93,10 @@ extends_documentation_fragment:
   - mailops.exchange.call
   - mailops.exchange.directory
   - mailops.exchange.step
-  - mailops.exchange.update
+  - mailops.exchange.update.CATALOGUE
+notes:
+  - The schema and the organization can be prepared only from a host in the same domain and site as the schema master.
+  - After an interruption, a rerun picks up the Setup that was already started.
 seealso:
   - module: mailops.exchange.directory_info
   - module: mailops.exchange.setup_log_info
@@ -101,6 +108,13 @@ author:
 
 EXAMPLES = r"""
 ---
+# With mailops_exchange_catalogue and mailops_exchange_directory.
+- name: Prepare Active Directory
+  mailops.exchange.directory_preparation:
+    update: exchange2019-cu15
+  run_once: true
+
+# Without these settings, and on a server in the site of the schema master.
 - name: Prepare Active Directory for Exchange 2019 CU15
   mailops.exchange.directory_preparation:
     update: exchange2019-cu15

@@ -12,13 +12,8 @@ module: exchange_addon
 short_description: Upgrade Exchange 5.5 Mailbox Manager or InterOrg Replication from a service pack
 version_added: 1.0.0
 description:
-  - An Exchange 5.5 service pack does not upgrade these two components. Their new versions are in the
-    C(ENG\Server\Support) folder of its CD, or of its support files (C(SP4_55SS1.exe)). Nothing changes if the component
-    is not installed or is not older than the service pack.
-  - Mailbox Manager Setup has no known unattended mode, so an operator runs it unless you specify a command line. The
-    upgrade is verified by the program's file version.
-  - For InterOrg Replication, the module stops the service, copies its two files, and starts it again.
-  - After an interruption, a rerun picks up the Setup that was already started.
+  - Upgrades Mailbox Manager or InterOrg Replication, which an Exchange 5.5 service pack does not upgrade.
+  - Nothing changes if the component is not installed or is not older than the service pack.
 options:
   name:
     description:
@@ -55,6 +50,8 @@ options:
         C(mailops_exchange_addon_source), or else the folder of the extracted update. If that is missing, the staged
         package is extracted with C(extract) of your catalogue file.
       - Without any of these, the task changes nothing, warns, and returns RV(due).
+      - The new versions are in the C(ENG\Server\Support) folder of the service pack's CD, or of its support files
+        (C(SP4_55SS1.exe)).
     type: str
   verify:
     description:
@@ -93,6 +90,11 @@ extends_documentation_fragment:
   - mailops.exchange.call
   - mailops.exchange.step
   - mailops.exchange.update.CATALOGUE
+notes:
+  - Mailbox Manager Setup has no known unattended mode, so an operator runs it unless you specify a command line. The
+    upgrade is verified by the program's file version.
+  - For InterOrg Replication, the module stops the service, copies its two files, and starts it again.
+  - After an interruption, a rerun picks up the Setup that was already started.
 seealso:
   - module: mailops.exchange.update_install
   - plugin: mailops.exchange.rpc
@@ -112,7 +114,6 @@ EXAMPLES = r"""
     name: mailbox_manager
     updates:
       - exchange55-sp4
-    method: operator
 
 - name: Copy the new InterOrg Replication files
   mailops.exchange.exchange_addon:

@@ -12,20 +12,17 @@ module: exchange_info
 short_description: Read the Exchange version of a Windows host and the progress of an update
 version_added: 1.0.0
 description:
-  - Most tasks need no option, or only O(expect) to check the version after an update.
-  - Reads the product, service pack, build, hotfixes, services, Windows version, C(store.exe) file version and boot time
-    from the host's registry, service manager and WMI.
-  - With O(updates), the module also returns whether the packages of these updates and their prerequisites are on the
-    host, the progress of their installers, and the saved owners of cluster groups.
-  - With O(expect) or O(step), the task fails if the host does not have the expected version, or if automatic services
-    do not start in time.
-  - The module also works on Windows NT 4.0, Windows 2000 and Windows Server 2003, which have neither Python nor a
-    usable PowerShell.
+  - Reads the host's Exchange product, service pack, build, hotfixes and services, its Windows version and boot time,
+    and the file version of C(store.exe). Most tasks need no option, or only O(expect) to check the version after an
+    update.
+  - The module changes nothing. For the version of a virtual server, use M(mailops.exchange.directory_info).
 options:
   updates:
     description:
       - Catalogue keys of the updates to report on, for example V(exchange2003-sp2).
       - Prerequisite updates are included if the catalogue has a package for them (C(package.path)).
+      - The module also returns whether the packages of these updates and their prerequisites are on the host, the
+        progress of their installers, and the saved owners of cluster groups.
     type: list
     elements: str
     default: []
@@ -53,6 +50,8 @@ options:
       - With Exchange 2003 and earlier, a run saves which services were running before the update. If the host has that
         list, the automatic services in it must be running. So must a back-end's System Attendant, store and SMTP
         service, if they are automatic.
+      - With O(expect) or O(step), the task fails if the host does not have the expected version, or if automatic
+        services do not start in time.
     type: dict
     suboptions:
       service_pack:
@@ -85,6 +84,7 @@ options:
     version_added: 1.7.0
   unfinished_work:
     description:
+      - Only the collection's roles need this option.
       - Also reads what an interrupted or failed update has left on a server with Exchange 2013 or later, whichever
         update that was. The packages are not read then.
       - V(report) only returns it. V(wait) first waits until nothing is being installed, and fails if the server cannot
@@ -113,6 +113,9 @@ extends_documentation_fragment:
   - mailops.exchange.update.CATALOGUE
   - mailops.exchange.reach
   - mailops.exchange.step
+notes:
+  - The module also works on Windows NT 4.0, Windows 2000 and Windows Server 2003, which have neither Python nor a
+    usable PowerShell. It reads the registry, the service manager and WMI.
 seealso:
   - module: mailops.exchange.cluster_info
   - module: mailops.exchange.directory_info

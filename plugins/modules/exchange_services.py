@@ -12,13 +12,8 @@ module: exchange_services
 short_description: Stop the Exchange 5.5 services for a service pack, and restart those that were running
 version_added: 1.0.0
 description:
-  - All Exchange 5.5 services should be stopped before a service pack (Q235978). The module stops the optional services
-    first, then the rest with C(net stop MSExchangeSA /yes). The directory service takes 10 to 15 minutes to stop. The
-    module waits for it and then repeats the command, as Microsoft's KB articles describe.
-  - Other services that depend on Exchange are stopped and started with it.
-  - Before the first change, the module saves the list of running services on the host, in
-    C(mailops\roll\exchange.json). The file stays until all of them are running again, so that a rerun can recover from
-    an interruption.
+  - Stops all Exchange 5.5 services for a service pack (Q235978), or starts those that were running before. Users have
+    no mail in between.
   - The task fails on a cluster node, where the Cluster service stops and starts Exchange.
 options:
   state:
@@ -28,6 +23,7 @@ options:
       - V(stopped) saves the list and stops the services. If one cannot be stopped, all are started again and the task
         fails.
       - V(restored) starts the saved services, beginning with the System Attendant, and removes the state file.
+      - V(stopped) stops the optional services first, then the rest with C(net stop MSExchangeSA /yes).
     type: str
     required: true
     choices:
@@ -52,6 +48,13 @@ extends_documentation_fragment:
   - mailops.exchange.attributes
   - mailops.exchange.attributes.CHANGES
   - mailops.exchange.step
+notes:
+  - The directory service takes 10 to 15 minutes to stop. The module waits for it and then repeats the command, as
+    Microsoft's KB articles describe.
+  - Other services that depend on Exchange are stopped and started with it.
+  - Before the first change, the module saves the list of running services on the host, in
+    C(mailops\roll\exchange.json). The file stays until all of them are running again, so that a rerun can recover from
+    an interruption.
 seealso:
   - module: mailops.exchange.update_install
   - plugin: mailops.exchange.rpc

@@ -12,26 +12,10 @@ module: host_restart
 short_description: Restart a Windows host if necessary, and wait until it is back up
 version_added: 1.0.0
 description:
-  - Most tasks need only O(reason), and O(required) and O(boot_time) from the result of
-    M(mailops.exchange.update_install).
-  - Restarts the host with C(shutdown.exe) and waits until Windows is up and no service is starting or stopping. The
-    restart is verified by the new boot time.
-  - A restart or shutdown that is scheduled for later (error 1190) is cancelled, and RV(due) says so.
-  - Use O(required) to restart a server only if the installer or the update requires it.
-  - Specify O(boot_time) so that a rerun after a lost connection does not restart the host twice.
-  - The module first waits up to two hours for a running installer, whoever has started it, and fails if it has not
-    ended by then. Up to Windows Server 2003, it sees only the installations of Windows Installer.
-  - A member of a database availability group (DAG) is not restarted if the DAG would lose quorum, or a database its
-    last usable copy. Other members in the same batch count as down. A member that is not drained is restarted with a
-    warning. Drain it with M(mailops.exchange.server_maintenance).
-  - If you drain a member with your own tasks, switch its databases over, and either pause its cluster node or block
-    activation. The module then recognizes it as drained, and assumes that the batch's undrained members stay up.
-  - The copies are read with Exchange's cmdlets, as set in C(module_defaults) for C(group/mailops.exchange.shell) or in
-    C(mailops_exchange_shell), and otherwise on the server itself. If that fails, the module warns.
-  - The nodes of a cluster with Exchange 2003 or earlier are not all restarted together while a virtual server is
-    online. Set C(serial) to 1 in the play. A task with a condition is refused only for the last node that gets to it.
-  - The module waits for a host that does not respond if the task has O(required) or O(boot_time), or if the collection
-    has changed the host in the last four hours. Otherwise, and in check mode, the host is reported as unreachable.
+  - Restarts the host, and waits until Windows is up and no service is starting or stopping. Most tasks need only
+    O(reason), and O(required) and O(boot_time) from the result of M(mailops.exchange.update_install).
+  - The module neither drains the server nor moves its databases or cluster groups. Do that first, or its users lose
+    their mail service during the restart.
 options:
   reason:
     description:
@@ -41,12 +25,14 @@ options:
   required:
     description:
       - Whether a restart is needed. With V(false), the module does nothing. By default, the host is restarted.
+      - Use O(required) to restart a server only if the installer or the update requires it.
     type: bool
   boot_time:
     description:
       - Boot time from M(mailops.exchange.exchange_info) or M(mailops.exchange.update_install). The host is restarted
         only if it has not restarted since. If it does not respond, the task waits, because it may be starting.
       - If the server's clock was corrected by more than 30 seconds since that time was read, this counts as a restart.
+      - Specify O(boot_time) so that a rerun after a lost connection does not restart the host twice.
     type: str
   cluster_node:
     description:
@@ -90,6 +76,23 @@ extends_documentation_fragment:
   - mailops.exchange.attributes
   - mailops.exchange.attributes.CHANGES
   - mailops.exchange.step
+notes:
+  - The nodes of a cluster with Exchange 2003 or earlier are not all restarted together while a virtual server is
+    online. Set C(serial) to 1 in the play. A task with a condition is refused only for the last node that gets to it.
+  - With Exchange 2013 and later, a member of a database availability group (DAG) is not restarted if the DAG would lose
+    quorum, or a database its last usable copy. Other members in the same batch count as down. A member that is not
+    drained is restarted with a warning. Drain it with M(mailops.exchange.server_maintenance).
+  - If you drain a DAG member with your own tasks, switch its databases over, and either pause its cluster node or block
+    activation. The module then recognizes it as drained, and assumes that the batch's undrained members stay up.
+  - A DAG's database copies are read with Exchange's cmdlets, as set in C(module_defaults) for
+    C(group/mailops.exchange.shell) or in C(mailops_exchange_shell), and otherwise on the server itself. If that fails,
+    the module warns.
+  - The module first waits up to two hours for a running installer, whoever has started it, and fails if it has not
+    ended by then. Up to Windows Server 2003, it sees only the installations of Windows Installer.
+  - A restart or shutdown that is scheduled for later (error 1190) is cancelled, and RV(due) says so.
+  - The module waits for a host that does not respond if the task has O(required) or O(boot_time), or if the collection
+    has changed the host in the last four hours. Otherwise, and in check mode, the host is reported as unreachable.
+  - The module uses C(shutdown.exe). The restart is verified by the new boot time.
 seealso:
   - module: mailops.exchange.exchange_info
   - module: mailops.exchange.update_install
@@ -101,7 +104,12 @@ author:
 
 EXAMPLES = r"""
 ---
-# Restart in any case.
+# A host without users, such as a passive cluster node.
+- name: Restart the host
+  mailops.exchange.host_restart:
+    reason: Monthly maintenance
+
+# A server with Exchange 2013 or later.
 - name: Put the server into maintenance mode
   mailops.exchange.server_maintenance:
     state: entered

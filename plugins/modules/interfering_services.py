@@ -12,22 +12,10 @@ module: interfering_services
 short_description: Stop the services that interfere with an update, and restore their original state
 version_added: 1.0.0
 description:
-  - Stops services that would block an Exchange update, such as antivirus, backup agents, SNMP and monitoring, along
-    with their dependent services. Afterward, the module restores their state and startup type.
-  - Before the first change, the module saves each state and startup type on the host in
-    C(C:\Windows\mailops\roll\server.json), or in C(services.json) on Windows Server 2003 and earlier. The saved state
-    stays until the last change, so that a rerun can recover from an interruption.
-  - The stopped services are set to C(disabled), so that neither a restart nor a monitoring tool starts them.
-  - Services that were not running are left unchanged. A service that cannot be stopped, such as antivirus with tamper
-    protection, keeps running and is reported with the reason. The others are still stopped.
-  - The collection has a built-in list of interfering services. Windows services, Exchange services and Microsoft
-    Defender are never stopped.
-  - Up to Exchange 2003, the roles leave a mail scanner running while they wait for an operator to start Setup. Once
-    Setup is running or the Information Store has stopped, they also disable the scanner's service. They do the same
-    before any unattended installer.
-  - The roles stop the scanner before the operator's prompt if the server is a cluster node or is out of its pool, if
-    another update is installed unattended before the operator's Setup, if custom tasks stop the services or install the
-    update, or if the scanner depends on another service that they stop.
+  - Stops and disables services that would block an Exchange update, such as antivirus, backup agents, SNMP and
+    monitoring, along with their dependent services. O(state=restored) restores their state and startup type.
+  - Windows services, Exchange services and Microsoft Defender are never stopped. The module does not stop mail, which
+    flows unscanned while a mail scanner is stopped.
 options:
   state:
     description:
@@ -42,6 +30,8 @@ options:
   extra:
     description:
       - Names of additional services to stop, or patterns such as V(Acme*).
+      - The collection has a built-in list of interfering services. This option adds to it.
+      - A whole display name counts, too. A pattern matches only service names.
       - By default C(mailops_exchange_interfering_services).
     type: list
     elements: str
@@ -50,6 +40,7 @@ options:
   keep:
     description:
       - Names or patterns of services that are never stopped. This overrides O(extra) and the built-in list.
+      - A whole display name counts, too. A pattern matches only service names.
       - By default C(mailops_exchange_keep_services).
     type: list
     elements: str
@@ -74,6 +65,19 @@ extends_documentation_fragment:
   - mailops.exchange.attributes
   - mailops.exchange.attributes.CHANGES
   - mailops.exchange.step
+notes:
+  - The stopped services are set to C(disabled), so that neither a restart nor a monitoring tool starts them.
+  - Services that were not running are left unchanged. A service that cannot be stopped, such as antivirus with tamper
+    protection, keeps running and is reported with the reason. The others are still stopped.
+  - Before the first change, the module saves each state and startup type on the host in
+    C(C:\Windows\mailops\roll\server.json), or in C(services.json) on Windows Server 2003 and earlier. The saved state
+    stays until the last change, so that a rerun can recover from an interruption.
+  - Up to Exchange 2003, the roles leave a mail scanner running while they wait for an operator to start Setup. Once
+    Setup is running or the Information Store has stopped, they also disable the scanner's service. They do the same
+    before any unattended installer.
+  - Up to Exchange 2003, the roles stop the scanner before the operator's prompt if the server is a cluster node or is
+    out of its pool, if another update is installed unattended before the operator's Setup, if custom tasks stop the
+    services or install the update, or if the scanner depends on another service that they stop.
 seealso:
   - module: mailops.exchange.update_install
   - plugin: mailops.exchange.winrm
@@ -84,6 +88,15 @@ author:
 
 EXAMPLES = r"""
 ---
+# Around an installation.
+- name: Stop antivirus, backup and monitoring agents
+  mailops.exchange.interfering_services:
+    state: stopped
+
+- name: Start them again
+  mailops.exchange.interfering_services:
+    state: restored
+
 # Mail scanners must run again before the server accepts mail, so restore them before maintenance mode ends.
 - name: Put the server into maintenance mode
   mailops.exchange.server_maintenance:

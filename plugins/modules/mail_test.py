@@ -13,12 +13,8 @@ short_description: Test mail flow through a server
 version_added: 1.0.0
 description:
   - Sends a test message from the control node to the server over SMTP, and waits until it has left the server's queue.
-  - On a cluster node, each virtual server that is online there is tested at its own address. A node without one is not
-    tested.
-  - On Exchange 2013 and later with O(shell), the message tracking logs confirm delivery to the mailbox.
-  - On earlier versions, a message that has left the queue was delivered, relayed to the next server, or returned to the
-    sender, which is also the recipient. To confirm delivery, open the mailbox.
-  - An Exchange 5.5 server accepts SMTP mail only if it has the Internet Mail Service.
+  - On Exchange 2013 and later with O(shell), the message tracking logs confirm delivery to the mailbox. Otherwise the
+    module does not prove delivery.
 options:
   recipient:
     description:
@@ -67,7 +63,8 @@ options:
     default: stop
   updates:
     description:
-      - Catalogue keys of the updates that the server has got. The collection's roles set this.
+      - Only the collection's roles need this option.
+      - Catalogue keys of the updates that the server has got.
       - With it, a failure is saved in the server's state file until a later test passes. Meanwhile, no run installs
         these updates on another server.
     type: list
@@ -82,6 +79,12 @@ extends_documentation_fragment:
   - mailops.exchange.attributes
   - mailops.exchange.attributes.READS
   - mailops.exchange.shell.OPTION
+notes:
+  - Up to Exchange 2003, a message that has left the queue was delivered, relayed to the next server, or returned to the
+    sender, which is also the recipient. To confirm delivery, open the mailbox.
+  - On a cluster node of Exchange 2003 or earlier, each virtual server that is online there is tested at its own
+    address. A node without one is not tested.
+  - An Exchange 5.5 server accepts SMTP mail only if it has the Internet Mail Service.
 seealso:
   - module: mailops.exchange.directory_info
   - plugin: mailops.exchange.winrm

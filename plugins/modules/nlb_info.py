@@ -13,10 +13,7 @@ short_description: Read the status of a front-end server in its load-balanced po
 version_added: 1.0.0
 description:
   - Checks whether Network Load Balancing (NLB) is configured on the host, and whether the host accepts new client
-    connections.
-  - The state is read from WMI if available, and otherwise from the output of C(wlbs query). If it is ambiguous, it is
-    reported as V(unknown).
-  - The module changes nothing.
+    connections. The module changes nothing.
 options:
   set:
     description:
@@ -44,6 +41,9 @@ extends_documentation_fragment:
   - mailops.exchange.attributes
   - mailops.exchange.attributes.READS
   - mailops.exchange.reach
+notes:
+  - The state is read from WMI if available, and otherwise from the output of C(wlbs query). If it is ambiguous, it is
+    reported as V(unknown).
 seealso:
   - module: mailops.exchange.nlb_node
   - plugin: mailops.exchange.winrm

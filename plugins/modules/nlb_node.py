@@ -12,19 +12,20 @@ module: nlb_node
 short_description: Take a front-end server out of its load-balanced pool, or put it back
 version_added: 1.0.0
 description:
-  - With O(state=out), the host immediately stops accepting new connections (C(wlbs drainstop)). Existing connections
-    have O(timeout) seconds to drain before they are closed (C(wlbs stop)). The module then suspends the host and sets
-    the C(ClusterModeOnStart) registry value to 0, so that neither a remote command nor a restart returns it to the
-    rotation. The original value is saved on the host first.
-  - With O(state=in), the module restores the saved value, resumes and starts the host, and waits until the cluster has
-    converged.
-  - The module reads the state after each command, and fails if it is ambiguous.
-  - With O(method=hook), custom tasks control the load balancer, and the module sends nothing to the host. It only
-    checks the result of those tasks and reports the step.
+  - Drains a front-end server out of its Network Load Balancing pool, or puts it back. Connections that remain after
+    O(timeout) are closed.
+  - The module does not check that another member still accepts clients. A drained host stays out, even after a restart,
+    until O(state=in).
 options:
   state:
     description:
       - Whether the host must be in the rotation or out of it.
+      - With O(state=out), the host immediately stops accepting new connections (C(wlbs drainstop)). Existing
+        connections have O(timeout) seconds to drain before they are closed (C(wlbs stop)). The module then suspends the
+        host and sets the C(ClusterModeOnStart) registry value to 0, so that neither a remote command nor a restart
+        returns it to the rotation. The original value is saved on the host first.
+      - With O(state=in), the module restores the saved value, resumes and starts the host, and waits until the cluster
+        has converged.
     type: str
     required: true
     choices:
@@ -32,7 +33,10 @@ options:
       - out
   method:
     description:
+      - Only the collection's roles need this option.
       - Whether to use Network Load Balancing on the host, or the result of custom tasks that have already run.
+      - With O(method=hook), custom tasks control the load balancer, and the module sends nothing to the host. It only
+        checks the result of those tasks and reports the step.
     type: str
     choices:
       - nlb
@@ -40,6 +44,7 @@ options:
     default: nlb
   found:
     description:
+      - Only the collection's roles need this option.
       - State of the host before the custom tasks ran, with O(method=hook).
     type: str
     aliases: [previous_state]
@@ -50,6 +55,7 @@ options:
       - unknown
   said:
     description:
+      - Only the collection's roles need this option.
       - Current state of the host as reported by the custom tasks, with O(method=hook).
     type: str
     aliases: [reported_state]
@@ -64,6 +70,8 @@ extends_documentation_fragment:
   - mailops.exchange.attributes
   - mailops.exchange.attributes.CHANGES
   - mailops.exchange.step
+notes:
+  - The module reads the state after each command, and fails if it is ambiguous.
 seealso:
   - module: mailops.exchange.nlb_info
   - module: mailops.exchange.update_install
@@ -75,14 +83,14 @@ author:
 
 EXAMPLES = r"""
 ---
-- name: Take the server out of the rotation, and allow five minutes for connections to drain
+- name: Take the server out of the rotation
   mailops.exchange.nlb_node:
     state: out
-    timeout: 300
 
-- name: Put the server back into the rotation
+- name: Put the server back into the rotation, and allow five minutes for that
   mailops.exchange.nlb_node:
     state: in
+    timeout: 300
 """
 
 RETURN = r"""

@@ -12,12 +12,9 @@ module: organization_info
 short_description: Read the servers, databases and health of an organization with Exchange 2013 or later
 version_added: 1.0.0
 description:
-  - Reads the product, cumulative update, edition and site of every server in the organization. Like the Exchange
-    Management Shell, the module uses remote PowerShell on one Exchange server. For each Mailbox server, it also reads
-    inactive components and their requesters, services, health sets, queues, certificates and databases.
+  - Reads the product, cumulative update, edition and site of every server with Exchange 2013 or later, and the health
+    of each Mailbox server. The module changes nothing.
   - RV(problems) lists all problems, each with its remedy. Problems do not fail the task.
-  - The module sends only read-only cmdlets with their parameters, never a script.
-  - Active Directory shows a server's cumulative update, but not its security updates.
 requirements:
   - psrpcore and pypsrp on the control node, pypsrp[kerberos] for O(transport=kerberos)
 options:
@@ -32,6 +29,8 @@ options:
       - What to read in addition to the list of servers. Every aspect except V(databases), V(rights) and V(routes) needs
         one request per server.
       - V(rights) checks whether the account is allowed to run the cmdlets for maintenance mode. It changes nothing.
+      - For each Mailbox server, the default reads inactive components and their requesters, services, health sets,
+        queues, certificates and databases.
     type: list
     elements: str
     choices:
@@ -56,6 +55,10 @@ options:
 extends_documentation_fragment:
   - mailops.exchange.attributes.CONTROL
   - mailops.exchange.shell
+notes:
+  - Active Directory shows a server's cumulative update, but not its security updates.
+  - Like the Exchange Management Shell, the module uses remote PowerShell on one Exchange server. It sends only
+    read-only cmdlets with their parameters, never a script.
 seealso:
   - module: mailops.exchange.directory_info
   - module: mailops.exchange.exchange_info
@@ -70,8 +73,6 @@ EXAMPLES = r"""
     servers:
       - ex1.contoso.example
       - ex2.contoso.example
-    user: reader@CONTOSO.EXAMPLE
-    password: "{{ vault_reader_password }}"
   run_once: true
   register: found
 
@@ -89,6 +90,8 @@ EXAMPLES = r"""
       - ex1
     aspects:
       - components
+    user: reader@CONTOSO.EXAMPLE
+    password: "{{ vault_reader_password }}"
   run_once: true
 """
 

@@ -12,13 +12,9 @@ module: patch_report
 short_description: Report missing updates for each Exchange server
 version_added: 1.0.0
 description:
-  - Gives each server one verdict, which is patched, missing something, or not known. The exit code of the
-    C(mailops.exchange.verify) playbook follows it.
-  - Reports which updates each server is missing, whether it has a harmful one, whether Microsoft still supports it,
-    and what an interrupted update has left behind.
-  - The report appears as a table on the terminal, and as C(patches.html) and C(patches.json) next to the change record.
+  - Reports which updates each server is missing, whether it has a harmful one, whether Microsoft still supports it, and
+    what an interrupted update has left behind.
   - No server is contacted. An out-of-date server does not fail the task.
-  - The report covers security updates for Exchange 2013 and later, and service packs for older versions.
 options:
   hosts:
     description:
@@ -44,12 +40,14 @@ options:
     default: []
   plan:
     description:
+      - Only the collection's roles need this option.
       - The plan of a run, as in C(exchange_roll_current). A server with steps in it is not patched.
       - An empty dictionary means that no plan could be made.
     type: dict
     version_added: 1.3.0
   problems:
     description:
+      - Only the collection's roles need this option.
       - A list of sentences for each host, with what health checks have found. A server with any is not patched.
     type: dict
     default: {}
@@ -66,6 +64,11 @@ options:
 extends_documentation_fragment:
   - mailops.exchange.attributes.CONTROL
   - mailops.exchange.update.CATALOGUE
+notes:
+  - The report covers security updates for Exchange 2013 and later, and service packs for older versions.
+  - Each server gets one verdict, which is patched, missing something, or not known. The exit code of the
+    C(mailops.exchange.verify) playbook follows it.
+  - The report appears as a table on the terminal, and as C(patches.html) and C(patches.json) next to the change record.
 seealso:
   - module: mailops.exchange.organization_info
 author:

@@ -12,14 +12,8 @@ module: performance_optimizer
 short_description: Run the Exchange 5.5 Performance Optimizer, and save the values that it overwrites
 version_added: 1.0.0
 description:
-  - The Performance Optimizer must run after each Exchange 5.5 service pack. The module runs it unattended from an
-    answer file, as a job on the host. It never analyzes disks or moves files, unless a custom answer file tells it to.
-  - The Performance Optimizer overwrites manually tuned registry values. The module saves them next to the change record
-    before the service pack, and reports any changes afterward.
-  - The Performance Optimizer hangs while Key Management Server is running, so the module stops that service first and
-    starts it afterward.
-  - Progress is saved on the host, in C(mailops\roll\optimizer.json), so that a rerun can resume after an interruption
-    and no service is left stopped.
+  - Runs the Performance Optimizer unattended, as required after each Exchange 5.5 service pack. The program stops
+    Exchange, so users have no mail meanwhile. It also overwrites manually tuned registry values.
   - The module does not run it on a cluster node, because the cluster's registry checkpoints undo its changes.
 options:
   state:
@@ -50,6 +44,8 @@ options:
       - Server details for the answer file. Without O(settings.users) and O(settings.server_type), or
         O(settings.answer_file), the program would tune the server as the smallest kind. So it is not started, and
         becomes a follow-up task. To have it run later, begin with O(state=due) again.
+      - The program runs from this answer file, as a job on the host. It never analyzes disks or moves files, unless a
+        custom answer file tells it to.
       - By default C(mailops_exchange_optimizer).
     type: dict
     default: {}
@@ -107,6 +103,13 @@ extends_documentation_fragment:
   - mailops.exchange.attributes
   - mailops.exchange.attributes.CHANGES
   - mailops.exchange.step
+notes:
+  - Use O(state=saved) before the service pack. The module then saves the tuned values next to the change record, and
+    reports any changes afterward.
+  - The Performance Optimizer hangs while Key Management Server is running, so the module stops that service first and
+    starts it afterward.
+  - Progress is saved on the host, in C(mailops\roll\optimizer.json), so that a rerun can resume after an interruption
+    and no service is left stopped.
 seealso:
   - module: mailops.exchange.update_install
   - plugin: mailops.exchange.rpc
@@ -117,6 +120,21 @@ author:
 
 EXAMPLES = r"""
 ---
+# On a server that already has the service pack. Each run stops Exchange.
+- name: Record that the Performance Optimizer has to run
+  mailops.exchange.performance_optimizer:
+    state: due
+    update: exchange55-sp4
+
+- name: Run it for fewer than 500 mailboxes
+  mailops.exchange.performance_optimizer:
+    state: run
+    settings:
+      users: 0
+      server_type:
+        - private
+
+# With the installation of the service pack.
 - name: Read the installed version
   mailops.exchange.exchange_info:
   register: server

@@ -12,44 +12,23 @@ module: server_maintenance
 short_description: Put a server with Exchange 2013 or later into maintenance mode, or take it out
 version_added: 1.0.0
 description:
-  - Use this module for any maintenance on a server. V(entered) drains and restarts transport, redirects the queues to
-    other servers or waits for them to empty, and then takes all components offline, as Microsoft requires before an
-    update.
-  - On a member of a database availability group (DAG), the module first switches over the active databases and blocks
-    activation. It pauses the cluster node and moves the Primary Active Manager role to another member. The task fails
-    if another member is unavailable, if the DAG would lose quorum, or if a database would lose its last healthy copy.
-  - The module warns if the server is the last working one for a client protocol or for incoming mail.
-  - On an Edge Transport server, the module pauses transport so that it accepts no new mail, and waits for the queues to
-    drain. This requires no cmdlets.
-  - V(left) fails for an Edge Transport server whose C(ServerWideOffline) is still inactive. It lists a follow-up task
-    instead if the check C(in_service) is overridden. It does the same if this collection began the maintenance, and
-    either the requester is not Setup's (C(Functional)), or a later hook may bring the server online.
-  - A computer with only the management tools has no users. On such a computer, V(entered) changes nothing and says so,
-    and V(left) starts services that an installer left stopped.
+  - Puts a server with Exchange 2013 or later into maintenance mode, or takes it out. The module drains transport,
+    switches over a DAG member's databases, and takes all components offline. It installs nothing, so it suits any
+    maintenance.
   - Databases without another copy stay mounted. Their users are offline until the server is taken out of maintenance
     mode.
-  - The original state is saved on the server, in C(C:\Windows\mailops\roll\server.json). V(left) restores it, even in a
-    different run or from a different control node, and keeps component states set by other requesters. It also
-    reactivates components that an interrupted Setup left offline, and waits until the services are running and the
-    database copies have caught up.
-  - If the server is already in maintenance mode, the module checks it again and moves off anything that has moved back
-    to it.
-  - The Exchange cmdlets run on one of O(servers), and on the server itself only if no other server responds. Services
-    and the cluster node are managed over the connection to the host.
-  - If the cmdlets do not work yet, V(left) shows the manual commands and retries for 30 minutes, once per server and
-    run. It does not retry after a refused logon, a missing role or wrong settings, nor without the saved state.
-  - The task fails if another administrator has put the server into maintenance mode.
-  - The module waits for a running installer, whoever has started it, and fails if that does not end. V(left) waits up
-    to two hours, and V(entered) ten minutes.
-  - V(left) fails if Setup has broken off, or if a security update is half installed. Its remedy says how to finish the
-    installation, and has the cmdlets that return the server as it is. If the server was already in service like that,
-    the module only warns.
 requirements:
   - psrpcore and pypsrp on the control node, pypsrp[kerberos] for O(transport=kerberos)
 options:
   state:
     description:
       - V(entered) puts the server into maintenance mode. V(left) takes it out of maintenance mode.
+      - V(entered) drains and restarts transport, redirects the queues to other servers or waits for them to empty, and
+        then takes all components offline, as Microsoft requires before an update.
+      - If the server is already in maintenance mode, the module checks it again and moves off anything that has moved
+        back to it.
+      - V(left) also reactivates components that an interrupted Setup left offline, and waits until the services are
+        running and the database copies have caught up.
     type: str
     required: true
     choices:
@@ -164,6 +143,29 @@ extends_documentation_fragment:
   - mailops.exchange.attributes.CHANGES
   - mailops.exchange.shell
   - mailops.exchange.step
+notes:
+  - On a member of a database availability group (DAG), the module first switches over the active databases and blocks
+    activation. It pauses the cluster node and moves the Primary Active Manager role to another member. The task fails
+    if another member is unavailable, if the DAG would lose quorum, or if a database would lose its last healthy copy.
+  - The module warns if the server is the last working one for a client protocol or for incoming mail.
+  - The task fails if another administrator has put the server into maintenance mode.
+  - The module waits for a running installer, whoever has started it, and fails if that does not end. V(left) waits up
+    to two hours, and V(entered) ten minutes.
+  - V(left) fails if Setup has broken off, or if a security update is half installed. If the server was already in
+    service like that, the module only warns.
+  - The original state is saved on the server, in C(C:\Windows\mailops\roll\server.json). V(left) restores it, even in a
+    different run or from a different control node, and keeps component states set by other requesters.
+  - If the cmdlets do not work yet, V(left) shows the manual commands and retries for 30 minutes, once per server and
+    run. It does not retry after a refused logon, a missing role or wrong settings, nor without the saved state.
+  - On an Edge Transport server, the module pauses transport so that it accepts no new mail, and waits for the queues to
+    drain. This requires no cmdlets.
+  - V(left) fails for an Edge Transport server whose C(ServerWideOffline) is still inactive. It lists a follow-up task
+    instead if the check C(in_service) is overridden. It does the same if this collection began the maintenance, and
+    either the requester is not Setup's (C(Functional)), or a later hook may bring the server online.
+  - A computer with only the management tools has no users. On such a computer, V(entered) changes nothing and says so,
+    and V(left) starts services that an installer left stopped.
+  - The Exchange cmdlets run on one of O(servers), and on the server itself only if no other server responds. Services
+    and the cluster node are managed over the connection to the host.
 seealso:
   - module: mailops.exchange.organization_info
   - module: mailops.exchange.update_install
@@ -173,6 +175,20 @@ author:
 
 EXAMPLES = r"""
 ---
+# With the account of the connection.
+- name: Put the server into maintenance mode
+  mailops.exchange.server_maintenance:
+    state: entered
+    servers:
+      - ex2.contoso.example
+
+- name: Take the server out of maintenance mode
+  mailops.exchange.server_maintenance:
+    state: left
+    servers:
+      - ex2.contoso.example
+
+# With another account, and a server for the queued messages.
 - name: Put the server into maintenance mode
   mailops.exchange.server_maintenance:
     state: entered

@@ -14,7 +14,6 @@ version_added: 1.0.0
 description:
   - Reads the most recent Exchange Setup run from C(ExchangeSetup.log) on a server, and reports its result, its
     progress, and the remedy for each known error.
-  - Setup always logs in English. Only the relevant lines are read.
   - The task succeeds even if Setup failed. It changes nothing on the server.
 options:
   path:
@@ -25,6 +24,8 @@ options:
 extends_documentation_fragment:
   - mailops.exchange.attributes
   - mailops.exchange.attributes.READS
+notes:
+  - Setup always logs in English. Only the relevant lines are read.
 seealso:
   - module: mailops.exchange.exchange_info
 author:

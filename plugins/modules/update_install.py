@@ -12,39 +12,10 @@ module: update_install
 short_description: Install an Exchange update on a host, exactly once
 version_added: 1.0.0
 description:
-  - Most tasks need only O(update), after M(mailops.exchange.update_package) has copied the package.
-  - Runs Setup for an update as a background job on the host, under the account that Exchange Setup requires, or gives
-    instructions to an operator at the server. The module waits for Setup to finish, and evaluates the exit code, the
-    log and the installed version.
-  - After an interruption, a rerun picks up the running or finished Setup, also that of an operator. A running or
-    successful Setup is not started again.
-  - Setup is not started if another Setup is running, if the Cluster service is running on an Exchange 2000 or 2003
-    node, if the package is missing or wrong, or if the update does not apply to this version of Exchange or Windows.
-    An operator may bring a missing package on a CD, so the prompt is shown all the same, and the task warns.
-  - An operator may restart the host after Setup, or cancel Setup and try again. If the host showed the update before
-    the prompt, and for every security update, the task waits for the installer's event of a success, or until somebody
-    deletes the file that the prompt names.
-  - An operator must not restart a cluster node of Exchange 2003 or earlier before Setup. If its Cluster service was
-    stopped for Setup, the operator begins only while it is stopped, and never stops it by hand.
-  - After a restart before Setup, the task restores what the host had at the prompt. It stops the Cluster service, moves
-    an offline group back, starts the mail scanner, and pauses the transport of an Edge Transport server. If it cannot,
-    it warns and keeps waiting. It fails if an offline group cannot return.
-  - If a service pack or a hotfix of Exchange 2003 or earlier fails although the registry shows it, the host is marked.
-    The update counts as not installed until Setup succeeds, or somebody deletes the file that the failure names.
-  - On a member of a database availability group (DAG), the Cluster service runs until the installer stops it. Put the
-    member into maintenance mode first, with M(mailops.exchange.server_maintenance). Otherwise the module warns.
-  - An update of Exchange is not started if the DAG would lose quorum, or a database its last usable copy. Other members
-    in the same batch count as down. The copies are read as by M(mailops.exchange.host_restart).
-  - If a security update has broken off after the server got its build, the module fails until Windows Installer has
-    logged a success, and does not remove its job.
-  - If the Setup log reports a file in use, the installation has not succeeded, regardless of the exit code and the
-    registry. The file is reported, and the update counts as not installed until Setup runs again with no file in use.
-  - If Setup is waiting on a hidden dialog box, the task times out. Setup keeps running, and a rerun waits for it again.
-  - A security update for Exchange 2013 and later disables the Exchange services, and leaves them disabled if it is
-    interrupted. The module saves their original state on the host, and restores and starts them after a failure.
-  - The module never restarts the host. Use M(mailops.exchange.host_restart) for that. It warns if a service pack or
-    cumulative update, whose job is not cleared, still awaits its restart.
-  - A rerun reports a change for as long as the restart is pending, so that it notifies its handlers again.
+  - Installs an update, unattended or by prompting an operator, and checks the exit code, the log and the installed
+    version. Most tasks need only O(update), after M(mailops.exchange.update_package) has copied the package.
+  - Setup stops Exchange on the host, so users who are still on it have no mail. The module neither drains nor restarts
+    the host.
 options:
   source:
     description:
@@ -90,6 +61,13 @@ options:
         C(WAITING-FOR-OPERATOR.txt) to the update's folder, and waits for the result.
       - V(auto) uses V(command) if a command line is known, and V(operator) otherwise. Outside clusters, the
         catalogue's C(answer_file) counts as one.
+      - An operator may bring a missing package on a CD, so the prompt is shown all the same, and the task warns.
+      - An operator may restart the host after Setup, or cancel Setup and try again. If the host showed the update
+        before the prompt, and for every security update, the task waits for the installer's event of a success, or
+        until somebody deletes the file that the prompt names.
+      - If the host restarts before the operator's Setup, the task restores what the host had at the prompt. It stops
+        the Cluster service, moves an offline group back, starts the mail scanner, and pauses the transport of an Edge
+        Transport server. If it cannot, it warns and keeps waiting. It fails if an offline group cannot return.
       - By default C(mailops_exchange_setup_method).
     type: str
     choices:
@@ -101,6 +79,7 @@ options:
     description:
       - Command line for unattended Setup. It overrides the catalogue.
       - The placeholders C({package}), C({folder}) and C({log}) are replaced. Double a brace to use it literally.
+      - The command runs as a background job on the host.
     type: str
   account:
     description:
@@ -118,6 +97,7 @@ options:
     type: str
   pages:
     description:
+      - Only the collection's roles need this option.
       - Whether the task returns RV(call) and ends if the server does not respond for several minutes, so that the next
         task can page someone. The installer keeps running. To resume waiting, run the same task without this option.
     type: bool
@@ -134,11 +114,14 @@ options:
     default: []
   proof:
     description:
+      - Only the collection's roles need this option.
       - The C(proof) from O(state=proved). If the package has not changed since, it is not read back again.
     type: dict
   timeout:
     description:
       - Seconds to wait for Setup to finish.
+      - If Setup is waiting on a hidden dialog box, the task times out. Setup keeps running, and a rerun waits for it
+        again.
       - By default C(mailops_exchange_install_timeout).
       - If neither the option nor that setting is given, the unattended Setup of a cumulative update gets four hours.
     type: int
@@ -156,6 +139,32 @@ extends_documentation_fragment:
   - mailops.exchange.call
   - mailops.exchange.update
   - mailops.exchange.step
+notes:
+  - On a cluster node of Exchange 2000 or 2003, first move the groups away with M(mailops.exchange.cluster_group), and
+    stop the Cluster service with M(mailops.exchange.cluster_service). Setup is not started while that service runs.
+  - An Exchange 5.5 cluster begins with its active node instead. See O(peers).
+  - With Exchange 2013 and later, put a member of a database availability group (DAG) into maintenance mode first, with
+    M(mailops.exchange.server_maintenance). Otherwise the module warns. The member's Cluster service runs until the
+    installer stops it.
+  - On a DAG member, an update of Exchange is not started if the DAG would lose quorum, or a database its last usable
+    copy. Other members in the same batch count as down. The copies are read as by M(mailops.exchange.host_restart).
+  - Restart the host afterward with M(mailops.exchange.host_restart). A rerun reports a change for as long as the
+    restart is pending, so that it notifies its handlers again. The module warns if a service pack or cumulative update,
+    whose job is not cleared, still awaits its restart.
+  - After an interruption, a rerun picks up the running or finished Setup, also that of an operator. A running or
+    successful Setup is not started again.
+  - Setup is not started if another Setup is running, if the package is missing or wrong, or if the update does not
+    apply to this version of Exchange or Windows.
+  - An operator must not restart a cluster node of Exchange 2003 or earlier before Setup. If its Cluster service was
+    stopped for Setup, the operator begins only while it is stopped, and never stops it by hand.
+  - If the Setup log reports a file in use, the installation has not succeeded, regardless of the exit code and the
+    registry. The update counts as not installed until Setup runs again with no file in use.
+  - If a service pack or a hotfix of Exchange 2003 or earlier fails although the registry shows it, the host is marked.
+    The update counts as not installed until Setup succeeds, or somebody deletes the file that the failure names.
+  - A security update for Exchange 2013 and later disables the Exchange services, and leaves them disabled if it is
+    interrupted. The module saves their original state on the host, and restores and starts them after a failure.
+  - If a security update for Exchange 2013 or later has broken off after the server got its build, the module fails
+    until Windows Installer has logged a success, and does not remove its job.
 seealso:
   - module: mailops.exchange.exchange_info
   - module: mailops.exchange.host_restart
@@ -169,6 +178,22 @@ author:
 
 EXAMPLES = r"""
 ---
+# A service pack on an Exchange 2003 server that is no cluster node. mailops_exchange_catalogue has its path.
+- name: Copy the package
+  mailops.exchange.update_package:
+    update: exchange2003-sp2
+
+- name: Install the service pack
+  mailops.exchange.update_install:
+    update: exchange2003-sp2
+  register: installed
+
+- name: Restart if Setup asks for it
+  mailops.exchange.host_restart:
+    reason: Exchange 2003 service pack 2
+    required: "{{ installed.restart_required }}"
+    boot_time: "{{ installed.boot_time }}"
+
 # A security update for Exchange 2013 and later.
 - name: Read the installed version
   mailops.exchange.exchange_info:
@@ -177,6 +202,8 @@ EXAMPLES = r"""
 - name: Copy the package
   mailops.exchange.update_package:
     update: exchange-2026-10-su
+    catalogue:
+      - our-updates.yml
   when: (server.exchange.security_update or '') < 'exchange-2026-10-su'
 
 - name: Put the server into maintenance mode
@@ -195,6 +222,9 @@ EXAMPLES = r"""
 - name: Install the security update
   mailops.exchange.update_install:
     update: exchange-2026-10-su
+    catalogue:
+      - our-updates.yml
+    timeout: 5400
     account: CONTOSO\exsetup
     password: "{{ vault_setup_password }}"
   register: installed
@@ -216,30 +246,9 @@ EXAMPLES = r"""
       - ex2.contoso.example
       - ex1.contoso.example
 
-# A service pack on an Exchange 2003 server that is no cluster node.
-- name: Copy the package
-  mailops.exchange.update_package:
-    update: exchange2003-sp2
-    catalogue:
-      - our-updates.yml
-
-- name: Install the service pack
-  mailops.exchange.update_install:
-    update: exchange2003-sp2
-    catalogue:
-      - our-updates.yml
-    timeout: 5400
-  register: installed
-
-- name: Restart if Setup asks for it
-  mailops.exchange.host_restart:
-    reason: Exchange 2003 service pack 2
-    required: "{{ installed.restart_required }}"
-    boot_time: "{{ installed.boot_time }}"
-
 - name: Remove the job
   mailops.exchange.update_install:
-    update: exchange2003-sp2
+    update: exchange-2026-10-su
     state: cleared
 
 # A service pack on the active node of an Exchange 5.5 cluster, whose other node is n2.

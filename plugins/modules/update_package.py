@@ -12,18 +12,10 @@ module: update_package
 short_description: Copy an update package to a host and verify it
 version_added: 1.0.0
 description:
-  - Most tasks need only O(update), and O(source) if the catalogue has no path for the package.
-  - Copies the package from the control node or a share to the update's folder on the host. That folder is named after
-    the update key, under C(mailops) in the Windows folder. The file is copied under a temporary name, verified by size
-    and hash, and then renamed.
+  - Copies an update's package from the control node or a share to the host, and verifies it. Most tasks need only
+    O(update), and O(source) if the catalogue has no path for the package.
   - Nothing is copied if the correct file is already there. Nothing is installed, so you can run this while the server
     is in service.
-  - If a service pack has an C(answer_file) in the catalogue, and the host is no cluster node, the module also tests
-    that the package unpacks, and copies that file.
-  - The module connects to the share as O(share_user), because the session's logon is not valid for a second hop, and
-    disconnects afterward. Windows Server 2012 R2 and later connect through WMI, with the password in an encrypted
-    message. On Windows Server 2003, or if WMI fails, the password is passed on the C(net use) command line, which
-    administrators of the host can see while the command runs.
 options:
   source:
     description:
@@ -55,11 +47,16 @@ options:
     description:
       - Account that can read the share, as C(DOMAIN\name). Without it, the host's own access is tried first, and then
         the connection account.
+      - The module connects to the share as O(share_user), because the session's logon is not valid for a second hop,
+        and disconnects afterward.
       - By default C(mailops_exchange_share_user).
     type: str
   share_password:
     description:
       - Password of O(share_user).
+      - Windows Server 2012 R2 and later connect through WMI, with the password in an encrypted message. On Windows
+        Server 2003, or if WMI fails, the password is passed on the C(net use) command line, which administrators of the
+        host can see while the command runs.
       - By default C(mailops_exchange_share_password).
     type: str
   via:
@@ -85,6 +82,11 @@ extends_documentation_fragment:
   - mailops.exchange.attributes.CHANGES
   - mailops.exchange.update
   - mailops.exchange.step
+notes:
+  - The package goes into a folder that is named after the update key, under C(mailops) in the Windows folder. The file
+    is copied under a temporary name, verified by size and hash, and then renamed.
+  - If a service pack of Exchange 2000 or 2003 has an C(answer_file) in the catalogue, and the host is no cluster node,
+    the module also tests that the package unpacks, and copies that file.
 seealso:
   - module: mailops.exchange.exchange_info
   - module: mailops.exchange.update_install
@@ -96,12 +98,10 @@ author:
 
 EXAMPLES = r"""
 ---
-# From the path in a catalogue file.
+# From the path in a catalogue file of mailops_exchange_catalogue.
 - name: Copy a security update for Exchange Server Subscription Edition and verify it
   mailops.exchange.update_package:
     update: exchangese-rtm-kb5128895
-    catalogue:
-      - our-updates.yml
 
 # From a share, with an account that may read it.
 - name: Copy a service pack

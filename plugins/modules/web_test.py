@@ -13,9 +13,8 @@ short_description: Test client access to a server over the web
 version_added: 1.0.0
 description:
   - Requests the health check page of each client protocol from a server with Exchange 2013 or later, as a load balancer
-    does. The requests come from the control node and need no logon. The certificate is not validated.
-  - With the result of an earlier task as a baseline, the module waits until all pages that were healthy then are
-    healthy again.
+    does. The module changes nothing.
+  - The requests come from the control node and need no logon. The certificate is not validated.
 options:
   port:
     description:
@@ -29,6 +28,8 @@ options:
       - The baseline, which is RV(pages) from an earlier task. The module does not wait for pages that were already
         unhealthy.
       - With an empty mapping, no page is requested.
+      - With the result of an earlier task as a baseline, the module waits until all pages that were healthy then are
+        healthy again.
     type: dict
     aliases: [baseline]
   failure:

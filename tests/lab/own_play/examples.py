@@ -25,9 +25,12 @@ CONNECTOR = (estate("connector"), "mbx1")
 EXCHANGE55 = (estate("exchange55_single"), "mbx1")
 FRONT_END = (estate("front_ends"), "fe1")
 CUMULATIVE = (estate("exchange_cu"), "ex1")
+UNPREPARED = ({**CUMULATIVE[0], "directory": {"prepared_for": "exchange2019-cu14"}}, "ex1")
+MONITORED = {**SINGLE[0], "hosts": {"mbx1": {"services": {"SNMP": "running"}}}}, "mbx1"
+UPDATED55 = {"update": "exchange55-sp4", "hosts": {"mbx1": {"os": "nt4", "service_pack": 4}}}, "mbx1"
 WHERE = {
     "adc_info": [CONNECTOR],
-    "adc_schema_maps": [CONNECTOR],
+    "adc_schema_maps": [CONNECTOR, CONNECTOR],
     "adc_upgrade": [CONNECTOR, (estate("connector_custom"), "mbx1")],
     "cluster_group": [ACTIVE],
     "cluster_info": [ACTIVE],
@@ -40,22 +43,22 @@ WHERE = {
     "database_info": [MEMBER],
     "database_move": [MEMBER],
     "directory_info": [MEMBER, CUMULATIVE],
-    "directory_preparation": [({**CUMULATIVE[0], "directory": {"prepared_for": "exchange2019-cu14"}}, "ex1")],
+    "directory_preparation": [UNPREPARED, UNPREPARED],
     "exchange_addon": [EXCHANGE55],
     "exchange_info": [MEMBER, SINGLE],
     "exchange_services": [EXCHANGE55],
-    "host_restart": [MEMBER, SINGLE],
-    "interfering_services": [MEMBER],
+    "host_restart": [PASSIVE, MEMBER, SINGLE],
+    "interfering_services": [MONITORED, MEMBER],
     "mail_test": [({**DAG, "mail_test": "mailtest@contoso.example"}, "ex1")],
     "nlb_info": [FRONT_END],
     "nlb_node": [FRONT_END],
     "organization_info": [MEMBER],
     "patch_report": [MEMBER],
-    "performance_optimizer": [EXCHANGE55],
+    "performance_optimizer": [UPDATED55, EXCHANGE55],
     "server_check": [MEMBER],
-    "server_maintenance": [MEMBER],
+    "server_maintenance": [MEMBER, MEMBER],
     "setup_log_info": [MEMBER],
-    "update_install": [MEMBER, SINGLE, (topologies.ESTATES["5.5 cluster"], "n1")],
+    "update_install": [SINGLE, MEMBER, (topologies.ESTATES["5.5 cluster"], "n1")],
     "update_package": [MEMBER, SINGLE],
     "virtual_server": [PASSIVE, UPDATED, UPDATED, (estate("exchange2000_active_passive"), "n2")],
     "web_test": [MEMBER],

@@ -48,7 +48,7 @@ EXPLAINED = {
     ("web_test", "before: empty mapping"): "With an empty mapping, no page is requested.",
 }
 """The values that have a meaning of their own, and the sentence of the option that says so."""
-CHANGE_AGAIN = {"host_restart-0-1"}
+CHANGE_AGAIN = {"host_restart-0-0", "host_restart-1-1"}
 """A restart without a condition. An installation also reports a change while its restart is pending."""
 NEVER_UNREACHABLE = {"connection_doctor", "database_move", "web_test"}
 """The first reports on the connection. The others ask another member, or the web server."""

@@ -32,12 +32,17 @@ PAIRS = {
     ("dag_hold", 0),
     ("exchange_services", 0),
     ("host_restart", 0),
+    ("host_restart", 1),
     ("interfering_services", 0),
+    ("interfering_services", 1),
     ("nlb_node", 0),
+    ("performance_optimizer", 0),
     ("server_maintenance", 0),
+    ("server_maintenance", 1),
     ("virtual_server", 2),
 }
 """The examples that do something and undo it, such as stop and start. They do so in every run."""
+PLAIN_RESTARTS = {("host_restart", 0), ("host_restart", 1)}
 
 
 @pytest.mark.ci
@@ -56,7 +61,7 @@ def test_an_example_runs_in_check_mode_and_for_real(
     written, host = WHERE[name][number]
     monkeypatch.chdir(tmp_path)
     with site(written, tmp_path) as here:
-        if (name, number) == ("host_restart", 0):
+        if (name, number) in PLAIN_RESTARTS:
             here.bench.may_break(8, because="the example restarts the server without an update")
         vault = provide_files_and_vault(here, tmp_path)
         tasks = at_site(examples(name)[number], here, tmp_path)
@@ -70,7 +75,7 @@ def test_an_example_runs_in_check_mode_and_for_real(
             changed = any(result["changed"] for module, result in real.results if module == name)
             assert changed != ("state: verified" in examples(name)[number])
 
-        assert [each["rule"] for each in here.violations()] == ([8] if (name, number) == ("host_restart", 0) else [])
+        assert [each["rule"] for each in here.violations()] == ([8] if (name, number) in PLAIN_RESTARTS else [])
         if (name, number) not in PAIRS:
             again = here.run(host, tasks, vars=vault).succeeded()
             assert [module for module, result in again.results if result["changed"]] == []
@@ -81,8 +86,8 @@ def test_an_example_runs_in_check_mode_and_for_real(
     ("name", "number", "last_task"),
     [
         ("directory_info", 1, "Install the cumulative update"),
-        ("performance_optimizer", 0, "Install the service pack"),
-        ("update_install", 0, "Install the security update"),
+        ("performance_optimizer", 1, "Install the service pack"),
+        ("update_install", 1, "Install the security update"),
         ("virtual_server", 0, "Install the service pack"),
         ("virtual_server", 0, "Have an operator upgrade the virtual server"),
         ("virtual_server", 1, "Upgrade the virtual server"),
@@ -104,11 +109,11 @@ def test_a_rerun_brings_mail_back_after_an_interruption(tmp_path: Path, name: st
 def test_a_rerun_compares_the_schema_maps_with_those_before_the_upgrade(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    written, host = WHERE["adc_schema_maps"][0]
+    written, host = WHERE["adc_schema_maps"][1]
     monkeypatch.chdir(tmp_path)
     with site(merge(written, {"directory_connector": {"overwrites_maps": True}}), tmp_path) as here:
         vault = provide_files_and_vault(here, tmp_path)
-        tasks = at_site(examples("adc_schema_maps")[0], here, tmp_path)
+        tasks = at_site(examples("adc_schema_maps")[1], here, tmp_path)
         here.run(host, tasks_until("Have an operator upgrade the connector", tasks), vars=vault).succeeded()
         again = here.run(host, tasks, vars=vault).succeeded()
     (compared,) = [result for _module, result in again.results if "differences" in result]
