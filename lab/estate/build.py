@@ -238,6 +238,8 @@ class _ClusterBuilder:
         group.virtual_server.database_version = first_database_version(group)
         group.virtual_server.database_minutes = float(settings.get("database_minutes") or 0)
         names = self._base(group, network_name, possible, settings.get("disk_type", "Physical Disk"))
+        if (self._settings.get("quorum") or {}).get("disk_of") == name:  # others may depend on that disk [V, Q175664]
+            cluster.quorum_resource = names[-1]
         made: dict[str, str] = {}
         if owner.product == "5.5":
             self._generic_services(group, names, possible)

@@ -358,6 +358,9 @@ def _check_cluster(rules: Rules, name: str) -> None:
         rules.wrong((*here, "nodes"), "the nodes are in different organizations; expected one for the whole cluster")
 
     rules.known((*here, "quorum", "owner"), cluster["quorum"]["owner"], nodes, "a node of the cluster")
+    if "disk_of" in cluster["quorum"]:
+        servers = list(cluster["virtual_servers"])
+        rules.known((*here, "quorum", "disk_of"), cluster["quorum"]["disk_of"], servers, "one of its virtual servers")
     for group, settings in cluster["other_groups"].items():
         place = (*here, "other_groups", group, "owner")
         rules.known(place, settings["owner"], nodes, "a node of the cluster")

@@ -229,7 +229,7 @@ def cluster(host: Host) -> Tree:
         return {}
     guid = {resource.name: resource.guid for resource in found.resources.values()}
     ids = {node.name: str(node.id) for node in found.nodes.values()}
-    core = found.quorum_group
+    core = next(iter(found.groups.values()))  # A virtual server may have the quorum, but never comes first.
     name = next(r for r in core.resources if r.type == "Network Name")
 
     tree: Tree = {

@@ -121,6 +121,10 @@ cluster:
       description: Name of the quorum resource.
       type: str
       returned: always
+    witness_share:
+      description: The file share witness of a Majority Node Set (C(MNSFileShare)).
+      type: str
+      returned: if the quorum resource has one
     language_known:
       description:
         - Whether the language of C(cluster.exe) is known. In an unknown language, only V(online) and V(up) are

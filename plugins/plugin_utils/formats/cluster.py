@@ -64,6 +64,8 @@ class ClusterFacts(TypedDict):
     """The state of the Cluster service on that node."""
     name: str | None
     quorum_resource: str | None
+    witness_share: NotRequired[str]
+    """Only if the quorum resource has the private property MNSFileShare: its value."""
     language_known: NotRequired[bool]
     """Whether all words for states are known in the language of cluster.exe."""
     nodes: dict[str, NodeFacts]

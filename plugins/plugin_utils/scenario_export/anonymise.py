@@ -21,7 +21,7 @@ _PREFIX_BY_KEY = {
     **dict.fromkeys(("owner", "possible_owners", "preferred_owners", "monitors", "schema_master"), _COMPUTER),
     **dict.fromkeys(("activation_suspended", "states", "lag_hours", "witness"), _COMPUTER),
     **dict.fromkeys(("clusters", "cluster"), _CLUSTER),
-    **dict.fromkeys(("virtual_servers", "other_groups", "group"), _GROUP),
+    **dict.fromkeys(("virtual_servers", "other_groups", "group", "disk_of"), _GROUP),
     "network_name": "EVS",
     "dags": "DAG",
     "databases": _DATABASE,

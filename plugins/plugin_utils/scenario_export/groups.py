@@ -16,6 +16,8 @@ from .observed_servers import EstateNames, EstatePart, ObservedServers
 
 #: States of a copy that the lab can simulate. Copies in a transient state count as healthy.
 COPY_STATES = ("Suspended", "Failed", "FailedAndSuspended", "Seeding", "Resynchronizing")
+#: The lab needs a group for the cluster's own name, even if the real one is in a virtual server.
+_SPARE_CORE_GROUP = "Core Group"
 
 
 def clusters(observed: ObservedServers, names: EstateNames) -> dict[str, EstatePart]:
@@ -48,14 +50,17 @@ def _cluster(observed: ObservedServers, names: EstateNames, cluster_facts: Clust
     nodes = sorted(cluster_facts["nodes"], key=lambda node: cluster_facts["nodes"][node]["id"])
     model: EstatePart = {"nodes": names.all_of(nodes)}
 
+    core_group = _find_core_group(cluster_facts)
     servers = {}
     others = {}
     for name, group in cluster_facts["groups"].items():
         owner = names.of(group["owner"])
-        if group["quorum"]:
-            model["quorum"] = {"group": name, "owner": owner}
-        elif group["virtual_server"]:
+        if group["virtual_server"]:
             servers[name] = _virtual_server(observed, names, name, group, nodes, cluster_facts)
+            if group["quorum"]:
+                model.setdefault("quorum", {"group": _SPARE_CORE_GROUP})["disk_of"] = name
+        elif name == core_group:
+            model.setdefault("quorum", {}).update(group=name, owner=owner)
         else:
             others[name] = {"owner": owner}
             if group["state"] in ("offline", "failed"):
@@ -74,6 +79,15 @@ def _cluster(observed: ObservedServers, names: EstateNames, cluster_facts: Clust
     if others:
         model["other_groups"] = others
     return model
+
+
+def _find_core_group(cluster_facts: ClusterFacts) -> str | None:
+    """Return the group without Exchange that has the quorum, or else the cluster's name."""
+    groups = {name: group for name, group in cluster_facts["groups"].items() if not group["virtual_server"]}
+    with_quorum = [name for name, group in groups.items() if group["quorum"]]
+    cluster_name = str(cluster_facts["name"]).upper()
+    with_name = [name for name, group in groups.items() if str(group["network_name"]).upper() == cluster_name]
+    return next(iter(with_quorum + with_name), None)
 
 
 def _virtual_server(

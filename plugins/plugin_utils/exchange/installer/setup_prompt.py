@@ -35,7 +35,7 @@ _NEVER_IGNORE = (
 _DO_NOT_MOVE = "Do not move the Exchange group until both nodes have the service pack."
 _STOP_SCANNER_STEP = "Stop the mail scanner right before Setup, because it holds files that Setup replaces."
 _DO_NOT_RESTART = "Do not restart this node before Setup."
-# V: Q241757, Q248138 for Exchange 5.5. R for Exchange 2003.
+# V: Q191013, Q198347, Q241757 for Exchange 5.5. R for Exchange 2003.
 _KNOWN_ARCHIVE = re.compile(r"(SP\d_55\w\w|E3SP\d[A-Z]{3})\.EXE", re.IGNORECASE)
 _NAMES_SERVICE_PACK = re.compile(r"SP\d", re.IGNORECASE)
 
@@ -123,16 +123,12 @@ def _steps_with_package(installer: Installer, location: str | None) -> list[str]
         return [f"{run_setup}, from {location}."]
 
     folder = rf"{installer.folder}\unpacked"
+    unpack = f"run {location}, and choose the folder {folder}."
     if installer.procedure.uses_active_directory:
-        unpack = f"run {location}, and choose the folder {folder}."
         setup = r"update.exe, usually in setup\i386"
     else:
-        # Without -d, all files may end up in one folder [I, Q170398].
-        unpack = (
-            f'create the folder {folder}, change to it at a command prompt, and run "{location}" -d there. If it asks '
-            "for a folder, choose the same one."
-        )
-        setup = r"update.exe in Server\Setup\I386"
+        # V for the first three service packs: Q191013, Q198347, Q241757
+        setup = r"update.exe, below the language's folder, as in ENG\Server\Setup\I386"
     if installer.update["edition"] == "small_business":
         # No source names its program.
         setup = "its Setup program"

@@ -137,7 +137,7 @@ class ClusterState:
 
     def to_dict(self) -> ClusterFacts:
         """Return the state as plain JSON types, without the words learnt from the cluster and its configuration."""
-        return {
+        facts: ClusterFacts = {
             "service": self.service,
             "name": self.name,
             "quorum_resource": self.quorum_resource,
@@ -148,6 +148,10 @@ class ClusterState:
                 name: read_as(ResourceFacts, asdict(resource), name) for name, resource in self.resources.items()
             },
         }
+        quorum = self.configuration.resources.get(self.quorum_resource or "") if self.configuration else None
+        if quorum and (share := quorum.private.get("mnsfileshare")):
+            facts["witness_share"] = share
+        return facts
 
     @property
     def transient_states(self) -> list[str]:

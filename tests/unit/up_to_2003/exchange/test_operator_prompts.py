@@ -114,7 +114,7 @@ def steps_with(session: LabSession, update: str, package: str | None) -> str:
     ("update", "package", "how"),
     [
         (SP2, r"D:\e3sp2deu.exe", r"which installs nothing: run D:\e3sp2deu.exe"),
-        ("exchange55-sp4", r"D:\SP4_550I.EXE", r'"D:\SP4_550I.EXE" -d'),
+        ("exchange55-sp4", r"D:\SP4_550I.EXE", r"run D:\SP4_550I.EXE, and choose the folder"),
         ("exchange2000-sp3", r"D:\EX2KSP3_server.exe", "if it is a self-extracting download"),
         (SP2, rf"C:\mailops\{SP2}\renamed.exe", "if it is a self-extracting download"),
     ],

@@ -86,8 +86,10 @@ def test_unmet_preconditions_are_reported_together() -> None:
     with pytest.raises(Refused) as caught:
         run(session)
     missing = " | ".join(entry["what"] for entry in caught.value.details["unmet"])
-    assert "Move EVS1 to N2 first." in caught.value.remedy
-    assert "Install the update on N2 first." in caught.value.remedy
+    assert caught.value.remedy == (
+        "Install the update on N2 first. Take the resources of EVS1 offline, except addresses, names and disks."
+        " Then move EVS1 to N2."
+    )
     assert "it is on N1" in missing
     assert "N2 is not updated" in missing
     assert "must be offline" in missing

@@ -224,16 +224,14 @@ def _service_pack_obstacles(
 def _hotfix_obstacles(
     view: ClusterFacts, group: str, owns_group: bool, own_view: ClusterFacts | None
 ) -> list[UnmetPrecondition]:
+    take_offline = f"Take the resources of {group} offline, except addresses, names and disks."
     if not owns_group or own_view is None:
         what = f"{view['groups'][group]['owner']} owns {group} and the disks of Exchange"
         moved = Expected(f"{group} is offline and on this node", "cluster_group")
-        return [UnmetPrecondition(what, f"Move {group}, which is offline, to this node first.", moved)]
+        return [UnmetPrecondition(what, f"{take_offline} Then move {group} to this node.", moved)]
     offline = Expected(f"only the addresses, names and disks of {group} are online", "cluster_resource")
     not_offline = _resources_in_other_states(own_view, group, ("offline",), of_exchange=True)
-    reasons = [
-        UnmetPrecondition(what, f"Take the resources of {group} offline, except addresses, names and disks.", offline)
-        for what in not_offline
-    ]
+    reasons = [UnmetPrecondition(what, take_offline, offline) for what in not_offline]
     reasons += [
         UnmetPrecondition(what, f"Bring the addresses, names and disks of {group} online on this node.", offline)
         for what in _resources_in_other_states(own_view, group, ("online",), of_exchange=False)

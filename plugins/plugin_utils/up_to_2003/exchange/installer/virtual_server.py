@@ -297,7 +297,7 @@ def verify(
 
 
 def unmet_preconditions(state: ClusterState, group: str, node: str, node_is_updated: bool) -> list[UnmetPrecondition]:
-    """Return the preconditions of KB 328839 that are not met.
+    """Return the preconditions of KB 328839 that are not met, in the article's order.
 
     The virtual server has to be on an updated node, which is this one. In its group the IP Address, Network Name and
     disk resources have to be online, and all others offline, also the System Attendant. The Distributed
@@ -305,10 +305,6 @@ def unmet_preconditions(state: ClusterState, group: str, node: str, node_is_upda
     """
     current = state.groups[group]
     missing = []
-    if current.owner.lower() != node.lower():
-        moved = Expected(f"{group} is on {node}", "cluster_group")
-        what = f"it is on {current.owner}, and this node is {node}"
-        missing.append(UnmetPrecondition(what, f"Move {group} to {node} first.", moved))
     if not node_is_updated:
         updated = Expected(f"{node} has the update", "update_install")
         missing.append(UnmetPrecondition(f"{node} is not updated", f"Install the update on {node} first.", updated))
@@ -316,13 +312,21 @@ def unmet_preconditions(state: ClusterState, group: str, node: str, node_is_upda
     offline = Expected(f"only the addresses, names and disks of {group} are online", "cluster_resource")
     kept = staying_online(state.to_dict(), group)
     members = state.resources_of(group)
+    remedies = {
+        "online": f"Bring the addresses, names and disks of {group} online.",
+        "offline": f"Take the resources of {group} offline, except addresses, names and disks.",
+    }
     for name, resource in members.items():
         wanted = "online" if name in kept else "offline"
         if resource.state != wanted:
             what = f"{name} is {resource.state} but must be {wanted}"
-            missing.append(
-                UnmetPrecondition(what, f"{'Bring' if wanted == 'online' else 'Take'} {name} {wanted}.", offline)
-            )
+            missing.append(UnmetPrecondition(what, remedies[wanted], offline))
+
+    # A virtual server that is moved while it is online fails on the updated node.
+    if current.owner.lower() != node.lower():
+        moved = Expected(f"{group} is on {node}", "cluster_group")
+        what = f"it is on {current.owner}, and this node is {node}"
+        missing.append(UnmetPrecondition(what, f"{'Then move' if missing else 'Move'} {group} to {node}.", moved))
 
     if not any(resource.type == SYSTEM_ATTENDANT for resource in members.values()):
         missing.append(UnmetPrecondition("it has no System Attendant", "Specify the group of a virtual server."))
