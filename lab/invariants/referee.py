@@ -33,6 +33,8 @@ the numbers of the invariants:
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+from contextlib import contextmanager
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from typing import TYPE_CHECKING, Any
@@ -102,6 +104,8 @@ class _Watched:
     services: WatchedServices
     restart_asked: bool = False
     restart_due: bool = False
+    restart_wanted: bool = False
+    """An administrator has asked for one restart without an update."""
     has_new_roles: bool = False
     """A cumulative update has configured its last role since the last restart, and its Setup has not succeeded."""
 
@@ -148,6 +152,15 @@ class Referee:
         self._world.backups.run_started()
         if self._world.person is not None:
             self._world.person.forget()
+
+    @contextmanager
+    def allow_one_restart(self, name: str) -> Iterator[None]:
+        """Exempt one restart of a host from rule 8, while an administrator's request for it lasts."""
+        self._hosts[name].restart_wanted = True
+        try:
+            yield
+        finally:
+            self._hosts[name].restart_wanted = False
 
     def observe(self, kind: str, facts: dict[str, Any]) -> None:
         """Pass an event to all rules."""
@@ -330,8 +343,10 @@ class Referee:
         # A server must not leave maintenance mode with a restart pending, whoever has asked for that.
         named = named or bool(host.exchange_build and self.today.final(host).get("components"))
         waits = named and host.pending_restart and host.more.restart_mark != "left_over"
-        if not (self._hosts[host.name].restart_asked or waits or host.more.waiting_hotfixes()):
+        watched = self._hosts[host.name]
+        if not (watched.restart_asked or watched.restart_wanted or waits or host.more.waiting_hotfixes()):
             self._judge(host, 8, f"a {what} is requested that no installer required")
+        watched.restart_wanted = False
         self._take_out(host, f"a {what} is requested")
 
     def _on_shutdown_aborted(self, host: Host) -> None:

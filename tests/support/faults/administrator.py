@@ -8,6 +8,7 @@ from __future__ import annotations
 import json
 import shlex
 from collections.abc import Callable
+from contextlib import nullcontext
 from typing import Any
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.dag.manual_commands import end_maintenance_commands
@@ -131,6 +132,5 @@ def left_behind(lab: Bench) -> list[str]:
 
 
 def maintain(lab: Bench, host: str, state: str, **more: Any) -> Ended:
-    if state == "restarted":
-        lab.may_break(8, because="the administrator asks for a restart without an update")
-    return lab.run("maintenance", limit=[host], extra={"maintenance": state, **more})
+    with lab.world.referee.allow_one_restart(host) if state == "restarted" else nullcontext():
+        return lab.run("maintenance", limit=[host], extra={"maintenance": state, **more})

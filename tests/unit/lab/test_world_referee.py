@@ -477,3 +477,23 @@ def test_a_violation_has_time_host_rule_and_text() -> None:
         "what": "a restart is requested that no installer required",
     }
     assert moment == 1_700_000_000
+
+
+def test_rule_8_allows_only_the_one_restart_that_an_administrator_asks_for() -> None:
+    world = make()
+    with world.referee.allow_one_restart("mbx1"):
+        world.hosts["mbx1"].shutdown()
+        assert rules(world) == []
+
+        world.clock.sleep(3600)
+        world.hosts["mbx1"].shutdown()
+    assert rules(world) == [(8, "mbx1")]
+
+
+def test_rule_8_holds_after_an_unused_request_and_beside_one_for_another_host() -> None:
+    world = make()
+    with world.referee.allow_one_restart("mbx1"):
+        world.clock.sleep(60)
+    with world.referee.allow_one_restart("n2"):
+        world.hosts["mbx1"].shutdown()
+    assert rules(world) == [(8, "mbx1")]
