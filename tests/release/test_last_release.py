@@ -8,6 +8,7 @@ from __future__ import annotations
 import json
 import os
 from collections.abc import Callable
+from itertools import count
 from pathlib import Path
 from threading import Timer
 from typing import Any
@@ -23,7 +24,7 @@ from ansible_collections.mailops.exchange.lab.rehearsal.running_tasks import Run
 from ansible_collections.mailops.exchange.lab.rehearsal.settle import settle
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.tests.release.history import commit_of, export, last_version
-from ansible_collections.mailops.exchange.tests.support.estates.topologies import ESTATES, QUICK, extra
+from ansible_collections.mailops.exchange.tests.support.estates.topologies import BY_TOOL, ESTATES, QUICK, extra
 from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import LIMIT, ROOT
 
 VERSION = last_version(ROOT)
@@ -226,5 +227,48 @@ def test_a_canary_is_checked_after_a_kill_at_the_end_of_its_installer(tmp_path: 
         assert node.apply(released_tree, *settings), node.output[-4000:]
 
         node.finish(found, *settings)
+        assert len(node.read("record.json")["mail"]) == 2
+        assert lab.world.referee.report()["installations"] == {"s1": 1, "s2": 1}
+
+
+@pytest.mark.explore(release=["2"])
+@pytest.mark.parametrize("installers", [1, 2, 3, 4])
+def test_a_cluster_of_four_nodes_is_finished(tmp_path: Path, released_tree: Path, installers: int) -> None:
+    """Three nodes have a virtual server each. The last release is killed when so many installers have started."""
+    hosts = {f"n{number}": {"cluster": "mail", "setup": {"minutes": 1}} for number in (1, 2, 3, 4)}
+    homes = {"EVS1": "n1", "EVS2": "n2", "EVS3": "n3"}
+    servers = {name: {"owner": home, "preferred_owners": [home]} for name, home in homes.items()}
+    estate = {"speed": 0, **ESTATES["2003 cluster"], "hosts": hosts, "clusters": {"mail": {"virtual_servers": servers}}}
+    settings = ["-e", json.dumps({**QUICK, **BY_TOOL})]
+    with Lab(complete(estate)) as lab:
+        node = ControlNode(lab, tmp_path)
+        found = lab.world.referee.report()["final"]
+        started = count(1)
+        kill_after(lab, "installer_started", lambda: next(started) == installers)
+        assert node.apply(released_tree, *settings), node.output[-4000:]
+
+        node.finish(found, *settings)
+        assert lab.world.referee.report()["installations"] == dict.fromkeys(hosts, 1)
+        assert {name: lab.world.clusters["mail"].groups[name].owner.lower() for name in homes} == homes
+
+
+def test_a_server_gets_its_due_checks_after_its_custom_verification_has_failed(
+    tmp_path: Path, released_tree: Path
+) -> None:
+    estate = {"update": "exchange2003-sp2", "mail_test": "mailtest@contoso.example", "hosts": {"s1": {}, "s2": {}}}
+    tasks = tmp_path / "verify_host.yml"
+    check = {"that": "fax == 'up'", "success_msg": "{{ inventory_hostname }} sends faxes."}
+    tasks.write_text(json.dumps([{"ansible.builtin.assert": check}]), encoding="utf-8")
+    replaced = {"mailops_exchange_step_tasks": {"verify_host": str(tasks)}}
+    settings = ["-e", json.dumps({**QUICK, **replaced, "mailops_exchange_lanes": 1})]
+    with Lab(complete({"speed": 0, **estate})) as lab:
+        node = ControlNode(lab, tmp_path)
+        found = lab.world.referee.report()["final"]
+        node.apply(released_tree, *settings, "-e", "fax=down")
+        assert node.read("record.json")["outcome"] == "stopped"
+        assert lab.world.referee.report()["installations"] == {"s1": 1}
+
+        node.finish(found, *settings, "-e", "fax=up")
+        assert node.output.index("s1 sends faxes.") < node.output.index("s2 sends faxes.")
         assert len(node.read("record.json")["mail"]) == 2
         assert lab.world.referee.report()["installations"] == {"s1": 1, "s2": 1}
