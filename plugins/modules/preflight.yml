@@ -172,6 +172,16 @@ DOCUMENTATION:
         - upgrade
         - leave
       default: upgrade
+    upgrade_method:
+      description:
+        - Whether an operator or a job with the setup account upgrades the virtual servers.
+        - By default C(mailops_exchange_upgrade_method).
+      type: str
+      choices:
+        - operator
+        - command
+      default: operator
+      version_added: 1.12.0
     connector_by_job:
       description:
         - Whether a job on the host runs the connector's Setup with a custom command line. This requires O(setup_account).

@@ -77,6 +77,21 @@ DOCUMENTATION:
         - upgrade
         - leave
       default: upgrade
+    upgrade_method:
+      description:
+        - Whether an operator or a job with the setup account upgrades the virtual servers.
+        - By default C(mailops_exchange_upgrade_method).
+      type: str
+      choices:
+        - operator
+        - command
+      default: operator
+      version_added: 1.12.0
+    directory:
+      description:
+        - For a cluster node, the facts of Active Directory. They show whether a virtual server needs an upgrade.
+      type: dict
+      version_added: 1.12.0
     connector_by_job:
       description:
         - Whether a job on the host runs the connector's Setup.

@@ -88,11 +88,8 @@ def _hosts_by_update(view: View) -> dict[str, set[str]]:
             keys.append(backup_due["update"])
         for key in keys:
             hosts_by_update.setdefault(str(key), set()).add(host)
-    servers = view.directory_servers
     for cluster in view.clusters:
-        target = view.target(cluster)
-        virtual_servers = (str(group["network_name"]).upper() for group in cluster.state["groups"].values())
-        if target and not all(target.is_reached_by(servers[name]) for name in virtual_servers if name in servers):
+        if target := view.pending_upgrade(cluster):
             hosts_by_update.setdefault(target.update, set()).update(cluster.members)
     return hosts_by_update
 

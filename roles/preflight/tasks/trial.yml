@@ -9,6 +9,8 @@
     updates: "{{ preflight_updates }}"
     verify: "{{ preflight_verify_package }}"
     found: "{{ exchange_roll_facts }}"
+    directory: >-
+      {{ preflight_directory_read.directory | default(omit, true) if exchange_roll_facts.exchange.clustered else omit }}
     # Skip the logon if Active Directory has already rejected the password: more attempts would lock the account.
     try_account: "{{ not preflight_password_was_rejected }}"
     # Whether the Setup of Active Directory Connector runs unattended, and so needs the account, too

@@ -5,9 +5,9 @@
 
 from __future__ import annotations
 
-from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, Row
+from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, Command, Row
 from ansible_collections.mailops.exchange.tests.release.rows.packages import READY, SP2, with_keys
-from ansible_collections.mailops.exchange.tests.support.estates.topologies import ESTATES
+from ansible_collections.mailops.exchange.tests.support.estates.topologies import BY_TOOL, ESTATES
 from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench
 
 SERVER = ESTATES["2003 server"]
@@ -24,6 +24,13 @@ def configure_a_role_for_an_older_build(lab: Bench) -> None:
 ROWS = {
     "an_operator_needs_no_account_for_a_job": Row(
         WITHOUT_SETUP_RIGHTS, commands=READY, settings={"mailops_exchange_setup_method": "operator"}
+    ),
+    "only_the_upgrade_tool_needs_the_account": Row(
+        ESTATES["2003 cluster"], commands=APPLY, settings={**BY_TOOL, "mailops_exchange_setup_method": "operator"}
+    ),
+    "an_excluded_server_with_5_5_is_healthy": Row(
+        {**ESTATES["5.5 server"], "hosts": dict.fromkeys(("s1", "s2"), ESTATES["5.5 server"]["hosts"]["s1"])},
+        commands={"apply": Command("apply", limit=["s2"])},
     ),
     "an_unused_entry_has_a_wrong_log_path": Row(
         SERVER, with_keys("exchange55-sp4", log={"path": r"%TEMP%\own.log"}), READY

@@ -179,6 +179,7 @@ preflight:
   - setup_account <- setup_user
   - setup_method <- setup_method
   - standby_copies <- standby_copies
+  - upgrade_method <- upgrade_method
   - width <- width
 preflight_facts:
   - catalogue <- catalogue
@@ -236,6 +237,7 @@ setup_trial:
   - setup_method <- setup_method
   - share_password <- share_password
   - share_user <- share_user
+  - upgrade_method <- upgrade_method
 stale_state:
   - take_over <- take_over
 update_install:

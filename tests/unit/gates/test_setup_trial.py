@@ -9,6 +9,8 @@ from typing import Any
 
 import pytest
 
+from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.machine import setup_account
+from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.model import Finding, TrialNeeds
 from ansible_collections.mailops.exchange.tests.support.data.preflight_facts import SP2, estate, judged, row, view_of
 
 PROBLEM = {"problem": "access is denied", "remedy": "Allow it."}
@@ -63,3 +65,82 @@ def test_an_operator_with_a_cd_needs_neither_a_copy_nor_a_job() -> None:
     view = view_of(**given)
     assert view.trial_needs("n1") is None
     assert view.why_trial_is_left_out("n1") == ""
+
+
+def with_upgrade_tool(**changes: Any) -> dict[str, Any]:
+    """Return an estate in which an operator runs Setup, a tool upgrades EVS1, and the account cannot log on to n1."""
+    methods = {"setup_method": "operator", "upgrade_method": "command"}
+    return estate_after_trial("n1", {"account": PROBLEM}) | methods | changes
+
+
+def account_check(given: dict[str, Any]) -> Finding:
+    return next(finding for finding in setup_account(view_of(**given)) if finding.host == "n1")
+
+
+@pytest.mark.parametrize(
+    ("changes", "result"),
+    [
+        ({}, "failed"),
+        ({"setup_account": None}, "failed"),
+        ({"upgrade_method": "operator"}, "information"),
+        ({"hooks": {"n2": ["before_run"]}}, "warning"),
+        ({"hooks": {"n1": ["after_run", "always"]}}, "failed"),
+        ({"replaced_steps": {"n1": ["upgrade_virtual_server"]}}, "warning"),
+        ({"setup_method": "command", "hooks": {"n1": ["before_run"]}}, "failed"),
+    ],
+    ids=str,
+)
+def test_an_unfit_account_of_the_upgrade_tool_in_a_first_run(changes: dict[str, Any], result: str) -> None:
+    assert account_check(with_upgrade_tool(**changes)).result == result
+
+
+def test_the_refusal_names_the_tool_and_the_way_without_it() -> None:
+    finding = account_check(with_upgrade_tool())
+    assert "mailops_exchange_upgrade_command needs the account while mail is offline" in finding.observed
+    assert finding.remedy == "Allow it. Or set mailops_exchange_upgrade_method: operator."
+
+
+@pytest.mark.parametrize(
+    ("trial", "result"),
+    [
+        ({"administrator": True}, "passed"),
+        ({"left_out": "check mode"}, "information"),
+        ({"left_out": "n2 has refused its password", "refused": True}, "failed"),
+    ],
+)
+def test_other_results_of_the_trial_for_the_upgrade_tool(trial: dict[str, Any], result: str) -> None:
+    given = with_upgrade_tool()
+    given["hosts"]["n1"]["tried"] = {"account": trial}
+    assert account_check(given).result == result
+
+
+def test_a_rerun_tries_the_account_of_the_upgrade_tool_and_only_warns() -> None:
+    given = with_upgrade_tool()
+    given["hosts"]["n2"]["installations"] = {SP2["id"]: {"phase": "running"}}
+    assert view_of(**given).trial_needs("n1") == TrialNeeds(updates=[], account=True, answer_file=False)
+    assert view_of(**given | {"setup_method": "command"}).trial_needs("n1") is None
+    assert account_check(given).result == "warning"
+
+
+def test_an_offline_virtual_server_does_not_wait_for_the_account() -> None:
+    given = with_upgrade_tool()
+    given["hosts"]["n1"]["cluster"]["groups"]["EVS1"]["state"] = "partially_online"
+    assert account_check(given).result == "warning"
+
+
+@pytest.mark.parametrize(
+    ("host", "of_host", "of_virtual_server", "is_tried"),
+    [("n1", 1, 1, True), ("n1", 2, 1, True), ("n1", 1, 2, False), ("n1", 2, 2, False), ("mbx1", 1, 1, False)],
+)
+def test_the_service_packs_at_which_the_tool_needs_its_account(host, of_host, of_virtual_server, is_tried) -> None:
+    given = with_upgrade_tool()
+    given["hosts"][host]["exchange"]["service_pack"] = of_host
+    given["directory"]["servers"]["EVS1"]["service_pack"] = of_virtual_server
+    needs = view_of(**given).trial_needs(host)
+    assert bool(needs and needs.account) is is_tried
+
+
+def test_exchange_2000_needs_no_upgrade_tool() -> None:
+    given = with_upgrade_tool(updates=[{**SP2, "product": "2000"}])
+    given["hosts"]["n1"]["exchange"]["product"] = "2000"
+    assert view_of(**given).jobs("n1") == []
