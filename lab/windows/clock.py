@@ -66,6 +66,8 @@ class Clock:
         self._backgrounds: dict[int, Background] = {}
         self.working: Callable[[int], int] = lambda waiting: 0
         """Return how many clients are busy while the given number waits. By default there are none."""
+        self.before_advance: Callable[[float], object] = lambda moment: None
+        """Is called with the next time while the clock still shows the current one."""
 
     # -- reading the time
 
@@ -243,6 +245,11 @@ class Clock:
             return self._time
         return max(self._time, self._start + (realtime.monotonic() - self._real_start) * self.speed)
 
+    def _advance(self, moment: float) -> None:
+        if moment > self._time:
+            self.before_advance(moment)
+            self._time = moment
+
     def _next(self) -> float:
         """Return the time of the next event, or infinity if there is none."""
         while self._events and not self._events[0][2].pending:
@@ -257,7 +264,7 @@ class Clock:
         action = handle.action
         handle.action = None
         self._happened += handle.awaited
-        self._time = max(self._time, handle.when)
+        self._advance(handle.when)
         if action is not None:
             self._act(self._time, action)
         return True
@@ -281,7 +288,7 @@ class Clock:
 
     def _settle(self, moment: float) -> None:
         """Set the time to `moment`, as no earlier event is left, and wake the programs that wait for a condition."""
-        self._time = max(self._time, moment)
+        self._advance(moment)
         if any(b.predicate is not None for b in self._backgrounds.values()):
             self._act(self._time, lambda: None)
 
@@ -330,7 +337,7 @@ class Clock:
             before = self._time
             self.lock.wait(min((until - before) / self.pace, _LONGEST_REAL_WAIT))
             until = min(until, before + (realtime.monotonic() - begun) * self.pace)
-        self._time = max(self._time, until)
+        self._advance(until)
         self.lock.notify_all()
 
     def _anybody_works(self) -> bool:

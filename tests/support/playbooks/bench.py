@@ -38,9 +38,11 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.next_step
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.record import Record
 from ansible_collections.mailops.exchange.tests.support.playbooks.imitated_ansible import Conductor, variables_of
 from ansible_collections.mailops.exchange.tests.support.playbooks.in_process import InProcess
+from ansible_collections.mailops.exchange.tests.support.playbooks.mail_history import MailHistory
 from ansible_collections.mailops.exchange.tests.support.playbooks.real_actions import Actions, Killed
 from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import WEATHER
 from ansible_collections.mailops.exchange.tests.support.playbooks.step_order import assert_plan_order, predictable_part
+from ansible_collections.mailops.exchange.tests.support.playbooks.truth import hidden_losses
 from ansible_collections.mailops.exchange.tests.support.sessions.direct_calls import DirectCalls
 
 #: Environment variable with the folder for the record and for files of the actions.
@@ -93,7 +95,10 @@ class _Recorder(CallbackModule):
             delegate_to=node.get("delegate_to"),
             ignore_unreachable=node.get("ignore_unreachable", False),
         )
-        told = SimpleNamespace(host=SimpleNamespace(get_name=lambda: host), task=task, task_fields={}, result=result)
+        fields = {"args": node.get("args", {})}
+        told = SimpleNamespace(
+            host=SimpleNamespace(get_name=lambda: host), task=task, task_fields=fields, result=result
+        )
 
         if status == "unreachable" and not item:
             self.v2_runner_on_unreachable(told)
@@ -206,6 +211,9 @@ class Bench:
         self.processes = _Processes(folder / "proc")
         self._runs = 0
         self._accepted_rules: set[int] = set()
+        self._mail = MailHistory(self.world)
+        self._hidden_losses: list[tuple[str, str]] = []
+        self._unseen_outages: set[str] = set()
 
     def run(
         self,
@@ -245,6 +253,7 @@ class Bench:
             self.world.referee.run_started()
         begun = len(self.world.journal.entries)
         killed = False
+        self._mail.begin_run(str(number))
         try:
             # Each ansible-playbook has a watch of its own, which the callback starts.
             with patch.multiple(WATCH, active=not self._imitated, _custom_task_names={}, _reasons={}):
@@ -256,9 +265,13 @@ class Bench:
         finally:
             self.world.kill_controller = None
             self.processes.end(number)
+            self._mail.end_run(str(number), recorder._record._run_id)
         if recorder.errors:
             raise recorder.errors[0]
         assert_plan_order(record)
+        if playbook == "apply" and not (killed or record["check_mode"] or record["other_runs"]):
+            for name, complaint in hidden_losses(record, self._mail.losses, self.world.clock.time):
+                self._hidden_losses.append((name, f"run {self._runs} ({record['outcome']}), {name}: {complaint}"))
         ended = Ended(record, recorder.last_plan, self.world.journal.entries[begun:], killed, executor.said)
         ended.earlier = [each.playbook.record.to_dict() for each in recorder._finished]
         ended.situation = recorder._record.situation(record)
@@ -275,6 +288,16 @@ class Bench:
         """Accept violations of these rules of the referee, which the test breaks on purpose."""
         assert because, "a test that breaks a rule gives the reason"
         self._accepted_rules.update(rules)
+
+    def may_miss(self, *names: str, because: str) -> None:
+        """Accept that records lack an outage which no reading of a run can see. ``names``: as in a record."""
+        assert because, "a test that plays an unseen outage gives the reason"
+        self._unseen_outages.update(names)
+
+    def ask_witness(self) -> None:
+        """Fail if an ``apply`` has hidden a loss of mail that the test has not named."""
+        hidden = [complaint for name, complaint in self._hidden_losses if name not in self._unseen_outages]
+        assert not hidden, "\n".join(["The witness reports:", *hidden])
 
     def ask_referee(self) -> None:
         """Fail if an act has broken a rule that the test has not named."""
@@ -299,7 +322,7 @@ def bench(
     side_by_side: bool = False,
     weather: int | None = None,
 ) -> Iterator[Bench]:
-    """Yield a lab with a completed estate, and ask its referee at the end.
+    """Yield a lab with a completed estate, and ask its referee and its witness at the end.
 
     ``imitated`` is for sweeps; for ``side_by_side`` see ``in_process``.
     """
@@ -314,6 +337,7 @@ def bench(
             )
             yield opened
             opened.ask_referee()
+            opened.ask_witness()
     finally:
         run_identity._PROC = told
         if kept is None:

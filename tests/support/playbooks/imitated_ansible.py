@@ -121,6 +121,7 @@ class Conductor:
         self._random = random.Random(seed)
         self._failing: dict[str, Result] = {}
         self._play: Node = {}
+        self._last_arguments: dict[str, dict[str, Any]] = {}
 
         #: Roles that the play imports. Their variables are visible in the whole play.
         self.play_roles: tuple[Role, ...] = ()
@@ -392,6 +393,7 @@ class Conductor:
         if word in ("wait_for", "set_stats"):
             return {"changed": False}
         check = bool(evaluate(node.get("check_mode", self.play_check), scope))
+        self._last_arguments[scope.host] = given
         try:
             result = self._doer.do(word, Seen(scope), delegated, given, check)
         except AnsibleConnectionFailure as error:
@@ -411,6 +413,7 @@ class Conductor:
 
     def _end(self, host: str, node: Node, result: Result) -> None:
         """Report the result of a task, and record a host that has failed or is unreachable."""
+        node = {**node, "args": self._last_arguments.pop(host, {})}
         ignored = bool(node.get("ignore_errors"))
         if result.get("unreachable"):
             let_be = bool(node.get("ignore_unreachable", self._play.get("ignore_unreachable", False)))
