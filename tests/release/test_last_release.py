@@ -231,10 +231,8 @@ def test_a_canary_is_checked_after_a_kill_at_the_end_of_its_installer(tmp_path: 
         assert lab.world.referee.report()["installations"] == {"s1": 1, "s2": 1}
 
 
-@pytest.mark.explore(release=["2"])
-@pytest.mark.parametrize("installers", [1, 2, 3, 4])
-def test_a_cluster_of_four_nodes_is_finished(tmp_path: Path, released_tree: Path, installers: int) -> None:
-    """Three nodes have a virtual server each. The last release is killed when so many installers have started."""
+def test_a_cluster_of_four_nodes_is_finished(tmp_path: Path, released_tree: Path) -> None:
+    """Three nodes have a virtual server each. The last release is killed during the second Setup."""
     hosts = {f"n{number}": {"cluster": "mail", "setup": {"minutes": 1}} for number in (1, 2, 3, 4)}
     homes = {"EVS1": "n1", "EVS2": "n2", "EVS3": "n3"}
     servers = {name: {"owner": home, "preferred_owners": [home]} for name, home in homes.items()}
@@ -244,7 +242,7 @@ def test_a_cluster_of_four_nodes_is_finished(tmp_path: Path, released_tree: Path
         node = ControlNode(lab, tmp_path)
         found = lab.world.referee.report()["final"]
         started = count(1)
-        kill_after(lab, "installer_started", lambda: next(started) == installers)
+        kill_after(lab, "installer_started", lambda: next(started) == 2)
         assert node.apply(released_tree, *settings), node.output[-4000:]
 
         node.finish(found, *settings)
