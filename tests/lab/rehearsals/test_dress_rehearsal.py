@@ -80,6 +80,17 @@ def test_the_model_of_an_example_has_its_plan_and_its_gates(tmp_path: Path, name
     assert all(ipaddress.ip_address(each).is_loopback for each in addresses)
 
 
+def test_the_model_has_a_virtual_server_whose_disk_holds_the_quorum(tmp_path: Path) -> None:
+    estate = load_estate(ESTATES / "quorum_elsewhere.yml") | {"speed": 0}
+    estate["clusters"]["mail"]["quorum"]["disk_of"] = "EVS1"
+
+    run, model = read(estate, tmp_path, {}, imitated=True)
+    again, _model = read(model, tmp_path / "model", {}, imitated=True)
+
+    assert model["clusters"]["mail"]["quorum"] == estate["clusters"]["mail"]["quorum"]
+    planned_the_same(run, again)
+
+
 @pytest.mark.explore(release=["open_files", "setup_account-locked", "backup_databases"])
 @pytest.mark.parametrize(
     "name",

@@ -10,19 +10,23 @@ import re
 import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
-from ansible_collections.mailops.exchange.tests.support.estates.exchange55 import on_host
+from ansible_collections.mailops.exchange.tests.support.estates.exchange55 import run_line
+from ansible_collections.mailops.exchange.tests.support.estates.larger_clusters import cluster_of
 from ansible_collections.mailops.exchange.tests.support.estates.topologies import ESTATES, extra
 from ansible_collections.mailops.exchange.tests.support.faults.administrator import wait
-from ansible_collections.mailops.exchange.tests.support.playbooks.bench import bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import bench, calm_bench
 from ansible_collections.mailops.exchange.tests.support.playbooks.operator_terminal import type_command
+from ansible_collections.mailops.exchange.tests.support.playbooks.user_tasks import site, task
 
 OVERRIDE = {"mailops_exchange_overrides": [{"gate": "cluster_groups", "reason": "nobody uses it"}]}
 BOTH_VERSIONS = pytest.mark.parametrize("version", ["2000", "2003"])
 
 
-def cluster(version, folder):
+def cluster(version, folder, failed_resource="stays_failed"):
     topology = f"{version} cluster"
-    return bench(complete({"speed": 0, **ESTATES[topology]}), folder, extra=extra(topology), imitated=True)
+    estate = complete({"speed": 0, **ESTATES[topology]})
+    estate["clusters"]["mail"]["failed_resource"] = failed_resource
+    return bench(estate, folder, extra=extra(topology), imitated=True)
 
 
 def evs1(lab):
@@ -40,7 +44,10 @@ def not_online(lab):
 def follow(lab, advice, kind):
     """Type the advised commands for a ``group`` or a ``res``."""
     for line in re.findall(rf'cluster {kind} "[^"]+" /\w+(?::"\w+")?', advice):
-        on_host(lab.lab, f"{line} /wait:3600", "n1")
+        with lab.world.clock.lock:
+            console = lab.world.hosts["n1"].context(f"{lab.world.prefix}\\exsetup", "batch")
+            code = run_line(console, f"{line} /wait:3600").exit_code
+        assert code == 0 or (kind == "res" and f"error {code} is expected" in advice)
 
 
 def kill_when_offline(lab, resource):
@@ -53,11 +60,12 @@ def kill_when_offline(lab, resource):
     lab.world.observers.append(observe)
 
 
-@pytest.mark.explore(ci=["Search-2000"], release=["Transfer-2003"])
+@pytest.mark.explore(ci=["Search-2000-stays_failed"], release=["Transfer-2003-stays_failed", "HTTP-2000-goes_offline"])
+@pytest.mark.parametrize("failed_resource", ["stays_failed", "goes_offline"])
 @BOTH_VERSIONS
 @pytest.mark.parametrize("kind", ["Search", "HTTP", "Routing", "Transfer"])
-def test_the_cluster_is_updated_without_a_resource_that_mail_does_not_need(tmp_path, version, kind):
-    with cluster(version, tmp_path) as lab:
+def test_the_cluster_is_updated_without_a_resource_that_mail_does_not_need(tmp_path, version, kind, failed_resource):
+    with cluster(version, tmp_path, failed_resource) as lab:
         resource = resource_of(lab, kind)
         resource.fails_on = {"N2"}
 
@@ -97,6 +105,40 @@ def test_after_the_cure_of_a_resource_that_mail_needs_one_rerun_finishes(tmp_pat
         follow(lab, first.heading, "group")
         assert lab.run().outcome == "done"
         assert not_online(lab) == {}
+
+
+def cluster55(service):
+    estate = cluster_of("5.5", 1, 1)
+    for host in estate["hosts"].values():
+        host["services"] = dict.fromkeys(["MSExchangeIMC", service], "stopped")
+    return estate
+
+
+@pytest.mark.explore(release=["MSExchangeIMC"])
+@pytest.mark.parametrize("service", ["MSExchangeIMC", "MSExchangeMCA"])
+def test_the_rerun_on_exchange_55_names_the_failed_resource(tmp_path, service):
+    with calm_bench(tmp_path, cluster55(service), imitated=True) as lab:
+        resource = next(each for each in evs1(lab).resources if each.service == service)
+        resource.fails_on = {"N1"}
+        assert type_command(lab, "apply").run.outcome == "stopped"
+
+        refused = type_command(lab, "apply")
+        (problem,) = refused.run.record["problems"]
+        assert resource.name in problem["what"]
+        assert not re.search("1197|1025|upgrade", str(problem))
+
+        resource.fails_on = set()
+        follow(lab, refused.last_lines, "group")
+        assert lab.run().outcome == "done"
+
+
+def test_a_partly_online_group_of_exchange_55_has_users(tmp_path):
+    mailbox = "probe@contoso.example"
+    with site({**cluster55("MSExchangeMCA"), "mail_test": mailbox}, tmp_path) as here:
+        follow(here.bench, 'cluster res "Microsoft Exchange Mailbox Manager" /off', "res")
+
+        assert "mail/EVS1" in here.run("n1", [task("mail_test", recipient=mailbox)]).succeeded().last["msg"]
+        assert here.run("n1,n2", [task("host_restart", reason="Maintenance")]).last["rule"] == "all-nodes"
 
 
 def test_a_resource_fails_only_in_the_failover_test(tmp_path):

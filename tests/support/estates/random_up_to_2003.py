@@ -147,6 +147,9 @@ class _Maker:
             servers[f"{name.upper()}{number}"] = found
 
         self.clusters[name] = {"quorum": {"owner": draw.choice(nodes)}, "virtual_servers": servers}
+        if count > 2 and any("possible_owners" in server for server in servers.values()):
+            # The plan may have to share a node, and says so.
+            self.clusters[name]["second_virtual_server"] = "starts"
         if self.maybe(0.3):
             state = draw.choice(["online", "online", "offline"])
             self.clusters[name]["other_groups"] = {"File Share": {"owner": draw.choice(nodes), "state": state}}

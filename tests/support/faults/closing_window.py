@@ -13,6 +13,7 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.record import Record
+from ansible_collections.mailops.exchange.tests.support.playbooks import templates
 
 END = "mailops_exchange_stop_after"
 OPEN = "2099-01-01 00:00"
@@ -26,9 +27,10 @@ CU = {
 
 
 def close_window(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Let ``now()`` of Ansible's templates be later than ``OPEN``."""
-    later = SimpleNamespace(now=lambda: datetime(2100, 1, 1))
+    """Let ``now()`` of Ansible's templates, and of their imitation, be later than ``OPEN``."""
+    later = SimpleNamespace(now=lambda zone=None: datetime(2100, 1, 1, tzinfo=zone))
     monkeypatch.setattr("ansible._internal._templating._jinja_plugins.datetime", SimpleNamespace(datetime=later))
+    monkeypatch.setattr(templates, "datetime", later)
 
 
 def close_window_after(monkeypatch: pytest.MonkeyPatch, step: str) -> None:
