@@ -11,6 +11,7 @@ from typing import Any
 from ..plugin_utils.actions.action import WIDTH, ControlAction
 from ..plugin_utils.actions.awx import awx_variable
 from ..plugin_utils.actions.custom_tasks.unreachable_tasks import WATCH
+from ..plugin_utils.actions.lost_output import begin_last_lines
 from ..plugin_utils.actions.recording.last_lines import next_command
 from ..plugin_utils.actions.recording.playbook_record import add_action_result, add_settings_result, now
 from ..plugin_utils.actions.recording.task_results import is_recorded_action
@@ -48,6 +49,7 @@ class ActionModule(ControlAction):
         lines = summary_without_record(content, plan)
         # The role has decided that. The record lacks the results of tasks with no_log.
         situation = replace(record.situation(content), cause=Cause.SUCCESS)
+        begin_last_lines()
         self._show("\n".join([*(wrap_text(line, WIDTH) for line in lines), "", _describe_next_step(situation)]))
         return {"msg": lines[0]}
 

@@ -17,7 +17,11 @@ from collections.abc import Callable
 from contextlib import suppress
 from functools import partial
 
+from ..hosts.run_folder import RunFacts
+from .ansible_config import temporary_folder
 from .operator_output import redirect_to_terminal
+
+_LAST_LINES = "a task has begun the last lines"
 
 
 class OutputGuard:
@@ -39,22 +43,29 @@ class OutputGuard:
         self._main_process = os.getpid()
         for descriptor, stream in ((1, sys.__stdout__), (2, sys.__stderr__)):
             if stream:
-                vars(stream)["write"] = partial(self._attempt, descriptor, stream.write)
+                vars(stream)["write"] = partial(self._write, descriptor, stream.write, stream.flush)
                 vars(stream)["flush"] = partial(self._attempt, descriptor, stream.flush)
         # Ansible forks for each task, and flushes both streams first.
         os.register_at_fork(before=self._stop_if_lost)
 
-    def _attempt(self, descriptor: int, write_or_flush: Callable[..., int | None], *text: str) -> int | None:
+    def _write(self, descriptor: int, write: Callable[[str], int], flush: Callable[[], None], text: str) -> int:
+        self._attempt(descriptor, partial(write, text))
+        if threading.current_thread() is not threading.main_thread():
+            # This is a line of a running task. With Ansible's own callbacks, it would stay in the buffer of a pipe or
+            # a file until the next task, even if it is the prompt for an operator.
+            self._attempt(descriptor, flush)
+            if self._reason_by_descriptor and not RunFacts(temporary_folder()).knows(_LAST_LINES):
+                self._stop_if_lost()
+        return len(text)
+
+    def _attempt(self, descriptor: int, write_or_flush: Callable[[], object]) -> None:
         try:
-            return write_or_flush(*text)
+            write_or_flush()
         except OSError as error:
             if sys.is_finalizing():
                 # Python reports the unwritten output with its exit code.
                 raise
             self._save_failure(descriptor, error)
-        if threading.current_thread() is not threading.main_thread():
-            self._stop_if_lost()
-        return 0
 
     def _save_failure(self, descriptor: int, error: OSError) -> None:
         reason = error.strerror or str(error)
@@ -75,6 +86,11 @@ class OutputGuard:
         finally:
             # Not SIGHUP, which `nohup` ignores, and Ansible does not pass on to its workers.
             os.kill(self._main_process, signal.SIGTERM)
+
+
+def begin_last_lines() -> None:
+    """Tell the guard, from a worker, that the lines of this task are no sign of further work."""
+    RunFacts(temporary_folder()).remember(_LAST_LINES)
 
 
 def _tell(line: str) -> None:

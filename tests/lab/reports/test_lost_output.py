@@ -114,8 +114,9 @@ def test_a_full_disk_stops_the_run_and_says_why(tmp_path: Path, callbacks: str) 
     assert not (tmp_path / "went_on").exists()
 
 
-def test_a_closed_pipe_ends_a_task_that_waits(tmp_path: Path) -> None:
-    with started(tmp_path, "ours", write_play(tmp_path, FIRST_TASK, WAIT)) as run:
+@pytest.mark.parametrize("callbacks", ["ours", "default"])
+def test_a_closed_pipe_ends_a_task_that_waits(tmp_path: Path, callbacks: str) -> None:
+    with started(tmp_path, callbacks, write_play(tmp_path, FIRST_TASK, WAIT)) as run:
         close_pipe_after(run, "RETRYING")
         assert run.wait(LIMIT) == -signal.SIGTERM
 
