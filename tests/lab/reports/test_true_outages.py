@@ -94,6 +94,17 @@ def test_a_rerun_that_gets_no_plan_keeps_the_change(tmp_path: Path) -> None:
     assert any("full backup due" in task for task in refused["due"])
 
 
+def test_a_rerun_that_cannot_reach_a_server_keeps_the_change(tmp_path: Path) -> None:
+    with Stage(SINGLE, tmp_path) as stage:
+        stage.build(names=("ex1",))
+        stage.fault(stage.hosts["ex1"], "mount Mailbox Store")
+        first = stage.run().record
+        stage.hosts["ex1"].crash(comes_back=False)
+        refused = stage.run().record
+    assert refused["title"] == first["title"]
+    assert refused["servers"] == first["servers"]
+
+
 def test_mail_is_not_called_available_while_the_test_message_is_stuck(tmp_path: Path) -> None:
     with Stage(SINGLE, tmp_path) as stage:
         stage.build(names=("ex1",), mail_test="mailtest@contoso.example")

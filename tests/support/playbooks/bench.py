@@ -91,11 +91,13 @@ class _Recorder(CallbackModule):
             action=action,
             resolved_action=action,
             _uuid=node["uuid"],
+            args=node.get("args", {}),
+            finalized=True,
             loop=node.get("loop"),
             delegate_to=node.get("delegate_to"),
             ignore_unreachable=node.get("ignore_unreachable", False),
         )
-        fields = {"args": node.get("args", {})}
+        fields = {"args": task.args}
         told = SimpleNamespace(
             host=SimpleNamespace(get_name=lambda: host), task=task, task_fields=fields, result=result
         )

@@ -163,6 +163,9 @@ def _is_same_month(this_run: ChangeRecord, previous_run: ChangeRecord) -> bool:
 def _servers(record: ChangeRecord) -> set[str]:
     """Return the servers of a record's runs, without those that a limit has excluded."""
     servers = _servers_of_last_run(record)
+    if not record["digest"]:
+        # The run may have been refused because they did not respond.
+        servers.update(record["unreachable"])
     return servers | {turn["host"] for run in record["earlier_runs"] for turn in run.get("turns", ())}
 
 
