@@ -26,6 +26,12 @@ DOCUMENTATION:
         - Whether C(mailops_exchange_update) is required.
       type: bool
       default: true
+    after_reading:
+      description:
+        - Whether the servers have been read since a first call has returned C(has_lost_restriction). Only this second
+          call refuses the run for that, and it checks nothing else.
+      type: bool
+      default: false
   extends_documentation_fragment:
     - mailops.exchange.attributes.CONTROL
   author:

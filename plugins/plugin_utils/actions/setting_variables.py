@@ -27,7 +27,7 @@ from .credential_hints import CREDENTIALS
 _NO_TEMPLATE = "contains {{, {% or {#, but is not a valid template"
 _VARIABLE = re.compile(r"\s*\{\{\s*(\w+)\s*\}\}\s*")
 _DEFINE_REMEDY = "Define {0} next to the inventory, in group_vars/all/vault.yml, or give it with -e @FILE."
-_ENCRYPTED = "is encrypted and cannot be decrypted"
+ENCRYPTED = "is encrypted and cannot be decrypted"
 _VAULT_REMEDY = "Provide the password of the vault it was encrypted with: -J, or --vault-password-file."
 
 
@@ -111,7 +111,7 @@ def resolve_variable(
         # The value is only the name of another variable, such as a secret in a vault that is loaded only where it is
         # needed.
         if _is_single_expression(value) and not needed:
-            return GivenVariable(str(name), None, place)
+            return GivenVariable(str(name), None, place, is_undefined=True)
 
         missing = _missing_variable(templar, value)
         if missing:
@@ -121,7 +121,7 @@ def resolve_variable(
         return GivenVariable(str(name), None, place, "names a variable between {{ and }} that is not defined")
     except AnsibleError as error:
         if _is_encrypted(error):
-            return GivenVariable(str(name), None, place, _ENCRYPTED, _VAULT_REMEDY)
+            return GivenVariable(str(name), None, place, ENCRYPTED, _VAULT_REMEDY)
         # Omit Ansible's own message, because it may show a password.
         return GivenVariable(str(name), None, place, _NO_TEMPLATE)
 

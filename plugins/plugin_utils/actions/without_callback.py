@@ -30,6 +30,14 @@ def last_lines(hosts: Iterable[str], hostvars: Mapping[str, Any], cause: str = "
     """Return the end of a failure's message. It is empty if all servers are in service, or the callback says it all."""
     if WATCH.active:
         return ""
+    lines, next_step = describe_servers(hosts, hostvars, cause, playbook)
+    return f" {' '.join(lines)} Next step: {next_step}" if lines else ""
+
+
+def describe_servers(
+    hosts: Iterable[str], hostvars: Mapping[str, Any], cause: str = "", playbook: str = APPLY
+) -> tuple[list[str], str | None]:
+    """Return the sentences on who has no mail or is out of service, and the next step."""
     results = read_host_results(hostvars)
     now = to_timestamp(datetime.now(UTC))
     record = Record(now)
@@ -45,7 +53,7 @@ def last_lines(hosts: Iterable[str], hostvars: Mapping[str, Any], cause: str = "
     lines = out_of_service_lines(result)
     if result.get("no_mail"):
         lines = [*estate_status_lines(result["standing"])[:1], *lines]
-    return f" {' '.join(lines)} Next step: {result['next_step']}" if lines else ""
+    return lines, result["next_step"]
 
 
 def _add_server(record: Record, host: str, variables: Mapping[str, Any], now: str) -> None:

@@ -30,6 +30,7 @@ from ..wording.advice import (
     APPROVED_PLAN,
     CONFIRM,
     END_MAINTENANCE,
+    ENDED_WINDOW,
     MAINTENANCE,
     PLAN,
     READY,
@@ -60,7 +61,7 @@ class Cause(StrEnum):
     WINDOW_ENDED = "window_ended"
     NOT_PATCHED = "not_patched"
     MUST_FINISH = "must_finish"
-    """The window has not begun, and a server with Exchange 2003 or earlier returns only by finishing its update."""
+    """The run may not begin, and a server returns by finishing its update: before the window, or with lost settings."""
 
 
 class DigestSource(StrEnum):
@@ -108,6 +109,8 @@ class Situation:
     in_awx: bool = False
     waits_for_window: bool = False
     """An update that started now would wait for its maintenance window."""
+    variables_to_resume: Mapping[str, str] = field(default_factory=dict)
+    """With these, a rerun that was refused for lost settings finishes the interrupted update."""
     logon_refused: Collection[str] = ()
     to_upgrade: Sequence[str] = ()
     """The updated nodes with a virtual server that stays offline until the plan has upgraded it."""
@@ -254,7 +257,6 @@ AFTER_SUCCESS = {
 LIMITED_PLAYBOOKS = (APPLY, REINSTALL, VERIFY)
 """Their last lines name the servers that a limit has left out, because the limit may have been our advice."""
 
-_ENDED_WINDOW = {"mailops_exchange_start_after": "", "mailops_exchange_stop_after": "2000-01-01 00:00"}
 _NEEDS_NEW_PLAN = "another limit needs a new plan, and its approval"
 _MAY_BE_INTENDED = (ServerState.STOPPED, ServerState.OUT_OF_POOL)
 _WITHOUT_STATES = ("begin", "doctor", "awx")
@@ -288,8 +290,10 @@ def checks_to_offer(step: NextStep | None, situation: Situation) -> list[str]:
 
 def _choose_step(situation: Situation) -> NextStep | None:
     cause = situation.cause
+    if cause is Cause.MUST_FINISH and situation.variables_to_resume:
+        return NextStep(BY_CAUSE[cause].lead, SAME, variables=situation.variables_to_resume, needs_new_window=True)
     if cause is Cause.MUST_FINISH:
-        return NextStep(*BY_CAUSE[cause], variables=_ENDED_WINDOW, needs_new_window=True)
+        return NextStep(*BY_CAUSE[cause], variables=ENDED_WINDOW, needs_new_window=True)
     if cause is Cause.BEFORE_READING or situation.playbook in _WITHOUT_STATES:
         return _step_for_cause(situation)
     for state in BY_STATE:

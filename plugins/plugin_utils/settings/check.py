@@ -49,6 +49,8 @@ class GivenVariable:
     """What to do in that case. By default, how to write a text that is not a template."""
     items: tuple[str, ...] = ()
     """The place at which each item of a list was written."""
+    is_undefined: bool = False
+    """True if it is blank because it is a template without a value."""
 
     @property
     def unreadable_mistake(self) -> Mistake:

@@ -29,6 +29,7 @@ _NOT_READ_BY_ROLE = read_by(Reader.OTHER)
 _CUSTOM_TASKS = ("hooks", "step_tasks")
 """Their keys are compared one by one. A play can add a place, but the plan has checked the files of the others."""
 _MAX_SHOWN_LENGTH = 60
+_WHERE_SETTINGS_BELONG = "Put such settings into the inventory, or into group_vars next to it, or give them with -e."
 
 
 class SettingInPlay(TypedDict):
@@ -78,8 +79,16 @@ def refusal(sentences: Iterable[str]) -> str:
         return ""
     return (
         f"{listed} Variables of a play or an import, and group_vars next to a playbook, do not reach the other parts"
-        " of the run. Put such settings into the inventory, or into group_vars next to it, or give them with -e."
+        f" of the run. {_WHERE_SETTINGS_BELONG}"
     )
+
+
+def parameters_refusal(parameters: Iterable[tuple[str, str]]) -> str:
+    """Return why the run is refused for these roles, each with a setting. Ansible would fail only at the role."""
+    sentences = dict.fromkeys(
+        f"{name} is a parameter of the role {role}, which takes none." for role, name in parameters
+    )
+    return " ".join([*sentences, _WHERE_SETTINGS_BELONG])
 
 
 def _is_mistake(path: str, planned: SettingInPlay | None, in_play: SettingInPlay | None) -> bool:

@@ -38,8 +38,11 @@ def run_problem(what: str, remedy: str) -> Problem:
     return {"host": "", "what": what, "remedy": remedy}
 
 
-def check_update_is_set(servers: VariablesByHost) -> list[Problem]:
-    """Return a problem if there are servers, and none of them has the setting that specifies the update."""
+def check_update_is_set(servers: VariablesByHost, hint: str = "") -> list[Problem]:
+    """Return a problem if there are servers, and none of them has the setting that specifies the update.
+
+    ``hint``: the remedy if it is known to be written in the wrong place.
+    """
     name = f"{PREFIX}update"
     if not servers or any(is_given(name, variables) for variables in servers.values()):
         return []
@@ -47,7 +50,7 @@ def check_update_is_set(servers: VariablesByHost) -> list[Problem]:
         "Specify the key of an update in the catalogue, such as exchange2003-sp2 or exchange-newest-su, or a list of"
         " keys in installation order."
     )
-    return [run_problem(f"{name} is not set", remedy)]
+    return [run_problem(f"{name} is not set", hint or remedy)]
 
 
 def check_forced_check_mode(servers: VariablesByHost, task_vars: Mapping[str, Any]) -> list[Problem]:

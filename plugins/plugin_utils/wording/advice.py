@@ -29,6 +29,8 @@ DIGEST_VARIABLES = (APPROVED_PLAN, "mailops_exchange_approved_plan")
 """The first one that has a value counts."""
 END_MAINTENANCE = {"maintenance": "left"}
 NO_WINDOW = {"mailops_exchange_start_after": "", "mailops_exchange_stop_after": ""}
+ENDED_WINDOW = {**NO_WINDOW, "mailops_exchange_stop_after": "2000-01-01 00:00"}
+"""With these, a run finishes the interrupted updates, and begins no other."""
 
 QUESTIONS = {
     APPROVED_PLAN: "Approved plan",

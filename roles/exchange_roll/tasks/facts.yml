@@ -4,6 +4,7 @@
 # role preflight and the playbooks plan and verify begin with this.
 # If the play sets ignore_unreachable, an unreachable server stays in it, and its facts say so.
 # Parameters: exchange_roll_lookback, the hours of the event log that the preflight checks need.
+# exchange_roll_only_state: true skips the search for updates that are task files, which can take minutes.
 
 - name: Ask the load balancer for the state of the server
   ansible.builtin.include_role:
@@ -45,4 +46,6 @@
     name: mailops.exchange.update_tasks
     tasks_from: check
     rolespec_validate: false
-  when: exchange_roll_facts.update_tasks | default({}) | length > 0
+  when:
+    - exchange_roll_facts.update_tasks | default({}) | length > 0
+    - not exchange_roll_only_state | default(false)

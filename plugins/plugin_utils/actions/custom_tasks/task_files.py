@@ -95,6 +95,8 @@ class Reading:
     """Variables that its tasks set."""
     collection_roles: set[tuple[str, str]] = field(default_factory=set)
     """Roles of this collection that it uses, each with its task file. They are not read."""
+    keys_of_roles: list[tuple[str, str]] = field(default_factory=list)
+    """Each role that a play or another role lists, with each keyword or parameter beside it."""
     applies_notify: bool = False
     """An include may give the keyword notify to its tasks."""
 
@@ -286,6 +288,7 @@ class _Walk:
         """Read a role of a play, or one that another role depends on."""
         given = written if isinstance(written, Mapping) else {"role": written}
         name = str(given.get("role") or given.get("name") or "")
+        self.found.keys_of_roles += [(name, str(key)) for key in given]
         self._role(name, {}, scope.when(*_as_list(given.get("when"))), place_of(written) or str(scope.files[0]))
 
     def _role(self, name: str, arguments: Mapping[str, Any], scope: _Scope, where: str) -> None:

@@ -11,12 +11,12 @@ from typing import Any
 from ansible.utils.vars import load_extra_vars
 
 from ...settings import planned
-from ...settings.check import GivenVariable, check
+from ...settings.check import GivenVariable, check, is_collection_variable
 from ...settings.planned import Snapshot
 from ...settings.spec import PREFIX
 from ...settings.table import RUN_SETTINGS
 from ..setting_variables import Variables, place_of
-from .written_plays import WrittenPlay, is_template, only_run
+from .written_plays import WrittenPlay, is_template, only_run, role_parameters
 
 _HOOKS = f"{PREFIX}hooks"
 _LAST_HOOKS = ("hooks.after_wave", "hooks.after_run", "hooks.always")
@@ -53,6 +53,9 @@ def later_plays_refusal(loader: Any, task: Any, of_plan: Snapshot, in_inventory:
     This comes before any ``pre_tasks``, and also if the plan leaves the role's play without hosts. ``of_plan``
     and ``in_inventory``: the settings of one server, and the names of its own variables.
     """
+    parameters = [(role, key) for role, key in role_parameters(loader, task.get_play()) if is_collection_variable(key)]
+    if parameters:
+        return planned.parameters_refusal(parameters)
     run = only_run(loader, task)
     if run is None:
         return ""

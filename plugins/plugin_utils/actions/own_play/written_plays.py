@@ -18,12 +18,24 @@ from ansible.utils.helpers import pct_to_int
 
 from ...rolling.data_format import Plan
 from ...run import own_play
+from ...updates.procedures import PROCEDURES
 from ..ansible_config import ansible_setting
 from ..custom_tasks import task_files
 from ..playbook_starts import APPLY, FINISH, PLAYBOOKS, START, precedes_user_play
 
 _IMPORTS = ("import_playbook", "ansible.builtin.import_playbook", "ansible.legacy.import_playbook")
 _SECTIONS = ("pre_tasks", "roles", "tasks", "post_tasks", "handlers")
+_TOPOLOGY_ROLES = {
+    role
+    for product in PROCEDURES.values()
+    for role in (
+        product.server_role,
+        product.front_end_role,
+        product.cluster_role,
+        product.member_role,
+        product.edge_role,
+    )
+}
 
 
 class WrittenPlay(NamedTuple):
@@ -34,6 +46,8 @@ class WrittenPlay(NamedTuple):
     """Empty in place of a playbook that was not read: a variable names it, or it is in another collection."""
     imported_with: Mapping[str, Any] = MappingProxyType({})
     """The ``vars`` of the imports around it."""
+    importers: tuple[Path, ...] = ()
+    """The playbooks with these imports."""
 
     @property
     def variables(self) -> dict[str, Any]:
@@ -63,6 +77,37 @@ def plays_around(loader: Any, play: Any) -> list[WrittenPlay]:
     if precedes_user_play(play):
         return [*_read_plays(loader, START), *_own_plays(loader), *_read_plays(loader, FINISH)]
     return list(_read_plays(loader, APPLY))
+
+
+def importing_folders(loader: Any, play: Any) -> list[Path]:
+    """Return the folders of the user's playbooks that import a running play of this collection, also indirectly."""
+    file = Path(play.get_path().rpartition(":")[0]).resolve()
+    playbooks = [_playbook_file(str(name), Path.cwd()) for name in context.CLIARGS.get("args") or ()]
+    if all(PLAYBOOKS in playbook.parents for playbook in playbooks):
+        return []
+    plays = [written for playbook in playbooks for written in _read_plays(loader, playbook)]
+    # If none is found, a variable names the imported playbook.
+    imports = [written for written in plays if written.file == file] or [each for each in plays if not each.content]
+    with suppress(AnsibleError):
+        # Only their variables tell several imports apart.
+        imports = [written for written in imports if written.variables == play.vars] or imports
+    importers = [importer for written in imports for importer in written.importers]
+    return sorted({importer.parent for importer in importers if PLAYBOOKS not in importer.parents})
+
+
+def own_play_folders(loader: Any, play: Any) -> set[Path]:
+    """Return the folders of the user's plays that follow a running play of start_run."""
+    return {written.file.parent for written in _own_plays(loader)} if precedes_user_play(play) else set()
+
+
+def role_parameters(loader: Any, play: Any) -> Iterator[tuple[str, str]]:
+    """Yield each topology's role that follows a running play of start_run, with each key that is written beside it."""
+    for written in _own_plays(loader) if precedes_user_play(play) else ():
+        for role, key in task_files.read_play(loader, written.content, written.file).keys_of_roles:
+            finds_short_names = task_files.COLLECTION in (written.content.get("collections") or ())
+            name = role.removeprefix(f"{task_files.COLLECTION}.")
+            if name in _TOPOLOGY_ROLES and (name != role or finds_short_names):
+                yield name, key
 
 
 def updates_servers(reading: task_files.Reading) -> bool:
@@ -204,7 +249,8 @@ def _read_plays(loader: Any, file: Path, *, into_apply: bool = True) -> Iterator
         name = next((str(entry[keyword]) for keyword in _IMPORTS if keyword in entry), "")
         if name and (into_apply or file != APPLY):
             for play in _read_plays(loader, _playbook_file(name, file.parent), into_apply=into_apply):
-                yield play._replace(imported_with={**play.imported_with, **_vars_of(entry)})
+                variables = {**play.imported_with, **_vars_of(entry)}
+                yield play._replace(imported_with=variables, importers=(*play.importers, file))
         else:
             yield WrittenPlay(file, entry)
 
@@ -218,7 +264,11 @@ def _playbook_file(name: str, folder: Path) -> Path:
     collection, _dot, playbook = name.rpartition(".")
     if collection == task_files.COLLECTION:
         return PLAYBOOKS / f"{playbook}.yml"
-    return (folder / name).resolve()
+    file = folder / name
+    if PLAYBOOKS in file.resolve().parents:
+        return file.resolve()
+    # Ansible looks for variables, roles and imports next to a link, not next to its target.
+    return file.parent.resolve() / file.name
 
 
 def _load_entries(loader: Any, file: Path) -> list[Mapping[str, Any]]:

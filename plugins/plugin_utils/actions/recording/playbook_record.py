@@ -72,7 +72,10 @@ def add_action_result(record: Record, task: FinishedTask, result: Mapping[str, A
 
 
 def add_settings_result(record: Record, result: Mapping[str, Any]) -> None:
-    """Add to a record which servers the limit excludes, and where an approved digest comes from."""
+    """Add to a record which servers the limit excludes, where an approved digest comes from, and how to resume."""
+    if variables := result.get("variables_to_resume"):
+        record.invocation.variables_to_resume = dict(variables)
+        record.invocation.stop_cause = Cause.MUST_FINISH
     if "left_out" in result:
         record.invocation.left_out = dict(result["left_out"])
         record.invocation.digest_sources = {

@@ -48,7 +48,8 @@ class Invocation:
     approved_limit: Sequence[str] | None = None
     waits_for_window: bool = False
     backups_count_from: str = ""
-    """For these six, see ``Situation``."""
+    variables_to_resume: Mapping[str, str] = field(default_factory=dict)
+    """For these seven, see ``Situation``."""
 
 
 def units_of(
@@ -100,6 +101,7 @@ def situation_of(
         approved_limit=None if is_reinstall else invocation.approved_limit,
         in_awx=bool(record["job"]),
         waits_for_window=invocation.waits_for_window,
+        variables_to_resume=invocation.variables_to_resume,
         logon_refused=record.get("logon_refused", ()),
         to_upgrade=[host for host in servers.owners_of_offline(_upgrades(plan)) if host not in due],
         update_first=_partners_to_update_first(record, invocation, due),

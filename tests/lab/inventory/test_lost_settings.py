@@ -1,0 +1,154 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Whole runs of a playbook that has settings in the group_vars beside it, while its inventory is elsewhere."""
+
+from __future__ import annotations
+
+from copy import deepcopy
+from datetime import UTC, datetime, timedelta
+
+import pytest
+
+from ansible_collections.mailops.exchange.lab.estate.loader import complete
+from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.last_lines.summary import summary
+from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.next_step import next_step
+from ansible_collections.mailops.exchange.tests.support.estates.for_guards import SINGLE, interrupt
+from ansible_collections.mailops.exchange.tests.support.estates.topologies import BY_TOOL
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.own_plays import FINISH, START
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import write
+
+WINDOW = {"start_after": f"{datetime.now(UTC) + timedelta(days=3):%A} 22:17", "stop_after": "04:00"}
+ALL_SIX = {**WINDOW, "rehearsal": True, "rehearsed": True, "approved_plan": "a" * 64, "hosts": "pilot"}
+NODE = {"cluster": "mail", "hotfixes": ["KB831464"], "setup": {"minutes": 2}}
+CLUSTER = {
+    "update": "exchange2003-sp2",
+    "hosts": {"n1": NODE, "n2": deepcopy(NODE)},
+    "clusters": {"mail": {"virtual_servers": {"EVS1": {"owner": "n1", "preferred_owners": ["n1"]}}}},
+    "operator": {"upgrades_virtual_servers": False},
+}
+ROLE = "mailops.exchange.exchange_mailbox_server"
+
+
+def lab_of(folder, estate=SINGLE):
+    return bench(complete({**deepcopy(estate), "speed": 0, "weather": "calm"}), folder)
+
+
+def project(folder, settings, playbook="apply", plays=()):
+    variables = folder / "project/group_vars"
+    variables.mkdir(parents=True, exist_ok=True)
+    write(variables, "exchange_servers.yml", {f"mailops_exchange_{name}": value for name, value in settings.items()})
+    return write(variables.parent, "site.yml", plays or [{"import_playbook": f"mailops.exchange.{playbook}"}])
+
+
+def own_plays(role):
+    return [START, {"hosts": "exchange_servers_to_update", "gather_facts": False, "roles": [role]}, FINISH]
+
+
+def shown(capsys):
+    return " ".join(capsys.readouterr().out.split())
+
+
+def assert_refused(run, text):
+    assert run.status
+    assert run.outcome == "refused"
+    assert text in str(run.record["problems"])
+    assert not [call for call in run.calls if call["changes"]]
+
+
+@pytest.mark.parametrize("playbook", ["apply", "reinstall", "maintenance"])
+def test_a_run_that_changes_servers_is_refused(tmp_path, playbook):
+    with lab_of(tmp_path) as lab:
+        run = lab.run(project(tmp_path, WINDOW, playbook), limit=["ex2"])
+        assert_refused(run, "mailops_exchange_start_after")
+        assert "22:17" not in str(run.record["problems"])
+
+
+def test_the_refusal_needs_no_server(tmp_path):
+    with lab_of(tmp_path) as lab:
+        lab.world.hosts["ex2"].up = False
+        assert_refused(lab.run(project(tmp_path, WINDOW)), "mailops_exchange_start_after")
+
+
+@pytest.mark.parametrize(("playbook", "check"), [("apply", True), ("rehearse", False), ("plan", False)])
+def test_a_run_that_only_reads_announces_the_refusal(tmp_path, capsys, playbook, check):
+    with lab_of(tmp_path) as lab:
+        assert lab.run(project(tmp_path, WINDOW, playbook), check=check).status == 0
+        assert "apply would be refused" in shown(capsys)
+
+
+def test_the_end_of_a_maintenance_is_never_refused(tmp_path):
+    with lab_of(tmp_path) as lab:
+        assert lab.run("maintenance", limit=["ex2"], extra={"maintenance": "entered"}).status == 0
+        site = project(tmp_path, ALL_SIX, "maintenance")
+        assert lab.run(site, limit=["ex2"], extra={"maintenance": "left"}).status == 0
+        assert lab.world.referee.witness.state("ex2") == "in_service"
+
+
+def test_an_update_that_is_not_set_gets_the_hint(tmp_path):
+    with lab_of(tmp_path) as lab:
+        update = lab._inventory["all"]["children"]["exchange_servers"]["vars"].pop("mailops_exchange_update")
+        (problem,) = lab.run(project(tmp_path, {"update": update})).record["problems"]
+        assert str(tmp_path / "project") in problem["remedy"]
+
+
+def test_an_undefined_variable_does_not_make_a_dry_run_a_real_one(tmp_path):
+    plays = [{"import_playbook": "mailops.exchange.apply", "vars": {"mailops_exchange_rehearsal": "{{ dry }}"}}]
+    with lab_of(tmp_path) as lab:
+        assert_refused(lab.run(project(tmp_path, {}, plays=plays)), "mailops_exchange_rehearsal")
+
+
+def test_a_killed_cluster_is_refused_outside_its_window_and_resumes_as_advised(tmp_path):
+    with lab_of(tmp_path, CLUSTER) as lab:
+        group = lab.world.clusters["mail"].groups["EVS1"]
+        assert lab.run(extra=BY_TOOL, between=lambda kill: group.state != "online" and kill()).killed
+        site = project(tmp_path, ALL_SIX)
+
+        refused = lab.run(site, extra=BY_TOOL)
+        assert_refused(refused, "mailops_exchange_start_after")
+        assert summary(refused.record, "")[2].startswith("  NO MAIL: mail/EVS1")
+        assert "mailops_exchange_stop_after=" in refused.record["problems"][0]["remedy"]
+
+        resumed = lab.run(site, extra={**BY_TOOL, **next_step(refused.situation).variables})
+        assert group.state == "online"
+        assert ("install_update", "n1") not in [(step["step"], step["host"]) for step in resumed.record["steps"]]
+
+
+def test_a_job_of_awx_resumes_as_advised(tmp_path):
+    job = {"awx_job_id": 7, "mailops_exchange_start_after": "", "mailops_exchange_stop_after": ""}
+    with lab_of(tmp_path) as lab:
+        interrupt(lab)
+        site = project(tmp_path, WINDOW)
+        refused = lab.run(site, extra=job)
+        assert_refused(refused, "AWX's inventory")
+        assert list(refused.record["no_mail"]) == ["ex2"]
+
+        lab.run(site, extra={**job, **next_step(refused.situation).variables})
+        assert lab.world.referee.witness.state("ex2") == "in_service"
+
+
+def test_a_lost_demand_for_a_rehearsal_refuses_only_the_first_run(tmp_path, capsys):
+    with lab_of(tmp_path) as lab:
+        site = project(tmp_path, {"rehearsed": True})
+        assert_refused(lab.run(site), "mailops_exchange_rehearsed")
+        interrupt(lab)
+        capsys.readouterr()
+        assert lab.run(site).outcome == "done"
+        assert "mailops_exchange_rehearsed" in shown(capsys)
+
+
+def test_an_own_play_keeps_the_settings_of_its_role(tmp_path, capsys):
+    hook = write(tmp_path, "hook.yml", [{"ansible.builtin.debug": {"msg": "hook"}}])
+    settings = {"keep_services": ["Norton*"], "hooks": {"before_turn": str(hook)}}
+    with lab_of(tmp_path) as lab:
+        run = lab.run(project(tmp_path, settings, plays=own_plays(ROLE)))
+        assert run.outcome == "done"
+        assert "ex2: hook" in run.said
+        assert "group_vars" not in shown(capsys)
+
+
+def test_a_parameter_of_the_role_is_refused_before_the_lock(tmp_path):
+    plays = own_plays({"role": ROLE, "mailops_exchange_keep_services": ["Norton*"]})
+    with lab_of(tmp_path) as lab:
+        assert_refused(lab.run(project(tmp_path, {}, plays=plays)), "which takes none. Put such settings into the")

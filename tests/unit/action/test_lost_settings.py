@@ -1,0 +1,178 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The layouts of a site in which a setting is lost, and the ordinary ones, with Ansible's own inventory and loader."""
+
+from __future__ import annotations
+
+import json
+from pathlib import Path
+from types import SimpleNamespace
+
+import pytest
+
+from ansible import context
+from ansible.inventory.manager import InventoryManager
+from ansible.parsing.dataloader import DataLoader
+from ansible.parsing.vault import VaultLib, VaultSecret, VaultSecretsContext
+from ansible.template import Templar
+from ansible.utils.vars import load_extra_vars
+from ansible.vars.hostvars import HostVars
+from ansible.vars.manager import VariableManager
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.lost_settings import LossFinder
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.own_play.written_plays import role_parameters
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.playbook_starts import PLAYBOOKS, START
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.setting_variables import Variables
+from ansible_collections.mailops.exchange.plugins.plugin_utils.settings import lost
+
+BESIDE = "group_vars/exchange_servers.yml"
+PROD = f"prod/{BESIDE}"
+BEGIN = "mailops_exchange_start_after"
+DRY = "mailops_exchange_rehearsal"
+WINDOW = {BEGIN: "Saturday 22:00"}
+TEXT = f"# Wartungsfenster für Köln\n{BEGIN}: Saturday 22:00\n"
+APPLY = [{"import_playbook": "mailops.exchange.apply"}]
+OWN = [{"import_playbook": "mailops.exchange.start_run"}, {"hosts": "exchange_servers_to_update"}]
+IN_OWN = {"exchange_roll_own_play": True}
+SECRET = VaultSecret(b"Zirkel")
+VAULT = VaultLib().encrypt(TEXT, SECRET)
+INLINE = b"%s: !vault |\n  " % BEGIN.encode() + VaultLib().encrypt("Saturday 22:00", SECRET).replace(b"\n", b"\n  ")
+
+
+def write(files):
+    for name, content in files.items():
+        path = Path(name)
+        path.parent.mkdir(parents=True, exist_ok=True)
+        if isinstance(content, Path):
+            path.symlink_to(content)
+        else:
+            path.write_bytes(content if isinstance(content, bytes) else json.dumps(content).encode())
+
+
+@pytest.fixture
+def find(tmp_path, monkeypatch):
+    def search(files, *, inventory="prod/hosts", playbook="site.yml", on_import=(), extra=(), facts=(), opens=False):
+        monkeypatch.chdir(tmp_path)
+        monkeypatch.setattr(context, "CLIARGS", {"args": [playbook]})
+        monkeypatch.setattr(load_extra_vars, "extra_vars", dict(extra), raising=False)
+        monkeypatch.setattr(VaultSecretsContext, "_current", VaultSecretsContext([]))
+        of_play = {"exchange_roll_own_play": False, **dict(on_import)}
+        write({inventory: b"[exchange_servers]\nex1\nex2\n", "site.yml": APPLY, "play.json": of_play, **files})
+        loader = DataLoader()
+        loader.set_basedir(str(PLAYBOOKS))
+        loader.set_vault_secrets([("default", SECRET)] if opens else [])
+        hosts = InventoryManager(loader, [str(tmp_path / inventory)])
+        manager = VariableManager(loader, hosts)
+        for host in ("ex1", "ex2"):
+            manager.set_nonpersistent_facts(host, dict(facts))
+
+        hostvars = HostVars(hosts, manager, loader)
+        of_play = loader.load_from_file(str(tmp_path / "play.json"), trusted_as_template=True)
+        task_vars = {**hostvars.raw_get("ex1"), **of_play, **dict(extra), "hostvars": hostvars}
+        templar = Templar(loader=loader, variables=task_vars)
+        servers = {host: list(Variables(task_vars, templar).of(host)) for host in ("ex1", "ex2")}
+        play = SimpleNamespace(get_path=lambda: f"{START}:1", vars=of_play)
+        return LossFinder(play, loader, templar, task_vars, servers).find()
+
+    return search
+
+
+REFUSED = {
+    "group": ({BESIDE: WINDOW}, {}),
+    "all": ({"group_vars/all": WINDOW}, {}),
+    "second host": ({"host_vars/ex2/window.yaml": WINDOW}, {}),
+    "short name": ({BESIDE: {"approved_plan": "a" * 64}}, {}),
+    "inner playbook": ({"site.yml": [{"import_playbook": "a/b.yml"}], "a/b.yml": APPLY, f"a/{BESIDE}": WINDOW}, {}),
+    "outer playbook": ({"site.yml": [{"import_playbook": "a/b.yml"}], "a/b.yml": APPLY, BESIDE: WINDOW}, {}),
+    "linked playbook": ({"site.yml": Path("a/b.yml"), "a/b.yml": APPLY, BESIDE: WINDOW}, {}),
+    "import by variable": ({"site.yml": [{"import_playbook": "{{ what }}"}], BESIDE: WINDOW}, {}),
+    "invalid": ({BESIDE: {BEGIN: "at four"}}, {}),
+    "open vault": ({BESIDE: VAULT}, {"opens": True}),
+    "beside a locked vault": ({"group_vars/all/a.yml": VAULT, "group_vars/all/b.yml": {DRY: True}}, {}),
+    "default in the inventory": ({BESIDE: {DRY: True}, PROD: {DRY: False}}, {}),
+    "variable of a template": ({BESIDE: {"b": True}, PROD: {DRY: "{{ a }}", "a": "{{ b | default(false) }}"}}, {}),
+    "own play": ({"site.yml": OWN, BESIDE: {DRY: True}}, {"on_import": IN_OWN}),
+    "undefined in the import": ({}, {"on_import": {DRY: "{{ dry }}"}}),
+    **{name: ({BESIDE: TEXT.replace("\n", "\r\n").encode(name)}, {}) for name in ("utf-8-sig", "utf-16", "cp1252")},
+}
+WARNED = {
+    "another window": ({BESIDE: WINDOW, PROD: {BEGIN: "Sunday 22:00"}}, {}),
+    "another setting": ({BESIDE: {"mailops_exchange_keep_services": ["Norton*"]}}, {}),
+    "a secret": ({BESIDE: {"mailops_exchange_setup_password": "Geheim"}}, {}),
+    "working folder": ({BESIDE: WINDOW}, {"playbook": "mailops.exchange.apply"}),
+    "locked vault": ({BESIDE: VAULT}, {}),
+    "locked value": ({BESIDE: INLINE}, {}),
+    "locked value and a plain one": ({BESIDE: INLINE, PROD: WINDOW}, {}),
+    "not YAML": ({BESIDE: f"{DRY}=true".encode()}, {}),
+    "undefined in the inventory": ({PROD: {DRY: "{{ dry }}"}}, {}),
+}
+QUIET = {
+    "one folder": ({BESIDE: WINDOW}, {"inventory": "hosts"}),
+    "same value": ({BESIDE: WINDOW, PROD: WINDOW}, {}),
+    "link": ({BESIDE: WINDOW, "prod/group_vars": Path("../group_vars")}, {}),
+    "extra variable": ({BESIDE: WINDOW}, {"extra": {BEGIN: ""}}),
+    "typed digest": ({BESIDE: {"mailops_exchange_approved_plan": "a" * 64}}, {"extra": {"approved_plan": "b" * 64}}),
+    "vars of the import": ({BESIDE: {DRY: True}}, {"on_import": {DRY: False}}),
+    "fact": ({BESIDE: {DRY: True}}, {"facts": {DRY: False}}),
+    "other hosts": ({"group_vars/web.yml": WINDOW}, {}),
+    "no setting": ({BESIDE: {"ntp": "dc1"}, "group_vars/all.yml": b"a: ["}, {}),
+    "changing template": ({BESIDE: {"ntp": "dc1"}, PROD: {"mailops_exchange_lanes": "{{ 9999 | random + 1 }}"}}, {}),
+    "role's setting": ({"site.yml": OWN, BESIDE: {"mailops_exchange_keep_services": ["N*"]}}, {"on_import": IN_OWN}),
+    "secret of a vault": ({}, {"on_import": {"mailops_exchange_setup_password": "{{ vault_password }}"}}),
+    "optional variable": ({}, {"on_import": {BEGIN: "{{ start | default('') }}"}}),
+    "another import": (
+        {
+            "site.yml": [*APPLY, {"import_playbook": "a/b.yml", "vars": {"x": 1}}],
+            "a/b.yml": APPLY,
+            f"a/{BESIDE}": WINDOW,
+        },
+        {},
+    ),
+}
+
+
+@pytest.mark.ci
+@pytest.mark.parametrize(("files", "options"), REFUSED.values(), ids=REFUSED)
+def test_a_lost_restriction_refuses(find, files, options):
+    assert lost.refusing(find(files, **options).losses)
+
+
+@pytest.mark.ci
+@pytest.mark.parametrize(("files", "options"), WARNED.values(), ids=WARNED)
+def test_any_other_loss_warns(find, files, options):
+    found = find(files, **options)
+    assert len([*found.losses, *found.unread_files]) == 1
+    assert not lost.refusing(found.losses)
+
+
+@pytest.mark.ci
+@pytest.mark.parametrize(("files", "options"), QUIET.values(), ids=QUIET)
+def test_an_ordinary_layout_loses_nothing(find, files, options):
+    found = find(files, **options)
+    assert [*found.losses, *found.unread_files] == []
+
+
+def test_no_template_of_the_working_folder_is_evaluated(find, tmp_path):
+    template = f"{{{{ lookup('ansible.builtin.password', '{tmp_path}/written') }}}}"
+    assert find({BESIDE: {BEGIN: template}}, playbook="mailops.exchange.apply").losses
+    assert not (tmp_path / "written").exists()
+
+
+@pytest.mark.parametrize(
+    ("play", "is_found"),
+    [
+        ({"roles": [{"role": "mailops.exchange.exchange_dag", DRY: True}]}, True),
+        ({"roles": [{"name": "exchange_dag", DRY: True}], "collections": ["mailops.exchange"]}, True),
+        ({"roles": ["./wrapper"]}, True),
+        ({"roles": [{"role": "exchange_dag", DRY: True}]}, False),
+        ({"roles": [{"role": "mailops.exchange.exchange_dag", "vars": {DRY: True}}]}, False),
+        ({"roles": [{"role": "mailops.exchange.exchange_roll", DRY: True}]}, False),
+    ],
+)
+def test_the_parameters_of_a_role_for_a_topology_are_found(tmp_path, monkeypatch, play, is_found):
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setattr(context, "CLIARGS", {"args": ["site.yml"]})
+    dependency = {"role": "mailops.exchange.exchange_dag", DRY: True}
+    write({"site.yml": [OWN[0], play], "wrapper/meta/main.yml": {"dependencies": [dependency]}})
+    start = SimpleNamespace(get_path=lambda: f"{START}:1", vars=IN_OWN)
+    assert (DRY in [key for _role, key in role_parameters(DataLoader(), start)]) is is_found
