@@ -147,6 +147,12 @@ options:
     elements: str
     default: []
     version_added: 1.11.0
+  at_end:
+    description:
+      - For the last check of a run, which reads only the stores and virtual servers of Exchange 2003 and earlier, and
+        saves a failure. The collection's roles set this.
+    type: dict
+    version_added: 1.12.0
   settle_timeout:
     description:
       - Seconds to wait for the server to become healthy again.
@@ -189,7 +195,7 @@ look:
       null if it is unknown, with the reason in C(unknown). C(certificate) is the thumbprint of the certificate
       presented to clients.
     - C(found) also has C(services). Without O(before), C(ran) has the running services with their start types.
-    - C(not_at_startup), C(may_move_back), C(move_back) and C(web_cure) serve the roles and the change record.
+    - C(cluster), C(not_at_startup), C(may_move_back), C(move_back) and C(web_cure) serve the roles and the record.
     - With O(before), the result also lists new problems (C(since)), and problems that existed or may have existed
       earlier (C(before)).
   returned: success

@@ -22,6 +22,7 @@ from ..exchange.servers.server_health import (
     NOT_AT_STARTUP,
     WEB,
     Aspect,
+    Difference,
     HealthReading,
     compare_health,
 )
@@ -100,6 +101,13 @@ def stores_not_at_startup(health: HealthReading, listed: ListedStores, inherited
     names = [name_in_log(store) for store in listed.not_at_startup()]
     names += [name for name, why in inherited.get(DATABASES, {}).items() if why == NOT_AT_STARTUP]
     return [name for name, why in (health.get(DATABASES) or {}).items() if not why and is_among(name, names)]
+
+
+def stores_to_mention(difference: Difference) -> Aspect:
+    """Return the stores that get a follow-up task at the end: older failures, and dismounts since the update."""
+    older = difference.already.get(DATABASES, {})
+    older_failures = {name: why for name, why in older.items() if why == FAILED_IN_LOG}
+    return older_failures | difference.unsure.get(DATABASES, {})
 
 
 def groups_to_move_back(

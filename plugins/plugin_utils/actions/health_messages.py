@@ -23,9 +23,10 @@ from ..exchange.servers.server_health import (
 )
 from ..exchange.servers.service_health import SERVICES
 from ..formats.components import ACTIVE
-from ..formats.health import WebCure
+from ..formats.health import VIRTUAL_SERVER, WebCure, is_virtual_server
 from ..updates.reinstall import OWA_REPAIR_ADVICE, REINSTALL_ADVICE
 from ..updates.store_rules import CLEAR_THE_BOX
+from ..wording.commands import windows_name
 from ..wording.counts import format_count
 from ..wording.names import is_among
 
@@ -71,9 +72,8 @@ def describe_problems(problems: Mapping[str, Mapping[str, str]]) -> list[str]:
 
 def _describe_aspect(aspect: str, things: Mapping[str, str]) -> Iterator[str]:
     for thing, why in list(things.items())[:_MAX_LISTED]:
-        yield _PROBLEM_TEXTS[aspect].format(
-            PAGES.get(thing, thing) if aspect == WEB else thing, why or "without a message"
-        )
+        text = "the {} {}" if is_virtual_server(thing) else _PROBLEM_TEXTS[aspect]
+        yield text.format(PAGES.get(thing, thing) if aspect == WEB else thing, why or "without a message")
     if len(things) > _MAX_LISTED:
         yield f"and {len(things) - _MAX_LISTED} more of that kind"
 
@@ -98,6 +98,19 @@ def warning_before_outage(host: str, store: str) -> str:
 def task_to_check_store(host: str, store: str) -> str:
     """Return the follow-up task for such a store, if no event shows it dismounted after the update."""
     return f"{host}: Check that the store {store} is mounted. If not, {CLEAR_THE_BOX}, then mount it."
+
+
+def task_to_mount_store(host: str, store: str, problem: str) -> str:
+    """Return the follow-up task for a store that is not mounted at the end of a run, and does not fail it."""
+    return (
+        f"{host}: According to the Application log, the store {store} is {problem}."
+        " Check it in Exchange System Manager, and mount it if it is needed."
+    )
+
+
+def _bring_online(virtual_server: str) -> str:
+    group = windows_name(virtual_server.removeprefix(VIRTUAL_SERVER))
+    return f"check the System and Application logs of the group's node, then cluster group {group} /online"
 
 
 def advice_to_turn_off(stopped: Iterable[str], optional: Collection[str]) -> list[str]:
@@ -137,12 +150,16 @@ def remedies(
         EVENTS: "check the errors in the event logs",
     }
     store_problems = [why for why in _STORE_REMEDIES if why in problems.get(DATABASES, {}).values()]
-    if store_problems:
-        remedy_by_aspect[DATABASES] = "; ".join(_STORE_REMEDIES[why] for why in store_problems)
+    store_actions = [_STORE_REMEDIES[why] for why in store_problems]
+    store_actions += [_bring_online(thing) for thing in problems.get(DATABASES, ()) if is_virtual_server(thing)]
+    if store_actions:
+        remedy_by_aspect[DATABASES] = "{stores}"
 
     server = quote(name)
     actions = [
-        remedy_by_aspect[aspect].format(name=name, server=server, thing=thing, quoted=quote(thing))
+        remedy_by_aspect[aspect].format(
+            name=name, server=server, thing=thing, quoted=quote(thing), stores="; ".join(store_actions)
+        )
         for aspect, thing in first_by_aspect.items()
         if aspect != COMPONENTS
     ]

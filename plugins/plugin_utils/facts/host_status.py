@@ -27,6 +27,7 @@ from ..exchange.state_files.json_files import read_command
 from ..exchange.state_files.server_record import OTHER_SERVICES, commands_to_prefetch
 from ..formats.cluster import GroupStatus
 from ..formats.cluster_resources import group_status, resources_of
+from ..formats.health import is_virtual_server
 from ..formats.host import CLUSTER_SERVICE
 from ..formats.state_files import SavedService
 from ..formats.states import STARTING_STATES, PoolState, ServiceState
@@ -148,7 +149,7 @@ def _read_failed_stores(session: Session) -> list[str]:
     if not before.get(DATABASES):
         return []
     now = HealthCheck(session, None, session.host, baseline=saved).read_status([DATABASES], since=0)
-    return sorted(compare_health(before, now).since.get(DATABASES, ()))
+    return sorted(name for name in compare_health(before, now).since.get(DATABASES, ()) if not is_virtual_server(name))
 
 
 def _is_legacy_cluster_node(services: Mapping[str, Service]) -> bool:

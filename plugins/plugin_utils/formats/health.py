@@ -12,6 +12,26 @@ from .results import Result
 
 WebCure = Literal["reinstall", "repair"]
 """What is advised first for client access that an update has broken: the same update again, or a manual repair."""
+VIRTUAL_SERVER = "virtual server "
+"""The check ``databases`` lists a virtual server beside the stores, under these words and the name of its group."""
+
+
+class StoresAtEnd(TypedDict):
+    """What a run knows for its last check of a server up to Exchange 2003. On a node, it concerns the whole cluster."""
+
+    updates: list[str]
+    articles: list[str]
+    """The KB articles of the updates. The event log shows by them that an earlier run has installed a hotfix."""
+    is_updated: bool
+    """True if the plan or a state file shows that this change has updated it."""
+    updated_at: float | None
+    has_stores: bool
+    mounted: list[str]
+    """The stores that this run has seen mounted. A full log may have lost their events since."""
+    is_node: bool
+    checks_virtual_servers: bool
+    """True on one node of each cluster."""
+    left_offline: list[str]
 
 
 class FailedHealth(TypedDict):
@@ -54,3 +74,8 @@ class RecheckResult(Result, total=False):
 def unknown_health(host: str, why: str) -> FailedHealth:
     """Return the health of a server that could not be read."""
     return {"host": host, "build": "", "updates": [], "problem": "", "remedy": "", "unknown": why, "may_recover": False}
+
+
+def is_virtual_server(name: str) -> bool:
+    """Return whether an entry of the check ``databases`` is a virtual server. A store has a backslash in its name."""
+    return name.startswith(VIRTUAL_SERVER) and "\\" not in name

@@ -12,7 +12,7 @@ from ..formats.cluster import ClusterFacts
 from ..formats.dag import DagFacts
 from ..formats.host import DirectoryServer, HostFacts
 from ..updates.server_state import ServerState, has_no_failover_partner
-from ..updates.serving import FRONT_END_TRANSPORT, virtual_servers_without_mail
+from ..updates.serving import FRONT_END_TRANSPORT, is_without_mail, virtual_servers_without_mail
 from ..updates.store_rules import ListedStores
 from ..updates.versions import is_modern
 from ..wording.names import ByName
@@ -112,6 +112,12 @@ class MailService:
         if facts["cluster"] and (cluster := facts["cluster"]["name"]):
             self._offline[cluster] = list(virtual_servers_without_mail(facts))
             self._clusters |= dict.fromkeys(map(short, facts["cluster"]["nodes"]), facts["cluster"])
+
+    def cluster_read(self, cluster: ClusterFacts) -> None:
+        """Record a cluster whose update is finished."""
+        virtual_servers = [name for name, group in sorted(cluster["groups"].items()) if group.get("virtual_server")]
+        self._offline[str(cluster["name"])] = [name for name in virtual_servers if is_without_mail(name, cluster, None)]
+        self._clusters |= dict.fromkeys(map(short, cluster["nodes"]), cluster)
 
     def role_read(self, host: str, facts: HostFacts) -> None:
         """Record the result of ``exchange_info``, which shows neither a cluster nor a pool."""

@@ -10,6 +10,7 @@ from typing import Any, Literal, TypedDict
 
 from ..dag.manual_commands import failback_command
 from ..formats.checks import CheckResult
+from ..formats.health import StoresAtEnd
 from ..formats.states import StepName
 from ..rolling.data_format import Plan, Step
 from ..updates.server_state import ServerState, describe_disabled, server_state
@@ -23,6 +24,7 @@ from .role_stop import why_role_was_missed
 from .run_start import saving_host
 from .run_state import ended_the_play, returns_if_held
 from .server_summary import must_return, stopped_services
+from .stores_at_end import stores_at_end
 
 _RESUME_FAILBACK: StepName = "remove_databases_note"
 """The step that resumes the automatic failback of a DAG."""
@@ -53,6 +55,8 @@ class End(TypedDict):
     """No part of the plan is open."""
     version: dict[str, Any]
     """What the server has to show. Empty if it is not checked."""
+    stores: StoresAtEnd | None
+    """For the check of its stores and virtual servers. None if they are not checked."""
     online_groups: list[str]
     """The cluster groups that have to be online still."""
     in_directory: dict[str, int | str | None]
@@ -140,6 +144,7 @@ def due_at_end(
         "dag_files": _steps_that_remove_dag_file(hosts, run_progress),
         "complete": is_complete,
         "version": _expected_version(hosts) if is_complete and not rehearsal else {},
+        "stores": stores_at_end(hosts) if is_complete and not rehearsal else None,
         "online_groups": _groups_to_check_again(hosts) if is_complete and not rehearsal else [],
         "in_directory": {server["name"]: server["version"] for server in plan["in_directory"].values() if is_complete},
         "hooks": due_hooks,
@@ -281,7 +286,7 @@ def _own_steps(hosts: Hosts) -> list[Step]:
 
 
 def _groups_to_check_again(hosts: Hosts) -> list[str]:
-    """Return the groups that a node of Exchange 5.5 has checked. Later versions end with a failover test instead."""
+    """Return the groups that a node of Exchange 5.5 has checked. All of their resources have to be online."""
     turn = hosts.plan["turns"].get(hosts.name)
     if turn is None or turn["role"] != "exchange55_cluster":
         return []

@@ -187,7 +187,8 @@ def is_stopped_by_run(facts: HostFacts) -> bool:
         has_begun = is_installing or bool(lock and not lock.get("out"))
         if facts["note"]:
             return bool(faults.services)
-        return has_begun and bool(faults.services or faults.virtual_servers)
+        # In later versions, a run touches a virtual server only while the nodes have their state files.
+        return has_begun and bool(faults.services or (faults.virtual_servers and facts["exchange55"]))
     exchange55 = facts["exchange55"] or {}
     has_stopped_services = bool(exchange55.get("note")) or exchange55.get("optimizer") == "begun"
     return bool(faults.services) and (is_installing or has_stopped_services)

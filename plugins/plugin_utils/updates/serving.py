@@ -142,7 +142,7 @@ def virtual_servers_without_mail(facts: HostFacts) -> dict[str, str]:
     return {
         name: group["owner"]
         for name, group in sorted(cluster["groups"].items())
-        if group.get("virtual_server") and _is_without_mail(name, cluster, facts["note"])
+        if group.get("virtual_server") and is_without_mail(name, cluster, facts["note"])
     }
 
 
@@ -204,7 +204,7 @@ def _needed_services(facts: HostFacts, exchange: Exchange) -> Iterator[str]:
                 yield name
 
 
-def _is_without_mail(name: str, cluster: ClusterFacts, state_file: SavedOwners | None) -> bool:
+def is_without_mail(name: str, cluster: ClusterFacts, state_file: SavedOwners | None) -> bool:
     """Return whether the store of a virtual server, its SMTP, or what they depend on is down."""
     state = cluster["groups"][name]["state"]
     if state not in ("offline", "failed", "partially_online"):

@@ -75,6 +75,17 @@ class ListedStores:
             if group and any(is_among(name_in_log(store), wanted) for store in stores)
         ]
 
+    def may_be_in(self, name: str, groups: Collection[str]) -> bool:
+        """Return whether a store is in one of these cluster groups, or is not known to be in another."""
+        listed_in = self.groups_with([name])
+        return not listed_in or any(group in groups for group in listed_in)
+
+    def is_for_recovery(self, name: str) -> bool:
+        """Return whether a store is in a recovery storage group. Without the directory, only its usual name tells."""
+        stores = (store for stores in self.by_group.values() for store in stores)
+        listed = [name_in_log(store) for store in stores if store.get("recovery")]
+        return is_among(name, listed) or name.casefold().startswith("recovery storage group\\")
+
     def without_mailboxes(self, failed: Collection[str]) -> list[str]:
         """Return the keys of ``by_group`` whose mailbox stores have all failed."""
         found = []

@@ -30,6 +30,13 @@
         services: "{{ exchange_roll_facts.exchange.services if exchange_roll_current.changes else omit }}"
       when: exchange_roll_due_at_end.version | length > 0
 
+    - name: Check that the stores and virtual servers up to Exchange 2003 still have mail
+      mailops.exchange.server_check:
+        at_end: "{{ exchange_roll_due_at_end.stores }}"
+        stop_on: "{{ exchange_roll_stop_on }}"
+        settle_timeout: "{{ exchange_roll_group_timeout }}"
+      when: exchange_roll_due_at_end.stores is mapping
+
     - name: Check the groups of a cluster with Exchange 5.5
       ansible.builtin.include_tasks: run/online_groups.yml
       when: exchange_roll_due_at_end.online_groups | length > 0

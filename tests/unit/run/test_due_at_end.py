@@ -95,6 +95,7 @@ INTERRUPTED = {"facts": {"ex1": {"exchange": {"build": "15.2.2562.17"}, "mainten
 LISTED = {"plan": {"in_directory": {"ex1": {"name": "EX1", "service_pack": 2, "version": 2}}}}
 #: Key -> case -> the arguments of ``due``, and the value of that key. Hosts are done unless a case names their state.
 CASES: dict[str, dict[str, tuple[dict[str, Any], Any]]] = {
+    "stores": {"a server that was not read; test_stores_at_end.py has the others": ({}, None)},
     "online_groups": {
         "a node of Exchange 5.5": (node("exchange55_cluster"), ["EVS1"]),
         "the run has stopped": ({**node("exchange55_cluster"), "ex2": FAILED}, []),

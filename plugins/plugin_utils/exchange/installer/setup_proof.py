@@ -10,10 +10,13 @@ mark. That second way is needed, because a log can be full, and no source shows 
 
 from __future__ import annotations
 
+from collections.abc import Iterable
+
 from ...formats.host import Exchange
 from ...hosts.boot_times import boot_epoch
 from ...hosts.errors import HostError
 from ...hosts.lost_contact import CONNECTION_ERRORS
+from ...hosts.models import Event
 from ...hosts.own_events import own_events
 from ...hosts.session import Session
 from ...updates.levels import hotfix_number
@@ -71,9 +74,7 @@ def read_success_time(session: Session, installer: Installer, attempt: Attempt) 
         if installer.kind.is_service_pack or installer.kind.is_cumulative_update:
             events = session.events("Application", source="MSExchangeSetup", ids=[_SETUP_SUCCEEDED], since=since)
         else:
-            number = hotfix_number(installer.update).lstrip("KBQ")
-            events = session.events("System", source="NtServicePack", ids=[_HOTFIX_INSTALLED], since=since)
-            events = [event for event in events if number in " ".join((*event.strings, event.text))]
+            events = read_hotfix_events(session, [hotfix_number(installer.update)], since)
         events = own_events(session, events)
     except CONNECTION_ERRORS:
         raise
@@ -81,3 +82,10 @@ def read_success_time(session: Session, installer: Installer, attempt: Attempt) 
         session.trace(f"the event log cannot be searched for the result: {error.message}")
         return None
     return max((event.time for event in events), default=None)
+
+
+def read_hotfix_events(session: Session, articles: Iterable[str], since: float) -> list[Event]:
+    """Return the events that report the installation of these hotfixes, also on other nodes. Raises HostError."""
+    numbers = [article.lstrip("KBQ") for article in articles]
+    events = session.events("System", source="NtServicePack", ids=[_HOTFIX_INSTALLED], since=since)
+    return [event for event in events if any(number in " ".join((*event.strings, event.text)) for number in numbers)]

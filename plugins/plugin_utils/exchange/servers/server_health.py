@@ -15,15 +15,19 @@ from functools import partial
 
 from ...cmdlets import values
 from ...cmdlets.shell import ExchangeShell
+from ...formats.cluster import ClusterFacts
+from ...formats.cluster_resources import needed_for_mail, resources_of, stores_of
 from ...formats.components import (
     ACTIVE,
     MAINTENANCE_REQUESTER,
 )
+from ...formats.health import VIRTUAL_SERVER, is_virtual_server
 from ...formats.state_files import SavedHealth
 from ...hosts.errors import HostError, Unreadable
 from ...hosts.session import Session
 from ...legacy_loader import legacy_for_host
 from ...updates.service_rules import ServerServices
+from ...updates.serving import is_without_mail
 from ...updates.store_rules import ListedStores
 from ...wording.names import ByName, is_among
 from ...wording.servers import short
@@ -110,7 +114,7 @@ class HealthCheck:
         elif legacy := legacy_for_host(self.session):
             read_log = partial(legacy.read_stores, self.session, self.baseline.get("at") or since)
             not_at_startup = self.baseline.get("not_at_startup", self.not_at_startup)
-            readers[DATABASES] = lambda: judge_stores(read_log(), self.stores, not_at_startup)
+            readers[DATABASES] = lambda: judge_stores(read_log(), self.stores, not_at_startup) | self._virtual_servers()
         return {aspect: self._read_or_none(aspect, readers[aspect]) for aspect in aspects if aspect in readers}
 
     def _read_or_none(self, aspect: str, read: Callable[[], Aspect]) -> Aspect | None:
@@ -129,6 +133,17 @@ class HealthCheck:
 
     def _services(self) -> Aspect:
         return service_health.mail_problems(self.baseline, self.read_services())
+
+    def _virtual_servers(self) -> Aspect:
+        """Return the virtual servers of the baseline. It has some only after a failure of a run's last check."""
+        names = list(filter(is_virtual_server, self.baseline.get("found", {}).get(DATABASES) or ()))
+        legacy = legacy_for_host(self.session)
+        if not (names and legacy):
+            return {}
+        cluster = legacy.read_cluster(self.session)
+        if cluster.service != "running":
+            raise Unreadable(f"the Cluster service is {cluster.service}")
+        return {name: why for name, why in judge_virtual_servers(cluster.to_dict()).items() if name in names}
 
     def _web(self) -> Aspect:
         pages = health_pages.check_pages(self.address, self.port)
@@ -186,6 +201,24 @@ def judge_stores(logged: Aspect, listed: ListedStores, not_at_startup: Collectio
         for name, why in logged.items()
         if not (why and name in gone)
     }
+
+
+def judge_virtual_servers(cluster: ClusterFacts) -> Aspect:
+    """Return each virtual server with the reason why it has no mail, which may be a store that is still starting."""
+    problems = {}
+    for name, group in cluster["groups"].items():
+        if not group.get("virtual_server"):
+            continue
+        resources = resources_of(cluster, name)
+        states = {key: resources[key]["state"] for key in sorted(needed_for_mail(resources))}
+        stopped_stores = [key for key in sorted(stores_of(resources)) if states[key] != "online"]
+        problem = ""
+        if stopped_stores or is_without_mail(name, cluster, None):
+            causes = [key for key in states if states[key] == "failed"] or stopped_stores
+            details = ", ".join(f"{key} is {states[key].replace('_', ' ')}" for key in causes)
+            problem = f"has no mail on {group['owner']} ({details or group['state']})"
+        problems[f"{VIRTUAL_SERVER}{name}"] = problem
+    return problems
 
 
 def failed_checks(reading: HealthReading) -> dict[str, Aspect]:

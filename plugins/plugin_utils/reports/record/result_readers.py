@@ -36,6 +36,7 @@ from ...formats.action_results import (
     ServerStateResult,
     details_of,
 )
+from ...formats.cluster import ClusterFacts
 from ...formats.dag import read_dag_facts
 from ...formats.health import RecheckResult
 from ...formats.host import DirectoryServer, Exchange, read_host_facts
@@ -248,6 +249,8 @@ def _read_health(record: Record, task: FinishedTask, result: HealthResult) -> No
         record.server_checked(task.server, result["look"])
         if task.status == "failed" and (cure := result["look"].get("web_cure")):
             record.invocation.web_cures[task.server] = cure
+        if "cluster" in result["look"]:
+            record.servers.mail.cluster_read(read_as(ClusterFacts, result["look"]["cluster"], "cluster"))
         if "since" in result["look"]:
             record.servers.mail.stores_read(task.server, result["look"]["since"].get("databases", ()))
 

@@ -10,7 +10,7 @@ cluster, so a store is followed from node to node. Numbers and insertion strings
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 
 from ....exchange.servers.server_health import DISMOUNTED_IN_LOG, FAILED_IN_LOG, Aspect
 from ....exchange.servers.service_startup import STORE
@@ -40,12 +40,22 @@ _GROUP_NAME = re.compile(r"/CN=(?P<server>[^/]{1,64})/CN=InformationStore/CN=(?P
 
 def read_stores(session: Session, update_began: float) -> Aspect:
     """Return ``store_problems`` for the time since a week before the update. Raises HostError."""
+    return current_problems(session, read_events(session, update_began))
+
+
+def read_events(session: Session, update_began: float) -> list[Event]:
+    """Return the events of the stores since a week before the update. Raises HostError."""
     since = update_began - _LOOKBACK_SECONDS
-    problems = store_problems(session.events("Application", source=_SOURCES, ids=_IDS, since=since, limit=_MAX_EVENTS))
+    return session.events("Application", source=_SOURCES, ids=_IDS, since=since, limit=_MAX_EVENTS)
+
+
+def current_problems(session: Session, events: Iterable[Event]) -> Aspect:
+    """Return ``store_problems`` without the stores that have stopped with their service. Raises HostError."""
+    problems = store_problems(events)
     if DISMOUNTED_IN_LOG in problems.values():
         service = session.services([STORE]).get(STORE)
         if service is None or service.state != "running":
-            # They have stopped with their service, and may run on another node now.
+            # They may run on another node now.
             return {name: problem for name, problem in problems.items() if problem != DISMOUNTED_IN_LOG}
     return problems
 
@@ -63,6 +73,13 @@ def store_problems(events: Iterable[Event]) -> Aspect:
             if not is_cleanup_after_failure:
                 problems[name] = _PROBLEMS[event.id]
     return problems
+
+
+def mounted_since(events: Sequence[Event], moment: float) -> set[str]:
+    """Return the stores that were mounted at a moment, or at any time after it. Pure."""
+    at_moment = store_problems(event for event in events if event.time <= moment)
+    later = store_problems(event for event in events if event.time > moment and event.id in (_STARTED, _MAINTAINED))
+    return {name for name, problem in (at_moment | later).items() if not problem}
 
 
 def _store_name(event: Event) -> str:

@@ -1,0 +1,154 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Stores and virtual servers up to Exchange 2003 that lose their mail outside of their own update."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from pathlib import Path
+
+import pytest
+
+from ansible_collections.mailops.exchange.tests.support.data.parity_table import Topology
+from ansible_collections.mailops.exchange.tests.support.faults.administrator import wait
+from ansible_collections.mailops.exchange.tests.support.playbooks.parity_stage import STORE, Stage, last_lines
+
+SINGLE = Topology("2003", "single")
+CLUSTER = Topology("2003", "cluster")
+CONTINUE = {"mailops_exchange_databases_failure": "continue"}
+UPDATES = ["exchange2003-sp2", "exchange2003-kb912442"]
+
+
+def during_setup(stage: Stage, number: int, act: Callable[[], object]) -> None:
+    stage.on("installer_started", lambda _: len(stage.installations) == number and stage.world.clock.after(20, act))
+
+
+def fail_store(stage: Stage, name: str = "ex1") -> None:
+    host = stage.hosts[name]
+    stage.fault(host, "mount Mailbox Store")
+    with stage.world.clock.lock:
+        stage.world.stores.mount(host, (stage.group if host.clustered else host).databases[0])
+
+
+def take_offline(stage: Stage, service: str = STORE) -> None:
+    with stage.world.clock.lock:
+        stage.group.cluster.offline_resource(next(it.name for it in stage.group.resources if it.service == service))
+
+
+def build_two_clusters(stage: Stage) -> None:
+    other = {"virtual_servers": {"EVS2": {"owner": "ex3", "preferred_owners": ["ex3"]}}}
+    nodes = {"ex3": {"cluster": "other"}, "ex4": {"cluster": "other"}}
+    stage.build(names=("ex1", "ex2", *nodes), clusters={"other": other}, hosts=nodes)
+
+
+def assert_failure_lasts_until_repair(stage: Stage, name: str) -> None:
+    for playbook in ("apply", "verify", "apply"):
+        run = stage.run(playbook)
+        assert run.record["problems"]
+        assert list(run.record["no_mail"]) == [name]
+
+    accepted = stage.run(extra=CONTINUE)
+    assert accepted.outcome == "done"
+    assert list(accepted.record["no_mail"]) == [name]
+
+    if stage.topology.is_cluster:
+        with stage.world.clock.lock:
+            stage.group.cluster.online_group("EVS1")
+        wait(stage.lab, 600)
+    stage.repair()
+    repaired = stage.run()
+    assert repaired.outcome == "done"
+    assert repaired.record["no_mail"] == {}
+
+
+@pytest.mark.parametrize("version", ["2000", "2003"])
+def test_a_store_that_fails_after_its_update_fails_the_run(tmp_path: Path, version: str) -> None:
+    with Stage(Topology(version, "single"), tmp_path) as stage:
+        stage.build()
+        during_setup(stage, 2, lambda: fail_store(stage))
+        assert_failure_lasts_until_repair(stage, "ex1")
+
+
+@pytest.mark.parametrize("version", ["5.5", "2000", "2003"])
+def test_a_finished_cluster_that_loses_its_mail_fails_the_run(tmp_path: Path, version: str) -> None:
+    with Stage(Topology(version, "cluster"), tmp_path) as stage:
+        build_two_clusters(stage)
+        during_setup(stage, 4, lambda: take_offline(stage))
+        assert_failure_lasts_until_repair(stage, "mail/EVS1")
+
+
+def test_a_failover_test_does_not_hide_an_offline_store(tmp_path: Path) -> None:
+    with Stage(CLUSTER, tmp_path) as stage:
+        stage.build(imitated=False)
+        during_setup(stage, 2, lambda: take_offline(stage))
+        run = stage.run()
+        assert run.status == 2
+        assert list(run.record["no_mail"]) == ["mail/EVS1"]
+        assert run.record["server_states"]["ex1"] == "stopped", "no rerun brings it online"
+
+
+@pytest.mark.parametrize("update", UPDATES)
+@pytest.mark.parametrize(("fails_after_pilot", "outcome"), [(True, "stopped"), (False, "done")])
+def test_the_store_of_a_pilot_counts_since_its_update(
+    tmp_path: Path, update: str, fails_after_pilot: bool, outcome: str
+) -> None:
+    with Stage(SINGLE, tmp_path) as stage:
+        stage.build({"service_pack": 1 + UPDATES.index(update)}, update=update)
+        if not fails_after_pilot:
+            fail_store(stage)
+        assert stage.run(limit=["ex1"]).outcome == "done"
+        fail_store(stage)
+        run = stage.run()
+        assert run.outcome == outcome
+        assert bool(run.record["no_mail"]) is fails_after_pilot
+        assert "Mailbox Store (EX1)" in last_lines(run)
+
+
+def test_a_cluster_that_an_earlier_run_has_finished_is_checked(tmp_path: Path) -> None:
+    with Stage(CLUSTER, tmp_path) as stage:
+        build_two_clusters(stage)
+        assert stage.run(limit=["ex1", "ex2"]).outcome == "done"
+        take_offline(stage)
+        wait(stage.lab, 180)
+        run = stage.run()
+        assert run.outcome == "stopped"
+        assert list(run.record["no_mail"]) == ["mail/EVS1"]
+
+
+def test_a_server_that_the_change_has_not_updated_fails_nothing(tmp_path: Path) -> None:
+    with Stage(SINGLE, tmp_path) as stage:
+        stage.build(hosts={"ex1": {"service_pack": 2}})
+        during_setup(stage, 1, lambda: fail_store(stage))
+        assert stage.run().outcome == "done"
+
+
+def test_a_dismount_gets_a_follow_up_task(tmp_path: Path) -> None:
+    with Stage(SINGLE, tmp_path) as stage:
+        stage.build()
+        host = stage.hosts["ex1"]
+        during_setup(stage, 2, lambda: stage.world.stores.dismount(host, host.databases[0]))
+        run = stage.run()
+        assert run.outcome == "done"
+        assert any("Mailbox Store (EX1)" in task for task in run.record["due"])
+
+
+def test_a_store_that_a_move_has_healed_fails_nothing_although_one_log_lacks_that(tmp_path: Path) -> None:
+    with Stage(CLUSTER, tmp_path) as stage:
+        stage.build()
+        stage.group.cluster.copies_events = False
+        during_setup(stage, 2, lambda: fail_store(stage, "ex2"))
+        run = stage.run()
+        assert run.outcome == "done"
+        assert run.record["no_mail"] == {}
+
+
+def test_an_offline_backup_from_after_run_on_fails_nothing(tmp_path: Path) -> None:
+    hook = tmp_path / "backup.yml"
+    hook.write_text("""- ansible.builtin.raw: cluster res "Exchange Information Store (EVS1)" /offline /wait""")
+    with Stage(CLUSTER, tmp_path) as stage:
+        stage.build(imitated=False)
+        assert stage.run(extra={"mailops_exchange_hooks": {"after_run": str(hook)}}).status == 0
+        assert stage.unserved() == ["EVS1"]
+        assert stage.run("verify").status == 0
+        assert stage.run(check=True).status == 0
