@@ -10,41 +10,71 @@ have fallen back to a node that cannot run it, so its owner proves nothing unles
 
 from __future__ import annotations
 
-from collections.abc import Iterable
-from dataclasses import dataclass
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, field, replace
 
 from ..formats.cluster import GroupStatus
-from ..formats.cluster_resources import has_mail, resources_of, serves_users
-from ..formats.host import HostFacts
+from ..formats.cluster_resources import serves_users
+from ..formats.host import DirectoryServer, HostFacts
 from ..formats.states import LEVEL_STEPS
-from ..rolling.data_format import Step
-from ..updates.procedures import PROCEDURES
-from ..wording.failed_groups import advise_doing_without, advise_move, advise_online
+from ..rolling.data_format import Plan, Step
+from ..updates.node_advice import advise_failed_servers
+from ..updates.procedures import procedure_of
+from ..updates.usable_nodes import (
+    ClusterView,
+    Obstacle,
+    Version,
+    VirtualServer,
+    as_upgraded,
+    nodes_with,
+    running_servers,
+    shared_nodes,
+    usable_nodes,
+)
+from ..wording.failed_groups import advise_doing_without, advise_online
 from ..wording.servers import Server, short
 from .data_format import EstateStatus, RecordedStep, UsableNodes
 
+_UNLIKE_ANY = -1
+"""A service pack that no node has: that of one whose Setup still runs, or of an owner that was not read."""
+
 
 @dataclass
-class _VirtualServer:
+class _Group:
     owner: str
     nodes: set[str]
     """Its possible owners without any update."""
     removed: set[str]
     """Those of them that a run has removed."""
     state: str
+    """``online`` as long as its store runs."""
+    network_name: str
+
+
+@dataclass
+class _Cluster:
     product: str
+    nodes: set[str]
+    groups: dict[str, _Group] = field(default_factory=dict)
+    """Its virtual servers."""
 
 
 class HalfUpdatedClusters:
     """Follows readings and steps, because a stop in the user's own tasks is followed by no reading."""
 
     def __init__(self) -> None:
-        self._virtual_servers: dict[str, _VirtualServer] = {}
+        self._clusters: dict[str, _Cluster] = {}
         self._node_of_host: dict[str, str] = {}
-        self._service_packs: dict[str, int | None] = {}
-        """Node -> its service pack, or None while it gets another one."""
-        self._upgraded_to: dict[str, int | None] = {}
-        """Virtual server -> the service pack that a step has found. An earlier reading of the directory may lag."""
+        self._service_packs: dict[str, int] = {}
+        self._lacks: dict[str, frozenset[str]] = {}
+        """With ``_service_packs``: the version of each node."""
+        self._down: set[str] = set()
+        self._shared: set[str] = set()
+        self._server_versions: dict[str, Version] = {}
+        """CLUSTER/GROUP -> its version by the plan, or by a later step."""
+        self._unproven_upgrades: set[str] = set()
+        """The virtual servers whose upgrade has failed, but may have taken effect."""
+        self._directory: Mapping[str, DirectoryServer] = {}
 
     def server_read(self, host: str, facts: HostFacts) -> None:
         """Record the service pack of a node, and its cluster."""
@@ -58,103 +88,193 @@ class HalfUpdatedClusters:
             self._service_packs[node] = exchange["service_pack"]
 
         cluster = facts["cluster"]
-        if not cluster:
+        if not cluster or not cluster["name"]:
             return
+        known = self._clusters[cluster["name"]] = _Cluster(str(exchange["product"]), _nodes(cluster["nodes"]))
+        self._down -= known.nodes
+        self._down |= _nodes(name for name, row in cluster["nodes"].items() if row["state"] != "up")
 
         original_owners = facts["note"]["possible_owners"] if facts["note"] else {}
+        running = running_servers(cluster)
         for name, group in cluster["groups"].items():
             if not group.get("virtual_server"):
                 continue
             removed: set[str] = set()
             if group["hold"]:
                 removed = _nodes(original_owners.get(name, ())) - _nodes(group["hold"]["possible_owners"])
-            nodes = _nodes(group["possible_owners"]) | removed
-            state = "online" if has_mail(resources_of(cluster, name)) else group["state"]
-            self._virtual_servers[f"{cluster['name']}/{name}"] = _VirtualServer(
-                short(group["owner"]), nodes, removed, state, str(exchange["product"])
+            known.groups[name] = _Group(
+                owner=short(group["owner"]),
+                nodes=_nodes(group["possible_owners"]) | removed,
+                removed=removed,
+                state="online" if name in running else group["state"],
+                network_name=(group["network_name"] or "").upper(),
             )
+        first_owners = facts["note"]["owners"] if facts["note"] else running
+        self._shared |= shared_nodes(short(owner) for name, owner in first_owners.items() if name in known.groups)
+
+    def directory_read(self, servers: Mapping[str, DirectoryServer]) -> None:
+        """Record the versions of the virtual servers, for a run that gets no plan."""
+        self._directory = servers
+
+    def plan_made(self, plan: Plan) -> None:
+        """Record the versions with which a plan begins, and the nodes that it shares."""
+        # The first turn of each cluster comes last, so that its forecast stays.
+        for turn in sorted(plan["turns"].values(), key=lambda turn: turn["wave"], reverse=True):
+            forecast = turn.get("forecast")
+            if not forecast:
+                continue
+            self._shared |= _nodes(forecast["shared"])
+            for node, version in forecast["nodes"].items():
+                self._lacks[short(node)] = frozenset(version["lacks"])
+            for name, version in forecast["virtual_servers"].items():
+                self._server_versions[f"{turn['cluster']}/{name}"] = Version.of(version)
 
     def step_taken(self, step: RecordedStep) -> None:
-        """Record an installation, a move, or a change of possible owners."""
+        """Record an installation, a stop or start of a node, a move, an upgrade, or a change of possible owners."""
         node = self._node_of_host.get(step["host"])
+        name = f"{step['cluster']}/{step['object']}"
         after = step.get("after") or {}
+        if step["step"] == "upgrade_virtual_server" and step["status"] != "ok":
+            self._unproven_upgrades.add(name)
         if node is None or step["status"] != "ok":
             return
-        if step["step"] in LEVEL_STEPS and "service_pack" in after:
+
+        if step["step"] in LEVEL_STEPS and after.get("service_pack") is not None:
             self._service_packs[node] = after["service_pack"]
-        name = f"{step['cluster']}/{step['object']}"
-        virtual_server = self._virtual_servers.get(name)
-        if virtual_server and after.get("version"):
-            self._upgraded_to[name] = after["version"]["service_pack"]
-        if virtual_server and after.get("state"):
-            virtual_server.state = after["state"]
-        if virtual_server and after.get("owner"):
-            virtual_server.owner = short(after["owner"])
-        if virtual_server and step["step"] in ("limit_owners", "restore_owners") and "possible_owners" in after:
-            virtual_server.removed = virtual_server.nodes - _nodes(after["possible_owners"])
+        if step["step"] == "install_update":
+            self._lacks[node] = self._lacks.get(node, frozenset()) - {step["object"]}
+        elif step["step"] == "verify_host":
+            self._lacks[node] = frozenset()
+        elif step["step"] == "stop_cluster_service":
+            self._down.add(node)
+        elif step["step"] == "start_cluster_service":
+            self._down.discard(node)
+
+        cluster = self._clusters.get(step["cluster"] or "")
+        group = cluster.groups.get(step["object"]) if cluster else None
+        if group is None:
+            return
+        group.state = after.get("state") or group.state
+        group.owner = short(after.get("owner") or group.owner)
+        owner_version = self._node_version(group.owner)
+        if owner_version and after.get("state") == "online":
+            self._server_versions[name] = owner_version
+        if step["step"] == "upgrade_virtual_server" and after.get("version"):
+            self._server_versions[name] = Version(after["version"]["service_pack"])
+        if step["step"] in ("limit_owners", "restore_owners") and "possible_owners" in after:
+            group.removed = group.nodes - _nodes(after["possible_owners"])
 
     def cut_off_while_installing(self, host: str, planned: Iterable[Step]) -> None:
         """Record that the run ends while an installer continues on a host."""
         node = self._node_of_host.get(host, "")
-        current = self._service_packs.get(node)
-        installations = (step for step in planned if (step["host"], step["step"]) == (host, "install_update"))
-        if current is not None and any((step["after"].get("service_pack") or 0) > current for step in installations):
-            self._service_packs[node] = None
+        installations = [step for step in planned if (step["host"], step["step"]) == (host, "install_update")]
+        coming = max((step["after"].get("service_pack") or 0 for step in installations), default=0)
+        if node in self._service_packs and coming > self._service_packs[node]:
+            self._service_packs[node] = _UNLIKE_ANY
 
     def to_dict(self, status: EstateStatus | None) -> dict[str, UsableNodes]:
         """Return the key ``half_updated`` of a record. ``status`` shows where a rescue has moved a virtual server."""
-        groups = status["virtual_servers"] if status else {}
-        last_owners = {name: short(group["owner"]) for name, group in groups.items() if group["owner"]}
         found: dict[str, UsableNodes] = {}
-        for name, virtual_server in sorted(self._virtual_servers.items()):
-            owner = last_owners.get(name, virtual_server.owner)
-            different = virtual_server.nodes & self._nodes_unlike(owner)
-            state = groups[name]["state"] if name in last_owners else virtual_server.state
-            has_users = name in last_owners and serves_users(groups[name])
-            if state == "failed" and different and not has_users:
-                found[name] = self._nodes_for_failed(name)
-            elif excluded := (virtual_server.removed | different) - {owner}:
-                found[name] = {"nodes": sorted({owner, *virtual_server.nodes} - excluded), "excluded": sorted(excluded)}
+        for cluster_name in sorted(self._clusters):
+            view, groups = self._at_end(cluster_name, status)
+            restricted = [name for name, group in groups.items() if self._is_restricted(group)]
+            for name, group in sorted(groups.items()) if restricted else ():
+                usable = _usable(view, self._virtual_server(cluster_name, name, group), group)
+                has_lost_failover = len(usable["nodes"]) == 1 and bool(usable["excluded"])
+                if name in restricted or has_lost_failover:
+                    found[f"{cluster_name}/{name}"] = usable
         return found
 
     def remedies_for_failed(self, status: EstateStatus | None) -> list[str]:
         """Return what to do about each virtual server that a run leaves failed, and for which a rerun is refused."""
-        groups = status["virtual_servers"] if status else {}
-        return [self._remedy(name, group) for name, group in groups.items() if group["state"] == "failed"]
+        advice: dict[str, str] = {}
+        for cluster_name in self._clusters:
+            view, groups = self._at_end(cluster_name, status)
+            failed = [
+                self._virtual_server(cluster_name, name, group)
+                for name, group in groups.items()
+                if group.state == "failed"
+            ]
+            advice |= {f"{cluster_name}/{name}": text for name, text in advise_failed_servers(view, failed).items()}
 
-    def _remedy(self, name: str, status: GroupStatus) -> str:
-        group = name.partition("/")[2]
-        owner = short(status["owner"] or "")
-        sentences = [f"No update continues while {name} is failed, so first fix the cause."]
-        may_await_upgrade = False
-        if name in self._virtual_servers and not serves_users(status):
-            virtual_server = self._virtual_servers[name]
-            different = virtual_server.nodes & self._nodes_unlike(owner)
-            own_pack = self._service_packs.get(owner) or 0
-            newer = sorted(node for node in different if (self._service_packs[node] or 0) > own_pack)
-            is_upgraded = name in self._upgraded_to
-            if newer:
-                sentences.append(advise_move(group, newer[0], is_upgraded=is_upgraded))
-            elif different and not is_upgraded:
-                may_await_upgrade = PROCEDURES[virtual_server.product].upgrade == "menu"
+        statuses = status["virtual_servers"] if status else {}
+        return [_remedy(name, row, advice.get(name)) for name, row in statuses.items() if row["state"] == "failed"]
 
-        sentences.append(advise_online(group, may_await_upgrade=may_await_upgrade))
-        if status.get("dispensable") == status.get("failed"):
-            sentences.append(advise_doing_without(status.get("dispensable", [])))
-        return " ".join(filter(None, sentences))
+    def _at_end(self, cluster_name: str, status: EstateStatus | None) -> tuple[ClusterView, dict[str, _Group]]:
+        """Return a cluster and its virtual servers, by the last status if there is one."""
+        cluster = self._clusters[cluster_name]
+        groups = dict(cluster.groups)
+        up = cluster.nodes - self._down
+        for name, group in cluster.groups.items():
+            last = status["virtual_servers"].get(f"{cluster_name}/{name}") if status else None
+            if last and last["owner"]:
+                state = "online" if serves_users(last) else last["state"]
+                groups[name] = replace(group, owner=short(last["owner"]), state=state)
+        for host, server in status["servers"].items() if status else ():
+            node = self._node_of_host.get(host, "")
+            if server["cluster_service"] == "running":
+                up.add(node)
+            elif node not in (group.owner for group in groups.values()):
+                up.discard(node)
 
-    def _nodes_for_failed(self, name: str) -> UsableNodes:
-        """Return the nodes with the service pack of a virtual server. Name none if that is unsure."""
-        nodes = self._virtual_servers[name].nodes
-        service_pack = self._upgraded_to.get(name)
-        usable = {node for node in nodes if service_pack and self._service_packs.get(node) == service_pack}
-        return {"nodes": sorted(usable), "excluded": sorted(nodes - usable) if usable else []}
+        view = ClusterView(
+            product=cluster.product,
+            versions={node: self._node_version(node) for node in cluster.nodes},
+            up=up,
+            running={name: group.owner for name, group in groups.items() if group.state == "online"},
+            shared=self._shared,
+        )
+        return view, groups
 
-    def _nodes_unlike(self, owner: str) -> set[str]:
-        """Return the nodes that are known to have another service pack than this one."""
-        if owner not in self._service_packs:
-            return set()
-        return {node for node, pack in self._service_packs.items() if pack != self._service_packs[owner]}
+    def _node_version(self, node: str) -> Version | None:
+        if node not in self._service_packs:
+            return None
+        return Version(self._service_packs[node], self._lacks.get(node, frozenset()))
+
+    def _is_restricted(self, group: _Group) -> bool:
+        """Return whether a run has removed one of its nodes, or one has another service pack or an older store."""
+        if group.removed - {group.owner}:
+            return True
+        own = self._node_version(group.owner)
+        others = filter(None, map(self._node_version, group.nodes))
+        return own is not None and any(other.service_pack != own.service_pack or other < own for other in others)
+
+    def _virtual_server(self, cluster_name: str, name: str, group: _Group) -> VirtualServer:
+        """Return a virtual server with its last known version. Unless it has failed, that is the one of its node."""
+        owner_version = self._node_version(group.owner) or Version(_UNLIKE_ANY)
+        server = VirtualServer(name, group.owner, group.nodes - group.removed, owner_version)
+        if group.state != "failed":
+            return server
+
+        key = f"{cluster_name}/{name}"
+        if key in self._server_versions:
+            upgrades_itself = procedure_of(self._clusters[cluster_name].product).upgrades_databases
+            may_be_newer = upgrades_itself or key in self._unproven_upgrades
+            return replace(server, version=self._server_versions[key], may_be_newer=may_be_newer)
+        # The directory may lag.
+        entry = self._directory.get(group.network_name)
+        oldest = min(filter(None, map(self._node_version, server.possible_owners)), default=owner_version)
+        return replace(server, version=Version(entry["service_pack"] or 0) if entry else oldest, may_be_newer=True)
+
+
+def _usable(view: ClusterView, server: VirtualServer, group: _Group) -> UsableNodes:
+    """Return the nodes for a virtual server. Name none for a failed one whose version is unsure."""
+    nodes = {*usable_nodes(view, server), *nodes_with(Obstacle.UNKNOWN_VERSION, view, server)}
+    if not nodes and group.state != "failed":
+        nodes = {group.owner}
+    if not nodes or (server.may_be_newer and as_upgraded(view, server) != server):
+        return {"nodes": [], "excluded": []}
+    return {"nodes": sorted(nodes), "excluded": sorted(group.nodes - nodes)}
+
+
+def _remedy(name: str, status: GroupStatus, advice: str | None) -> str:
+    sentences = [
+        f"No update continues while {name} is failed, so first fix the cause.",
+        advice or advise_online(name.partition("/")[2]),
+    ]
+    if status.get("dispensable") == status.get("failed"):
+        sentences.append(advise_doing_without(status.get("dispensable", [])))
+    return " ".join(filter(None, sentences))
 
 
 def _nodes(names: Iterable[str]) -> set[str]:

@@ -153,6 +153,7 @@ class ServerStates:
     def directory_read(self, servers: Mapping[str, DirectoryServer]) -> None:
         """Record the servers of Active Directory, which a run reads right after the servers themselves."""
         self.mail.directory_read(servers)
+        self.clusters.directory_read(servers)
         for host, facts in list(self._awaiting_role.items()):
             if entry := servers.get(str(facts["exchange"]["computer_name"])):
                 self.server_read(host, {**facts, "front_end": entry["front_end"]})

@@ -10,6 +10,7 @@ from typing import Any, NotRequired, TypedDict
 
 from ..formats.articles import Article
 from ..formats.clients import PlannedClients
+from ..formats.forecast import Forecast
 from ..formats.incoming import read_as
 from ..formats.states import GroupState, StepName, StepPhase
 from ..formats.update import FinalLevel, LevelState, PlannedUpdate
@@ -73,6 +74,10 @@ class StepDetails(CommonStepDetails, total=False):
     """True if a move or bring_online upgrades the virtual server or its databases, which may take hours."""
     version: dict[str, int | None]
     """With ``upgrades``: the new version of the virtual server."""
+    forecast: Forecast
+    """Of a step that a failover can overtake, and of the rescue of a virtual server."""
+    only_if_failed: bool
+    """True if the rescue leaves a virtual server alone unless it has failed."""
     update: str | None
     """Key of the update that the step belongs to. A restart_host without it was left by an earlier run, or is one that
     Windows waits for."""
@@ -134,6 +139,10 @@ class Turn(TypedDict):
     """The steps that follow those of the virtual servers."""
     left: list[GroupLeft]
     """The groups that stay on its node during the update."""
+    forecast: NotRequired[Forecast]
+    """Clusters of Exchange 2000 and 2003: the cluster before the turn, for the rescue."""
+    neighbours: NotRequired[list[VirtualServerSteps]]
+    """With ``forecast``: the cluster's other virtual servers. They have no steps."""
     leads_to: NotRequired[dict[str, dict[str, str]]]
     """Of a canary: the groups of its cluster after the turn."""
     goes_on: NotRequired[bool]
@@ -176,6 +185,8 @@ class Failback(TypedDict):
     """The host that carries them out: that of the last turn."""
     retries_agents_of: NotRequired[list[str]]
     """As in a turn."""
+    forecast: NotRequired[Forecast]
+    """As in a turn, if it moves a virtual server."""
     outside: NotRequired[list[str]]
     """Members of the DAG that are not in the run. Missing if there are none."""
 

@@ -15,12 +15,9 @@ def name_failures(resources: Sequence[str]) -> str:
     return f" (failed: {', '.join(resources)})" if resources else ""
 
 
-def advise_move(group: str, node: str, *, is_upgraded: bool) -> str:
-    """Return how to move a virtual server to an updated node. ``is_upgraded``: it is known to need one."""
-    move = f"move it there first (cluster group {windows_name(group)} /moveto:{windows_name(node)})."
-    if is_upgraded:
-        return f"It is upgraded, and needs an updated node: {move}"
-    return f"If it has ever started on an updated node, it needs such a node: {move}"
+def move_command(group: str, node: str) -> str:
+    """Return the command that moves a group."""
+    return f"cluster group {windows_name(group)} /moveto:{windows_name(node)}"
 
 
 def advise_online(group: str, *, may_await_upgrade: bool = False) -> str:

@@ -5,6 +5,12 @@
 # The option `step` only labels a task in the change record. exchange_roll_put_back holds the label's common fields.
 
 - name: Restore the services and groups that this server's update has stopped
+  vars:
+    # The forecast has the versions of the other nodes. It assumes that all earlier servers were updated.
+    cluster_node_has_forecast: >-
+      {{ exchange_roll_turn.forecast is defined and exchange_roll_state.status not in ['skipped', 'postponed'] }}
+    cluster_node_virtual_servers: >-
+      {{ exchange_roll_turn.virtual_servers + (exchange_roll_turn.neighbours if cluster_node_has_forecast else []) }}
   block:
     - name: Start the antivirus and backup agents again
       ansible.builtin.import_role:
@@ -32,12 +38,15 @@
         timeout: "{{ cluster_node_online_timeout }}"
         step: >-
           {{ exchange_roll_put_back
-             | combine({'step': 'bring_online', 'object': item.group, 'nodes': cluster_node_updated_nodes}) }}
+             | combine(
+                 {'step': 'bring_online', 'object': item.group, 'nodes': cluster_node_updated_nodes},
+                 {'forecast': exchange_roll_turn.forecast, 'only_if_failed': item.steps | length == 0}
+                 if cluster_node_has_forecast else {}) }}
       vars: &cluster_node_serving_vars
         # An upgraded virtual server may run only on updated nodes. Its planned step limit_owners lists those nodes.
         cluster_node_updated_nodes: >-
           {{ item.steps | selectattr('step', 'eq', 'limit_owners') | map(attribute='nodes') | flatten }}
-      loop: "{{ exchange_roll_turn.virtual_servers }}"
+      loop: "{{ cluster_node_virtual_servers }}"
       loop_control:
         label: "{{ item.group }}"
 
@@ -58,7 +67,7 @@
     - name: Bring the virtual servers back online from another node
       mailops.exchange.virtual_server: *cluster_node_serving
       vars: *cluster_node_serving_vars
-      loop: "{{ exchange_roll_turn.virtual_servers if exchange_roll_cluster_peers | length > 0 else [] }}"
+      loop: "{{ cluster_node_virtual_servers if exchange_roll_cluster_peers | length > 0 else [] }}"
       loop_control:
         label: "{{ item.group }}"
       delegate_to: "{{ exchange_roll_cluster_peers | first }}"

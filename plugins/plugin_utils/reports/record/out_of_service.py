@@ -82,9 +82,10 @@ def _describe_usable_nodes(name: str, usable: UsableNodes) -> str:
             f"HALF UPDATED: {name} has failed, and its nodes have different service packs. Bring it online only on a"
             " node with its own. If it has ever started on an updated node, that may be the new one."
         )
+    no_failover = " No failover is left." if len(usable["nodes"]) == 1 else ""
     return (
         f"HALF UPDATED: {name} has no safe failover to {' or '.join(usable['excluded'])}, and must not be moved there."
-        f" Keep it on {' or '.join(usable['nodes'])} until a run finishes the update of its cluster."
+        f" Keep it on {' or '.join(usable['nodes'])} until a run finishes the update of its cluster.{no_failover}"
     )
 
 

@@ -234,6 +234,7 @@ class Record:
         if self._found_without_mail is None:
             self._found_without_mail = set(self.servers.to_dict()["no_mail"])
         self._plan = read_plan(scrub(dict(plan)), "plan")
+        self.servers.clusters.plan_made(self._plan)
         self._plan_text = scrub(text)
         self._plan_in_short = {key: self._plan[key] for key in PLAN_KEYS if key in plan}
         self._planned_updates = sorted({*self._planned_updates, *planned_hosts_by_update(self._plan)})

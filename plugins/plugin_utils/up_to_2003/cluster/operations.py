@@ -8,12 +8,13 @@ Each one runs cluster.exe by ``run_and_wait``, which then calls the operation's 
 says ``done``. The events of a result say when a virtual server went offline, moved and came online. If an operation
 fails, the details of the error contain the events up to then.
 
-``caller.refuse`` raises its error, unless a user's task in check mode may assume the ``Expected`` state.
+``caller.refuse`` raises its error, unless a user's task in check mode may assume the ``Expected`` state. An
+operation's ``check`` gets the last reading before the first change, and may refuse, too.
 """
 
 from __future__ import annotations
 
-from collections.abc import Hashable, Iterator, Sequence
+from collections.abc import Callable, Hashable, Iterator, Sequence
 from contextlib import contextmanager
 from functools import partial
 
@@ -50,18 +51,22 @@ __all__ = [
 ]
 
 
-def move_group(session: Session, group: str, node: str, timeout: float) -> Change:
+def move_group(
+    session: Session, group: str, node: str, timeout: float, check: Callable[[ClusterState], None] | None = None
+) -> Change:
     """Move a group to a node, and wait until its state there is as before or online, and not failed.
 
     Raises Refused if the node is not up or may not own the group, and ``CommandFailed`` if the group stays failed on
     the target or returns to its previous node. ``timeout``: seconds.
     """
     started = session.clock.now()
-    state, name, initial = _read_settled_group(session, group, timeout)
+    state, name, initial = read_settled_group(session, group, timeout)
     target = state.find_node(node)
     before: ObservedState = {"owner": initial.owner, "state": initial.state}
     if target is None:
         raise Refused(f"the cluster has no node {node}", remedy=f"Its nodes are {', '.join(state.nodes)}.")
+    if check:
+        check(state)
     if initial.owner == target:
         return {"changed": False, "before": before, "after": before, "events": []}
     if state.nodes[target].state != "up":
@@ -151,7 +156,11 @@ def move_group(session: Session, group: str, node: str, timeout: float) -> Chang
 
 
 def take_offline(
-    session: Session, group: str, keep_types: Sequence[str] = STAY_ONLINE_TYPES, timeout: float = 600
+    session: Session,
+    group: str,
+    keep_types: Sequence[str] = STAY_ONLINE_TYPES,
+    timeout: float = 600,
+    check: Callable[[ClusterState], None] | None = None,
 ) -> Change:
     """Take the resources of a group offline, dependent ones first. ``keep_types``: see ``staying_online``.
 
@@ -160,7 +169,7 @@ def take_offline(
     before it can bring the group online again. ``timeout``: seconds for all resources together.
     """
     started = session.clock.now()
-    state, name, initial = _read_settled_group(session, group, timeout)
+    state, name, initial = read_settled_group(session, group, timeout)
     kept = staying_online(state.to_dict(), name, keep_types)
     if initial.quorum and not (initial.virtual_server and state.quorum_resource in kept):
         remedy = "Specify the group of a virtual server."
@@ -173,6 +182,8 @@ def take_offline(
             f"the resources of {name} are not taken offline: cluster.exe shows states in an unknown language",
             remedy=_ADD_LANGUAGE,
         )
+    if check:
+        check(state)
     before = _describe_group(state, name)
     already_offline = [resource for resource in targets if state.resources[resource].state == "offline"]
     taken_offline: list[str] = []
@@ -245,7 +256,7 @@ def bring_online(session: Session, group: str, timeout: float, leave_offline: Se
     A state with an unknown word is no obstacle: it may mean "offline", and only the word for "online" is needed.
     """
     started = session.clock.now()
-    state, name, initial = _read_settled_group(session, group, timeout, despite_unknown=True)
+    state, name, initial = read_settled_group(session, group, timeout, despite_unknown=True)
     to_leave_offline = {resource.lower() for resource in leave_offline}
     wanted = [
         resource for resource in reversed(_dependents_first(state, name)) if resource.lower() not in to_leave_offline
@@ -422,7 +433,7 @@ def _slow_start_hint(state: ClusterState, group: str, members: Sequence[str] | N
     return f"{group} is still coming online: {_STORE_UPGRADE_HINT}" if has_store else ""
 
 
-def _read_settled_group(
+def read_settled_group(
     session: Session, group: str, timeout: float, *, despite_unknown: bool = False
 ) -> tuple[ClusterState, str, Group]:
     """Return the state of the cluster, and the group in it, when no state in the group is transient any more.

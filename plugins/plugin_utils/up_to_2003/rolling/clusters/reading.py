@@ -19,13 +19,16 @@ from ....formats.cluster_resources import Resources, dispensable_failures, faile
 from ....formats.host import DirectoryServer
 from ....formats.incoming import read_as
 from ....formats.state_files import SavedOwners
+from ....rolling.forecast import server_of, view_of
 from ....rolling.model import MIXED, OFFLINE, ONLINE, PARKED, Cluster, Group, Host, PlannedState
 from ....rolling.planners import planner_of
+from ....updates.node_advice import advise_failed_servers
 from ....updates.problems import Problems
 from ....updates.procedures import PROCEDURES
 from ....updates.updates import Target, Updates
+from ....updates.usable_nodes import running_servers
 from ....wording.commands import windows_name
-from ....wording.failed_groups import advise_doing_without, advise_move, advise_online, name_failures
+from ....wording.failed_groups import advise_doing_without, advise_online, name_failures
 from ...cluster.staying_online import needed_by_attendant
 
 STORE_TYPE = "Microsoft Exchange Information Store"
@@ -80,8 +83,6 @@ def cluster_from_facts(
         if group.virtual_server and read_for_product:
             owner = hosts.get(nodes.get(group.owner, ""))
             groups[group_name] = read_for_product(f"{name}/{group_name}", group, owner, updates, problems)
-            if group.state == "failed":
-                _refuse_failed(name, group, resources_of(view, group_name), nodes, hosts, problems)
             continue
 
         if group.virtual_server:
@@ -97,8 +98,6 @@ def cluster_from_facts(
                 group = replace(group, upgraded=True, version_known=True, upgrade_unproven=True, **version)
             _check_has_attendant(name, group, target, problems)
 
-        if group.state == "failed":
-            _refuse_failed(name, group, resources_of(view, group_name), nodes, hosts, problems)
         _check_state(name, group, state_file is not None, nodes, hosts, problems)
         groups[group_name] = group
 
@@ -116,8 +115,7 @@ def cluster_from_facts(
         if group.owner not in view["nodes"]:
             problems.add(f"{name}/{group.name}", f"Its owner {group.owner} is not a node.", "Check the cluster.")
     knows_all_owners = all(group.owner in nodes for group in groups.values())
-    if len(nodes) < len(view["nodes"]) or not knows_all_owners or not has_virtual_server:
-        return None
+    is_complete = len(nodes) == len(view["nodes"]) and knows_all_owners and has_virtual_server
 
     first_owners = {group.name: group.owner for group in groups.values()}
     saved_owners = state_file["owners"].items() if state_file else ()
@@ -125,7 +123,7 @@ def cluster_from_facts(
         {group_name: spelling.get(node.upper(), node) for group_name, node in saved_owners if group_name in groups}
     )
     owners = [first_owners[group.name] for group in groups.values() if group.virtual_server]
-    return Cluster(
+    cluster = Cluster(
         name=name,
         hosts=nodes,
         up=up,
@@ -134,6 +132,13 @@ def cluster_from_facts(
         has_saved_owners=state_file is not None,
         one_virtual_server_per_node=len(nodes) > 2 and len(set(owners)) == len(owners),
     )
+
+    failed = [group for group in groups.values() if group.state == "failed"]
+    advice = _advise_failed(cluster, view, hosts, updates) if failed and is_complete else {}
+    for group in failed:
+        way_online = advice.get(group.name) or advise_online(group.name)
+        _refuse_failed(name, group, resources_of(view, group.name), product, way_online, problems)
+    return cluster if is_complete else None
 
 
 def _upgrades_itself(product: str) -> bool:
@@ -458,31 +463,24 @@ def _check_state(
 
 
 def _refuse_failed(
-    cluster: str,
-    group: Group,
-    resources: Resources,
-    nodes: Mapping[str, str],
-    hosts: Mapping[str, Host],
-    problems: Problems,
+    cluster: str, group: Group, resources: Resources, product: str, way_online: str, problems: Problems
 ) -> None:
     """Refuse a failed group. The versions are only suspected if something has failed that mail needs."""
-    upgrades_itself = any(_upgrades_itself(hosts[host].product) for host in nodes.values())
     failed = failed_resources(resources)
     dispensable = dispensable_failures(resources, failed)
     check_logs = f"Check the Application and System logs of {group.owner}"
     if dispensable and dispensable == failed:
-        remedies = [f"{check_logs}.", advise_online(group.name), advise_doing_without(dispensable)]
-    elif any(PROCEDURES[hosts[host].product].upgrade == "none" for host in nodes.values()):
+        remedies = [f"{check_logs}.", way_online, advise_doing_without(dispensable)]
+    elif PROCEDURES[product].upgrade == "none":
         # A group of Exchange 5.5 has no version of its own, but its databases have.
         store_events = "" if failed and stores_of(resources).isdisjoint(failed) else _NEWER_DATABASES
-        remedies = [f"{check_logs}{store_events}.", advise_online(group.name)]
+        remedies = [f"{check_logs}{store_events}.", way_online]
     else:
-        upgrade_events = "; 2146 and 2065: its upgrade failed" if upgrades_itself else ""
+        upgrade_events = "; 2146 and 2065: its upgrade failed" if _upgrades_itself(product) else ""
         remedies = [
             f"{check_logs} (event 1025 of MSExchangeCluster: the version of the virtual server does not match the"
             f" node's{upgrade_events}).",
-            _advise_move(group, nodes, hosts),
-            advise_online(group.name, may_await_upgrade=not upgrades_itself),
+            way_online,
         ]
 
     problems.add(
@@ -493,16 +491,14 @@ def _refuse_failed(
     )
 
 
-def _advise_move(group: Group, nodes: Mapping[str, str], hosts: Mapping[str, Host]) -> str:
-    """Return a sentence for a failed virtual server that may have fallen back to a node that is too old, or nothing."""
-    updated = [node for node in sorted(nodes) if not hosts[nodes[node]].lacks_virtual_server_update]
-    targets = [node for node in updated if node in group.possible_owners]
-    if not group.virtual_server or group.owner in updated or not targets:
-        return ""
-    # The directory may not show the upgrade yet.
-    if group.upgraded or _upgrades_itself(hosts[nodes[targets[0]]].product):
-        return advise_move(group.name, targets[0], is_upgraded=group.upgraded)
-    return ""
+def _advise_failed(
+    cluster: Cluster, facts: ClusterFacts, hosts: Mapping[str, Host], updates: Updates
+) -> dict[str, str]:
+    """Return how to bring each failed virtual server online. Only the facts show whether its store still runs."""
+    running = {name: cluster.groups[name].owner for name in running_servers(facts)}
+    view = replace(view_of(cluster, hosts, updates), running=running)
+    failed = [server_of(group, view, updates) for group in cluster.virtual_servers if group.state == "failed"]
+    return advise_failed_servers(view, failed)
 
 
 def _check_coordinator(name: str, view: ClusterFacts, problems: Problems) -> None:

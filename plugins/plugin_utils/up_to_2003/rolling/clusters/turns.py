@@ -18,6 +18,7 @@ from collections.abc import Sequence
 
 from ....rolling.data_format import GroupLeft, Step, Turn, VirtualServerSteps
 from ....rolling.draft import Draft
+from ....rolling.forecast import server_of, view_of
 from ....rolling.host_turns import (
     closing_steps,
     has_leftover_work,
@@ -30,7 +31,9 @@ from ....rolling.host_turns import (
     verify_host,
 )
 from ....rolling.model import MIXED, OFFLINE, ONLINE, PARKED, Cluster, Group, can_move_without_upgrade
+from ....updates.node_advice import advise_failed_servers
 from ....updates.problems import NoPlan, Problems, problem
+from ....updates.usable_nodes import taken_by, usable_nodes
 from ....wording.commands import windows_name
 from .moves import choose_target
 from .routes import Move, NoRoute, Stage, find_route
@@ -302,12 +305,15 @@ def _first_turn(
     if not receiving_nodes and node not in owners:
         reason = f"{node} is updated already; from there virtual servers on other nodes are kept on suitable nodes."
     turn = make_turn(draft, host, False, upgrade_connector(draft, host), reason)
+    turn["forecast"] = draft.forecast(cluster_name)
 
     turn["virtual_servers"] = [
         _bring_server(draft, cluster_name, host, group, draft.cluster(cluster_name).groups[group].owner, "")
         for group in unrestricted
     ]
-    turn["virtual_servers"] += _bring_offline_servers(draft, cluster_name, host, offline, updated_nodes)
+    for move in offline:
+        _refuse_needless_sharing(draft, cluster_name, move[0], updated_nodes)
+        turn["virtual_servers"] += _bring_offline_servers(draft, cluster_name, host, [move], updated_nodes)
     if offline:
         waiting = [node for node in draft.cluster(cluster_name).nodes if node not in updated_nodes]
         stages = _find_stages(draft, cluster_name, waiting, updated_nodes)
@@ -329,13 +335,50 @@ def _moves_of_offline_servers(draft: Draft, cluster_name: str, updated_nodes: Se
 
 
 def _updated_target(draft: Draft, cluster_name: str, group: Group, updated_nodes: Sequence[str]) -> str | None:
-    """Return the updated node for a virtual server: its current one if that is updated, or else the best other one."""
-    if group.owner in updated_nodes:
-        return group.owner
+    """Return the updated node for a virtual server: its own if that is updated and has room, or else the best."""
     cluster = draft.cluster(cluster_name)
-    return choose_target(
-        cluster, group, updated_nodes, draft.home(cluster_name, group), limit=draft.virtual_server_limit(cluster_name)
+    home = draft.home(cluster_name, group)
+    limit = draft.virtual_server_limit(cluster_name)
+    if group.owner not in updated_nodes:
+        return choose_target(cluster, group, updated_nodes, home, limit=limit)
+
+    view = view_of(cluster, draft.model.hosts, draft.updates)
+    free_nodes = [node for node in updated_nodes if not taken_by(view, group.name, node)]
+    if group.owner in free_nodes:
+        return group.owner
+    return choose_target(cluster, group, free_nodes, home, limit=limit) or group.owner
+
+
+def _refuse_needless_sharing(draft: Draft, cluster_name: str, name: str, updated_nodes: Sequence[str]) -> None:
+    """Raise NoPlan if an offline virtual server would go to a taken node, although a way back avoids all sharing.
+
+    It would not start there, and after its upgrade it could not return to an old node.
+    """
+    cluster = draft.cluster(cluster_name)
+    group = cluster.groups[name]
+    view = view_of(cluster, draft.model.hosts, draft.updates)
+    target = str(_updated_target(draft, cluster_name, group, updated_nodes))
+    other = taken_by(view, name, target)
+    server = server_of(group, view, draft.updates)
+    old_nodes = usable_nodes(view, server)
+    if not other or not old_nodes:
+        return
+
+    after_return = draft.model.copy()
+    after_return.change_group(cluster_name, name, owner=old_nodes[0], state=ONLINE)
+    waiting = [node for node in cluster.nodes if node not in updated_nodes]
+    homes = {neighbour.name: draft.home(cluster_name, neighbour) for neighbour in cluster.virtual_servers}
+    if find_route(after_return, cluster_name, waiting, updated_nodes, homes, limit=1) is None:
+        return
+
+    problems = Problems()
+    problems.add(
+        f"{cluster_name}/{name}",
+        f"The virtual server {name} is offline, and no updated node is free for it: {other} runs on {target}.",
+        advise_failed_servers(view, [server])[name],
+        "group-state",
     )
+    problems.stop_if_any()
 
 
 def _bring_offline_servers(
@@ -347,7 +390,7 @@ def _bring_offline_servers(
         current = draft.cluster(cluster_name).groups[group]
         target = str(_updated_target(draft, cluster_name, current, updated_nodes))
         reason = f"{group} is offline already: it comes first."
-        if current.owner in updated_nodes:
+        if current.owner == target:
             reason = f"{group} is offline and waits on the updated node {current.owner}."
         sequences.append(_bring_server(draft, cluster_name, host, group, target, reason))
     return sequences
@@ -402,6 +445,7 @@ def _node_turn(
     installs = bool(draft.model.hosts[host].missing_updates)
     steps: list[Step] = []
     groups_left: list[GroupLeft] = []
+    forecast = draft.forecast(cluster_name)
 
     if node in draft.cluster(cluster_name).up:
         # The operator who reads the plan sees the current nodes of the virtual servers, not those at that time.
@@ -417,8 +461,11 @@ def _node_turn(
         moves, groups_left = _free_node(draft, cluster_name, stage, later, updated_nodes)
         steps += moves
         steps += stop_services(draft, host)
+        step_reason = "It must be stopped during the installation."
         steps.append(
-            draft.add_cluster_service_step("stop_cluster_service", host, "It must be stopped during the installation.")
+            draft.add_cluster_service_step(
+                "stop_cluster_service", host, step_reason, forecast=draft.forecast(cluster_name)
+            )
         )
     else:
         reason = f"{node} is out of the cluster already: an earlier run has stopped its Cluster service."
@@ -440,7 +487,11 @@ def _node_turn(
                 "restore_owners", host, cluster_name, group.name, "update", step_reason, turn=host
             )
 
-    return {**make_turn(draft, host, installs, steps, reason), "left": groups_left}
+    return {
+        **make_turn(draft, host, installs, steps, reason),
+        "left": groups_left,
+        "forecast": {**forecast, "updating": node},
+    }
 
 
 def _free_node(

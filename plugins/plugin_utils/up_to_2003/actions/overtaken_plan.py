@@ -1,0 +1,109 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Stops a run before it takes a node out or begins an outage, if a failover has overtaken its plan."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from typing import Any
+
+from ...formats.cluster_resources import failed_resources, needed_for_mail, resources_of
+from ...formats.forecast import Forecast
+from ...hosts.errors import Refused
+from ...hosts.session import Session
+from ...rolling.data_format import Step, read_step
+from ...updates.usable_nodes import ClusterView, Version, VirtualServer, running_servers, taken_by, usable_nodes
+from ...wording.failed_groups import name_failures
+from ..cluster.model import ClusterState
+from ..cluster.operations import UNDECIDED_STATES, read_settled_group
+
+_REMEDY = "A rerun makes a new plan from where the virtual servers are then."
+
+
+def plan_check(session: Session, options: Mapping[str, Any]) -> Callable[[ClusterState], None] | None:
+    """Return the check for an operation's last reading of the cluster, or None. A user's own task has none."""
+    step = read_step(options["step"], "step")
+    if not session.caller.is_ours or "forecast" not in step:
+        return None
+
+    def check(state: ClusterState) -> None:
+        objection = find_failed_neighbour(state, step)
+        if not objection:
+            for name in _arriving_servers(state, step):
+                # It may stay on the target, or only pass through.
+                state = read_settled_group(session, name, options["timeout"])[0]
+            objection = find_taken_target(state, step)
+        if objection:
+            raise Refused(objection, remedy=_REMEDY)
+
+    return check
+
+
+def find_taken_target(state: ClusterState, step: Step) -> str:
+    """Return the objection to a move whose target has lost its room since the plan, or an empty text."""
+    target = step["forecast"].get("target")
+    other = taken_by(current_view(state, step["forecast"]), step["object"], target) if target else None
+    if not other:
+        return ""
+    return (
+        f"{step['object']} is not moved to {target}: {other} has come there since the plan was made, and in a cluster"
+        " of more than two nodes a node runs only one virtual server"
+    )
+
+
+def find_failed_neighbour(state: ClusterState, step: Step) -> str:
+    """Return the objection to a step while another virtual server could have its mail back, or an empty text."""
+    forecast = step["forecast"]
+    view = current_view(state, forecast)
+    moved = step.get("group")
+    if moved and (moved not in view.running or mail_failures(state, moved)):
+        # This step begins no outage, but leads to the end of one.
+        return ""
+
+    for name, version in forecast["virtual_servers"].items():
+        failed = mail_failures(state, name)
+        if not failed:
+            continue
+        group = state.groups[name]
+        if usable_nodes(view, VirtualServer(name, group.owner, group.possible_owners, Version.of(version))):
+            return f"{name} has failed on {group.owner}{name_failures(failed)}, and its mail comes before the update"
+    return ""
+
+
+def mail_failures(state: ClusterState, name: str) -> list[str]:
+    """Return the failed resources that the mail of a virtual server needs, or none while the cluster works on it."""
+    if name not in state.groups or _is_pending(state, name):
+        return []
+    resources = resources_of(state.to_dict(), name)
+    return sorted(needed_for_mail(resources).intersection(failed_resources(resources)))
+
+
+def current_view(state: ClusterState, forecast: Forecast) -> ClusterView:
+    """Return the cluster as it was just read, with the versions that the plan expects."""
+    versions = {node: Version.of(version) for node, version in forecast["nodes"].items()}
+    return ClusterView(
+        product=forecast["product"],
+        versions={node: versions.get(node) for node in state.nodes},
+        up={name for name, node in state.nodes.items() if node.state == "up"},
+        running=running_servers(state.to_dict()),
+        shared=forecast["shared"],
+    )
+
+
+def _is_pending(state: ClusterState, name: str) -> bool:
+    states = {state.groups[name].state, *(resource.state for resource in state.resources_of(name).values())}
+    return not states.isdisjoint(UNDECIDED_STATES)
+
+
+def _arriving_servers(state: ClusterState, step: Step) -> list[str]:
+    """Return the virtual servers that are pending on the target of a move, and would leave no room there."""
+    view = current_view(state, step["forecast"])
+    return [
+        name
+        for name, group in state.groups.items()
+        if group.virtual_server
+        and group.owner == step["forecast"].get("target")
+        and group.state == "pending"
+        and taken_by(view.with_running(name, group.owner), step["object"], group.owner)
+    ]

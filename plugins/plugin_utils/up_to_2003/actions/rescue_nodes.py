@@ -1,0 +1,174 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The nodes on which a rescue tries to bring a virtual server online, and the readings that decide their order."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import contextmanager
+from dataclasses import dataclass, field, replace
+
+from ...exchange.directory.entries import has_service_pack
+from ...exchange.installer.outcome import shows_whole_update
+from ...exchange.servers.exchange_info import read_version_facts
+from ...formats.forecast import Forecast
+from ...formats.host import DirectoryServer
+from ...formats.update import Update
+from ...hosts.clock import CLOCK_SKEW_SECONDS
+from ...hosts.computer import computer_name
+from ...hosts.errors import HostError, Refused, Unreadable
+from ...hosts.session import Session
+from ...rolling.data_format import Step
+from ...updates.procedures import procedure_of
+from ...updates.usable_nodes import ClusterView, Obstacle, Version, VirtualServer, nodes_with, usable_nodes
+from ..cluster.model import ClusterState
+from ..exchange.installer.virtual_server import ServerDirectory
+from .overtaken_plan import current_view
+
+_DATABASE_TOO_NEW = 1197
+"""An event of the store [V, Q244976, for 5.5; R for 2000]. Without it, only the run's own moves show an upgrade."""
+
+
+def nodes_to_try(
+    cluster: ClusterView, server: VirtualServer, versions: Sequence[Version], fallback: str | None
+) -> list[str]:
+    """Return the nodes for a virtual server in their order: the known ones first, and the unknown ones last.
+
+    ``versions``: those that it may have, the likelier one first. ``fallback``: the node from which it has come.
+    """
+
+    def is_elsewhere(node: str) -> bool:
+        return node not in (server.owner, fallback)
+
+    variants = [replace(server, version=version) for version in versions]
+    nodes = [node for variant in variants for node in sorted(usable_nodes(cluster, variant), key=is_elsewhere)]
+    # On an updated node the store would upgrade the databases, which cannot be undone.
+    must_stay_old = procedure_of(cluster.product).upgrades_databases and bool(versions[0].lacks)
+    if not must_stay_old:
+        nodes += nodes_with(Obstacle.UNKNOWN_VERSION, cluster, server)
+    if nodes:
+        return nodes
+    # This cluster may start a second virtual server on a node after all, and a paused node may keep its own.
+    taken = [node for node in nodes_with(Obstacle.NO_ROOM, cluster, variants[0]) if not is_elsewhere(node)]
+    return taken or [node for node in nodes_with(Obstacle.NOT_UP, cluster, variants[0]) if node == server.owner]
+
+
+@contextmanager
+def remembering_upgrade(session: Session, step: Step) -> Iterator[None]:
+    """Remember for the rescue that a move which upgrades the databases was issued, however it ends."""
+    try:
+        yield
+    finally:
+        if session.mutated and step.get("upgrades") and "forecast" in step:
+            session.run_facts.remember(_upgrade_fact(step["forecast"], step["object"]))
+
+
+def _upgrade_fact(forecast: Forecast, name: str) -> str:
+    lacks = forecast["virtual_servers"][name]["lacks"]
+    return f"{name} of {', '.join(sorted(forecast['nodes']))} was sent to a node with {', '.join(lacks)}"
+
+
+@dataclass
+class NodeFinder:
+    """Reads the versions of a virtual server and of this node. Those of the other nodes come from the run."""
+
+    session: Session
+    update: Update
+    directory: ServerDirectory | None
+    fallback_node: str | None
+    forecast: Forecast | None = None
+    catalogue: Mapping[str, Update] = field(default_factory=dict)
+    _has_newer_databases: bool = False
+    _was_on_updated_node: bool = False
+
+    def find(self, state: ClusterState, name: str) -> list[str]:
+        """Return the nodes to try for a virtual server whose store does not run."""
+        group = state.groups[name]
+        forecast = self.forecast or self._forecast_without_run()
+        view = current_view(state, forecast)
+        versions = dict(view.versions)
+        if "updating" in forecast:
+            versions[forecast["updating"]] = None
+        this_node = state.find_node(computer_name(self.session)) or ""
+        this_version = self._read_node_version(view.versions.get(this_node))
+        if this_node and this_version:
+            versions[this_node] = this_version
+
+        planned = forecast["virtual_servers"].get(name)
+        old = Version.of(planned) if planned else self._version_without_run(this_version)
+        awaits_upgrade = self.update["upgrades_virtual_server"] and self.update["id"] in old.lacks
+        entry = directory_entry(self.directory, group.network_name) if awaits_upgrade else None
+        if entry and not planned:
+            old = replace(old, service_pack=int(entry["service_pack"] or 0))
+        new = Version(max(old.service_pack, int(self.update["result"].get("service_pack", 0))))
+
+        fallback = state.find_node(self.fallback_node or "")
+        if fallback:
+            versions[fallback] = versions[fallback] or old
+
+        self._was_on_updated_node |= versions.get(group.owner) == new
+        if self._has_newer_databases or has_service_pack(self.update, entry):
+            possible = [new]
+        elif procedure_of(view.product).upgrades_databases and self._has_reached_updated_node(name):
+            possible = [new, old]
+        else:
+            possible = [old]
+        if not awaits_upgrade:
+            # Nothing shows that its node is the wrong one, and staying there needs no move.
+            versions[group.owner] = versions.get(group.owner) or possible[0]
+
+        server = VirtualServer(name, group.owner, group.possible_owners, old)
+        return nodes_to_try(
+            replace(view, versions=versions), server, possible, fallback or forecast["owners"].get(name)
+        )
+
+    def read_failure(self, state: ClusterState, name: str, since: float) -> None:
+        """Read whether an attempt has failed because a newer store has upgraded the databases."""
+        product = self.forecast["product"] if self.forecast else self.update["product"]
+        if not procedure_of(product).upgrades_databases or "failed" not in state.store_states(name):
+            return
+        try:
+            events = self.session.events("Application", ids=[_DATABASE_TOO_NEW], since=since - CLOCK_SKEW_SECONDS)
+        except HostError as error:
+            self.session.progress(f"the event log cannot be searched for the cause: {error.message}")
+            return
+        self._has_newer_databases |= any(event.source.casefold().startswith("msexchangeis") for event in events)
+
+    def _has_reached_updated_node(self, name: str) -> bool:
+        if self._was_on_updated_node or not self.forecast:
+            return self._was_on_updated_node
+        return self.session.run_facts.knows(_upgrade_fact(self.forecast, name))
+
+    def _read_node_version(self, planned: Version | None) -> Version | None:
+        """Return the version of this node, or None if it cannot be read. ``planned``: that before its update."""
+        try:
+            exchange = read_version_facts(self.session)
+        except Unreadable as error:
+            self.session.progress(f"the version of this node cannot be read: {error.message}")
+            return None
+        if exchange["service_pack"] is None:
+            return None
+        updates = {**self.catalogue, self.update["id"]: self.update}
+        before = planned or self._version_without_run(None)
+        lacks = frozenset(key for key in before.lacks if not shows_whole_update(updates[key], exchange))
+        return Version(exchange["service_pack"], lacks)
+
+    def _version_without_run(self, node_version: Version | None) -> Version:
+        """Return the version before the update, as far as a task outside of a run can tell."""
+        changes_version = self.update["upgrades_virtual_server"] or self.update["databases"]
+        lacks = [self.update["id"]] if changes_version else []
+        return Version(node_version.service_pack if node_version else 0, frozenset(lacks))
+
+    def _forecast_without_run(self) -> Forecast:
+        return {"product": self.update["product"], "nodes": {}, "virtual_servers": {}, "owners": {}, "shared": []}
+
+
+def directory_entry(directory: ServerDirectory | None, network_name: str | None) -> DirectoryServer | None:
+    """Return a virtual server as the directory shows it now. Raises Refused without a directory."""
+    if directory is None or not network_name:
+        raise Refused(
+            "the virtual server's version is unknown without Active Directory",
+            remedy="Configure the directory (address, user, password), or bring the virtual server online manually",
+        )
+    return directory.servers().get(network_name.upper())

@@ -1,0 +1,88 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""How an operator brings failed virtual servers online. The run that leaves them so and its rerun say the same."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from dataclasses import replace
+
+from ..wording.failed_groups import advise_online, move_command
+from .procedures import procedure_of
+from .usable_nodes import ClusterView, Obstacle, VirtualServer, as_upgraded, nodes_with, taken_by, usable_nodes
+
+
+def advise_failed_servers(cluster: ClusterView, failed: Iterable[VirtualServer]) -> dict[str, str]:
+    """Return the advice for each virtual server. No two are sent to a node that has room for one."""
+    servers = [_with_likely_version(cluster, server) for server in failed]
+    servers.sort(key=lambda server: len(usable_nodes(cluster, server)))
+    advice = {}
+    for server in servers:
+        advice[server.name] = " ".join(filter(None, _sentences(cluster, server)))
+        if nodes := usable_nodes(cluster, server):
+            cluster = cluster.with_running(server.name, nodes[0])
+    return advice
+
+
+def _with_likely_version(cluster: ClusterView, server: VirtualServer) -> VirtualServer:
+    """Give a virtual server the version of a newer node on which its store may have upgraded the databases."""
+    owner_version = cluster.versions.get(server.owner)
+    if owner_version and procedure_of(cluster.product).upgrades_databases:
+        return replace(server, version=max(server.version, owner_version))
+    return server
+
+
+def _sentences(cluster: ClusterView, server: VirtualServer) -> list[str]:
+    online = advise_online(server.name)
+    if server.name in cluster.running:
+        return [online]
+
+    nodes = usable_nodes(cluster, server) or nodes_with(Obstacle.UNKNOWN_VERSION, cluster, server)
+    upgraded = as_upgraded(cluster, server)
+    newer_nodes = [] if upgraded == server else usable_nodes(cluster, upgraded)
+    if_upgraded = ""
+    if server.may_be_newer and newer_nodes and server.owner not in newer_nodes:
+        move = _move_first(server, newer_nodes[0])
+        if_upgraded = f"If it has ever started on an updated node, it needs such a node: {move}"
+
+    if nodes:
+        return [_advise_move(cluster, server, nodes[0]), if_upgraded, online]
+    # A rerun moves an offline virtual server to such a node, and upgrades it.
+    may_await_upgrade = bool(newer_nodes) and procedure_of(cluster.product).upgrade == "menu"
+    online = advise_online(server.name, may_await_upgrade=may_await_upgrade)
+    return [_advise_without_node(cluster, server), if_upgraded, online]
+
+
+def _advise_move(cluster: ClusterView, server: VirtualServer, target: str) -> str:
+    if target == server.owner:
+        return ""
+    move = _move_first(server, target)
+    owner_version = cluster.versions.get(server.owner) or server.version
+    if owner_version < server.version:
+        return f"It is upgraded, and needs an updated node: {move}"
+    if server.version < owner_version:
+        # The directory may not show the upgrade yet.
+        return f"Unless it has been upgraded, it needs a node that is not updated: {move}"
+    if other := taken_by(cluster, server.name, server.owner):
+        return f"{other} runs on {server.owner}, so {server.name} needs a free node: {move}"
+    return f"It can run on {target}: {move}"
+
+
+def _advise_without_node(cluster: ClusterView, server: VirtualServer) -> str:
+    """Return what gives a virtual server a node of its version, or nothing if none may own it."""
+    if absent := nodes_with(Obstacle.NOT_UP, cluster, server):
+        node = absent[0]
+        advice = f"It needs {node}, which is not up. Bring that node back into the cluster"
+    elif taken := nodes_with(Obstacle.NO_ROOM, cluster, server):
+        node = taken[0]
+        advice = f"No node of its version is free. Move {taken_by(cluster, server.name, node)} off {node}"
+    else:
+        return ""
+    if node == server.owner:
+        return f"{advice}."
+    return f"{advice}, and move {server.name} there ({move_command(server.name, node)})."
+
+
+def _move_first(server: VirtualServer, node: str) -> str:
+    return f"move it there first ({move_command(server.name, node)})."
