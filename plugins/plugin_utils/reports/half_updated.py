@@ -132,11 +132,13 @@ class HalfUpdatedClusters:
     def step_taken(self, step: RecordedStep) -> None:
         """Record an installation, a stop or start of a node, a move, an upgrade, or a change of possible owners."""
         node = self._node_of_host.get(step["host"])
+        if node is None:
+            return
         name = f"{step['cluster']}/{step['object']}"
         after = step.get("after") or {}
         if step["step"] == "upgrade_virtual_server" and step["status"] != "ok":
             self._unproven_upgrades.add(name)
-        if node is None or step["status"] != "ok":
+        if step["status"] != "ok":
             return
 
         if step["step"] in LEVEL_STEPS and after.get("service_pack") is not None:

@@ -196,7 +196,6 @@ def test_check_mode_believes_the_plan_and_compares_the_owner(owner: str, fails: 
         ({"group": "EVS9"}, "no group EVS9"),
         ({"command": "upgrade {server}"}, "unknown placeholders"),
         ({"update": "exchange2000-sp3"}, "upgrades itself"),
-        ({"state": "serving"}, "no suitable node"),
         ({"state": "serving", "directory": {}}, "without Active Directory"),
         ({"state": "verified"}, "must be online"),
     ],

@@ -10,18 +10,20 @@ import pytest
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.half_updated import HalfUpdatedClusters
 
 
-def read(service_packs, owners=("N1", "N2", "N3"), original_owners=None):
-    """Return a cluster of three nodes, whose virtual server is on the first."""
+def read(service_packs, owners=("N1", "N2", "N3"), original_owners=None, neighbour=None, product="2003"):
+    """Return a cluster of three nodes, whose virtual server is on the first. ``neighbour``: the node of another."""
     group = {"virtual_server": True, "owner": "n1", "possible_owners": owners, "hold": {"possible_owners": owners}}
-    group["state"] = "online"
-    note = {"possible_owners": {"EVS1": original_owners}} if original_owners else None
+    group |= {"state": "online", "network_name": "EVS1"}
+    groups = {"EVS1": group, **({"EVS2": {**group, "owner": neighbour}} if neighbour else {})}
+    nodes = {node: {"state": "up"} for node in ("N1", "N2", "N3")}
+    note = {"owners": {}, "possible_owners": {"EVS1": original_owners}} if original_owners else None
     clusters = HalfUpdatedClusters()
     for number, service_pack in enumerate(service_packs, 1):
-        exchange = {"clustered": True, "product": "2003", "computer_name": f"N{number}", "service_pack": service_pack}
+        exchange = {"clustered": True, "product": product, "computer_name": f"N{number}", "service_pack": service_pack}
         facts = {
             "exchange": exchange,
             "note": note,
-            "cluster": {"name": "MAIL", "groups": {"EVS1": group}, "resources": {}},
+            "cluster": {"name": "MAIL", "nodes": nodes, "groups": groups, "resources": {}},
         }
         clusters.server_read(f"n{number}", facts)
     return clusters
@@ -37,6 +39,8 @@ READINGS = {
     "it is not upgraded yet": (([1, 2, 1],), ["N2"]),
     "a node is unread": (([2, 2],), None),
     "the site's own owners": (([2, 2, 1], ["N1", "N2"]), None),
+    "the other updated node is taken": (([2, 2, 1], ["N1", "N2", "N3"], None, "N2"), ["N2", "N3"]),
+    "a taken node in a finished cluster": (([2, 2, 2], ["N1", "N2", "N3"], None, "N2"), None),
     "the owners are not restored": (([2, 2, 2], ["N1"], ["N1", "N2"]), ["N2"]),
 }
 
@@ -47,7 +51,9 @@ def test_the_readings_alone(arguments, expected):
 
 
 def test_the_status_shows_the_last_owner():
-    assert excluded(read([2, 1, 1]), {"virtual_servers": {"MAIL/EVS1": {"owner": "N2", "state": "online"}}}) == ["N1"]
+    assert excluded(
+        read([2, 1, 1]), {"servers": {}, "virtual_servers": {"MAIL/EVS1": {"owner": "N2", "state": "online"}}}
+    ) == ["N1"]
 
 
 @pytest.mark.parametrize(("after", "expected"), [(4, ["N2", "N3"]), (3, None)], ids=["service pack", "hotfix"])
@@ -59,7 +65,7 @@ def test_an_installer_continues_after_ctrl_c(after, expected):
     assert excluded(clusters) == expected
 
 
-FAILED_ON_N1 = {"virtual_servers": {"MAIL/EVS1": {"owner": "N1", "state": "failed"}}}
+FAILED_ON_N1 = {"servers": {}, "virtual_servers": {"MAIL/EVS1": {"owner": "N1", "state": "failed"}}}
 
 
 def test_no_node_is_named_for_a_failed_group_of_an_unsure_version():
@@ -87,7 +93,7 @@ REMEDIES = {
     "on the updated node": (
         [2, 1, 1],
         {},
-        f"{ONLINE}, or take the failed resources offline if EVS1 has not been upgraded yet (error 5038 is expected).",
+        f"Unless it has been upgraded, it needs a node that is not updated: {MOVE}{ONLINE}.",
     ),
     "mail works": (
         [1, 2, 1],
@@ -101,12 +107,53 @@ REMEDIES = {
 
 @pytest.mark.parametrize(("service_packs", "details", "expected"), REMEDIES.values(), ids=REMEDIES)
 def test_the_remedy_for_a_failed_group(service_packs, details, expected):
-    status = {"virtual_servers": {"MAIL/EVS1": {"owner": "N1", "state": "failed", **details}}}
+    status = {"servers": {}, "virtual_servers": {"MAIL/EVS1": {"owner": "N1", "state": "failed", **details}}}
     assert read(service_packs).remedies_for_failed(status) == [
         f"No update continues while MAIL/EVS1 is failed, so first fix the cause. {expected}"
     ]
 
 
 def test_a_group_that_the_rerun_starts_needs_no_remedy():
-    status = {"virtual_servers": {"MAIL/EVS1": {"owner": "N1", "state": "partially_online"}}}
+    status = {"servers": {}, "virtual_servers": {"MAIL/EVS1": {"owner": "N1", "state": "partially_online"}}}
     assert read([2, 1, 1]).remedies_for_failed(status) == []
+
+
+def take_step(clusters, step, host, subject, status="ok"):
+    clusters.step_taken({"step": step, "host": host, "cluster": "MAIL", "object": subject, "status": status})
+
+
+def test_a_node_that_is_out_of_the_cluster_is_not_offered():
+    clusters = read([1, 2, 1])
+    assert excluded(clusters, {"servers": {"n3": {"cluster_service": None}}, "virtual_servers": {}}) == ["N2", "N3"]
+    take_step(clusters, "stop_cluster_service", "n3", "N3")
+    assert excluded(clusters) == ["N2", "N3"]
+    take_step(clusters, "start_cluster_service", "n3", "N3")
+    assert excluded(clusters) == ["N2"]
+
+
+def plan_from(clusters, version):
+    forecast = {
+        "nodes": {"N1": version, "N2": version, "N3": version},
+        "virtual_servers": {"EVS1": version},
+        "shared": [],
+    }
+    clusters.plan_made({"turns": {"n2": {"wave": 0, "cluster": "MAIL", "forecast": forecast}}})
+
+
+def test_the_plan_proves_the_version_until_an_upgrade_is_tried():
+    clusters = read([1, 2, 1])
+    plan_from(clusters, {"service_pack": 1, "lacks": ["sp2"]})
+    assert excluded(clusters, FAILED_ON_N1) == ["N2"]
+    take_step(clusters, "upgrade_virtual_server", "n2", "EVS1", status="failed")
+    assert excluded(clusters, FAILED_ON_N1) == []
+
+
+def test_a_hotfix_of_exchange_2000_makes_nodes_differ():
+    clusters = read([3, 3, 3], product="2000")
+    plan_from(clusters, {"service_pack": 3, "lacks": ["rollup"]})
+    take_step(clusters, "install_update", "n2", "rollup")
+    on_updated_node = {"servers": {}, "virtual_servers": {"MAIL/EVS1": {"owner": "N2", "state": "online"}}}
+
+    assert excluded(clusters) is None
+    assert excluded(clusters, on_updated_node) == ["N1", "N3"]
+    assert MOVE in clusters.remedies_for_failed(FAILED_ON_N1)[0]

@@ -1,148 +1,159 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The node on which a virtual server can be returned to service."""
+"""The rescue of a virtual server, on a cluster of the lab whose node N2 is updated."""
 
 from __future__ import annotations
 
-from typing import Any
+import copy
+from contextlib import suppress
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import CommandFailed, Refused
-from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.actions import virtual_server_recovery
+from ansible_collections.mailops.exchange.lab.exchange.servers import set_virtual_server
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
+from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import CommandFailed, Refused, Unreadable
+from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.actions import rescue_nodes
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.actions.virtual_server_recovery import (
-    find_suitable_node,
     restore_virtual_server,
 )
-from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.cluster.model import ClusterState, Group
+from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.cluster import operations
+from ansible_collections.mailops.exchange.tests.support.estates.upgradable_cluster import WorldDirectory
+from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import CLUSTER, LabSession, world_of
 
-from ....support.sessions.action_runner import FakeSession
-
-
-@pytest.mark.parametrize(
-    ("owner", "node_updated", "server_upgraded", "expected"),
-    [
-        # Nothing is installed yet, so it comes online on its node.
-        ("N1", False, False, "N1"),
-        ("N2", False, False, "N2"),
-        # Installed, but not moved: it is still on a node with its version.
-        ("N1", True, False, "N1"),
-        # Moved to the updated node, but not upgraded: it has to go back.
-        ("n2", True, False, "N1"),
-        # After a failover to a node with an unknown version, it goes back to the previous owner.
-        ("N3", True, False, "N1"),
-        # Upgraded: it needs an updated node, but not the one that it has left.
-        ("N2", True, True, "N2"),
-        ("N1", True, True, "N2"),
-        ("N3", True, True, "N3"),
-        # Upgraded, but neither this node nor the one that it has left is updated.
-        ("N2", False, True, None),
-        ("N1", False, True, None),
-        # A hotfix does not upgrade virtual servers.
-        ("N1", True, None, "N1"),
-        ("N2", False, None, "N2"),
-        ("N2", True, None, "N2"),
-    ],
-)
-def test_carrier(owner: str, node_updated: bool, server_upgraded: bool | None, expected: str | None) -> None:
-    found = find_suitable_node(
-        owner=owner, here="N2", fallback="N1", node_updated=node_updated, server_upgraded=server_upgraded
-    )
-    assert found == expected
-
-
-def test_without_a_fallback_no_node_is_known() -> None:
-    assert find_suitable_node(owner="N2", here="N2", fallback=None, node_updated=True, server_upgraded=False) is None
+SP2 = "exchange2003-sp2"
+ROLLUP = "exchange2000-kb870540"
+STORE = "Exchange Information Store (EVS1)"
+SEARCH = "Exchange MS Search Instance (EVS1)"
 
 
 class Cluster:
-    """Cluster in which N2 is updated, and a virtual server comes online only on a node with its version."""
+    """EVS1 runs on N1. ``forecast`` is that of N2's update."""
 
-    def __init__(self, monkeypatch: pytest.MonkeyPatch, owner: str, state: str, *answers: bool) -> None:
-        """Create the cluster. ``answers``: whether it is upgraded, for each read of the directory; the last is true."""
-        self.owner, self.state, self.answers = owner, state, list(answers)
-        self.did: list[str] = []
-        for name, value in (
-            ("read_cluster", self.read),
-            ("computer_name", lambda session: "N2"),
-            ("read_version_facts", lambda session: {}),
-            ("shows_whole_update", lambda update, marks: True),
-            (
-                "has_service_pack",
-                lambda update, entry: self.answers.pop(0) if len(self.answers) > 1 else self.answers[0],
-            ),
-        ):
-            monkeypatch.setattr(virtual_server_recovery, name, value)
-        monkeypatch.setattr(virtual_server_recovery.operations, "move_group", self.move)
-        monkeypatch.setattr(virtual_server_recovery.operations, "bring_online", self.online)
+    def __init__(self, update=SP2):
+        estate = copy.deepcopy(CLUSTER)
+        estate["hosts"]["n2"]["service_pack"] = 2
+        if update == ROLLUP:
+            node = {"os": "2000", "service_pack": 3, "cluster": "mail"}
+            estate["hosts"] |= {"n1": node, "n2": {**node, "hotfixes": ["KB870540"]}}
+        self.update = load()[update]
+        self.session = LabSession(world_of(estate), "n2")
+        self.group = self.session.world.clusters["mail"].groups["EVS1"]
+        self.resources = self.group.cluster.resources
+        self.directory = WorldDirectory(self.session)
+        old = {"service_pack": self.group.virtual_server.service_pack, "lacks": [update]}
+        self.forecast = {
+            "product": self.update["product"],
+            "nodes": {"N1": old, "N2": old},
+            "virtual_servers": {"EVS1": old},
+            "owners": {"EVS1": "N1"},
+            "shared": [],
+            "updating": "N2",
+        }
 
-    def read(self, session: Any, settle: float, *, restoring: bool = False) -> ClusterState:
-        group = Group(self.owner, self.state, [], ["N1", "N2"], virtual_server=True, quorum=False, network_name="EVS1")
-        return ClusterState("running", "mail", groups={"EVS1": group})
+    def park_on(self, node):
+        operations.take_offline(self.session, "EVS1")
+        operations.move_group(self.session, "EVS1", node, 900)
 
-    def move(self, session: Any, group: str, node: str, timeout: float) -> dict[str, Any]:
-        self.did.append(f"move {node}")
-        self.owner = node
-        return {"events": [{"event": "moved"}]}
-
-    def online(self, session: Any, group: str, timeout: float, leave_offline: Any) -> dict[str, Any]:
-        self.did.append("online")
-        if (self.owner == "N2") != self.answers[-1]:
-            self.state = "failed"
-            raise CommandFailed("it does not come online", events=[{"event": "offline"}])
-        self.state = "online"
-        return {"after": {"owner": self.owner, "state": "online"}, "events": [{"event": "online"}]}
-
-    def serve(self) -> dict[str, Any]:
-        return restore_virtual_server(FakeSession(), "EVS1", {"upgrades_virtual_server": True}, Directory(), "N1", 900)
+    def rescue(self, fallback="N1", **options):
+        return restore_virtual_server(self.session, "EVS1", self.update, self.directory, fallback, 14400, **options)
 
 
-class Directory:
-    """Directory without entries. The cluster above decides whether the virtual server is upgraded."""
-
-    def servers(self) -> dict[str, dict[str, Any]]:
-        return {}
+def events_of(result):
+    return [event["event"] for event in result["events"]]
 
 
-def test_an_online_virtual_server_is_left_alone(monkeypatch: pytest.MonkeyPatch) -> None:
-    cluster = Cluster(monkeypatch, "N1", "online", False)
-    assert cluster.serve()["changed"] is False
-    assert cluster.did == []
+def unreadable(*arguments, **options):
+    raise Unreadable("access is denied")
 
 
-def test_a_virtual_server_of_the_old_version_goes_back(monkeypatch: pytest.MonkeyPatch) -> None:
-    cluster = Cluster(monkeypatch, "N2", "partially_online", False)
-    result = cluster.serve()
-    assert cluster.did == ["move N1", "online"]
+def test_an_online_virtual_server_is_left_alone():
+    cluster = Cluster()
+    assert cluster.rescue()["changed"] is False
+    assert cluster.session.changes == []
+
+
+@pytest.mark.parametrize("fallback", ["n1", None])
+def test_a_virtual_server_of_the_old_version_goes_back(fallback):
+    cluster = Cluster()
+    cluster.park_on("N2")
+    result = cluster.rescue(fallback)
     assert result["before"] == {"owner": "N2", "state": "partially_online"}
     assert result["after"] == {"owner": "N1", "state": "online"}
-    assert [event["event"] for event in result["events"]] == ["moved", "online"]
+    assert events_of(result) == ["moved", "online"]
 
 
-def test_a_virtual_server_upgraded_manually_returns_to_the_updated_node(monkeypatch: pytest.MonkeyPatch) -> None:
-    cluster = Cluster(monkeypatch, "N2", "partially_online", False, True)
-    result = cluster.serve()
-    assert cluster.did == ["move N1", "online", "move N2", "online"]
+def test_a_virtual_server_upgraded_meanwhile_returns_to_the_updated_node(monkeypatch):
+    cluster = Cluster()
+    cluster.park_on("N2")
+    answers = [cluster.directory.servers()]
+    set_virtual_server(cluster.group, 2)
+    current = cluster.directory.servers()
+    monkeypatch.setattr(cluster.directory, "servers", lambda: answers.pop() if answers else current)
+
+    result = cluster.rescue(forecast=cluster.forecast)
+
     assert result["after"] == {"owner": "N2", "state": "online"}
-    assert [event["event"] for event in result["events"]] == ["moved", "offline", "moved", "online"]
+    assert events_of(result) == ["moved", "moved", "online"]
 
 
-def test_a_virtual_server_that_comes_online_nowhere_fails_with_its_events(monkeypatch: pytest.MonkeyPatch) -> None:
-    cluster = Cluster(monkeypatch, "N2", "partially_online", False)
-    monkeypatch.setattr(virtual_server_recovery.operations, "bring_online", _fails)
+def test_a_node_whose_version_cannot_be_read_is_tried(monkeypatch):
+    cluster = Cluster()
+    cluster.park_on("N1")
+    set_virtual_server(cluster.group, 2)
+    monkeypatch.setattr(rescue_nodes, "read_version_facts", unreadable)
+    assert cluster.rescue(forecast=cluster.forecast)["after"] == {"owner": "N2", "state": "online"}
+
+
+def test_a_virtual_server_that_comes_online_nowhere_fails_with_its_events():
+    cluster = Cluster()
+    cluster.park_on("N2")
+    cluster.resources[STORE].fails_on = {"N1"}
     with pytest.raises(CommandFailed) as caught:
-        cluster.serve()
-    assert [event["event"] for event in caught.value.details["events"]] == ["moved", "offline"]
-    assert cluster.did == ["move N1"]
+        cluster.rescue()
+    assert events_of(caught.value.details) == ["moved"]
 
 
-def test_without_a_directory_nothing_is_touched(monkeypatch: pytest.MonkeyPatch) -> None:
-    cluster = Cluster(monkeypatch, "N2", "offline", False)
+def test_without_a_directory_nothing_is_touched():
+    cluster = Cluster()
+    cluster.park_on("N2")
+    cluster.directory = None
     with pytest.raises(Refused, match="without Active Directory"):
-        restore_virtual_server(FakeSession(), "EVS1", {"upgrades_virtual_server": True}, None, "N1", 900)
-    assert cluster.did == []
+        cluster.rescue()
+    assert cluster.group.owner == "N2"
 
 
-def _fails(session: Any, group: str, timeout: float, leave_offline: Any) -> dict[str, Any]:
-    raise CommandFailed("it does not come online", events=[{"event": "offline"}])
+def test_a_neighbour_that_is_offline_on_purpose_stays_so():
+    cluster = Cluster()
+    cluster.park_on("N1")
+    assert cluster.rescue(forecast=cluster.forecast, only_if_failed=True)["changed"] is False
+    assert cluster.resources[STORE].state == "offline"
+
+
+@pytest.mark.parametrize("proof", ["the move", "event 1197"])
+def test_upgraded_databases_return_to_the_updated_node(proof, monkeypatch):
+    cluster = Cluster(ROLLUP)
+    cluster.resources[SEARCH].fails_on = {"N2"}
+    step = {}
+    if proof == "the move":
+        step = {"object": "EVS1", "upgrades": True, "forecast": cluster.forecast}
+        monkeypatch.setattr(cluster.session, "events", unreadable)
+    with pytest.raises(CommandFailed), rescue_nodes.remembering_upgrade(cluster.session, step):
+        operations.move_group(cluster.session, "EVS1", "N2", 14400)
+
+    with suppress(CommandFailed):
+        cluster.rescue(forecast=step.get("forecast"))
+
+    assert cluster.group.owner == "N2"
+    assert cluster.resources[STORE].state == "online"
+
+
+@pytest.mark.parametrize("host", ["n1", "n2"])
+def test_the_rescue_upgrades_no_databases(host):
+    cluster = Cluster(ROLLUP)
+    cluster.park_on("N1")
+    cluster.resources[STORE].fails_on = {"N1"}
+    cluster.session = LabSession(cluster.session.world, host)
+    with pytest.raises(CommandFailed):
+        cluster.rescue(forecast=cluster.forecast)
+    assert cluster.group.owner == "N1"

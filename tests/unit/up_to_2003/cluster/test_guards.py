@@ -142,8 +142,10 @@ def test_a_stopped_node_changes_no_group(call: Callable[..., object], arguments:
     refused(session, message, call, *arguments)
 
 
-def test_a_virtual_server_stays_offline_if_no_node_with_its_version_is_known() -> None:
+def test_a_virtual_server_stays_offline_if_no_node_with_its_version_is_up() -> None:
     session = ready()
+    owner = session.world.clusters["mail"].groups["EVS1"].owner
+    turn(session, "n2" if owner == "N1" else "n1", "stopped")
     directory = WorldDirectory(session)
     refused(session, "no suitable node was found", restore_virtual_server, "EVS1", SP2, directory, None, 60)
 
