@@ -1,0 +1,30 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Variables next to an importing playbook with which the run loses no restriction."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import Any
+
+from ansible_collections.mailops.exchange.tests.release.comparison import Command, Row
+from ansible_collections.mailops.exchange.tests.release.rows.own_play_habits import save
+from ansible_collections.mailops.exchange.tests.support.estates.for_guards import SINGLE
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench
+
+DRY = "mailops_exchange_rehearsal"
+
+
+def row(beside: dict[str, Any], on_import: dict[str, Any]) -> Row:
+    def arrange(_lab: Bench) -> None:
+        save("group_vars/exchange_servers.yml", beside)
+        save("site.yml", [{"import_playbook": "mailops.exchange.apply", "vars": on_import}])
+
+    return Row(SINGLE, arrange, {"apply": Command(Path("site.yml"))})
+
+
+ROWS = {
+    "another_setting_and_a_default": row({"mailops_exchange_keep_services": ["Norton*"], DRY: False}, {}),
+    "the_import_overrides_with_an_optional_variable": row({DRY: True}, {DRY: "{{ dry | default('') }}"}),
+}
