@@ -10,7 +10,9 @@
     verify: "{{ preflight_verify_package }}"
     found: "{{ exchange_roll_facts }}"
     directory: >-
-      {{ preflight_directory_read.directory | default(omit, true) if exchange_roll_facts.exchange.clustered else omit }}
+      {{ preflight_directory_read.directory | default(omit, true)
+         if exchange_roll_facts.exchange.clustered | default(false)
+         else omit }}
     # Skip the logon if Active Directory has already rejected the password: more attempts would lock the account.
     try_account: "{{ not preflight_password_was_rejected }}"
     # Whether the Setup of Active Directory Connector runs unattended, and so needs the account, too

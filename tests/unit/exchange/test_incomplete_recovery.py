@@ -5,6 +5,8 @@
 
 from __future__ import annotations
 
+import json
+from pathlib import Path
 from typing import Any
 
 import pytest
@@ -12,7 +14,11 @@ import pytest
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance.incomplete_recovery import (
     IncompleteRecovery,
     is_current,
+    is_kept_out,
     observe,
+    reset_health_baseline,
+    save_checks_passed,
+    save_custom_result,
     save_health_baseline,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files.json_files import write_json
@@ -70,3 +76,82 @@ def test_the_checks_that_are_due(case: str) -> None:
     session = LabSession(world_of(CLUSTER), "n1")
     write_json(session, "unwell.json", {"before": {"at": session.local_time(), **saved}})
     assert (observe(session) or {}).get("unchecked") == due
+
+
+@pytest.fixture
+def marked() -> LabSession:
+    """Return a server with the file that release 1.11.0 has written when custom tasks for verify_host failed."""
+    saved = json.loads(Path(__file__).with_name("unwell_of_1.11.0.json").read_text(encoding="utf-8"))
+    session = LabSession(world_of(CLUSTER), "n1")
+    saved["before"]["at"] = session.local_time()
+    write_json(session, "unwell.json", saved)
+    return session
+
+
+def facts_of(session: LabSession) -> Any:
+    return observe(session) or {}
+
+
+def test_the_checks_of_1_11_0_are_due_and_have_no_result(marked: LabSession) -> None:
+    assert facts_of(marked)["unchecked"] == ["verify_host", "mail"]
+    assert "custom_result" not in facts_of(marked)
+
+
+def test_each_result_of_custom_tasks_replaces_the_last_and_leaves_all_checks_due(marked: LabSession) -> None:
+    for result in ("failed", "passed", None):
+        save_custom_result(marked, result)
+        assert facts_of(marked).get("custom_result") == result
+        assert facts_of(marked)["unchecked"] == ["verify_host", "mail"]
+
+
+def test_that_result_counts_until_an_installer_starts(marked: LabSession) -> None:
+    save_custom_result(marked, "failed")
+    reset_health_baseline(marked, keeps_custom_result=True)
+    assert facts_of(marked)["custom_result"] == "failed"
+
+    reset_health_baseline(marked)
+    assert "custom_result" not in facts_of(marked)
+
+
+def test_it_outlasts_the_baseline_of_an_update_that_has_not_begun(marked: LabSession) -> None:
+    baseline = facts_of(marked)["before"]
+    save_health_baseline(marked, {**baseline, "idle": {**baseline, "custom_result": "passed"}})
+    assert facts_of(marked)["custom_result"] == "passed"
+
+
+def test_passed_checks_leave_only_what_is_worse_than_before(marked: LabSession) -> None:
+    save_custom_result(marked, "passed")
+    save_checks_passed(marked)
+    assert facts_of(marked).keys().isdisjoint({"unchecked", "custom_result"})
+
+    save_health_baseline(marked, {**facts_of(marked)["before"], "found": {}, "unchecked": ["mail"]})
+    save_checks_passed(marked)
+    save_custom_result(marked, "passed")
+    assert observe(marked) is None
+
+
+@pytest.mark.parametrize(
+    ("saved", "has_unrecovered", "stops_mail"),
+    [
+        ({"services": ["MSExchangeImap4", "msexchangeis"]}, True, True),
+        ({"services": ["MSExchangeImap4"]}, True, False),
+        ({"databases": ["DB1"]}, True, True),
+        ({"member": {"policy": "Blocked"}}, True, False),
+        ({"mail": {"at": 1.8e9, "servers": ["n1"]}}, False, False),
+    ],
+    ids=str,
+)
+def test_what_each_entry_means_for_the_users(saved: Any, has_unrecovered: bool, stops_mail: bool) -> None:
+    recovery = IncompleteRecovery.read(IncompleteRecovery.read(saved).plain())
+    assert recovery
+    assert recovery.has_unrecovered is has_unrecovered
+    assert recovery.stops_mail is stops_mail
+
+
+@pytest.mark.parametrize(
+    ("state", "health", "is_kept"),
+    [("out", {"kept_out": ""}, True), ("in", {"kept_out": ""}, False), ("out", None, False)],
+)
+def test_a_server_is_kept_out_of_its_pool_only_while_it_is_out(state: str, health: Any, is_kept: bool) -> None:
+    facts: Any = {"unwell": {"before": health}, "rotation": {"state": state}}
+    assert is_kept_out(facts) is is_kept

@@ -237,3 +237,37 @@ def test_the_others_wait_for_a_check_that_only_apply_can_make(health: dict[str, 
 def test_a_repairing_update_waits_for_no_such_check() -> None:
     checks = judged(given({"problem": "", "unchecked": ["verify_host"]}, DECEMBER))["gates"]
     assert "earlier_health" not in {each["id"] for each in checks}
+
+
+SP2 = "exchange2003-sp2"
+HOTFIX = "exchange2003-kb912442"
+WINDOWS = "windows2003-kb831464"
+#: The updates that were begun on an excluded server with SP2, its hotfixes, and whether its mail test is due.
+BEGUN = {
+    "installed": ([SP2], [], True),
+    "one of two is missing": ([SP2, HOTFIX], [], False),
+    "only that of Windows is missing": ([SP2, WINDOWS], [], True),
+    "Windows has it": ([WINDOWS], ["KB831464"], True),
+    "Windows lacks it": ([WINDOWS], ["KB800000"], False),
+    "Windows may have declined it": ([WINDOWS], ["KB900000"], True),
+    "Windows Update may have installed others": ([WINDOWS, "windows-updates"], [], True),
+    "not of this run": (["other"], [], True),
+}
+
+
+def findings_on_excluded(updates: list[str], hotfixes: list[str], **keys: Any) -> list[str]:
+    shown = exchange("ex1", service_pack=2, hotfixes=hotfixes)
+    health = {**unknown_health("ex1", ""), "updates": updates, "unverified": shown, **keys}
+    of_run = [KNOWN[key] for key in (SP2, HOTFIX, WINDOWS, "windows-updates")]
+    view = view_of(hosts={}, controllers={}, directory=None, updates=of_run, now=0, failed_health={"ex1": health})
+    return [finding.result for finding in earlier_health(view)]
+
+
+@pytest.mark.parametrize(("updates", "hotfixes", "is_due"), BEGUN.values(), ids=BEGUN)
+def test_no_check_is_due_on_a_server_that_provably_lacks_its_update(updates, hotfixes, is_due) -> None:
+    assert findings_on_excluded(updates, hotfixes, failed_mail=["ex1"]) == (["failed"] if is_due else [])
+
+
+@pytest.mark.parametrize("update", [HOTFIX, "windows-updates"])
+def test_custom_tasks_without_a_result_only_warn_there(update: str) -> None:
+    assert findings_on_excluded([update], [], warning="no result") == ["warning"]

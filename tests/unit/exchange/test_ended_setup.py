@@ -1,0 +1,154 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What a rerun concludes from the job, the saved attempt and the log of a Setup that has ended."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from types import SimpleNamespace
+
+import pytest
+
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer import late_failure
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.attempt import is_restart_due
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.installer import Installer
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.job_outcome import (
+    can_run_old_version,
+    evaluate_job,
+)
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.mail_scanners import stopped_by_prompt
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.setup_proof import has_later_level
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files.attempts import Attempt
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import no_exchange
+from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.jobs import JobState
+from ansible_collections.mailops.exchange.tests.support.data.setup_logs import log
+
+KNOWN = load()
+CU = Installer(KNOWN["exchange2019-cu15"], "C:")
+SU = Installer(KNOWN["exchangese-rtm-kb5128895"], "C:")
+SP2 = Installer(KNOWN["exchange2003-sp2"], "C:")
+BOOT = "20270102000000.000000+000"
+EARLIER_BOOT = "20270101000000.000000+000"
+SERVER = {**no_exchange(), "boot_time": BOOT, "clustered": False, "pending_restart": False}
+WITH_CU = {**SERVER, "product": "2019", "role": "mailbox", "build": "15.2.1748.10"}
+WITHOUT_CU = {**WITH_CU, "build": "15.2.1544.4"}
+WITH_SU = {**WITH_CU, "product": "se", "build": "15.2.2562.56"}
+WITH_SP2 = {**SERVER, "product": "2003", "service_pack": 2, "build": 7638}
+
+CUT_OFF = log("Starting Microsoft Exchange Server 2019 Setup", "Removing MSI package with code '4934d1ea'.")
+BROKEN = CUT_OFF + log("[ERROR] The disk is full.", "CurrentResult setupbase.maincore:396: 1")
+GOOD = CUT_OFF + log("The Exchange Server setup operation completed successfully.")
+FAILED_JOB = JobState("finished", 1)
+LATE = {"phase": "finished", "failed_late": True, "restart_pending": True}
+RESTARTED = {**LATE, "restart_pending": False}
+SAVED = Attempt(BOOT, "restart_due", failed_late=True)
+
+
+def observe(installer=CU, attempt=None, job=FAILED_JOB, exchange=WITH_CU, lines=BROKEN):
+    on_server = SimpleNamespace(session=None, job=SimpleNamespace(log_since=lambda phrases: (True, lines)))
+    return late_failure.observe(on_server, installer, attempt, job, exchange)
+
+
+LATE_FAILURES = {
+    "behind the last role": ({}, LATE),
+    "restarted since": ({"job": replace(FAILED_JOB, restart_since=True)}, RESTARTED),
+    "cut off there": ({"job": JobState("interrupted"), "lines": GOOD + CUT_OFF}, LATE),
+    "after an earlier success": ({"lines": GOOD + BROKEN}, LATE),
+    "an attempt without a verdict": ({"attempt": Attempt(BOOT)}, LATE),
+    "saved by a run": ({"attempt": SAVED}, {**LATE, "reported": True}),
+    "saved, and restarted": ({"attempt": replace(SAVED, boot_stamp=EARLIER_BOOT)}, {**RESTARTED, "reported": True}),
+    "before the last role": ({"exchange": WITHOUT_CU}, {}),
+    "a security update": ({"installer": SU, "exchange": WITH_SU}, {}),
+    "the job runs": ({"job": JobState("running")}, {}),
+    "the job has succeeded": ({"job": JobState("finished", 0)}, {}),
+    "completed by a person": ({"lines": BROKEN + GOOD}, {}),
+    "no log": ({"lines": []}, {}),
+}
+
+
+@pytest.mark.parametrize(("changes", "state"), LATE_FAILURES.values(), ids=LATE_FAILURES)
+def test_a_failure_behind_the_last_role_needs_only_its_restart(changes, state):
+    assert observe(**changes) == state
+
+
+PENDING = {"pending_restart": True}
+#: The attempt, the phase of its job, and changes to the server. Earlier releases have saved no stage.
+RESTARTS = {
+    "no attempt": (None, "finished", PENDING, False),
+    "no verdict yet": (Attempt(BOOT, "command"), "finished", PENDING, False),
+    "saved as due": (Attempt(BOOT, "restart_due"), "finished", {}, True),
+    "made since": (Attempt(EARLIER_BOOT, "restart_due"), "finished", PENDING, False),
+    "the server was restored since": (Attempt(BOOT, "restart_due"), "none", {"service_pack": 1}, False),
+    "no stage, an operator's session": (Attempt(BOOT), "none", {}, True),
+    "no stage, on a node": (Attempt(BOOT), "none", {"clustered": True}, False),
+    "no stage, not installed": (Attempt(BOOT), "none", {"service_pack": 1}, False),
+    "no stage, Windows asks": (Attempt(BOOT), "finished", PENDING, True),
+    "no stage, Windows does not ask": (Attempt(BOOT), "finished", {}, False),
+    "no stage, the job runs": (Attempt(BOOT), "running", PENDING, False),
+}
+
+
+@pytest.mark.parametrize(("attempt", "phase", "changes", "is_due"), RESTARTS.values(), ids=RESTARTS)
+def test_whether_an_attempt_still_awaits_its_restart(attempt, phase, changes, is_due):
+    assert is_restart_due(None, SP2, attempt, JobState(phase), WITH_SP2 | changes) is is_due
+
+
+@pytest.mark.parametrize(
+    ("installer", "before", "exchange", "is_replaced"),
+    [
+        (CU, 0, WITH_CU, False),
+        (CU, 0, WITH_SU, True),
+        (SP2, 1, WITH_SP2, False),
+        (SP2, 1, {**WITH_SP2, "service_pack": 3}, True),
+        (Installer(KNOWN["exchange2003-kb912442"], "C:"), 2, WITH_SP2, False),
+    ],
+)
+def test_only_a_later_level_takes_the_place_of_an_attempt(installer, before, exchange, is_replaced):
+    assert has_later_level(installer, Attempt(BOOT, service_pack=before), exchange) is is_replaced
+
+
+@pytest.mark.parametrize(
+    ("installer", "exchange", "remedy", "restarts"),
+    [
+        (CU, WITHOUT_CU, "Setup resumes", False),
+        (CU, WITH_CU, "no run repeats it", True),
+        (SU, {**WITH_SU, "build": "15.2.2562.17"}, "installs the same package again", False),
+        (SU, WITH_SU, "from an elevated command prompt", False),
+        (SP2, WITH_SP2, "Run the update manually", False),
+    ],
+)
+def test_what_follows_an_interrupted_job(installer, exchange, remedy, restarts):
+    outcome = evaluate_job(installer, JobState("interrupted"), [], exchange, exchange)
+    assert not outcome.success
+    assert outcome.restart_required is restarts
+    assert remedy in outcome.problems[0]["remedy"]
+
+
+@pytest.mark.parametrize(
+    ("installer", "phase", "lines", "can_run"),
+    [
+        (SU, "interrupted", [], True),
+        (CU, "finished", [], True),
+        (CU, "interrupted", [], False),
+        (CU, "finished", BROKEN, False),
+    ],
+)
+def test_whether_the_old_version_still_works(installer, phase, lines, can_run):
+    assert can_run_old_version(installer, JobState(phase), lines) is can_run
+
+
+@pytest.mark.parametrize(
+    ("state", "start_type", "setup_runs", "is_started"),
+    [
+        ("stopped", "auto", False, True),
+        ("running", "auto", True, True),
+        ("running", "auto", False, False),
+        ("stopped", "disabled", True, False),
+    ],
+)
+def test_the_scanners_to_start_after_an_open_attempt(state, start_type, setup_runs, is_started):
+    session = SimpleNamespace(services=lambda names: {"SMSMSE": SimpleNamespace(state=state, start_type=start_type)})
+    scanners = stopped_by_prompt(session, Attempt(BOOT, scanners={"SMSMSE": "auto"}), setup_runs=setup_runs)
+    assert ("SMSMSE" in scanners) is is_started

@@ -1,0 +1,39 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The internal action health_recheck, on a server with SP1 whose last checks are due."""
+
+from __future__ import annotations
+
+import pytest
+
+from ansible_collections.mailops.exchange.plugins.action import health_recheck
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files.json_files import write_json
+from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import make
+from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import CLUSTER, LabSession, world_of
+
+ROLLED_BACK = {"updates": ["exchange2003-sp2"]}
+#: What is saved, the options, and the keys of the result that have a value.
+CASES = {
+    "in the run": ({"custom_result": "failed"}, {"excluded": False}, {"unchecked"}),
+    "passed": ({"custom_result": "passed"}, {}, {"unverified", "failed_mail"}),
+    "failed": ({"custom_result": "failed", **ROLLED_BACK}, {}, {"problem"}),
+    "no longer replaced": ({"custom_result": "failed"}, {"own_verification": False}, {"unverified", "failed_mail"}),
+    "no result": ({}, {}, {"unverified", "problem"}),
+    "no result, and no update": (ROLLED_BACK, {"tests_mail": False}, {"unverified", "warning"}),
+    "only the mail test": ({"unchecked": ["mail"]}, {}, {"failed_mail"}),
+}
+
+
+@pytest.mark.parametrize(("saved", "options", "keys"), CASES.values(), ids=CASES)
+def test_an_excluded_server_is_judged_by_the_saved_result(saved, options, keys):
+    session = LabSession(world_of(CLUSTER), "n1")
+    due = {"at": session.local_time(), "updates": ["exchange2003-sp1"], "unchecked": ["verify_host", "mail"]}
+    write_json(session, "unwell.json", {"before": due | saved})
+    action = make(
+        health_recheck.ActionModule, {"excluded": True, "own_verification": True, "tests_mail": True, **options}
+    )
+    action._connection.session = session
+
+    health = action.run(task_vars={"inventory_hostname": "n1"})["health"]
+    assert {key for key in ("unchecked", "unverified", "failed_mail", "problem", "warning") if health.get(key)} == keys
