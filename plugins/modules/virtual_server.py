@@ -36,8 +36,9 @@ options:
   state:
     description:
       - V(upgraded) upgrades the virtual server to the version of the update.
-      - V(serving) brings the virtual server online if necessary. If its version does not match the task's node, it is
-        first moved to O(fallback_node), or to this node if both are updated.
+      - V(serving) brings the virtual server online if necessary. It tries each free node of its version once,
+        beginning with its own and O(fallback_node), and then those whose version is unknown. Databases of Exchange 2000
+        that are not upgraded go to no node that may be updated.
       - V(verified) changes nothing. It checks that the virtual server is online and, if the update upgrades virtual
         servers, waits until O(directory) shows its new version.
       - After a service pack, the Exchange 5.5 group comes online on its current node. After a hotfix, it is first moved

@@ -40,6 +40,7 @@ TABLES = {
     "dag/state.py": "dag",
     "dag/transient_states.py": "dag",
     "dag/unhealthy_copies.py": "dag",
+    "up_to_2003/actions/overtaken_plan.py": "up_to_2003/action/test_overtaken_plan.py",
     "up_to_2003/cluster/operations.py": "up_to_2003/cluster/test_group_tables.py",
     "up_to_2003/cluster/owners.py": "up_to_2003/cluster/test_owners.py",
     "up_to_2003/cluster/run_and_wait.py": "up_to_2003/cluster/test_run_and_wait.py",

@@ -71,17 +71,21 @@ def _advise_move(cluster: ClusterView, server: VirtualServer, target: str) -> st
 
 def _advise_without_node(cluster: ClusterView, server: VirtualServer) -> str:
     """Return what gives a virtual server a node of its version, or nothing if none may own it."""
+
+    def then_move(node: str) -> str:
+        return "" if node == server.owner else f", and move {server.name} there ({move_command(server.name, node)})"
+
     if absent := nodes_with(Obstacle.NOT_UP, cluster, server):
         node = absent[0]
-        advice = f"It needs {node}, which is not up. Bring that node back into the cluster"
-    elif taken := nodes_with(Obstacle.NO_ROOM, cluster, server):
+        return f"It needs {node}, which is not up. Bring that node back into the cluster{then_move(node)}."
+    if taken := nodes_with(Obstacle.NO_ROOM, cluster, server):
         node = taken[0]
-        advice = f"No node of its version is free. Move {taken_by(cluster, server.name, node)} off {node}"
-    else:
-        return ""
-    if node == server.owner:
-        return f"{advice}."
-    return f"{advice}, and move {server.name} there ({move_command(server.name, node)})."
+        other = taken_by(cluster, server.name, node)
+        advice = f"No node of its version is free. Move {other} off {node}{then_move(node)}."
+        if any(version and version < server.version for version in cluster.versions.values()):
+            advice += f" If {other} has no other node either, update a free node by hand."
+        return advice
+    return ""
 
 
 def _move_first(server: VirtualServer, node: str) -> str:

@@ -95,7 +95,8 @@ ADVICE = {
     "the only node is taken": (
         cluster("ono", EVS2="N2"),
         UPGRADED,
-        "No node of its version is free. Move EVS2 off N2.",
+        "No node of its version is free. Move EVS2 off N2. If EVS2 has no other node either,"
+        " update a free node by hand.",
     ),
 }
 

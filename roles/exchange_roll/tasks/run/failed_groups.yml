@@ -5,6 +5,7 @@
 # Internal task file.
 # Rescues the failed virtual servers of an Exchange 2000 or 2003 cluster after its failback has stopped.
 # failback_steps.yml includes this file.
+# Parameters: exchange_roll_subject (the server that fails back).
 
 - name: Bring the virtual servers back online
   mailops.exchange.virtual_server:

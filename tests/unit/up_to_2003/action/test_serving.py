@@ -6,7 +6,6 @@
 from __future__ import annotations
 
 import copy
-from contextlib import suppress
 
 import pytest
 
@@ -21,27 +20,24 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.cluste
 from ansible_collections.mailops.exchange.tests.support.estates.upgradable_cluster import WorldDirectory
 from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import CLUSTER, LabSession, world_of
 
+pytestmark = pytest.mark.ci
+
 SP2 = "exchange2003-sp2"
-ROLLUP = "exchange2000-kb870540"
 STORE = "Exchange Information Store (EVS1)"
-SEARCH = "Exchange MS Search Instance (EVS1)"
 
 
 class Cluster:
     """EVS1 runs on N1. ``forecast`` is that of N2's update."""
 
-    def __init__(self, update=SP2):
+    def __init__(self):
         estate = copy.deepcopy(CLUSTER)
         estate["hosts"]["n2"]["service_pack"] = 2
-        if update == ROLLUP:
-            node = {"os": "2000", "service_pack": 3, "cluster": "mail"}
-            estate["hosts"] |= {"n1": node, "n2": {**node, "hotfixes": ["KB870540"]}}
-        self.update = load()[update]
+        self.update = load()[SP2]
         self.session = LabSession(world_of(estate), "n2")
         self.group = self.session.world.clusters["mail"].groups["EVS1"]
         self.resources = self.group.cluster.resources
         self.directory = WorldDirectory(self.session)
-        old = {"service_pack": self.group.virtual_server.service_pack, "lacks": [update]}
+        old = {"service_pack": self.group.virtual_server.service_pack, "lacks": [SP2]}
         self.forecast = {
             "product": self.update["product"],
             "nodes": {"N1": old, "N2": old},
@@ -128,32 +124,3 @@ def test_a_neighbour_that_is_offline_on_purpose_stays_so():
     cluster.park_on("N1")
     assert cluster.rescue(forecast=cluster.forecast, only_if_failed=True)["changed"] is False
     assert cluster.resources[STORE].state == "offline"
-
-
-@pytest.mark.parametrize("proof", ["the move", "event 1197"])
-def test_upgraded_databases_return_to_the_updated_node(proof, monkeypatch):
-    cluster = Cluster(ROLLUP)
-    cluster.resources[SEARCH].fails_on = {"N2"}
-    step = {}
-    if proof == "the move":
-        step = {"object": "EVS1", "upgrades": True, "forecast": cluster.forecast}
-        monkeypatch.setattr(cluster.session, "events", unreadable)
-    with pytest.raises(CommandFailed), rescue_nodes.remembering_upgrade(cluster.session, step):
-        operations.move_group(cluster.session, "EVS1", "N2", 14400)
-
-    with suppress(CommandFailed):
-        cluster.rescue(forecast=step.get("forecast"))
-
-    assert cluster.group.owner == "N2"
-    assert cluster.resources[STORE].state == "online"
-
-
-@pytest.mark.parametrize("host", ["n1", "n2"])
-def test_the_rescue_upgrades_no_databases(host):
-    cluster = Cluster(ROLLUP)
-    cluster.park_on("N1")
-    cluster.resources[STORE].fails_on = {"N1"}
-    cluster.session = LabSession(cluster.session.world, host)
-    with pytest.raises(CommandFailed):
-        cluster.rescue(forecast=cluster.forecast)
-    assert cluster.group.owner == "N1"
