@@ -290,8 +290,9 @@ class Installation:
         done = code in SUCCESS and not self._in_use
         if self._service_pack and context.interactive and not host.clustered and done:
             # After a setup in a session of Terminal Services the article asks for a restart [V, KB 328839]. On Windows
-            # 2000 the session cannot be seen remotely, so a run may restart the server in any case.
-            self._world.emit("seated", host=host, needed=bool(context.terminal), unseen=host.os == "2000")
+            # 2000 and over RPC the session cannot be seen, so a run may restart the server in any case.
+            unseen = host.os == "2000" or host.channel == "rpc"
+            self._world.emit("seated", host=host, needed=bool(context.terminal), unseen=unseen)
         if code == ASKS and done:
             host.pending_restart = True
         quiet = self._service_pack or any(s in _NO_RESTART for s in self._switches)

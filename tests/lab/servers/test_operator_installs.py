@@ -135,6 +135,19 @@ def test_a_service_pack_by_remote_desktop_is_followed_by_a_restart(tmp_path: Pat
         assert lab.world.referee.report()["violations"] == []
 
 
+def test_over_rpc_the_prompt_announces_the_restart_even_for_the_console(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    written = {"update": "exchange2003-sp2", "speed": 0, "hosts": {"mbx1": {"channel": "rpc"}}}
+    with bench(complete(written), tmp_path, extra={"mailops_exchange_setup_method": "operator"}) as lab:
+        run = lab.run()
+    said = " ".join(" ".join([*run.said, capsys.readouterr().out]).split())
+    assert run.outcome == "done", problem(run)
+    assert [step["changed"] for step in run.record["steps"] if step["step"] == "restart_host"] == [True]
+    assert "the server needs a restart after Setup" in said
+    assert "mstsc" not in said
+
+
 def test_the_restart_stays_due_when_the_run_is_killed_before_it(tmp_path: Path) -> None:
     written = {"update": "exchange2003-sp2", "speed": 0, "operator": {"session": "remote"}, "hosts": {"mbx1": {}}}
     with bench(complete(written), tmp_path, extra={"mailops_exchange_setup_method": "operator"}) as lab:

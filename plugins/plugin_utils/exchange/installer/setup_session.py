@@ -31,14 +31,15 @@ class SetupSession:
         if may_matter(installer, exchange):
             service = session.services([_TERMINAL_SERVICES]).get(_TERMINAL_SERVICES)
             self.matters = service is not None and service.state != "stopped"
-        self._console_is_reachable_remotely = exchange["os"]["name"] == "server2003"
+        # Only tasklist.exe shows the sessions. Windows 2000 lacks it, and RPC does not run it.
+        self._can_see_sessions = exchange["os"]["name"] == "server2003" and session.uses_console_programs
 
     @property
     def advice(self) -> str:
         """Advice for the operator who logs on, or "" if the session does not matter."""
         if not self.matters:
             return ""
-        if self._console_is_reachable_remotely:
+        if self._can_see_sessions:
             return (
                 "With Remote Desktop, use the console session (mstsc /console, or /admin): any other session "
                 "requires a restart."
