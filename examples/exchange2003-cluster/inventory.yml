@@ -14,4 +14,5 @@ exchange_servers: # the nodes, not the virtual servers
     mailops_exchange_update: exchange2003-sp2
     mailops_exchange_catalogue: [site-updates.yml]
     mailops_exchange_directory: {uri: "ldap://dc1.contoso.example"}
+    # mailops_exchange_mail_test: mailtest@contoso.example
 exchange_servers_to_update: # start_run fills it

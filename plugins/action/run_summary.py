@@ -37,7 +37,7 @@ class ActionModule(ControlAction):
         if WATCH.active:
             return {"msg": "The change record has the result."}
         plan = read_plan(options["plan"], "plan")
-        record = Record(now())
+        record = Record(now(), check_mode=bool(self._task.check_mode))
         record.invocation.playbook = REINSTALL if options["reinstall"] else APPLY
         record.started_by(job=awx_variable(self._task_variables, "job_id"))
         record.plan_made(plan)

@@ -271,7 +271,7 @@ def _usable(view: ClusterView, server: VirtualServer, group: _Group) -> UsableNo
 
 def _remedy(name: str, status: GroupStatus, advice: str | None) -> str:
     sentences = [
-        f"No update continues while {name} is failed, so first fix the cause.",
+        f"No update continues while {name} is failed, so repair it first.",
         advice or advise_online(name.partition("/")[2]),
     ]
     if status.get("dispensable") == status.get("failed"):

@@ -40,7 +40,7 @@ def mail_results(rows: Any) -> dict[str, dict[str, Any]]:
 
 
 def mail_lines(mail: Mapping[str, MailTest]) -> list[str]:
-    """Return lines for the servers where mail flows. All others become follow-up tasks."""
+    """Return lines for the servers where mail flows."""
     lines = []
     for result, words in _SUCCESSES.items():
         names = [name for name, test in mail.items() if test["result"] == result]
@@ -49,9 +49,18 @@ def mail_lines(mail: Mapping[str, MailTest]) -> list[str]:
     return lines
 
 
+def failed_mail_lines(mail: Mapping[str, MailTest]) -> list[str]:
+    """Return an alarm for each server whose last test message has failed."""
+    return [
+        f"MAIL DOES NOT FLOW through {name}: {_FAILURES[test['result']]} ({test['why']})."
+        for name, test in mail.items()
+        if test["result"] in _FAILURES
+    ]
+
+
 def has_failed_mail_test(mail: Mapping[str, MailTest]) -> bool:
     """Return whether the last test message of any server has failed."""
-    return any(test["result"] in _FAILURES for test in mail.values())
+    return bool(failed_mail_lines(mail))
 
 
 def describe_address_source(*, has_survey: bool) -> str:
@@ -63,11 +72,7 @@ def missing_mail_tests(
     steps: Iterable[RecordedStep], mail: Mapping[str, MailTest], *, has_survey: bool = False
 ) -> list[str]:
     """Return what an operator has to do: check servers without mail flow, and send messages through untested ones."""
-    tasks = [
-        f"MAIL DOES NOT FLOW through {name}: {_FAILURES[test['result']]} ({test['why']})."
-        for name, test in mail.items()
-        if test["result"] in _FAILURES
-    ]
+    tasks = failed_mail_lines(mail)
     untested = []
     for name in _list_returned_servers(steps):
         if not _is_tested(mail.get(name)):

@@ -128,3 +128,8 @@ def advising(*, in_awx: bool) -> Iterator[None]:
         yield
     finally:
         _in_awx.reset(token)
+
+
+def read_the_log(path: str | None) -> str:
+    """Return the beginning of a remedy that sends the operator to an installer's log. ``path``: if it is known."""
+    return f"Read the installer log ({path})" if path else "Read the installer log"

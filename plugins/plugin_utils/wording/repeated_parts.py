@@ -17,6 +17,7 @@ AVAILABILITY_GROUP = "availability group"
 _MUST_BE = "It must be "
 _NOT_REACHABLE = "The host is not reachable"
 _FIRST = " The first: "
+_FIX_THE_CAUSE = re.compile(r"Fix the cause\. ?|, and fix the cause(?=\.|$)")
 
 
 def not_reachable(cause: str) -> str:
@@ -49,6 +50,16 @@ def with_remedy(problem: str, remedy: str) -> str:
     if remedy.startswith(_MUST_BE):
         return f"{problem}; {remedy[0].lower()}{remedy[1:]}"
     return f"{problem}. {remedy}"
+
+
+def says_to_fix_the_cause(remedy: str) -> bool:
+    """Return whether a remedy has that advice, in any sentence."""
+    return "fix the cause" in remedy.casefold()
+
+
+def without_fix_the_cause(remedy: str) -> str:
+    """Return a remedy without that advice, where the rest can stand alone."""
+    return _FIX_THE_CAUSE.sub("", remedy).strip()
 
 
 def with_check(check: str, observed: str) -> str:

@@ -148,6 +148,7 @@ def test_an_offline_backup_from_after_run_on_fails_nothing(tmp_path: Path) -> No
     hook.write_text("""- ansible.builtin.raw: cluster res "Exchange Information Store (EVS1)" /offline /wait""")
     with Stage(CLUSTER, tmp_path) as stage:
         stage.build(imitated=False)
+        stage.lab.may_miss("mail/EVS1", because="the hook after_run follows the last check")
         assert stage.run(extra={"mailops_exchange_hooks": {"after_run": str(hook)}}).status == 0
         assert stage.unserved() == ["EVS1"]
         assert stage.run("verify").status == 0

@@ -67,7 +67,9 @@ def test_only_the_run_that_finishes_the_update_says_done(tmp_path: Path, run: Ru
     with calm_bench(tmp_path, TWO_SERVERS, fault, extra=settings, imitated=True) as lab:
         ended, summary = run(lab, check=True)
         assert ended.outcome == "planned"
-        assert summary == ""
+        assert "planned on s1, s2" in summary
+        assert "only a check" in summary
+        assert summary.endswith("mailops.exchange.apply")
 
         ended, summary = run(lab, extra={"approved_plan": "0" * 64})
         assert ended.outcome == "refused"
@@ -84,6 +86,13 @@ def test_only_the_run_that_finishes_the_update_says_done(tmp_path: Path, run: Ru
         _ended, summary = run(lab)
         assert "Nothing to do" in summary
         assert "done" not in summary
+
+
+def test_check_mode_says_that_the_real_run_would_be_refused(tmp_path: Path, run: Run) -> None:
+    with calm_bench(tmp_path, ESTATES["2003 cluster"], extra=extra("2003 cluster")) as lab:
+        _ended, summary = run(lab, check=True, extra={"mailops_exchange_statements": []})
+    assert "mail/EVS1: would be offline" in summary
+    assert "THE REAL RUN WOULD NOT START" in summary
 
 
 def test_ready_gives_its_answer(tmp_path: Path, run: Run) -> None:

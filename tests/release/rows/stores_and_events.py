@@ -5,6 +5,9 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
+from typing import Any
+
 from ansible_collections.mailops.exchange.tests.release.comparison import APPLY, USUAL, Row
 from ansible_collections.mailops.exchange.tests.support.estates.topologies import ESTATES, extra
 from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench
@@ -41,7 +44,31 @@ def log_226_without_a_backup(lab: Bench) -> None:
     host.log_event("Application", "ESE", 226, "error", "The backup has been stopped prematurely.", begin.strings)
 
 
+def during_last_setup(lab: Bench, act: Callable[[], object]) -> None:
+    def observe(kind: str, facts: dict[str, Any]) -> None:
+        if kind == "installer_started" and facts["host"].name == "n1":
+            lab.world.clock.after(20, act)
+
+    lab.world.observers.append(observe)
+
+
+def turn_off_http_on_the_updated_node(lab: Bench) -> None:
+    cluster = lab.world.clusters["mail"]
+    http = next(resource.name for resource in cluster.groups["EVS1"].resources if "HTTP" in resource.name)
+    during_last_setup(lab, lambda: cluster.offline_resource(http))
+
+
+def dismount_the_public_store_on_the_updated_node(lab: Bench) -> None:
+    store = lab.world.clusters["mail"].groups["EVS1"].databases[-1]
+    during_last_setup(lab, lambda: lab.world.stores.mounted_by_hand.add(store))
+    during_last_setup(lab, lambda: lab.world.stores.dismount(lab.world.hosts["n2"], store))
+
+
 ROWS = {
+    "protocol_offline_at_the_end": Row(CLUSTER, turn_off_http_on_the_updated_node, APPLY, extra("2003 cluster")),
+    "store_dismounted_at_the_end": Row(
+        CLUSTER, dismount_the_public_store_on_the_updated_node, APPLY, extra("2003 cluster")
+    ),
     "recovery_storage_group": Row(SERVER, keep_a_store_for_recovery, APPLY, extra("2003 server")),
     "store_that_never_mounts": Row(
         SERVER,

@@ -109,7 +109,7 @@ REMEDIES = {
 def test_the_remedy_for_a_failed_group(service_packs, details, expected):
     status = {"servers": {}, "virtual_servers": {"MAIL/EVS1": {"owner": "N1", "state": "failed", **details}}}
     assert read(service_packs).remedies_for_failed(status) == [
-        f"No update continues while MAIL/EVS1 is failed, so first fix the cause. {expected}"
+        f"No update continues while MAIL/EVS1 is failed, so repair it first. {expected}"
     ]
 
 

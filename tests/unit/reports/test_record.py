@@ -66,7 +66,8 @@ def test_the_record_shows_the_results_of_test_messages() -> None:
     record.mail_tested([{**row, "result": "stuck", "why": "it stays"}], BEGIN)
     said = "MAIL DOES NOT FLOW through mail/EVS1: the test message is stuck in the queue (it stays)."
     assert record.to_dict()["due"][-1] == said
-    assert f"  - {said}" in summary(record.to_dict(), "x")
+    assert summary(record.to_dict(), "x")[2] == f"  {said}"
+    assert f"  - {said}" not in summary(record.to_dict(), "x")
     record.mail_tested([{**row, "result": "through", "why": "", "waiting": 0, "secret": "x"}], at(3))
     found = ended(record)
     assert found["mail"] == {
@@ -520,7 +521,8 @@ def test_the_summary_names_virtual_server_versions_and_failbacks() -> None:
         "  mail/EVS1 is on N1. That is one of its preferred owners.",
     ]
     page = render(found)
-    assert f"<td><b>{shown}</b></td>" in page
+    assert f'Service Pack 1 (7226)</td><td data-head="After"><b>{shown}</b></td>' in page
+    assert "..</li>" not in page
     assert "one of its preferred owners" in page
 
 

@@ -12,8 +12,8 @@ from ansible import context
 
 from ...reports.folder import RecordFolder
 from ...reports.gate_summary import refusal_lines
-from ...reports.last_lines.command_line import command_for
-from ...reports.last_lines.summary import summary
+from ...reports.last_lines.command_line import command_for, repeats_mistake
+from ...reports.last_lines.summary import ONLY_A_CHECK, summary
 from ...reports.next_step import NextStep, checks_to_offer, next_step
 from ...settings.statement_text import describe_vouching, unsigned_option
 from ...wording.advice import APPLY, REINSTALL
@@ -37,7 +37,7 @@ def summary_lines(playbook: PlaybookRecord, folder: RecordFolder) -> list[str]:
     if record["check_mode"]:
         has_real_run = playbook.record.invocation.playbook in (APPLY, REINSTALL, "")
         refusal = refusal_lines(record) if has_real_run else []
-        outlook = ["This run was only a check, and installed nothing.", *refusal, *outlook]
+        outlook = [ONLY_A_CHECK, *refusal, *outlook]
     return [wrap_text(line, terminal_width()) for line in summary(record, location, outlook)]
 
 
@@ -73,6 +73,9 @@ def _command_lines(step: NextStep, playbook: PlaybookRecord) -> list[str]:
     command = next_command(step, playbook.missing_options)
     if not command:
         return [wrap_text(step.preface, terminal_width())] if step.preface else []
+    problems = [problem["what"] for problem in playbook.record.to_dict()["problems"]]
+    if repeats_mistake(step, spell_out(sys.argv), problems):
+        return [wrap_text(f"{step.around('rerun with a corrected command')}.", terminal_width(), hang=0)]
     heading = wrap_text(f"{step.heading}:", terminal_width(), hang=0)
     text = f"{heading}\n  {command}"
     follows_summary = playbook.deserves_record and not playbook.has_own_report

@@ -15,6 +15,7 @@ from ...updates.kinds import kind_of
 from ...updates.levels import Level, has_update
 from ...updates.procedures import procedure_of
 from ...updates.versions import is_modern
+from ...wording.advice import read_the_log
 from ..catalogue.builds import store_version_mismatch
 
 
@@ -31,7 +32,7 @@ def way_past(host: str) -> str:
     return f"To accept {host} as it is, override the check earlier_health for it (mailops_exchange_overrides)."
 
 
-def store_remedy(host: str, exchange: Exchange) -> str:
+def store_remedy(host: str, exchange: Exchange, log_path: str | None = None) -> str:
     """Return what to do if ``store.exe`` contradicts the registry. No run repeats Setup: our table may be wrong."""
     where = host
     if exchange["clustered"] and procedure_of(exchange["product"]).needs_empty_node:
@@ -39,8 +40,8 @@ def store_remedy(host: str, exchange: Exchange) -> str:
     elif exchange["clustered"]:
         where += " as its release notes describe for a cluster"
     return (
-        f"Read the installer log, and stop whatever keeps store.exe open. Then run the update's Setup again by hand on "
-        f"{where}, and restart if Setup asks for it. {way_past(host)}"
+        f"{read_the_log(log_path)}, and stop whatever keeps store.exe open. Then run the update's Setup again by "
+        f"hand on {where}, and restart if Setup asks for it. {way_past(host)}"
     )
 
 

@@ -122,7 +122,7 @@ def judge(
         before = {**before, "pending_restart": attempt.was_restart_pending}
     has_new_files = attempt is not None and _has_job_left_files(session, installer, attempt, evidence.job, after)
     outcome = evaluate_job(installer, evidence.job, evidence.lines, before, after, has_new_files)
-    if store_problems := installer_processes.store_problems(installer.update, after):
+    if store_problems := installer_processes.store_problems(installer.update, after, installer.log_to_read):
         outcome = replace(outcome, success=False, problems=[*outcome.problems, *store_problems])
     if evidence.job.restart_since:
         outcome = replace(outcome, restart_required=False)
@@ -141,7 +141,9 @@ def _judge_operator(
         attempt = attempt.after_restart(attempt.boot_stamp)
     before = {**before, "pending_restart": attempt.was_restart_pending}
     has_new_files = _has_more_pending_files(session, attempt.pending_files)
-    outcome = evaluate_installation(installer.update, None, evidence.lines, before, after, installer.log, has_new_files)
+    outcome = evaluate_installation(
+        installer.update, None, evidence.lines, before, after, installer.log_to_read, has_new_files
+    )
     is_setup = installer.kind.result_source == "setup"
     if is_setup and (problems := find_operators_problems(installer.update, evidence.lines, after)):
         outcome = replace(outcome, success=False, problems=[*problems, *log_problems(installer.update, evidence.lines)])

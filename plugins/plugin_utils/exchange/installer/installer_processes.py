@@ -15,6 +15,7 @@ from ...formats.update import Update
 from ...hosts.lost_contact import CONNECTION_ERRORS
 from ...hosts.process_names import running_on
 from ...hosts.session import Session
+from ...wording.advice import read_the_log
 from ..catalogue.builds import store_version_mismatch
 from .installer import Installer
 
@@ -59,7 +60,7 @@ def wait_for_processes(
     )
 
 
-def store_problems(update: Update, after: Exchange) -> list[dict[str, str]]:
+def store_problems(update: Update, after: Exchange, log_path: str | None = None) -> list[dict[str, str]]:
     """Return why ``store.exe`` contradicts a package that returns early, because its registry key may appear too soon.
 
     ``after``: as ``read_exchange``. An unknown version contradicts nothing.
@@ -71,5 +72,5 @@ def store_problems(update: Update, after: Exchange) -> list[dict[str, str]]:
     difference = store_version_mismatch(str(after["product"]), after["service_pack"] or 0, [hotfix], version)
     if difference is None:
         return []
-    remedy = "Read the installer log, fix the cause and install the hotfix again."
+    remedy = f"{read_the_log(log_path)}, and fix the cause. Then install the hotfix again."
     return [{"what": f"the registry shows {hotfix}, but {difference}", "remedy": remedy}]

@@ -16,6 +16,7 @@ from ...formats.host import Exchange
 from ...hosts.jobs import JobState
 from ...updates.broken_updates import manual_repair_advice
 from ...updates.setup_log import read_setup_log
+from ...wording.advice import read_the_log
 from . import setup_troubles
 from .cumulative_outcome import evaluate_setup, has_changed_nothing
 from .installer import Installer
@@ -64,8 +65,8 @@ def evaluate_job(
         remedy = manual_repair_advice(installer.folder)
     else:
         remedy = (
-            "Read the installer log and the System log. Run the update manually until it finishes without errors, "
-            f"and delete the folder {installer.folder} on the server."
+            f"{read_the_log(installer.log_to_read)} and the System log. Run the update manually until it finishes "
+            f"without errors, and delete the folder {installer.folder} on the server."
         )
 
     problem = {"what": f"the installation was interrupted {interruption}", "remedy": remedy}

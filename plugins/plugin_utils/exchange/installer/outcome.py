@@ -15,6 +15,7 @@ from ...formats.update import ExitCode, Update
 from ...updates import levels
 from ...updates.kinds import kind_of
 from ...updates.procedures import procedure_for
+from ...wording.advice import read_the_log
 from ..catalogue.load import is_msu
 from . import virtual_server_troubles
 
@@ -144,10 +145,11 @@ def evaluate_installation(
 
     # If wusa.exe has failed, the missing update is no second problem.
     if not is_shown and not (problems and is_msu(update)):
+        key_advice = "" if problems else missing_key_advice(update)
         problems.append(
             make_problem(
                 f"the host does not show {_expected_level(update)}: it shows {_actual_level(update, after)}",
-                f"Read the installer log, and fix the cause. {'' if problems else missing_key_advice(update)}".strip(),
+                f"{read_the_log(log_path)}, and fix the cause. {key_advice}".strip(),
             )
         )
     elif meaning is not None and not meaning["success"] and (not is_msu(update) or shows_whole_update(update, after)):
@@ -155,7 +157,7 @@ def evaluate_installation(
         problems.append(
             make_problem(
                 f"the host shows {_expected_level(update)} although the exit code means failure",
-                "Read the installer log. The update has to be installed again, without errors.",
+                f"{read_the_log(log_path)}. The update has to be installed again, without errors.",
             )
         )
 
@@ -205,7 +207,7 @@ def _exit_code_problems(exit_code: int, meaning: ExitCode | None, log_path: str 
     """Return the problem of an exit code that is unknown or means a failure. ``meaning``: from the catalogue."""
     what = f"the installer ended with exit code {exit_code_text(exit_code)}"
     if meaning is None:
-        remedy = "Look up the code and add it to exit_codes in a catalogue file, or read the log."
+        remedy = f"{read_the_log(log_path)}. Look up the code and add it to exit_codes in a catalogue file."
         return [make_problem(f"{what}, whose meaning is unknown", remedy)]
     if meaning["success"]:
         return []

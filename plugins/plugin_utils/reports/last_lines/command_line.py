@@ -13,17 +13,20 @@ from pathlib import PurePath
 from ...wording.advice import CONFIRM, DIGEST_VARIABLES, PLAN, READY, REINSTALL, SAME, VERIFY
 from ...wording.commands import quote_word
 from ..next_step import NextStep
-from .extra_vars import take_variables
+from .extra_vars import split_variables, take_variables
 from .shown_variables import without_secrets
 
 _COLLECTION_PLAYBOOK = re.compile(r"(mailops\.exchange\.|.*/mailops/exchange/playbooks/)(\w+)(\.yml)?")
 _LIMIT = ("-l", "--limit")
+_CONNECTION = ("-c", "--connection")
 _USER = ("-u", "--user")
 _CHECK = ("-C", "--check")
 _EXTRA_VARS = ("-e", "--extra-vars")
 # Options that were only for one playbook. The doctor starts with a single server. From `begin` on, the accounts are in
 # the inventory.
 _OWN_OPTIONS = {"begin": _USER, "doctor": _LIMIT}
+# A problem of these may be in their files, so that the command itself is right.
+_FILE_VARIABLES = ("mailops_exchange_catalogue", "mailops_exchange_hooks", "mailops_exchange_step_tasks")
 _OWN_VARIABLES = {
     "begin": ("controller", "server", "trust"),
     "doctor": ("capture",),
@@ -87,6 +90,33 @@ def command_for(step: NextStep, typed: Sequence[str], playbooks: Collection[str]
     return command(arguments)
 
 
+def repeats_mistake(step: NextStep, typed: Sequence[str], problems: Sequence[str]) -> bool:
+    """Return whether a rerun would keep an option of the typed command that is the subject of a problem."""
+    if step.playbook != SAME:
+        return False
+    kept = list(_without_options(typed, () if step.limit is None else _LIMIT, step.variables))
+    return any(re.match(subject, problem) for subject in _as_subjects(kept) for problem in problems)
+
+
+def _as_subjects(arguments: Sequence[str]) -> Iterator[str]:
+    """Yield for each option a pattern for the beginning of a message that refuses it."""
+    for option, value in _options_with_values(arguments):
+        if option in _EXTRA_VARS:
+            names = {variable.name for variable in split_variables(value)} - {"", *_FILE_VARIABLES}
+            yield from (rf"(The extra variable )?{re.escape(name)}([:.\[]| is | has )" for name in names)
+        elif option in _LIMIT:
+            yield from (f"{re.escape(part)} does not exclude " for part in re.split(r"[,:\s]+", value))
+        elif option in _CONNECTION:
+            yield "(Ansible reads|The option) -c"
+
+
+def _options_with_values(arguments: Sequence[str]) -> Iterator[tuple[str, str]]:
+    """Yield each word as an option, with the value that it would have."""
+    for word, following in zip(arguments, [*arguments[1:], ""], strict=True):
+        name, has_value, value = _split_option(word)
+        yield name, value if has_value else following
+
+
 def _with_options_of(step: NextStep, arguments: Sequence[str]) -> list[str]:
     """Return the arguments with the limit and the variables of a step in place of their own."""
     replaced_options = () if step.limit is None else _LIMIT
@@ -96,10 +126,9 @@ def _with_options_of(step: NextStep, arguments: Sequence[str]) -> list[str]:
 def _values_of(arguments: Sequence[str], variables: Collection[str]) -> dict[str, str]:
     """Return those of the variables that the arguments set."""
     values: dict[str, str] = {}
-    for word, following in zip(arguments, [*arguments[1:], ""], strict=True):
-        name, has_value, value = _split_option(word)
+    for name, value in _options_with_values(arguments):
         if name in _EXTRA_VARS:
-            values |= take_variables(value if has_value else following, variables)[0]
+            values |= take_variables(value, variables)[0]
     return values
 
 

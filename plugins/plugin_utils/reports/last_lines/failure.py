@@ -17,7 +17,13 @@ from typing import Any
 from ...ansible_internals import delegated_host, is_internal_key
 from ...files import atomic_files
 from ...formats.rules import with_meaning
-from ...wording.repeated_parts import REMEDY_LABEL, without_check, without_first_problem
+from ...wording.repeated_parts import (
+    REMEDY_LABEL,
+    says_to_fix_the_cause,
+    without_check,
+    without_first_problem,
+    without_fix_the_cause,
+)
 from ..scrub import scrub_strictly
 
 _PREFIXES = re.compile(r"^(?:Task failed: |Action failed: )+")
@@ -119,9 +125,11 @@ def problem_lines(problems: Sequence[Mapping[str, str]], named_host: str = "") -
     named_host: the host that is already named above them.
     """
     lines = []
-    for remedy, with_this_remedy in groupby(problems, key=lambda problem: problem.get("remedy") or ""):
+    has_said_to_fix = False
+    for remedy, with_this_remedy in groupby(problems, key=lambda problem: _as_text(problem.get("remedy"))):
         lines += [f"  - {_describe_problem(problem, named_host)}" for problem in with_this_remedy]
-        lines += [f"  {line}" for line in _remedy_lines(remedy)]
+        lines += [f"  {line}" for line in _remedy_lines(without_fix_the_cause(remedy) if has_said_to_fix else remedy)]
+        has_said_to_fix = has_said_to_fix or says_to_fix_the_cause(remedy)
     return lines
 
 

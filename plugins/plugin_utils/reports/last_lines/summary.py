@@ -16,14 +16,13 @@ from ...wording.lists import summarise_names
 from ...wording.repeated_parts import RECORD_HEADING
 from ..data_format import Availability, ChangeRecord, RecordedOutage
 from ..databases import merge_databases
-from ..follow_up import merge_equal_tasks
-from ..gate_summary import has_only_passed_checks, merge_hosts, summarise_gates
+from ..gate_summary import has_only_passed_checks, merge_hosts, refusal_lines, summarise_gates
 from ..mail import mail_lines
 from ..plan.runbook import may_lack_updates, nothing_to_install
 from ..record.failure_status import estate_status_lines
 from ..record.final_locations import list_final_locations
 from ..record.final_state import new_articles
-from ..record.out_of_service import out_of_service_lines
+from ..record.out_of_service import out_of_service_lines, tasks_without_alarms
 from ..record.unknowns import (
     describe_missing_part,
     describe_unknown_downtime,
@@ -36,6 +35,7 @@ from ..times import format_time_of_day, seconds_between
 from ..verdicts import count_verdicts
 from .failure import problem_lines
 
+ONLY_A_CHECK = "This run was only a check, and installed nothing."
 _MOST_LINES = 12
 """More standalone servers with outages than this share a line. More outages of one database are counted."""
 MOST_PROBLEMS = 5
@@ -99,23 +99,28 @@ def summary(record: ChangeRecord, path: str, outlook: Sequence[str] = ()) -> lis
 
 def summary_without_record(record: ChangeRecord, plan: Plan) -> list[str]:
     """Return the last lines of a run that has succeeded, and whose record is not written."""
+    outcome = "planned" if record["check_mode"] else "done"
     if not plan["changes"]:
         verdict = nothing_to_install(plan)
     elif plan["turns"]:
-        verdict = f"done on {summarise_names(sorted(plan['turns']))}"
+        verdict = f"{outcome} on {summarise_names(sorted(plan['turns']))}"
     else:
-        verdict = "done"
+        verdict = outcome
+
+    if record["check_mode"]:
+        results = [*_expected_outage_lines(record), *(f"  {text}" for text in (ONLY_A_CHECK, *refusal_lines(record)))]
+    else:
+        results = [*_version_lines(record), *(f"  {text}" for text in mail_lines(record["mail"]))]
     return [
         f"RESULT  {plan['title']}: {verdict}",
         *(f"  {text}" for text in out_of_service_lines(record)),
-        *_version_lines(record),
-        *(f"  {text}" for text in mail_lines(record["mail"])),
+        *results,
         *_follow_up_lines(record),
     ]
 
 
 def _follow_up_lines(record: ChangeRecord) -> list[str]:
-    tasks = [f"  - {text}" for text in merge_equal_tasks(record["due"])]
+    tasks = [f"  - {text}" for text in tasks_without_alarms(record)]
     return ["  Follow-up tasks:", *tasks] if tasks else []
 
 

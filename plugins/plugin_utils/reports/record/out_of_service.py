@@ -9,6 +9,8 @@ from ...dag.names import quote
 from ...updates.server_state import CAUSES, ServerState
 from ...wording.lists import summarise_names
 from ..data_format import ChangeRecord, UsableNodes
+from ..follow_up import merge_equal_tasks
+from ..mail import failed_mail_lines
 from ..mail_service import who_has_no_mail
 from ..server_states import recorded_states
 from ..times import format_date, format_time_of_day, seconds_between
@@ -18,7 +20,19 @@ _LONG_AGO_SECONDS = 20 * 3600
 
 def out_of_service_lines(record: ChangeRecord) -> list[str]:
     """Return the lines. They give no advice on servers, because ``next_step`` does."""
-    return [*_no_mail_lines(record), *_state_lines(record), *_dismounted_lines(record), *_half_updated_lines(record)]
+    return [
+        *_no_mail_lines(record),
+        *failed_mail_lines(record["mail"]),
+        *_state_lines(record),
+        *_dismounted_lines(record),
+        *_half_updated_lines(record),
+    ]
+
+
+def tasks_without_alarms(record: ChangeRecord) -> list[str]:
+    """Return the follow-up tasks to show, without those that these lines have."""
+    alarms = failed_mail_lines(record["mail"])
+    return merge_equal_tasks([task for task in record["due"] if task not in alarms])
 
 
 def servers_out_of_service(record: ChangeRecord) -> list[str]:

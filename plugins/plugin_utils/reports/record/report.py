@@ -31,7 +31,7 @@ from .change_outages import last_seen
 from .failure_status import PUT_BACK, estate_status_lines
 from .final_locations import list_final_locations
 from .final_state import database_rows, has_servers_left, new_articles, server_rows
-from .out_of_service import out_of_service_lines
+from .out_of_service import out_of_service_lines, tasks_without_alarms
 from .step_changes import describe_change
 from .unknowns import describe_missing_part, describe_unknown_downtime, describe_untimed_switchovers, outages_to_show
 
@@ -144,12 +144,12 @@ def render(record: ChangeRecord) -> str:
             out_of_service=out_of_service_lines(record),
             rows=[_host_row(name, entry) for name, entry in record["hosts"].items()],
             virtual={
-                name: virtual_server["version_shown"]
+                name: {"before": _version_before_upgrade(name, record), "after": virtual_server["version_shown"]}
                 for name, virtual_server in record["virtual_servers"].items()
                 if virtual_server.get("version_shown") and not record["check_mode"]
             },
             moved=list_final_locations(record),
-            due=merge_equal_tasks(record["due"]),
+            due=tasks_without_alarms(record),
             notes=_notices(record),
             mail=mail_lines(record["mail"]),
             gates=gate_rows(record["gates"]),
@@ -396,6 +396,17 @@ def _host_row(name: str, entry: RecordedHost) -> _HostRow:
         "unconfirmed": entry.get("unconfirmed", []),
         "not_known": entry.get("not_known", []),
     }
+
+
+def _version_before_upgrade(virtual_server: str, record: ChangeRecord) -> str:
+    """Return the version from which a step of the change has upgraded a virtual server, or an empty text."""
+    for run in (*record["earlier_runs"], record):
+        for step in run["steps"]:
+            before = (step.get("before") or {}).get("version")
+            after = (step.get("after") or {}).get("version")
+            if f"{step['cluster']}/{step['object']}" == virtual_server and before and before != after:
+                return _describe_level(before)
+    return ""
 
 
 def _describe_level(level: ServerLevel) -> str:

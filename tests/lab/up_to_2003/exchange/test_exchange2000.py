@@ -71,6 +71,8 @@ def test_the_suites_pack_is_judged_by_exchange_and_asks_for_its_restart() -> Non
     assert outcome.restart_required is True
     assert evaluate_installation(load()[SUITE], 0, [], before, after).restart_required
     assert not evaluate_installation(load()[SUITE], 3010, [], before, before).success
+    refused = evaluate_installation(load()[SUITE], 0, [], before, before, r"C:\setup.log")
+    assert r"Read the installer log (C:\setup.log)" in refused.problems[0]["remedy"]
 
 
 def test_the_suite_before_and_after_its_pack() -> None:
