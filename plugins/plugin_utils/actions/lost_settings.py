@@ -30,7 +30,6 @@ from ..settings.lost import Loss, Source
 from ..settings.planned import READ_BEFORE_ROLE, READ_BY_ROLE_AND_OTHERS
 from ..settings.run_checks import VariablesByHost
 from .own_play.written_plays import importing_folders, is_template, own_play_folders
-from .playbook_starts import is_our_play
 from .setting_variables import ENCRYPTED, resolve_variable
 
 _WORD = re.compile(r"\w+")
@@ -63,10 +62,8 @@ class LossFinder:
         self._extra = load_extra_vars(loader)
 
     def find(self) -> LostSettings:
-        """Return what is lost. A user's own play gets the variables next to it, and so loses nothing."""
+        """Return what is lost."""
         found = LostSettings()
-        if not self._servers or not is_our_play(self._play):
-            return found
         losses = [loss for host in self._servers for loss in self._undefined(host)]
         for folder, source in self._folders().items():
             loader = _FolderLoader(self._loader, folder)
