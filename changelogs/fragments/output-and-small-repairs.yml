@@ -9,5 +9,6 @@ bugfixes:
   - apply - GroupShield (``AVExch32Service``) is a mail scanner, so it keeps running while the run waits for an operator.
   - catalogue files - a command line that is folded with ``>`` no longer fails at the installation. Its digest stays the same.
   - ready, verify - a skipped task no longer takes minutes with some hundred servers.
+  - server_maintenance - ``servers`` with only an empty name is refused at once. ``state=left`` used to retry for 30 minutes.
 security_fixes:
   - AWX - the manual told you to add answer files to Git. If you have pushed one that holds a password, change that password.

@@ -158,6 +158,7 @@ def _remote_shell(options: Mapping[str, Any], trace: Callable[[str], None], cloc
             trying=trying(server.strip()),
         )
         for server in options["servers"]
+        if (server or "").strip()
     ]
     return RemoteShell(endpoints, clock=clock, limit=float(options["timeout"]), trace=trace)
 
