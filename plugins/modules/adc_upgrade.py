@@ -149,6 +149,7 @@ EXAMPLES = r"""
   mailops.exchange.adc_upgrade:
     updates:
       - exchange2003-sp2
+    method: operator
 
 # With your own command line and customized maps.
 - name: Copy the service pack, which contains the connector

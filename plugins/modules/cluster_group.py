@@ -12,14 +12,10 @@ module: cluster_group
 short_description: Move a cluster group, or bring it online or offline
 version_added: 1.0.0
 description:
-  - Most tasks need only O(name), and either O(node) or O(state).
-  - Moves a Microsoft cluster group to a node, or brings all of its resources online or offline, and waits until the
-    cluster reports the new state.
-  - The module runs C(cluster.exe) on the host, which must be a node with a running Cluster service.
-  - Nothing changes if the group is already on this node or in this state. The task fails if it times out, or if the
-    group fails on the target node or moves back from it.
-  - The module does not check Exchange. Once a virtual server has come online on an updated node, it must not move to a
-    node without the update. The roles for clusters see to that (KB 328839).
+  - Moves a cluster group to a node, or brings it online or offline, and waits for the result. Most tasks need only
+    O(name), and either O(node) or O(state).
+  - A virtual server has no mail while it moves. The module does not check Exchange's version. After running on an
+    updated node, a virtual server must not move to an older one.
 options:
   name:
     description:
@@ -50,6 +46,15 @@ extends_documentation_fragment:
   - mailops.exchange.attributes
   - mailops.exchange.attributes.CHANGES
   - mailops.exchange.step
+notes:
+  - After a service pack of Exchange 2003, take the virtual server offline with M(mailops.exchange.cluster_resource)
+    before you move it to an updated node, and upgrade it there with M(mailops.exchange.virtual_server). The roles for
+    clusters keep this order of KB 328839.
+  - From three nodes up, Exchange 2003 starts no second virtual server on a node. Choose a free node, because the module
+    does not check that in your own task.
+  - The module runs C(cluster.exe) on the host, which must be a node with a running Cluster service.
+  - Nothing changes if the group is already on this node or in this state. The task fails if it times out, or if the
+    group fails on the target node or moves back from it.
 seealso:
   - module: mailops.exchange.cluster_info
   - module: mailops.exchange.cluster_resource
@@ -66,7 +71,6 @@ EXAMPLES = r"""
   mailops.exchange.cluster_group:
     name: EVS1
     node: N2
-    timeout: 1200
 
 - name: Take a group offline
   mailops.exchange.cluster_group:
@@ -77,6 +81,7 @@ EXAMPLES = r"""
   mailops.exchange.cluster_group:
     name: File Share
     state: online
+    timeout: 1200
 """
 
 RETURN = r"""

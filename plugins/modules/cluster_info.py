@@ -12,11 +12,8 @@ module: cluster_info
 short_description: Read the nodes, groups and resources of a Microsoft cluster
 version_added: 1.0.0
 description:
-  - Reads the nodes, groups and resources of the host's cluster in one round trip, using C(cluster.exe) and the
-    registry.
-  - States in other languages are recognized from the structure of the output. An unrecognized word is reported as
-    V(unknown), never guessed.
-  - With O(expect), the task fails if a group is not in the expected state.
+  - Reads the nodes, groups and resources of the host's cluster, using C(cluster.exe) and the registry. The module
+    changes nothing.
 options:
   settle:
     description:
@@ -27,6 +24,7 @@ options:
   expect:
     description:
       - Expected state of a group.
+      - The task fails if the group is not in this state.
     type: dict
     suboptions:
       group:
@@ -67,6 +65,9 @@ extends_documentation_fragment:
   - mailops.exchange.attributes.READS
   - mailops.exchange.reach
   - mailops.exchange.step
+notes:
+  - States in other languages are recognized from the structure of the output. An unrecognized word is reported as
+    V(unknown), never guessed.
 seealso:
   - module: mailops.exchange.cluster_group
   - module: mailops.exchange.exchange_info
@@ -80,7 +81,6 @@ EXAMPLES = r"""
 ---
 - name: Read the cluster
   mailops.exchange.cluster_info:
-    settle: 600
   register: cluster
 
 - name: Move a virtual server
@@ -90,6 +90,7 @@ EXAMPLES = r"""
 
 - name: Check that it is online on that node
   mailops.exchange.cluster_info:
+    settle: 600
     expect:
       group: EVS1
       owner: N2

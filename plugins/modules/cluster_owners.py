@@ -12,11 +12,10 @@ module: cluster_owners
 short_description: Set the possible owners of a cluster resource
 version_added: 1.0.0
 description:
-  - Adds the specified nodes to the possible owners of a resource, removes all other nodes, and verifies the result.
+  - Sets the possible owners of a resource to exactly the specified nodes. The module moves no group.
   - A group can move only to nodes that are possible owners of all of its resources. During an update, this keeps a
-    virtual server on updated nodes, even after a failover.
-  - The task fails if the list is empty or does not include the current owner of the resource.
-  - The module runs C(cluster.exe) on the host, which must be a node with a running Cluster service.
+    virtual server on updated nodes, even after a failover. With a single possible owner, the virtual server cannot fail
+    over.
 options:
   resource:
     description:
@@ -27,6 +26,7 @@ options:
   nodes:
     description:
       - The nodes that may own the resource.
+      - The task fails if the list is empty or does not include the current owner of the resource.
     type: list
     elements: str
     required: true
@@ -40,6 +40,8 @@ extends_documentation_fragment:
   - mailops.exchange.attributes
   - mailops.exchange.attributes.CHANGES
   - mailops.exchange.step
+notes:
+  - The module runs C(cluster.exe) on the host, which must be a node with a running Cluster service.
 seealso:
   - module: mailops.exchange.cluster_group
   - module: mailops.exchange.cluster_info
@@ -51,16 +53,11 @@ author:
 
 EXAMPLES = r"""
 ---
-- name: Move the virtual server to a node that stays a possible owner
-  mailops.exchange.cluster_group:
-    name: EVS1
-    node: N2
-
-- name: Keep it on that node
+- name: Keep the virtual server on N1, where it runs
   mailops.exchange.cluster_owners:
     resource: Exchange System Attendant (EVS1)
     nodes:
-      - N2
+      - N1
 
 - name: Allow both nodes again
   mailops.exchange.cluster_owners:

@@ -12,13 +12,10 @@ module: cluster_resource
 short_description: Take the resources of a virtual server offline, or bring them online
 version_added: 1.0.0
 description:
-  - Most tasks need only O(group) and O(state).
-  - Takes all resources of a cluster group offline in dependency order, except for certain types, or brings all of them
-    online.
-  - KB 328839 requires this before and after you upgrade an Exchange virtual server.
-  - The module runs C(cluster.exe) on the host, which must be a node with a running Cluster service.
-  - The task fails if a resource fails or does not reach the state in time. If a resource fails to come online, those
-    that do not depend on it are still started.
+  - Takes a cluster group's resources offline, except for its address, name and disks, or brings all of them online.
+    Most tasks need only O(group) and O(state).
+  - Users have no mail while the resources are offline. KB 328839 requires that for the upgrade of a virtual server. The
+    module does not move the group.
 options:
   group:
     description:
@@ -29,6 +26,7 @@ options:
     description:
       - V(offline) takes all resources offline except the types in O(keep_types), which are brought online if necessary.
       - V(online) brings every resource online.
+      - Resources go offline in dependency order. The quorum resource is never taken offline.
     type: str
     required: true
     choices:
@@ -65,6 +63,10 @@ extends_documentation_fragment:
   - mailops.exchange.attributes
   - mailops.exchange.attributes.CHANGES
   - mailops.exchange.step
+notes:
+  - The module runs C(cluster.exe) on the host, which must be a node with a running Cluster service.
+  - The task fails if a resource fails or does not reach the state in time. If a resource fails to come online, those
+    that do not depend on it are still started.
 seealso:
   - module: mailops.exchange.cluster_group
   - module: mailops.exchange.cluster_info

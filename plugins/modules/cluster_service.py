@@ -12,13 +12,10 @@ module: cluster_service
 short_description: Start or stop the Cluster service of a node
 version_added: 1.0.0
 description:
-  - Most tasks need only O(state).
   - Starts or stops the Cluster service on the host, and waits until the service has stopped or the cluster reports the
-    node as up.
-  - The module does not stop the service while the node owns a virtual server or the quorum group, while another node is
-    unavailable, or while an installer is running. If a task reaches several nodes of one cluster, only the first stops.
-  - A paused node stays paused when its service is started. The module warns of that.
-  - The module does not start the service while an update is being installed on the node.
+    node as up. Most tasks need only O(state).
+  - The module moves no group, so first empty the node with M(mailops.exchange.cluster_group). While the service is
+    stopped, no virtual server can fail over to this node.
 options:
   state:
     description:
@@ -46,6 +43,13 @@ extends_documentation_fragment:
   - mailops.exchange.attributes.CHANGES
   - mailops.exchange.step
   - mailops.exchange.update.CATALOGUE
+notes:
+  - The module does not stop the service while the node owns a virtual server or the quorum group, while another node is
+    unavailable, or while an installer is running. If a task reaches several nodes of one cluster, only the first stops.
+  - A Majority Node Set of two nodes without a file share witness loses its majority, and its mail, while one node is
+    stopped. The module does not check that.
+  - The module does not start the service while an update is being installed on the node.
+  - A paused node stays paused when its service is started. The module warns of that.
 seealso:
   - module: mailops.exchange.cluster_group
   - module: mailops.exchange.cluster_info
@@ -58,6 +62,16 @@ author:
 
 EXAMPLES = r"""
 ---
+# On a node that owns no group.
+- name: Stop the Cluster service
+  mailops.exchange.cluster_service:
+    state: stopped
+
+- name: Start the Cluster service
+  mailops.exchange.cluster_service:
+    state: started
+
+# On the active node.
 - name: Move the quorum group and the virtual server to the other node
   mailops.exchange.cluster_group:
     name: "{{ item }}"

@@ -12,30 +12,9 @@ module: server_check
 short_description: Check whether a server is as healthy after its update as before
 version_added: 1.0.0
 description:
-  - Runs the checks that an administrator would run before updating the next server. On Exchange 2013 and later, they
-    cover client access over the web, mounted databases, database copies, component states, health sets, and event log
-    errors. On earlier versions and Edge Transport servers, they cover event log errors.
-  - On Exchange 2000 and 2003, the event log also shows which stores are mounted. A store fails V(databases) if the log
-    of the last week proves that it was mounted, and it now reports a failure to mount.
-  - On every version, the automatic services that mail needs and that ran before are checked (V(services)). With
-    O(remember), the module first starts the services of Exchange 2003 or earlier that did not come back.
-  - A run stops for an automatic service that ran before and stays stopped. If mail needs it (store, directory,
-    transport, or a front-end's W3SVC, POP3 or IMAP4), no other server gets the update until it runs. Otherwise a rerun
-    continues with the other servers.
-  - A back-end's automatic System Attendant, store or SMTP service stops a run even if it was already stopped before.
-    A rerun then continues with the other servers. A stopped manual service that ran before only gets a follow-up task.
-  - Before a later run blocks the update for an unhealthy server, it tries to start that server's services and mount its
-    databases. It finds such a server even outside C(--limit), in the same DAG, cluster, pool or site, and up to
-    Exchange 2003 among all servers of the same version in Active Directory.
-  - The block also applies to another server whose update was interrupted before Setup started. That server returns to
-    service without the update, but an Exchange 2003 front-end stays out of a pool whose other members run a different
-    version. The run finishes the interrupted update only if Setup has started, or if users are waiting for an offline
-    virtual server, or for a front-end pool without a member in service.
-  - In the playbook C(reinstall), a health page that was broken before the collection first ran on the server only gets
-    a follow-up task if it is still broken.
-  - With the result of an earlier task as a baseline, the module waits until the server is as healthy as it was then.
-    Existing problems are reported, but not waited for.
-  - Anything that cannot be read is reported as unknown, and does not fail the task.
+  - Checks a server's services and event log. On Exchange 2000 and 2003, the module also checks the stores. On Mailbox
+    servers since Exchange 2013, it checks web access, databases, their copies, component states and health sets.
+  - With O(before), it waits until the server is as healthy as before its update. It does not test mail flow.
 options:
   name:
     description:
@@ -60,6 +39,7 @@ options:
     description:
       - The baseline, which is RV(look) from an earlier task.
       - An empty mapping is a baseline, too.
+      - Existing problems are reported, but not waited for.
     type: dict
     aliases: [baseline]
   services:
@@ -71,6 +51,7 @@ options:
     default: {}
   steps:
     description:
+      - Only the collection's roles need this option.
       - The plan steps of the server's update. Services that these steps stopped are also started again after such a
         restart.
       - With O(remember), the updates that they install are saved with the baseline. While the server fails a check, no
@@ -80,8 +61,9 @@ options:
     default: []
   cover:
     description:
+      - Only the collection's roles need this option.
       - The plan's C(clients.servers) as C(servers), and the hosts that are updated at the same time as C(wave).
-        C(readings) has the present services of those on which one was stopped. The collection's roles set this.
+        C(readings) has the present services of those on which one was stopped.
       - Without O(before), the task then fails if a fault of its partners has made the server the last one for a client
         protocol or for incoming mail. It first waits five minutes for their components and health pages.
       - On a front-end with Exchange 2000, it fails if the automatic W3SVC is stopped on all other members of the pool.
@@ -116,16 +98,19 @@ options:
     version_added: 1.7.0
   remember:
     description:
+      - Only the collection's roles need this option.
       - Whether to save the health baseline in the server's state file. With O(before), the file keeps the earlier state
         of everything that got worse, until it is healthy again. A later run compares with that state.
       - Without O(before), anything that is healthy in the saved baseline is also reported as healthy in RV(look),
         regardless of its current state.
       - A baseline saved before an update takes effect when M(mailops.exchange.update_install) starts the installer.
+      - With O(remember), the module first starts the services of Exchange 2003 or earlier that did not come back.
     type: bool
     aliases: [save_baseline]
     default: false
   own_installer:
     description:
+      - Only the collection's roles need this option.
       - Whether the update is installed by something other than M(mailops.exchange.update_install). If so, the saved
         baseline takes effect immediately.
     type: bool
@@ -133,24 +118,26 @@ options:
     default: false
   unchecked:
     description:
+      - Only the collection's roles need this option.
       - With O(remember), the other checks that the server has yet to pass. If the run stops, the rerun makes them
-        before it begins another server. The collection's roles set this.
+        before it begins another server.
     type: list
     elements: str
     choices: [verify_host, mail, canary]
     version_added: 1.11.0
   refusing_mail:
     description:
-      - With V(mail) in O(unchecked), the servers that reject the test address before the update. The collection's roles
-        set this.
+      - Only the collection's roles need this option.
+      - With V(mail) in O(unchecked), the servers that reject the test address before the update.
     type: list
     elements: str
     default: []
     version_added: 1.11.0
   at_end:
     description:
+      - Only the collection's roles need this option.
       - For the last check of a run, which reads only the stores and virtual servers of Exchange 2003 and earlier, and
-        saves a failure. The collection's roles set this.
+        saves a failure.
     type: dict
     version_added: 1.12.0
   settle_timeout:
@@ -162,6 +149,27 @@ extends_documentation_fragment:
   - mailops.exchange.attributes
   - mailops.exchange.attributes.READS
   - mailops.exchange.shell
+notes:
+  - Anything that cannot be read is reported as unknown, and does not fail the task.
+  - On every version, the automatic services that mail needs and that ran before are checked (V(services)). In the event
+    log, errors are checked.
+  - On Exchange 2000 and 2003, the event log also shows which stores are mounted. A store fails V(databases) if the log
+    of the last week proves that it was mounted, and it now reports a failure to mount.
+  - On every version, a run stops for an automatic service that ran before and stays stopped. If mail needs it (store,
+    directory, transport, or a front-end's W3SVC, POP3 or IMAP4), no other server gets the update until it runs.
+    Otherwise a rerun continues with the other servers.
+  - Up to Exchange 2003, a back-end's automatic System Attendant, store or SMTP service stops a run even if it was
+    already stopped before. A rerun then continues with the other servers. A stopped manual service that ran before only
+    gets a follow-up task.
+  - Before a later run blocks the update for an unhealthy server, it tries to start that server's services and mount its
+    databases. It finds such a server even outside C(--limit), in the same DAG, cluster, pool or site, and up to
+    Exchange 2003 among all servers of the same version in Active Directory.
+  - The block also applies to another server whose update was interrupted before Setup started. That server returns to
+    service without the update, but an Exchange 2003 front-end stays out of a pool whose other members run a different
+    version. The run finishes the interrupted update only if Setup has started, or if users are waiting for an offline
+    virtual server, or for a front-end pool without a member in service.
+  - In the playbook C(reinstall), a health page of Exchange 2013 or later that was broken before the collection first
+    ran on the server only gets a follow-up task if it is still broken.
 seealso:
   - module: mailops.exchange.mail_test
   - module: mailops.exchange.server_maintenance

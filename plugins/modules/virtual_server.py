@@ -12,22 +12,16 @@ module: virtual_server
 short_description: Upgrade an Exchange virtual server to the version of its node, or bring it back online
 version_added: 1.0.0
 description:
-  - Most tasks need only O(group) and O(update), and O(directory) unless C(mailops_exchange_directory) is set.
-  - After a service pack is installed on the cluster nodes, each virtual server must also be upgraded. This takes a menu
-    command in Cluster Administrator that has no documented command line. Either an operator runs it while the module
-    waits, or the module runs your custom command line.
-  - The upgrade is verified by the version in Active Directory, so nothing is upgraded without O(directory). That option
-    is empty for an update that upgrades no virtual servers.
-  - The module first checks all prerequisites in KB 328839. The virtual server must be on this host, the host must be
-    updated, all resources of the group except IP Address, Network Name and Physical Disk must be offline, and a
-    Distributed Transaction Coordinator must be online. Each unmet prerequisite is reported with its remedy.
-  - The module recognizes and explains the failures in that KB article (error c1037b44, and event 1025 on a node that
-    was evicted and added again).
-  - Exchange 2000 has no such menu command. Its virtual servers upgrade themselves when they come online on an updated
-    node, and O(state=verified) checks that they did.
-  - With O(state=serving), the module brings a virtual server that a failed update left offline back online, on a node
-    that can run its version.
+  - Upgrades an Exchange 2003 virtual server after its node's service pack, by prompting an operator or running your
+    command. Most tasks need only O(group) and O(update), and O(directory) unless C(mailops_exchange_directory) is set.
+  - First take the virtual server offline, then move it to the updated node. Users have no mail until you bring it
+    online. The upgrade cannot be undone.
 options:
+  update:
+    description:
+      - Key of the service pack or hotfix in the catalogue, for example V(exchange2003-sp2).
+    type: str
+    required: true
   group:
     description:
       - Cluster group of the virtual server.
@@ -36,9 +30,9 @@ options:
   state:
     description:
       - V(upgraded) upgrades the virtual server to the version of the update.
-      - V(serving) brings the virtual server online if necessary. It tries each free node of its version once,
-        beginning with its own and O(fallback_node), and then those whose version is unknown. Databases of Exchange 2000
-        that are not upgraded go to no node that may be updated.
+      - V(serving) brings the virtual server online if a failed update has left it offline. It tries each free node of
+        its version once, beginning with its own and O(fallback_node), and then those whose version is unknown.
+        Databases of Exchange 2000 that are not upgraded go to no node that may be updated.
       - V(verified) changes nothing. It checks that the virtual server is online and, if the update upgrades virtual
         servers, waits until O(directory) shows its new version.
       - After a service pack, the Exchange 5.5 group comes online on its current node. After a hotfix, it is first moved
@@ -53,6 +47,7 @@ options:
     description:
       - V(operator) shows an operator what to do, and waits for the result.
       - V(command) runs O(command) as O(account).
+      - The upgrade takes a menu command in Cluster Administrator that has no documented command line.
       - By default C(mailops_exchange_upgrade_method), if that is set and O(state=upgraded).
       - Without that setting, a task that has its own O(command) runs it. A command in the inventory alone is not run,
         and causes a warning.
@@ -98,9 +93,17 @@ extends_documentation_fragment:
   - mailops.exchange.attributes
   - mailops.exchange.attributes.CHANGES
   - mailops.exchange.call
-  - mailops.exchange.update
+  - mailops.exchange.update.CATALOGUE
   - mailops.exchange.step
   - mailops.exchange.directory
+notes:
+  - With Exchange 2003, the module first checks all prerequisites in KB 328839. The virtual server must be on this host,
+    the host must be updated, all resources of the group except IP Address, Network Name and Physical Disk must be
+    offline, and a Distributed Transaction Coordinator must be online.
+  - The upgrade is verified by the version in Active Directory, so nothing is upgraded without O(directory). That option
+    is empty for an update that upgrades no virtual servers.
+  - Exchange 2000 needs no upgrade by an operator. Its virtual servers upgrade themselves when they come online on an
+    updated node, and O(state=verified) checks that they did.
 seealso:
   - module: mailops.exchange.cluster_group
   - module: mailops.exchange.cluster_resource
@@ -114,6 +117,27 @@ author:
 
 EXAMPLES = r"""
 ---
+# On a node N2 that already has the service pack, with mailops_exchange_directory. Each run takes mail offline.
+- name: Take the virtual server offline, except for its address, name and disks
+  mailops.exchange.cluster_resource:
+    group: EVS1
+    state: offline
+
+- name: Move it to the updated node
+  mailops.exchange.cluster_group:
+    name: EVS1
+    node: N2
+
+- name: Have an operator upgrade the virtual server
+  mailops.exchange.virtual_server:
+    group: EVS1
+    update: exchange2003-sp2
+
+- name: Bring it online
+  mailops.exchange.cluster_resource:
+    group: EVS1
+    state: online
+
 # Exchange 2003, on the passive node N2: update the node, then have an operator upgrade the virtual server.
 - name: Read the installed version
   mailops.exchange.exchange_info:

@@ -36,7 +36,7 @@ WHERE = {
     "cluster_info": [ACTIVE],
     "cluster_owners": [ACTIVE],
     "cluster_resource": [ACTIVE],
-    "cluster_service": [ACTIVE],
+    "cluster_service": [PASSIVE, ACTIVE],
     "connection_doctor": [SINGLE],
     "dag_hold": [MEMBER],
     "dag_info": [MEMBER],
@@ -60,7 +60,7 @@ WHERE = {
     "setup_log_info": [MEMBER],
     "update_install": [SINGLE, MEMBER, (topologies.ESTATES["5.5 cluster"], "n1")],
     "update_package": [MEMBER, SINGLE],
-    "virtual_server": [PASSIVE, UPDATED, UPDATED, (estate("exchange2000_active_passive"), "n2")],
+    "virtual_server": [UPDATED, PASSIVE, UPDATED, UPDATED, (estate("exchange2000_active_passive"), "n2")],
     "web_test": [MEMBER],
 }
 """Module -> the estate and the host of each of its examples."""

@@ -29,6 +29,7 @@ PAIRS = {
     ("cluster_owners", 0),
     ("cluster_resource", 0),
     ("cluster_service", 0),
+    ("cluster_service", 1),
     ("dag_hold", 0),
     ("exchange_services", 0),
     ("host_restart", 0),
@@ -39,7 +40,8 @@ PAIRS = {
     ("performance_optimizer", 0),
     ("server_maintenance", 0),
     ("server_maintenance", 1),
-    ("virtual_server", 2),
+    ("virtual_server", 0),
+    ("virtual_server", 3),
 }
 """The examples that do something and undo it, such as stop and start. They do so in every run."""
 PLAIN_RESTARTS = {("host_restart", 0), ("host_restart", 1)}
@@ -88,10 +90,10 @@ def test_an_example_runs_in_check_mode_and_for_real(
         ("directory_info", 1, "Install the cumulative update"),
         ("performance_optimizer", 1, "Install the service pack"),
         ("update_install", 1, "Install the security update"),
-        ("virtual_server", 0, "Install the service pack"),
-        ("virtual_server", 0, "Have an operator upgrade the virtual server"),
-        ("virtual_server", 1, "Upgrade the virtual server"),
-        ("virtual_server", 3, "Install the service pack"),
+        ("virtual_server", 1, "Install the service pack"),
+        ("virtual_server", 1, "Have an operator upgrade the virtual server"),
+        ("virtual_server", 2, "Upgrade the virtual server"),
+        ("virtual_server", 4, "Install the service pack"),
     ],
 )
 def test_a_rerun_brings_mail_back_after_an_interruption(tmp_path: Path, name: str, number: int, last_task: str) -> None:
