@@ -137,6 +137,7 @@ def test_a_store_that_a_move_has_healed_fails_nothing_although_one_log_lacks_tha
     with Stage(CLUSTER, tmp_path) as stage:
         stage.build()
         stage.group.cluster.copies_events = False
+        stage.lab.may_miss("mail/EVS1", because="the failure begins and ends between two readings of that log")
         during_setup(stage, 2, lambda: fail_store(stage, "ex2"))
         run = stage.run()
         assert run.outcome == "done"
