@@ -138,7 +138,7 @@ def interruption_problem(servers: Sequence[str], variables: Mapping[str, str]) -
     words = _launch_with(variables) if is_in_awx() else for_terminal(Command(variables=variables))
     return run_problem(
         f"An interrupted run has not returned {summarise_names(servers)} to service",
-        f"To finish only that update now, {words}.",
+        f"To finish only that update now, {words}. Up to Exchange 2003, that can take mail offline.",
     )
 
 

@@ -109,6 +109,10 @@ WARNED = {
 QUIET = {
     "one folder": ({BESIDE: WINDOW}, {"inventory": "hosts"}),
     "same value": ({BESIDE: WINDOW, PROD: WINDOW}, {}),
+    "date as AWX syncs it": (
+        {BESIDE: f"{BEGIN}: 2030-01-05 22:00:00".encode(), PROD: {BEGIN: "2030-01-05T22:00:00"}},
+        {},
+    ),
     "link": ({BESIDE: WINDOW, "prod/group_vars": Path("../group_vars")}, {}),
     "extra variable": ({BESIDE: WINDOW}, {"extra": {BEGIN: ""}}),
     "typed digest": ({BESIDE: {"mailops_exchange_approved_plan": "a" * 64}}, {"extra": {"approved_plan": "b" * 64}}),
