@@ -150,6 +150,10 @@ events:
       description: Time of the event in seconds since 1970, by the session's clock.
       type: float
       returned: always
+    found_without_mail:
+      description: Time at which the module found the virtual server without mail.
+      type: float
+      returned: in the first event after that
   sample:
     - virtual_server: EVS1
       event: offline

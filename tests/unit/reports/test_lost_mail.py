@@ -171,7 +171,7 @@ def test_a_reading_ends_an_unexplained_outage(state: str, end: int | None) -> No
     tracker.add_step(
         step, [{"virtual_server": "EVS1", "event": "moved", "found_without_mail": at(30)}], carried_out=True
     )
-    tracker.add_reading({"name": "mail", "groups": {"EVS1": {"state": state}}}, at(40))
+    tracker.add_reading({"name": "mail", "groups": {"EVS1": {"state": state}}, "resources": {}}, at(40))
     assert times(tracker.to_dict()[EVS]["outages"]) == outages((30, end))
 
 
@@ -192,4 +192,4 @@ def test_the_caveat_follows_what_was_measured(stopped: dict[str, Any], periods: 
 @pytest.mark.parametrize(("result", "words"), [("delivered", " Mail is available."), ("stuck", "")])
 def test_the_status_follows_the_mail_test(result: str, words: str) -> None:
     status = {"at": BEGIN, "away": [], "unknown": [], "servers": {}, "virtual_servers": {}}
-    assert estate_status_lines(status, {"ex1": {"result": result}}) == [f"Status at 21:00 UTC:{words}"]
+    assert estate_status_lines(status, {"ex1": {"result": result, "why": ""}}) == [f"Status at 21:00 UTC:{words}"]

@@ -9,10 +9,12 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping
 from typing import Any
 
+from ...formats.cluster import ClusterFacts
 from ...formats.cluster_resources import serves_users
 from ...formats.states import StepPhase
 from ...rolling.data_format import Plan
 from ...rolling.steps import MOVES
+from ...updates.serving import is_without_mail
 from ..data_format import Availability, RecordedOutage, RecordedStep
 from ..times import format_time_of_day, timestamp_or_default
 from .change_outages import BEGIN_NOT_SEEN
@@ -73,13 +75,11 @@ class VirtualServerOutages:
             if serves_users(status) and self._is_offline(name) and self._outages[name][-1]["from"] <= at:
                 self._end_outage(name, at)
 
-    def add_reading(self, cluster: Mapping[str, Any], at: str) -> None:
-        """End an unexplained outage whose group is online again. No step is planned that would end it."""
-        for name, found_at in self._unexplained:
-            cluster_name, _slash, group = name.partition("/")
-            is_online = cluster.get("groups", {}).get(group, {}).get("state") == "online"
-            is_lasting = self._is_offline(name) and self._outages[name][-1]["from"] == found_at
-            if cluster.get("name") == cluster_name and is_online and is_lasting:
+    def add_reading(self, cluster: ClusterFacts, at: str) -> None:
+        """End the outages that the last check shows to be over. No step may have ended an unexplained one."""
+        for group in cluster["groups"]:
+            name = f"{cluster['name']}/{group}"
+            if self._is_offline(name) and not is_without_mail(group, cluster, None):
                 self._end_outage(name, at)
 
     def follow_up_tasks(self) -> list[str]:

@@ -17,6 +17,7 @@ from ...dag.manual_commands import end_maintenance_commands
 from ...formats.action_results import details_of
 from ...formats.checks import CheckResult
 from ...formats.clients import ClientOutage
+from ...formats.cluster import ClusterFacts
 from ...formats.host import DirectoryServer, Exchange, HostFacts, no_exchange
 from ...formats.incoming import read_as
 from ...formats.state_files import SavedMaintenance
@@ -329,9 +330,8 @@ class Record:
             self.servers.clusters.cut_off_while_installing(host, self._plan["steps"])
 
     def cluster_seen(self, cluster: Mapping[str, Any]) -> None:
-        """Record the names that the virtual servers of a cluster have in the directory, and their states."""
+        """Record the names that the virtual servers of a cluster have in the directory."""
         self._virtual_server_versions.add_network_names(cluster)
-        self._virtual_server_outages.add_reading(cluster, self._clock.latest)
 
     def directory_seen(self, servers: Mapping[str, DirectoryServer]) -> None:
         """Record the version of each server and virtual server from the directory."""
@@ -439,6 +439,9 @@ class Record:
     def server_checked(self, host: str, facts: Mapping[str, Any]) -> None:
         """Record what clients can reach on a server, by its health check. The last check counts."""
         self._client_access[host] = scrub(final_state.read_client_access(facts))
+        if "cluster" in facts:
+            cluster = read_as(ClusterFacts, facts["cluster"], "cluster")
+            self._virtual_server_outages.add_reading(cluster, self._clock.latest)
         if "since" in facts:
             failed_stores = frozenset(facts["since"].get("databases", ()))
             self._health_checks.append(HealthCheck(self._clock.latest, host, failed_stores))

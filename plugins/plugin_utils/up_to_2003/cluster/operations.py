@@ -19,7 +19,7 @@ from contextlib import contextmanager
 from functools import partial
 
 from ...formats.cluster import STAY_ONLINE_TYPES, ServerEvent
-from ...formats.cluster_resources import has_mail, providers_of, resources_of
+from ...formats.cluster_resources import failed_resources, has_mail, needed_for_mail, providers_of, resources_of
 from ...formats.states import GroupState, ResourceState
 from ...hosts.caller import Expected
 from ...hosts.console.commands import command, quote, switch
@@ -82,7 +82,7 @@ def move_group(
             f"{', '.join(initial.possible_owners) or 'none'}.",
         )
         session.caller.refuse(error, Expected(f"{target} is a possible owner of {name}", "cluster_owners"))
-    events = _Events(name, initial.virtual_server)
+    events = _Events(state, name, session.clock.now())
     pending_reporter = _PendingReporter(session, state, name)
     in_service_states = ("online", initial.state) if state.is_in_service(name) else ("online",)
 
@@ -187,7 +187,7 @@ def take_offline(
     before = _describe_group(state, name)
     already_offline = [resource for resource in targets if state.resources[resource].state == "offline"]
     taken_offline: list[str] = []
-    events = _Events(name, initial.virtual_server)
+    events = _Events(state, name, session.clock.now())
     current = state
 
     def read_status(resource: str, previous_state: str) -> Reading:
@@ -256,13 +256,13 @@ def bring_online(session: Session, group: str, timeout: float, leave_offline: Se
     A state with an unknown word is no obstacle: it may mean "offline", and only the word for "online" is needed.
     """
     started = session.clock.now()
-    state, name, initial = read_settled_group(session, group, timeout, despite_unknown=True)
+    state, name, _initial = read_settled_group(session, group, timeout, despite_unknown=True)
     to_leave_offline = {resource.lower() for resource in leave_offline}
     wanted = [
         resource for resource in reversed(_dependents_first(state, name)) if resource.lower() not in to_leave_offline
     ]
     before = _describe_group(state, name)
-    events = _Events(name, initial.virtual_server)
+    events = _Events(state, name, session.clock.now())
     current = state
     last_snapshot: Hashable = None
     equal_readings = 0
@@ -369,17 +369,29 @@ def _was_refused(error: CommandFailed, failed: Sequence[str], before: ClusterSta
     return not has_new_failure and error.exit_code not in (None, *_RESOURCE_FAILED_CODES)
 
 
+def _is_without_mail(state: ClusterState, group: str) -> bool:
+    """Return whether the store is down, or something that mail needs has failed. SMTP may be offline on purpose."""
+    if not state.is_in_service(group):
+        return True
+    resources = resources_of(state.to_dict(), group)
+    return not needed_for_mail(resources).isdisjoint(failed_resources(resources))
+
+
 class _Events:
     """The events of one group. They are recorded only for virtual servers."""
 
-    def __init__(self, group: str, virtual_server: bool) -> None:
+    def __init__(self, state: ClusterState, group: str, read_at: float) -> None:
         self.group = group
-        self.virtual_server = virtual_server
+        self.virtual_server = state.groups[group].virtual_server
         self.recorded: list[ServerEvent] = []
+        self._found_without_mail = read_at if _is_without_mail(state, group) else None
 
     def add(self, event: str, at: float) -> None:
-        if self.virtual_server:
-            self.recorded.append({"virtual_server": self.group, "event": event, "at": at})
+        if not self.virtual_server:
+            return
+        self.recorded.append({"virtual_server": self.group, "event": event, "at": at})
+        if self._found_without_mail is not None:
+            self.recorded[0]["found_without_mail"] = self._found_without_mail
 
     @contextmanager
     def attach_to_errors(self) -> Iterator[None]:

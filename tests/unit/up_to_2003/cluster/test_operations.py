@@ -128,6 +128,23 @@ def test_moving_a_virtual_server(session: LabSession) -> None:
     assert len(session.changes) == 1
 
 
+@pytest.mark.parametrize(
+    ("resource", "state", "is_reported"),
+    [
+        ("Information Store", "offline", True),
+        ("SMTP Virtual Server Instance", "failed", True),
+        ("SMTP Virtual Server Instance", "offline", False),
+        ("MS Search Instance", "failed", False),
+    ],
+)
+def test_an_operation_says_if_it_has_found_no_mail(
+    session: LabSession, resource: str, state: str, is_reported: bool
+) -> None:
+    session.world.clusters["mail"].resources[f"Exchange {resource} (EVS1)"].state = state
+    (event,) = bring_online(session, "EVS1", 600)["events"]
+    assert ("found_without_mail" in event) is is_reported
+
+
 def test_a_group_that_is_no_virtual_server_has_no_outage(session: LabSession) -> None:
     assert move_group(session, "Cluster Group", "N2", 600)["events"] == []
 
