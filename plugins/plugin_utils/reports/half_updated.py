@@ -153,7 +153,7 @@ class HalfUpdatedClusters:
             self._down.discard(node)
 
         cluster = self._clusters.get(step["cluster"] or "")
-        group = cluster.groups.get(step["object"]) if cluster else None
+        group = cluster.groups.get(step["object"] or "") if cluster else None
         if group is None:
             return
         group.state = after.get("state") or group.state
@@ -180,12 +180,17 @@ class HalfUpdatedClusters:
         for cluster_name in sorted(self._clusters):
             view, groups = self._at_end(cluster_name, status)
             restricted = [name for name, group in groups.items() if self._is_restricted(group)]
-            for name, group in sorted(groups.items()) if restricted else ():
+            if not restricted:
+                continue
+            # A failed one comes first, so that its only node is offered to no other.
+            for name, group in sorted(groups.items(), key=lambda entry: entry[1].state != "failed"):
                 usable = _usable(view, self._virtual_server(cluster_name, name, group), group)
+                if group.state == "failed" and len(usable["nodes"]) == 1:
+                    view = view.with_running(name, usable["nodes"][0])
                 has_lost_failover = len(usable["nodes"]) == 1 and bool(usable["excluded"])
                 if name in restricted or has_lost_failover:
                     found[f"{cluster_name}/{name}"] = usable
-        return found
+        return dict(sorted(found.items()))
 
     def remedies_for_failed(self, status: EstateStatus | None) -> list[str]:
         """Return what to do about each virtual server that a run leaves failed, and for which a rerun is refused."""

@@ -157,3 +157,11 @@ def test_a_hotfix_of_exchange_2000_makes_nodes_differ():
     assert excluded(clusters) is None
     assert excluded(clusters, on_updated_node) == ["N1", "N3"]
     assert MOVE in clusters.remedies_for_failed(FAILED_ON_N1)[0]
+
+
+def test_the_only_node_of_a_failed_group_is_offered_to_no_other():
+    clusters = read([1, 2, 2], neighbour="N2")
+    clusters.directory_read({"EVS1": {"service_pack": 2}})
+    found = clusters.to_dict(FAILED_ON_N1)
+    assert found["MAIL/EVS1"]["nodes"] == ["N3"]
+    assert found["MAIL/EVS2"]["nodes"] == ["N2"]

@@ -87,19 +87,23 @@ def _dismounted_lines(record: ChangeRecord) -> list[str]:
 
 
 def _half_updated_lines(record: ChangeRecord) -> list[str]:
-    return [_describe_usable_nodes(name, usable) for name, usable in record.get("half_updated", {}).items()]
+    return [
+        _describe_usable_nodes(name, usable, has_mail=name not in who_has_no_mail(record))
+        for name, usable in record.get("half_updated", {}).items()
+    ]
 
 
-def _describe_usable_nodes(name: str, usable: UsableNodes) -> str:
+def _describe_usable_nodes(name: str, usable: UsableNodes, *, has_mail: bool) -> str:
     if not usable["nodes"]:
         return (
             f"HALF UPDATED: {name} has failed, and its nodes have different service packs. Bring it online only on a"
             " node with its own. If it has ever started on an updated node, that may be the new one."
         )
+    verb = "Keep it" if has_mail else "It can run only"
     no_failover = " No failover is left." if len(usable["nodes"]) == 1 else ""
     return (
         f"HALF UPDATED: {name} has no safe failover to {' or '.join(usable['excluded'])}, and must not be moved there."
-        f" Keep it on {' or '.join(usable['nodes'])} until a run finishes the update of its cluster.{no_failover}"
+        f" {verb} on {' or '.join(usable['nodes'])} until a run finishes the update of its cluster.{no_failover}"
     )
 
 
