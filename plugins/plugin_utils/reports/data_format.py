@@ -336,6 +336,8 @@ class Location(TypedDict):
 
     first: str
     last: str
+    has_failed_over: NotRequired[bool]
+    """True if the run has read a virtual server on a node to which no step has moved it."""
 
 
 class LostMail(TypedDict):

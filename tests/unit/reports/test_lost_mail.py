@@ -164,6 +164,28 @@ def test_a_step_finds_a_virtual_server_without_mail(explanation: str, begin: int
     assert bool(tracker.follow_up_tasks()) is is_unexplained
 
 
+@pytest.mark.parametrize(
+    ("rescue", "final_owner", "is_in_doubt"),
+    [
+        pytest.param(None, "N1", False, id="it has stayed"),
+        pytest.param(None, "N2", True, id="it has failed over"),
+        pytest.param({"owner": "N1", "state": "offline"}, "N2", False, id="the rescue has moved it"),
+        pytest.param({}, "N2", False, id="the rescue has moved it, and failed"),
+        pytest.param({"owner": "N2", "state": "online"}, "N2", True, id="it has failed over before the rescue"),
+    ],
+)
+def test_which_move_raises_doubt(rescue: dict[str, str] | None, final_owner: str, is_in_doubt: bool) -> None:
+    record = rolled(two_nodes(), steps=1)
+    step = {"step": "bring_online", "phase": "put_back", "cluster": "mail", "object": "EVS1"}
+    if rescue is not None:
+        states = {"before": rescue, "after": {"owner": "N2"}} if rescue else {}
+        record.step_done("n2", {"step": step, "changed": True, **states}, at(5), status="ok" if rescue else "failed")
+    groups = {"EVS1": {"owner": final_owner, "state": "online"}}
+    for host in ("n1", "n2"):
+        record.status_read(host, {"cluster": {"name": "mail", "service": "running", "virtual_servers": groups}}, at(9))
+    assert ("not_known" in ended(record)["virtual_servers"][EVS]) is is_in_doubt
+
+
 @pytest.mark.parametrize(("state", "end"), [("online", 40), ("failed", None)])
 def test_a_reading_ends_an_unexplained_outage(state: str, end: int | None) -> None:
     tracker = VirtualServerOutages(BEGIN)

@@ -274,6 +274,8 @@ def track_movable(
         last_location = location["last"] if location else None
 
         history.add_run(run, outages, began_earlier=began_earlier, loss=loss)
+        if location and location.get("has_failed_over"):
+            history.mark_incomplete(MOVED_UNSEEN)
         if not run["observed"] and not run["ended"]:
             history.mark_incomplete(OLD_RECORD)
         if not history.is_out:

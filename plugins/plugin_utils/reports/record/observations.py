@@ -197,32 +197,46 @@ def _find_locations(plan: Plan, taken: Iterable[RecordedStep], status: EstateSta
         first_locations |= {f"{dag}/{name}": database["active"] for name, database in databases.items()}
     # What the plan does not move is already where it predicts it.
     for planned in reversed(plan["steps"]):
-        first_locations |= _read_location(planned, planned["before"])
-    last_locations = dict(first_locations)
-    for step in taken:
-        if step["step"] == "bring_online" and step.get("phase") == PUT_BACK:
-            last_locations |= _location_after_rescue(step, status)
-        elif step["status"] == "ok" and step["changed"]:
-            last_locations |= _read_location(step, step.get("after", {}))
-    return {
-        name: {"first": str(server).upper(), "last": str(last_locations[name]).upper()}
-        for name, server in first_locations.items()
+        first_locations |= _location_before(planned)
+    locations: dict[str, Location] = {
+        name: {"first": str(server).upper(), "last": str(server).upper()} for name, server in first_locations.items()
     }
 
+    planned_owners = {planned["index"]: planned["before"].get("owner") for planned in plan["steps"]}
+    final_owners = {name: group["owner"] for name, group in status.get("virtual_servers", {}).items()}
+    for step in taken:
+        name = f"{step['cluster']}/{step['object']}"
+        if name not in locations:
+            continue
+        before = step.get("before", {})
+        if before.get("state") == "online" and before.get("owner") != planned_owners.get(step.get("index", -1)):
+            _compare_owner(locations[name], before.get("owner"))
+        if server := _server_after(step, final_owners.get(name)):
+            locations[name]["last"] = server.upper()
+    for name in final_owners.keys() & locations.keys():
+        _compare_owner(locations[name], final_owners[name])
+    return locations
 
-def _location_after_rescue(step: RecordedStep, status: EstateStatus) -> dict[str, str]:
-    """Return a virtual server with the node to which its rescue has taken it. A rescue that fails reports none."""
-    name = f"{step['cluster']}/{step['object']}"
-    owner = step.get("after", {}).get("owner")
-    if not owner and name in status.get("virtual_servers", {}):
-        owner = status["virtual_servers"][name]["owner"]
-    was_online = step.get("before", {}).get("state") == "online"
-    return {name: owner} if owner and not was_online else {}
+
+def _compare_owner(location: Location, owner: str | None) -> None:
+    if owner and owner.upper() != location["last"]:
+        location["has_failed_over"] = True
 
 
-def _read_location(step: Step | RecordedStep, state: Mapping[str, object]) -> dict[str, str]:
-    """Return the object of a move with its server. state: the step's ``before`` or ``after``."""
-    server = state.get("active") or state.get("owner")
+def _server_after(step: RecordedStep, final_owner: str | None) -> str | None:
+    """Return where a move or a rescue has left its object. If it has failed, only the final status shows that."""
+    after = step.get("after", {})
+    is_rescue = step["step"] == "bring_online" and step.get("phase") == PUT_BACK
+    if is_rescue or step["step"] in MOVES:
+        return after.get("owner") if step["status"] in ("ok", "skipped") else final_owner
+    if step["step"] in DATABASE_MOVES and step["status"] == "ok" and step["changed"]:
+        return after.get("active")
+    return None
+
+
+def _location_before(step: Step) -> dict[str, str]:
+    """Return the object of a planned move with the server that it leaves."""
+    server = step["before"].get("active") or step["before"].get("owner")
     if server and (step["step"] in MOVES or step["step"] in DATABASE_MOVES):
         return {f"{step['cluster']}/{step['object']}": str(server)}
     return {}
