@@ -1,7 +1,7 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Break each condition of the guards in turn, and list the mutants that their tables do not notice.
+"""Break each condition of the guards and of a rerun's decisions in turn, and list the mutants that no table notices.
 
 Arguments: parts of the names of the files to mutate. No file is changed: pytest runs the tables once, and then forks
 for each mutant. The fork replaces the code of one function, and runs the tests that reach it until one of them fails.
@@ -31,6 +31,14 @@ TABLES = {
     "exchange/guards/installers.py": "guards/test_installations.py",
     "exchange/guards/outage.py": "guards/test_outage.py",
     "exchange/guards/return_to_service.py": "guards/test_installations.py",
+    "exchange/guards/verification.py": "guards/test_verification.py",
+    "exchange/installer/late_failure.py": "exchange/test_ended_setup.py",
+    "exchange/installer/preparations.py": "exchange/test_preparations.py",
+    "facts/leftovers.py": "facts/test_leftovers.py",
+    "gates/earlier_health.py": "gates/test_earlier_health.py",
+    "run/last_checks.py": "run/test_last_checks.py",
+    "run/repeated_checks.py": "run/test_repeated_checks.py",
+    "run/run_start.py": "run/test_run_start.py",
     "dag/activation.py": "dag",
     "dag/client_cover.py": "dag",
     "dag/dead_partner.py": "dag",

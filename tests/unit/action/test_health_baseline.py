@@ -107,3 +107,82 @@ def test_the_last_member_joins_its_pool(states: list[str | None], at_first: bool
     members = {f"ex{number}": state for number, state in enumerate(states)}
     assert baseline.pool_has_other_member({}, members) is at_first
     assert baseline.pool_has_other_member({"kept_out": "boot"}, members) is once_kept_out
+
+
+MAIL_IS_DUE: Any = {"at": SATURDAY, "unchecked": ["mail"], "refusing_mail": []}
+
+
+@pytest.mark.parametrize(
+    ("saved", "checks", "days", "expected"),
+    [
+        ({}, None, 0, {}),
+        ({}, ["verify_host"], 0, {"unchecked": ["verify_host"]}),
+        (MAIL_IS_DUE, ["mail"], 0, {"unchecked": ["mail"], "refusing_mail": []}),
+        (MAIL_IS_DUE, ["mail"], 28, {"unchecked": ["mail"], "refusing_mail": ["ex1"]}),
+        ({**MAIL_IS_DUE, "unchecked": []}, ["mail"], 0, {"unchecked": ["mail"], "refusing_mail": ["ex1"]}),
+    ],
+    ids=["own-playbook", "no-mail-test", "rerun", "next-month", "passed"],
+)
+def test_a_rerun_does_not_take_refused_mail_as_usual(saved: Any, checks: Any, days: int, expected: Any) -> None:
+    assert baseline.checks_to_pass(saved, checks, ["ex1"], SATURDAY + days * DAY) == expected
+
+
+@pytest.mark.parametrize(
+    ("rescued", "steps", "repeats"),
+    [(True, [OCTOBER], True), (False, [OCTOBER], False), (True, [OCTOBER, NOVEMBER], False), (True, [], False)],
+    ids=["same-update", "not-rescued", "one-more", "no-installation"],
+)
+def test_a_second_attempt_excuses_no_damage_of_the_first(rescued: bool, steps: Any, repeats: bool) -> None:
+    saved: Any = {**FAILED, "rescued": rescued}
+    assert baseline.repeats_failed_update(saved, steps) is repeats
+    assert (baseline.describe_change(saved, SINCE, steps, SATURDAY + 28 * DAY)["excused"] == {}) is repeats
+
+
+@pytest.mark.parametrize("again", [True, False])
+def test_a_second_installation_is_saved_until_its_check(again: bool) -> None:
+    change = baseline.describe_change({}, {}, [{**AGAIN, "again": again}], SATURDAY)
+    assert change.get("again", False) is again
+    assert "again" not in baseline.after_check(change, {}, STOPS)
+
+
+@pytest.mark.parametrize(("health", "stays_out"), [(AFTER, True), (BEFORE, False)], ids=["broken", "repaired"])
+def test_a_server_is_kept_out_until_its_pages_work(health: Any, stays_out: bool) -> None:
+    assert ("kept_out" in baseline.after_check({**FAILED, "kept_out": "boot"}, health, STOPS)) is stays_out
+
+
+def test_an_unread_check_that_has_never_failed_is_not_saved() -> None:
+    assert baseline.after_check({"found": BEFORE}, {"web": None}, STOPS)["found"] == {}
+
+
+def test_every_new_problem_lasts_if_a_run_was_killed_before_its_check() -> None:
+    assert baseline.lasting_problems({"found": BEFORE}, AFTER) == SINCE
+
+
+def test_only_what_was_read_and_stops_a_run_is_checked_again() -> None:
+    assert baseline.aspects_to_recheck({"found": {**BEFORE, "copies": None}}, ["web", "copies"]) == ["web"]
+
+
+@pytest.mark.parametrize(
+    ("worse", "stopped", "retries"),
+    [({}, [], False), ({}, ["POP3Svc"], False), ({}, ["IMAP4Svc"], True), ({"services": {"SMTPSVC": ""}}, [], True)],
+    ids=["all-run", "manual", "automatic", "for-mail"],
+)
+def test_a_rerun_retries_only_automatic_services(worse: Any, stopped: list[str], retries: bool) -> None:
+    before: Any = {"ran": {"IMAP4Svc": "auto", "POP3Svc": "manual"}}
+    saved = baseline.with_services_to_retry({**before, "found": worse, "last": {}}, before, stopped)
+    assert saved.get("ran") == ({"IMAP4Svc": "auto"} if retries else None)
+
+
+@pytest.mark.parametrize(("after", "upgrades"), [(1, False), (2, True)], ids=["hotfix", "service-pack"])
+def test_no_virtual_server_moves_back_after_a_service_pack(after: int, upgrades: bool) -> None:
+    step: Any = {"step": "install_update", "before": {"service_pack": 1}, "after": {"service_pack": after}}
+    assert baseline.upgrades_virtual_server([step]) is upgrades
+
+
+@pytest.mark.parametrize(
+    "stores", [{}, {"not_at_startup": ["DB1"], "may_move_back": False}], ids=["since-2013", "node"]
+)
+def test_a_check_of_the_databases_leaves_the_other_results(stores: Any) -> None:
+    checked: Any = {"at": SATURDAY, "found": {"databases": {}}, "last": {}, "excused": {}, **stores}
+    merged = baseline.with_partial_check({**FAILED, "idle": {}}, checked)
+    assert merged == {**FAILED, "found": {**BEFORE, "databases": {}}, "excused": {}, **stores}

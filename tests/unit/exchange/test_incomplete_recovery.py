@@ -12,10 +12,12 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance.incomplete_recovery import (
+    EXPIRY_SECONDS,
     IncompleteRecovery,
     is_current,
     is_kept_out,
     observe,
+    read_current,
     reset_health_baseline,
     save_checks_passed,
     save_custom_result,
@@ -24,6 +26,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintena
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files.json_files import write_json
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Unreadable
 from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import CLUSTER, LabSession, world_of
+from ansible_collections.mailops.exchange.tests.unit.exchange.saved_server import NOW, server_with
 
 
 def test_who_only_reads_leaves_it_as_it_is() -> None:
@@ -66,6 +69,7 @@ SAVED_CHECKS = {
     "before-patch-tuesday": ({**OF_1_10_0, "unchecked": ["mail"], "last": {"services": {}}, "at": 1e9}, None),
     "1.10.0-has-stopped": (OF_1_10_0, ["verify_host", "mail"]),
     "1.10.0-has-continued": ({**OF_1_10_0, "excused": {"databases": ["Store"]}}, None),
+    "1.10.0-has-read-nothing": ({**OF_1_10_0, "found": {"databases": None}}, None),
     "own-playbook": ({**OF_1_10_0, "updates": []}, None),
 }
 
@@ -155,3 +159,64 @@ def test_what_each_entry_means_for_the_users(saved: Any, has_unrecovered: bool, 
 def test_a_server_is_kept_out_of_its_pool_only_while_it_is_out(state: str, health: Any, is_kept: bool) -> None:
     facts: Any = {"unwell": {"before": health}, "rotation": {"state": state}}
     assert is_kept_out(facts) is is_kept
+
+
+BOOT = "20270102000000.000000+000"
+EARLIER = {"at": NOW, "updates": ["earlier"]}
+BEGUN = {"at": NOW, "updates": ["sp2"]}
+IDLE = {**BEGUN, "idle": EARLIER}
+CALLED = {**IDLE, "called": "sp2"}
+EXPIRED = {"at": NOW - EXPIRY_SECONDS - 1}
+#: The saved health, the state of the System Attendant, the Setups that are known to have started, and what counts.
+UP_TO_2003 = {
+    "no installer": (IDLE, "stopped", [], EARLIER),
+    "nobody has come": (CALLED, "running", [], EARLIER),
+    "the operator has stopped Exchange": ({**CALLED, "custom_result": "passed"}, "stopped", [], BEGUN),
+    "his Setup is known": (CALLED, "running", ["sp2"], BEGUN),
+    "three weeks old": ({"at": NOW - EXPIRY_SECONDS}, "running", [], {"at": NOW - EXPIRY_SECONDS}),
+    "older": (EXPIRED, "running", [], None),
+    "older, and failed": ({**EXPIRED, "last": {"web": {}}}, "running", [], {**EXPIRED, "last": {"web": {}}}),
+}
+
+
+@pytest.mark.parametrize(("saved", "attendant", "installed", "counts"), UP_TO_2003.values(), ids=UP_TO_2003)
+def test_the_health_that_counts_up_to_2003(saved, attendant, installed, counts) -> None:
+    files = {r"roll\unwell.json": {"before": saved}, r"sp2\by-hand.txt": f"{BOOT}\nstage: operator\nstops_exchange: 1"}
+    assert read_current(server_with(files, {"MSExchangeSA": (attendant, "auto")}), installed).before == counts
+
+
+@pytest.mark.parametrize(("entries", "counts"), [({}, EARLIER), ({"maintenance": {"offline": True}}, IDLE)])
+def test_since_2013_a_baseline_without_an_installer_ends_with_its_maintenance(entries, counts) -> None:
+    record = {"format": 2, "missing": {"before": IDLE}, **entries}
+    assert read_current(server_with({r"roll\server.json": record})).before == counts
+
+
+@pytest.mark.parametrize(("boot", "ran"), [(BOOT, {}), ("20270103000000.000000+000", {"POP3Svc": "manual"})])
+def test_a_manual_service_is_due_again_after_a_restart(boot: str, ran: dict[str, str]) -> None:
+    saved = {**BEGUN, "ran": {}, "manual": {"names": ["POP3Svc", "IMAP4Svc"], "boot_time": BOOT}}
+    services = {"POP3Svc": ("stopped", "manual"), "IMAP4Svc": ("stopped", "disabled"), "SMTPSVC": ("stopped", "manual")}
+    session = server_with({r"roll\unwell.json": {"before": saved}}, services, boot_time=lambda: boot)
+    assert facts_of(session)["before"]["ran"] == ran
+
+
+@pytest.mark.parametrize(
+    ("saved", "member", "flags"),
+    [
+        ({"databases": ["DB1"]}, False, ["no_mail"]),
+        ({"databases": ["DB1"]}, True, []),
+        ({"mail": {"at": NOW, "servers": ["ex1"]}}, False, ["mail_failed"]),
+        ({"mail": {"at": NOW - 40 * 86400, "servers": ["ex1"]}}, False, []),
+    ],
+    ids=["standalone", "member", "mail-test", "that-of-last-month"],
+)
+def test_what_the_facts_say_about_mail(saved: Any, member: bool, flags: list[str]) -> None:
+    facts = observe(server_with({r"roll\server.json": {"format": 2, "missing": saved}}), member=member) or {}
+    assert [key for key, value in facts.items() if value is True] == flags
+
+
+def test_a_service_that_still_does_not_run_stays_saved_unless_it_was_disabled() -> None:
+    session = server_with(
+        {}, {"listed": ("stopped", "auto"), "down": ("stopped", "auto"), "off": ("stopped", "disabled")}
+    )
+    recovery = IncompleteRecovery(services=("listed",)).with_services(session, ["listed", "down", "off", "up"])
+    assert recovery.services == ("listed", "down")

@@ -5,9 +5,6 @@
 
 from __future__ import annotations
 
-import json
-from types import SimpleNamespace
-
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance.obsolete_state import (
@@ -15,8 +12,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintena
     evaluate_record,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.registry_fields import Key
+from ansible_collections.mailops.exchange.tests.unit.exchange.saved_server import NOW, server_with
 
-NOW = 1_800_000_000
 HOUR = 3600
 DAY = 24 * HOUR
 EXPIRY = 21 * DAY
@@ -33,26 +30,13 @@ def request(age, *, active=True, by="Maintenance"):
 def evaluate(record, requests=(), offline=None, services=(), jobs=()):
     """Evaluate a state file. ``requests``: of each component. ``offline``: other ones for ServerWideOffline."""
 
-    def service(name):
-        state, start_type = dict(services).get(name, ("running", "auto"))
-        return SimpleNamespace(state=state, start_type=start_type)
-
     def key(path):
         return Key(path, "ex1", offline if offline and path.endswith("ServerWideOffline") else dict(requests))
 
-    files = {r"roll\server.json": json.dumps({"format": 2, **record})}
-    session = SimpleNamespace(
-        host="ex1",
-        is_legacy=False,
-        run_folder="",
-        run_facts=SimpleNamespace(knows=lambda fact: False),
-        legacy_folder=None,
-        run_path=str,
-        read_text=files.get,
-        read_texts=lambda paths: [files.get(path) for path in paths],
-        host_time=lambda: NOW,
+    session = server_with(
+        {r"roll\server.json": {"format": 2, **record}},
+        services,
         registry_keys=lambda paths: [key(path) for path in paths],
-        services=lambda names: {name: service(name) for name in names},
         find_files=lambda folder, name: jobs,
     )
     return evaluate_record(session)

@@ -98,3 +98,23 @@ def test_an_operators_failure_has_setups_own_error(log, build, remedy):
     (problem,) = operators_problems(log, build)
     assert "The disk is on fire" in problem["what"]
     assert remedy in problem["remedy"]
+
+
+@pytest.mark.parametrize(
+    ("actions", "expected"),
+    [(["BuildToBuildUpgrade"], "upgrade"), (["BuildToBuildUpgrade", "Install"], "install"), ([], "")],
+)
+def test_a_watermark_is_proof_alone_and_a_server_in_service_is_asked_nothing(actions, expected):
+    versions = dict.fromkeys(("ConfiguredVersion", "UnpackedVersion"), ("REG_SZ", OLD))
+    marks = [{"Watermark": ("REG_SZ", "Step___1"), "Action": ("REG_SZ", action)} for action in actions]
+    roles = [Key(ROLE_KEYS[0], "ex1", versions | mark) for mark in ({}, *marks)]
+    assert unfinished_setup.read(None, roles, may_be_offline=False) == expected
+
+
+@pytest.mark.parametrize("values", [{}, {"Functional": ("REG_SZ", "damaged")}], ids=["missing", "unreadable"])
+def test_an_unknown_request_is_no_second_sign(values):
+    role = Key(ROLE_KEYS[0], "ex1", {"ConfiguredVersion": ("REG_SZ", OLD)})
+    session = SimpleNamespace(
+        registry_key=lambda path: Key(path, "ex1", values), search_lines=lambda path, phrases: (0, [])
+    )
+    assert unfinished_setup.read(session, [role], may_be_offline=True) == ""

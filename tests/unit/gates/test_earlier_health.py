@@ -271,3 +271,89 @@ def test_no_check_is_due_on_a_server_that_provably_lacks_its_update(updates, hot
 @pytest.mark.parametrize("update", [HOTFIX, "windows-updates"])
 def test_custom_tasks_without_a_result_only_warn_there(update: str) -> None:
     assert findings_on_excluded([update], [], warning="no result") == ["warning"]
+
+
+def decided(servers: dict[str, Any]) -> tuple[list[str], Any]:
+    """Return who waits for ex1, and the changes to its failed row."""
+    view = view_of(**servers)
+    (finding,) = earlier_health(view)
+    return list(finding.members), changes_for_work_on_server(view, finding)
+
+
+RUNNING = {"exchangese-rtm-kb5128895": {"phase": "running", "exit_code": None}}
+MAY_RECOVER = {"may_recover": True}
+STOPPED_AGENT = {"note": {"SNMP": {"state": "running", "start_type": "auto"}}}
+STARTS = {"result": "warning", "holds_unless_healthy": []}
+#: Changes to the health of ex1 and to the servers, who waits, and the changes. Without any, the run is refused.
+SINCE_2013 = {
+    "it may recover": (MAY_RECOVER, {}, ["ex2"], {**STARTS, "holds_unless_healthy": ["ex2"]}),
+    "but is excluded": (MAY_RECOVER, {"ex1": None}, ["ex2"], {}),
+    "its installer runs": (
+        {},
+        {"ex1": server("ex1", UPDATED, installations=RUNNING)},
+        ["ex2"],
+        {"result": "warning", "holds": ["ex2"]},
+    ),
+    "and nobody waits": ({}, {"ex1": server("ex1", UPDATED, installations=RUNNING), "ex2": None}, [], STARTS),
+    "the other has begun": ({}, {"ex2": server("ex2", OLD, installations=RUNNING)}, [], STARTS),
+    "the other is in a pool": ({}, {"ex2": server("ex2", OLD, **IN_POOL)}, ["ex2"], {}),
+    "the other is drained": ({}, {"ex2": server("ex2", OLD, **DRAINED)}, ["ex2"], {}),
+    "its agent is stopped": ({}, {"ex2": server("ex2", OLD, interfering=STOPPED_AGENT)}, ["ex2"], {}),
+    "a third is in maintenance mode": ({}, {"ex3": server("ex3", UPDATED, maintenance={"offline": True})}, ["ex2"], {}),
+    "no keys, and another CU": ({"updates": [], "build": "15.2.221.12"}, {"ex1": None}, [], STARTS),
+    "nobody to test its mail": (
+        {"problem": "", "failed_mail": ["ex1"]},
+        {"ex1": None, "ex2": None},
+        [],
+        {**STARTS, "unproven": True},
+    ),
+}
+
+
+@pytest.mark.parametrize(("health", "hosts", "waiting", "changes"), SINCE_2013.values(), ids=SINCE_2013)
+def test_whether_a_run_starts_beside_the_unhealthy_server(health, hosts, waiting, changes) -> None:
+    assert decided(given(health, **hosts)) == (waiting, changes)
+
+
+def test_a_restart_is_neither_a_cure_nor_a_suspect() -> None:
+    servers = given({"updates": ["pending-restart"]}, ex2=server("ex2", UPDATED))
+    servers["updates"].append(KNOWN["pending-restart"])
+    for facts in servers["hosts"].values():
+        facts["exchange"]["pending_restart"] = True
+        facts["windows_restart"] = True
+    assert list(view_of(**servers).hosts_to_update) == ["ex1", "ex2"]
+    assert decided(servers) == ([], STARTS)
+
+
+def test_an_offline_cluster_exempts_only_its_own_nodes() -> None:
+    servers = estate()
+    servers["hosts"]["n1"]["cluster"]["groups"]["EVS1"]["state"] = "offline"
+    assert waiting_with_2003(servers) == ["mbx1"]
+
+
+@pytest.mark.parametrize(
+    "left",
+    [{"interfering": STOPPED_AGENT}, {"installations": {SP2: {"phase": "armed"}}}],
+    ids=["agent", "job"],
+)
+def test_a_held_server_returns_from_its_preparations(left: dict[str, Any]) -> None:
+    servers = estate()
+    servers["hosts"]["mbx1"] |= left
+    assert hold_with_2003(servers)[1]["returns"] == ["mbx1"]
+
+
+THIRD_MEMBERS = {
+    "of another pool": ({"rotation": {**IN_POOL["rotation"], "set": "other"}, **HAS_SP2}, True),
+    "taken out by an administrator": ({"rotation": {**DRAINED["rotation"], "held": False}, **HAS_SP2}, True),
+    "updated, and about to join": (DRAINED | HAS_SP2, False),
+    "about to be finished": (DRAINED | KILLED_SETUP, False),
+}
+
+
+@pytest.mark.parametrize(("third", "joins"), THIRD_MEMBERS.values(), ids=THIRD_MEMBERS)
+def test_a_held_front_end_joins_no_pool_that_will_serve_another_version(third: Any, joins: bool) -> None:
+    servers = estate()
+    servers["hosts"] = {"fe1": single("fe1") | DRAINED, "fe2": single("fe2") | IN_POOL, "fe3": single("fe3") | third}
+    _waiting, changes = hold_with_2003(servers)
+    assert changes["joins_pool"] == (["fe1"] if joins else [])
+    assert changes.get("observed", "").endswith("another version: fe1") is not joins

@@ -10,7 +10,18 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.facts.pool_member import describe_unfinished
-from ansible_collections.mailops.exchange.plugins.plugin_utils.run.pool_return import Member, PoolReturn, decide
+from ansible_collections.mailops.exchange.plugins.plugin_utils.run.pool_return import (
+    LEFT,
+    READING,
+    UPDATED,
+    Member,
+    PoolReturn,
+    decide,
+    is_left_out,
+    pool_return,
+)
+from ansible_collections.mailops.exchange.plugins.plugin_utils.run.progress import ROTATION
+from ansible_collections.mailops.exchange.tests.support.data.small_run import DONE, seen_by, turn
 
 OLD = {"has_new_level": False, "missing_updates": ["sp2", "fix"], "unfinished": "", "serves_web": True}
 NEW = {**OLD, "has_new_level": True, "missing_updates": []}
@@ -106,3 +117,49 @@ def test_what_an_installer_has_left_unfinished(found: dict[str, Any], words: str
     before = {"exchange": {"pending_restart": "was_pending" in found}, "rotation": {"state": found.get("was", "in")}}
     jobs = [{"phase": "none", **found.get("job", {})}]
     assert describe_unfinished(now, before, jobs, found.get("programs", []), found.get("in_use", [])) == words
+
+
+IN = {"set": "web", "method": "nlb", "state": "in"}
+HELD = {**IN, "state": "out", "held": True}
+HAS_LEFT = {ROTATION: IN, LEFT: True}
+
+
+def run_on_pool(first: Any, second: Any, keys: Any = None, **run: Any) -> Any:
+    """Return a run on two members with these variables. ``keys``: of their turns."""
+    results = {"ex1": first, "ex2": second}
+    usual = {"role": "exchange2003_frontend", "set": "web", "mates": list(results), "updates": ["sp2"]}
+    turns = {name: turn(name, 0, **usual | (keys or {})) for name in results}
+    facts = {name: {"rotation": variables[ROTATION]} for name, variables in results.items()}
+    return seen_by(plan={"turns": turns, "load_balanced": {"web": list(results)}}, facts=facts, results=results, **run)
+
+
+LEFT_OUT = {
+    "both have left": (HAS_LEFT, HAS_LEFT, {}, True),
+    "one could not leave": (HAS_LEFT, {ROTATION: IN}, {}, False),
+    "an earlier run has drained one": ({ROTATION: IN}, {ROTATION: HELD}, {}, True),
+    "this run has returned it": ({ROTATION: IN}, {ROTATION: HELD}, {"ex2": DONE}, False),
+    "one is updated": (HAS_LEFT | {UPDATED: True}, HAS_LEFT, {}, True),
+    "both are": (HAS_LEFT | {UPDATED: True}, HAS_LEFT | {UPDATED: True}, {}, False),
+    "its return was considered": (HAS_LEFT, HAS_LEFT | {READING: {"member": OLD}}, {}, False),
+    "no balancer": (HAS_LEFT | {ROTATION: {**IN, "method": "none"}}, HAS_LEFT, {}, False),
+    "no lock": (HAS_LEFT, HAS_LEFT, {"run": {"locked": []}}, False),
+    "no turn": (HAS_LEFT, HAS_LEFT, {"name": "idle"}, False),
+    "no pool": (HAS_LEFT, HAS_LEFT, {"keys": {"set": None}}, False),
+    "another role": (HAS_LEFT, HAS_LEFT, {"keys": {"role": "exchange_dag"}}, False),
+}
+
+
+@pytest.mark.parametrize(("first", "second", "run", "is_out"), LEFT_OUT.values(), ids=LEFT_OUT)
+def test_when_the_return_of_a_pool_is_considered(first: Any, second: Any, run: Any, is_out: bool) -> None:
+    assert is_left_out(run_on_pool(first, second, **run)) is is_out
+
+
+@pytest.mark.parametrize(
+    ("found", "joins"),
+    [(IN, True), (HELD, True), ({**HELD, "held": False}, False), ({**HELD, "by_administrator": True}, False)],
+    ids=["by-this-run", "by-an-earlier-run", "no-state-file", "by-an-administrator"],
+)
+def test_only_a_member_that_a_run_has_taken_out_joins(found: Any, joins: bool) -> None:
+    unchanged = HAS_LEFT | {READING: {"member": OLD}}
+    decision = pool_return(run_on_pool(unchanged, unchanged | {ROTATION: found}))
+    assert decision["joining"] == (["ex1", "ex2"] if joins else ["ex1"])

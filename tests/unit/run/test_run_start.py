@@ -10,7 +10,14 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.run.run_start import due_at_start
-from ansible_collections.mailops.exchange.tests.support.data.small_run import FAILED, NO_CHANGES, READY, seen_by, step
+from ansible_collections.mailops.exchange.tests.support.data.small_run import (
+    FAILED,
+    NO_CHANGES,
+    READY,
+    seen_by,
+    step,
+    turn,
+)
 
 LOCKS = [{"host": "ex1", "only_read": False}, {"host": "ex2", "only_read": False}]
 CLOSED = {"closed": True}
@@ -111,3 +118,35 @@ def test_what_is_due_at_the_start(key: str, case: str) -> None:
 
 def test_every_key_has_cases() -> None:
     assert set(CASES) == set(due())
+
+
+def begins_with(name: str) -> dict[str, Any]:
+    return {"plan": {"turns": {"ex1": turn("ex1", 0, steps=[step(name), step("install_update", object="su")])}}}
+
+
+INTERRUPTED = {**READY, "in_progress": True}
+DRAINED = {"rotation": {"state": "out"}}
+#: Changes to the facts and to the run, and whether the attempt is evaluated before any change.
+IN_INTERRUPTED_WAVE = {
+    "no attempt": ({"installations": {"su": {"phase": "none"}}}, {}, False),
+    "it has succeeded": ({"installations": {"su": {"attempt": "succeeded"}}}, {}, True),
+    "its prompt has stopped scanners": (
+        {"installations": {"su": {"attempt": "failed", "scanners": {}}}},
+        {},
+        True,
+    ),
+    "no turn": ({}, {"plan": NO_CHANGES}, True),
+    "a living run has it": ({"at_work": {"over": False}}, {"plan": NO_CHANGES}, False),
+    "a later wave": ({}, {"plan": {"turns": {"ex1": turn("ex1", 1)}}}, True),
+    "a new server in its wave": ({}, {"plan": {"waves": [["ex1", "ex2"]]}}, True),
+    "a check has failed": ({}, {"ex1": {**INTERRUPTED, "failed_checks": ["clock"]}}, True),
+    "services are stopped first": ({}, begins_with("stop_services"), True),
+    "the same out of its pool": (DRAINED, begins_with("stop_services"), False),
+    "another step comes first": (DRAINED, begins_with("restart_host"), True),
+}
+
+
+@pytest.mark.parametrize(("facts", "run", "is_evaluated"), IN_INTERRUPTED_WAVE.values(), ids=IN_INTERRUPTED_WAVE)
+def test_a_failed_setup_waits_only_for_the_first_step_of_its_wave(facts: Any, run: Any, is_evaluated: bool) -> None:
+    attempts = due(facts={"ex1": FAILED_SETUP | facts}, **{"ex1": INTERRUPTED, **run})["attempts"]
+    assert attempts == (["su"] if is_evaluated else [])

@@ -10,7 +10,11 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import read_host_facts
-from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.server_state import not_recovered, server_state
+from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.server_state import (
+    is_out_of_service,
+    not_recovered,
+    server_state,
+)
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.serving import commands_to_start
 
 RUNNING = {"state": "running", "start_type": "auto"}
@@ -119,3 +123,64 @@ def test_a_virtual_server_that_a_run_has_left_offline_has_not_recovered() -> Non
 )
 def test_the_commands_that_start_what_no_run_has_stopped(facts: dict[str, Any], commands: list[str]) -> None:
     assert commands_to_start(read_host_facts(facts, "facts")) == commands
+
+
+def left_with(**work: Any) -> dict[str, Any]:
+    return modern() | OFFLINE | {"unfinished_work": {"installing": "", "restart_pending": False, **work}}
+
+
+OFFLINE = {"maintenance": {"offline": True}}
+INSTALLING = {"installations": {"update": {"phase": "running"}}}
+LIVE_LOCK = {"at_work": {"run": "1", "over": False, "out": ""}}
+DRAINED = {"rotation": {"set": "web", "method": "nlb", "state": "out"}}
+RESUMED_EDGE = modern("edge", MSExchangeTransport=RUNNING) | OFFLINE
+STOPPED_NODE = older(clustered=True, ClusSvc=STOPPED)
+WITH_5_5 = {"exchange55": {"optimizer": "begun"}}
+REQUESTED = {"component_requests": {"ServerWideOffline": {"Maintenance": "Inactive"}}}
+AFTER_A_RUN = {
+    "nothing is in the way": (left_with() | INSTALLING, "interrupted"),
+    "its installer runs": (left_with(installing="su"), "installer_running"),
+    "another one runs": (left_with(other_installers=["msiexec.exe"]), "installer_running"),
+    "half installed": (left_with(half_installed=True, broken_off="su"), "half_installed"),
+    "broken off": (left_with(broken_off="cu"), "setup_broken_off"),
+    "Setup of 2003 runs": (older(MSExchangeIS=STOPPED) | INSTALLING, "installer_running"),
+    "no answer": (OFFLINE | {"unreachable": "no route"}, "unreachable"),
+    "partly activated": (modern() | {"maintenance": {"leaving": True, "partly_returned": True}}, "partly_returned"),
+    "Edge takes mail again": (RESUMED_EDGE, "partly_returned"),
+    "but is held out of its pool": (RESUMED_EDGE | {"rotation": {**DRAINED["rotation"], "held": True}}, "interrupted"),
+    "Edge without transport": (modern("edge") | OFFLINE, "interrupted"),
+    "transport alone returns no Mailbox server": (modern(MSExchangeTransport=RUNNING) | OFFLINE, "interrupted"),
+    "that run is alive": (left_with() | LIVE_LOCK, "being_updated"),
+    "it repairs the store": (modern(MSExchangeIS=STOPPED) | STORE_HAD_FAILED | LIVE_LOCK, "being_updated"),
+    "it has stopped the store": (modern(MSExchangeIS=STOPPED) | LIVE_LOCK, "being_updated"),
+    "it has drained the server": (modern() | DRAINED | LIVE_LOCK, "being_updated"),
+    "it is switching over": (modern() | {"policy_before_block": "Unrestricted"} | LIVE_LOCK, "in_service"),
+    "held for other work": (left_with() | {"at_work": {"over": False, "out": "n1"}}, "held"),
+    "its partner is held": (left_with() | {"at_work": {"over": False, "out": "n2"}}, "interrupted"),
+    "a person's request": (modern() | REQUESTED, "manual_maintenance"),
+    "the same out of its pool": (modern() | REQUESTED | DRAINED, "manual_maintenance"),
+    "the run's own request": (modern() | REQUESTED | JUST_RETURNED, "in_service"),
+    "a database is missing": (modern() | {"unwell": {"databases": ["DB1"], "no_mail": True}}, "not_recovered"),
+    "it is active elsewhere": (modern() | {"unwell": {"databases": ["DB1"], "no_mail": False}}, "in_service"),
+    "paused before the run": (modern(member=True) | PAUSED | {"maintenance": {"was_paused": True}}, "stopped"),
+    "since 2013 a job explains nothing": (modern(MSExchangeIS=STOPPED) | JOB, "stopped"),
+    "a node with only its job": (STOPPED_NODE | JOB, "interrupted"),
+    "a node with the lock of other work": (STOPPED_NODE | {"at_work": {"over": True, "out": "n2"}}, "stopped"),
+    "a lock explains nothing outside a cluster": (older(MSExchangeIS=STOPPED) | DEAD_LOCK, "stopped"),
+    "an offline group of 5.5": (node(STORE) | WITH_5_5 | DEAD_LOCK, "interrupted"),
+    "an online one": (node() | WITH_5_5 | DEAD_LOCK, "in_service"),
+    "one of 2003 without saved owners": (node(STORE) | DEAD_LOCK, "stopped"),
+    "the Optimizer was cut off": (older(MSExchangeIS=STOPPED) | WITH_5_5, "interrupted"),
+    "a run has stopped 5.5": (
+        older(MSExchangeIS=STOPPED) | {"exchange55": {"note": {"MSExchangeIS": RUNNING}}},
+        "interrupted",
+    ),
+}
+
+
+@pytest.mark.parametrize(("facts", "state"), AFTER_A_RUN.values(), ids=AFTER_A_RUN)
+def test_the_state_that_a_later_run_finds(facts: dict[str, Any], state: str) -> None:
+    complete_facts = read_host_facts(facts, "facts")
+    assert server_state("n1", complete_facts) == state
+    may_have_users = state in ("in_service", "unreachable") or facts is RESUMED_EDGE
+    assert is_out_of_service("n1", complete_facts) is not may_have_users
