@@ -5,6 +5,8 @@
 
 from __future__ import annotations
 
+import subprocess
+import sys
 from copy import deepcopy
 from datetime import UTC, datetime, timedelta
 
@@ -17,7 +19,7 @@ from ansible_collections.mailops.exchange.tests.support.estates.for_guards impor
 from ansible_collections.mailops.exchange.tests.support.estates.topologies import BY_TOOL
 from ansible_collections.mailops.exchange.tests.support.playbooks.bench import bench
 from ansible_collections.mailops.exchange.tests.support.playbooks.own_plays import FINISH, START
-from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import write
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import LIMIT, ROOT, write
 
 WINDOW = {"start_after": f"{datetime.now(UTC) + timedelta(days=3):%A} 22:17", "stop_after": "04:00"}
 ALL_SIX = {**WINDOW, "rehearsal": True, "rehearsed": True, "approved_plan": "a" * 64, "hosts": "pilot"}
@@ -152,3 +154,12 @@ def test_a_parameter_of_the_role_is_refused_before_the_lock(tmp_path):
     plays = own_plays({"role": ROLE, "mailops_exchange_keep_services": ["Norton*"]})
     with lab_of(tmp_path) as lab:
         assert_refused(lab.run(project(tmp_path, {}, plays=plays)), "which takes none. Put such settings into the")
+
+
+def test_a_rehearsal_in_the_lab_only_warns(tmp_path):
+    estate = write(tmp_path, "estate.yml", {**SINGLE, "speed": 0})
+    command = [sys.executable, "-m", "lab", "rehearse", estate, "--out", tmp_path / "run"]
+    command += ["--playbook", project(tmp_path, WINDOW)]
+    done = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, timeout=LIMIT, check=False)
+    assert done.returncode == 0, done.stdout + done.stderr
+    assert "apply would be refused" in " ".join(done.stdout.split())
