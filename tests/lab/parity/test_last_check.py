@@ -123,6 +123,29 @@ def test_a_server_that_the_change_has_not_updated_fails_nothing(tmp_path: Path) 
         assert stage.run().outcome == "done"
 
 
+def test_a_store_that_mounts_while_the_check_waits_gets_a_follow_up_task(tmp_path: Path) -> None:
+    with Stage(SINGLE, tmp_path) as stage:
+        stage.build()
+        world = stage.world
+        host = stage.hosts["ex1"]
+        failed_at: list[float] = []
+
+        def mount_later(_host: object) -> None:
+            # The lab's clock would jump to a timer.
+            if failed_at and world.clock.time > failed_at[0] + 900:
+                failed_at.clear()
+                world.faults.faults.clear()
+                world.stores.mount(host, host.databases[0])
+
+        during_setup(stage, 2, lambda: fail_store(stage))
+        during_setup(stage, 2, lambda: failed_at.append(world.clock.time))
+        stage.on("call", mount_later)
+        run = stage.run()
+        assert run.outcome == "done"
+        assert run.record["no_mail"] == {}
+        assert any("Mailbox Store (EX1)" in task for task in run.record["due"])
+
+
 def test_a_dismount_gets_a_follow_up_task(tmp_path: Path) -> None:
     with Stage(SINGLE, tmp_path) as stage:
         stage.build()
