@@ -11,19 +11,35 @@ from types import SimpleNamespace
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer import late_failure
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.attempt import is_restart_due
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer import (
+    late_failure,
+    task_update_progress,
+)
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.attempt import (
+    Evidence,
+    Verdict,
+    close,
+    is_restart_due,
+    judge,
+)
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.installer import Installer
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.job_outcome import (
     can_run_old_version,
     evaluate_job,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.mail_scanners import stopped_by_prompt
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.setup_proof import has_later_level
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files.attempts import Attempt
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.outcome import Outcome
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.setup_proof import (
+    has_later_level,
+    is_proved,
+)
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files.attempts import Attempt, parse
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import no_exchange
+from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.boot_times import boot_epoch
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.jobs import JobState
+from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.registry_fields import Key
 from ansible_collections.mailops.exchange.tests.support.data.setup_logs import log
+from ansible_collections.mailops.exchange.tests.unit.exchange.saved_server import NOW, server_with
 
 KNOWN = load()
 CU = Installer(KNOWN["exchange2019-cu15"], "C:")
@@ -152,3 +168,108 @@ def test_the_scanners_to_start_after_an_open_attempt(state, start_type, setup_ru
     session = SimpleNamespace(services=lambda names: {"SMSMSE": SimpleNamespace(state=state, start_type=start_type)})
     scanners = stopped_by_prompt(session, Attempt(BOOT, scanners={"SMSMSE": "auto"}), setup_runs=setup_runs)
     assert ("SMSMSE" in scanners) is is_started
+
+
+def server_after_setup(success=None, files=()):
+    """Return a session. ``success``: the seconds after the start of Windows at which Setup has logged that."""
+    events = [] if success is None else [SimpleNamespace(computer="", time=boot_epoch(BOOT) + success)]
+    return server_with(dict(files), registry_key=lambda path: Key(path, "ex1", {}), events=lambda log, **query: events)
+
+
+CALL = Attempt(BOOT, "operator", called_at=1)
+REMOTE = replace(CALL, terminal_services=True)
+BEFORE_RESTART = replace(REMOTE, boot_stamp=EARLIER_BOOT)
+#: The attempt, what else is known, and what follows.
+VERDICTS = {
+    "nothing asks for a restart": (CALL, {}, "done"),
+    "Windows does": (CALL, {"after": PENDING}, "restart"),
+    "as before Setup": (replace(CALL, was_restart_pending=True), {"after": PENDING}, "done"),
+    "in a remote session": (REMOTE, {}, "restart"),
+    "seen at the console": (REMOTE, {"evidence": {"ran_at_console": True}}, "done"),
+    "a reported failure": (REMOTE, {"evidence": {"report": "It hangs."}}, "failed"),
+    "restarted after Setup": (BEFORE_RESTART, {"success": -60}, "done"),
+    "restarted before Setup": (BEFORE_RESTART, {"success": 60}, "restart"),
+    "restarted, and Windows asks again": (BEFORE_RESTART, {"after": PENDING}, "restart"),
+    "restarted while a run was watching": (BEFORE_RESTART, {"before": {"boot_time": EARLIER_BOOT}}, "done"),
+    "restarted at an unknown time": (BEFORE_RESTART, {}, "unknown"),
+    "restarted without need": (replace(CALL, boot_stamp=EARLIER_BOOT), {}, "done"),
+}
+
+
+@pytest.mark.parametrize(("attempt", "known", "follows"), VERDICTS.values(), ids=VERDICTS)
+def test_the_verdict_on_an_operators_setup(attempt, known, follows):
+    evidence = Evidence([], log_was_written=True, **known.get("evidence", {}))
+    before = WITH_SP2 | known.get("before", {})
+    after = WITH_SP2 | known.get("after", {})
+    verdict = judge(server_after_setup(known.get("success")), SP2, attempt, evidence, before, after)
+    assert verdict.outcome.success is (follows != "failed")
+    assert verdict.outcome.restart_required is (follows == "restart")
+    assert verdict.may_lack_restart is (follows == "unknown")
+
+
+#: The update and its server, the stage, success and need of a restart; the start of Windows that stays saved.
+CLOSINGS = {
+    "no restart": (SP2, WITH_SP2, "command", Outcome(True, False), None),
+    "a failure": (SP2, WITH_SP2, "command", Outcome(False, True), None),
+    "a job's restart": (SP2, WITH_SP2, "command", Outcome(True, True), EARLIER_BOOT),
+    "an operator has restarted first": (SP2, WITH_SP2, "operator", Outcome(True, True), BOOT),
+    "before the last role": (CU, WITHOUT_CU, "command", Outcome(False, False), None),
+    "behind it": (CU, WITH_CU, "command", Outcome(False, True), BOOT),
+    "behind it, and restarted": (CU, WITH_CU, "command", Outcome(False, False), EARLIER_BOOT),
+    "a good cumulative update": (CU, WITH_CU, "command", Outcome(True, False), None),
+}
+
+
+@pytest.mark.parametrize(("installer", "after", "stage", "outcome", "boot"), CLOSINGS.values(), ids=CLOSINGS)
+def test_what_stays_saved_of_an_attempt(installer, after, stage, outcome, boot):
+    files = {rf"{installer.key}\by-hand.txt": [EARLIER_BOOT]}
+    session = server_with({}, existing_folders=[installer.key], write_text=files.__setitem__, delete=files.pop)
+    verdict = Verdict(outcome, Evidence([], log_was_written=True), after, after, has_restarted=True)
+    close(session, installer, Attempt(EARLIER_BOOT, stage), verdict)
+
+    saved = [parse("\n".join(lines), path) for path, lines in files.items()]
+    assert [attempt.boot_stamp.split()[0] for attempt in saved] == ([boot] if boot else [])
+    assert all(attempt.failed_late is not outcome.success for attempt in saved)
+
+
+MARK = {"exchange2003-sp2-failed.txt": "Setup has failed."}
+
+
+@pytest.mark.parametrize(
+    ("service_pack", "was_shown", "server", "proved"),
+    [
+        (1, False, {}, False),
+        (2, False, {"files": MARK}, True),
+        (2, True, {"files": MARK}, False),
+        (2, True, {"files": MARK, "success": 60}, True),
+        (2, True, {}, True),
+    ],
+    ids=["old", "new", "repeated", "repeated-with-success", "repaired-by-hand"],
+)
+def test_a_version_proves_no_repeated_setup(service_pack, was_shown, server, proved):
+    exchange = {**WITH_SP2, "service_pack": service_pack}
+    assert is_proved(server_after_setup(**server), SP2, replace(CALL, was_shown=was_shown), exchange) is proved
+
+
+#: The saved state, its age in hours, whether the server is in maintenance mode; the state, phase and kind of entry.
+SAVED_TASKS = {
+    "prepared": ("prepared", 1, False, ("prepared", "prepared", "recent")),
+    "too old to replace a search": ("finished", 6, False, ("finished", "finished", "old")),
+    "given up": ("begun", 168, False, ("none", "prepared", "")),
+    "finished in this maintenance": ("finished", 1, True, ("finished", "finished", "maintained")),
+    "but hours ago": ("finished", 6, True, ("begun", "finished", "maintained")),
+    "only prepared then": ("prepared", 6, True, ("prepared", "prepared", "maintained")),
+}
+
+
+@pytest.mark.parametrize(("state", "hours", "in_maintenance", "expected"), SAVED_TASKS.values(), ids=SAVED_TASKS)
+def test_how_long_the_progress_of_windows_update_counts(state, hours, in_maintenance, expected):
+    record = {"format": 2, "tasks": {"windows-updates": {"state": state, "at": NOW - hours * 3600, "left_out": []}}}
+    if in_maintenance:
+        record["maintenance"] = {"offline": True}
+    session = server_after_setup(files={r"roll\server.json": record})
+    session.registry_keys = lambda paths: map(session.registry_key, paths)
+
+    progress = task_update_progress.observe(session, KNOWN["windows-updates"])
+    assert (progress["state"], progress["phase"], progress["saved"]) == expected
+    assert progress["reported"] is not in_maintenance

@@ -10,6 +10,10 @@ from types import SimpleNamespace
 
 import pytest
 
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer import edge_pause
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.installer import Installer
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.mail_scanners import MailScanners
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.preparations import (
     SETTLE_SECONDS,
     MailStaysOffline,
@@ -21,6 +25,10 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installe
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.boot_times import boot_epoch
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import CommandFailed, Refused, Unreadable
+from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.installer.node_install import (
+    node_preparations,
+)
+from ansible_collections.mailops.exchange.tests.unit.exchange.saved_server import server_with
 
 BOOT = "20270101000000.000000+000"
 
@@ -121,3 +129,57 @@ def test_only_a_silent_host_is_asked_whether_it_has_restarted(was_silent, uptime
         prompt.now += seconds
         watch.poll()
         assert prompt.poll() == ["repeated"] * repetitions
+
+
+@pytest.mark.parametrize(
+    ("role", "state", "count"), [("edge", "paused", 1), ("edge", "running", 0), ("mailbox", "paused", 0)]
+)
+def test_only_a_paused_edge_server_is_paused_again(role, state, count):
+    before = {"role": role, "services": {"MSExchangeTransport": {"state": state}}}
+    assert len(edge_pause.preparations(None, before)) == count
+
+
+@pytest.mark.parametrize(
+    ("update", "cluster_service", "owner", "acts"),
+    [
+        ("exchange2003-sp2", "stopped", "N2", ["stop the Cluster service again"]),
+        ("exchange2003-sp2", "running", "N1", []),
+        ("exchange55-kb894689", "running", "N1", ["move the offline group back"]),
+        ("exchange55-sp4", "running", "N1", ["confirm that N1 still owns EVS1"]),
+        ("exchange55-sp4", "running", "N2", []),
+    ],
+)
+def test_what_a_node_would_lose_by_a_restart(update, cluster_service, owner, acts):
+    group = {"virtual_server": True, "owner": owner, "hold": {"resource": "Attendant"}}
+    cluster = {"groups": {"EVS1": group}, "resources": {"Attendant": {"type": "Generic Service"}}}
+    task = SimpleNamespace(
+        session=None,
+        installer=Installer(load()[update], "C:"),
+        before={"computer_name": "N1", "services": {"ClusSvc": {"state": cluster_service}}},
+        peers=[{"cluster": None}, {"cluster": cluster}],
+    )
+    assert [preparation.act for preparation in node_preparations(task)] == acts
+
+
+@pytest.mark.parametrize(
+    ("start_type", "history", "has_begun"),
+    [
+        ("auto", [], True),
+        ("disabled", [], False),
+        ("manual", ["running"], True),
+        ("auto", ["running", "restart"], False),
+        ("auto", ["restart", "running"], True),
+    ],
+    ids=str,
+)
+def test_whether_a_stopped_store_shows_that_the_operator_has_begun(start_type, history, has_begun):
+    services = {"MSExchangeIS": ("running", start_type)}
+    scanners = MailScanners(server_with({}, services), None)
+    for event in history:
+        if event == "restart":
+            scanners.follow_restart()
+        else:
+            assert not scanners._has_store_stopped()
+
+    services["MSExchangeIS"] = ("stopped", start_type)
+    assert scanners._has_store_stopped() is has_begun
