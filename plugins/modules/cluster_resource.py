@@ -67,6 +67,7 @@ notes:
   - The module runs C(cluster.exe) on the host, which must be a node with a running Cluster service.
   - The task fails if a resource fails or does not reach the state in time. If a resource fails to come online, those
     that do not depend on it are still started.
+  - A failed resource counts as offline once it was taken offline, even if the cluster still shows it as failed.
 seealso:
   - module: mailops.exchange.cluster_group
   - module: mailops.exchange.cluster_info

@@ -104,6 +104,8 @@ notes:
     is empty for an update that upgrades no virtual servers.
   - Exchange 2000 needs no upgrade by an operator. Its virtual servers upgrade themselves when they come online on an
     updated node, and O(state=verified) checks that they did.
+  - While the store runs, O(state=serving) does not start a resource that mail does not need and that has failed in the
+    last 15 minutes, because another failure could affect the whole group. The task starts the others, and fails.
 seealso:
   - module: mailops.exchange.cluster_group
   - module: mailops.exchange.cluster_resource

@@ -220,7 +220,7 @@ ONE_TURN = 45
 NIGHTS = {
     "pair, restart at a prompt": Night(attended(PAIR), at_prompt(2), prompting_node_restarts),
     "pair, a store fails": Night(PAIR, in_setup(1), cannot_start_on_updated_node("EVS2"), minutes=None),
-    "pair, kill while going offline": Night(PAIR, Moment("resource", condition=stops_in_evs2), kills, minutes=None),
+    "pair, kill while going offline": Night(PAIR, Moment("resource", condition=stops_in_evs2), kills),
     "pair, Setup fails": Night(PAIR, before_setup(1), setup_fails, fails_over("EVS1")),
     "2000, restart in Setup": Night(PAIR_2000, in_setup(1), owner_restarts),
     "2000, window closes": Night(PAIR_2000, in_setup(1), window_closes, owner_restarts),
@@ -231,7 +231,7 @@ NIGHTS = {
     "3+1, a node stays down": Night(FOUR, Moment("installer_ended", 3, seconds=60), stays_down),
     "3+1, restart at a prompt": Night(attended(FOUR), at_prompt(2), prompting_node_restarts),
     "3+1, kill in the failover test": Night(FOUR, Moment("move_requested", 4, 10, moves_in_updated_cluster), kills),
-    "3+1, window closes": Night(FOUR, in_setup(2), window_closes, fails_over("EVS1"), minutes=None),
+    "3+1, window closes": Night(FOUR, in_setup(2), window_closes, fails_over("EVS1")),
     "3+1, a store fails": Night(
         cluster_of("2003", 3, 1, restricted=True), in_setup(1), cannot_start_on_updated_node("EVS3"), minutes=None
     ),
