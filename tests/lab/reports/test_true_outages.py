@@ -70,6 +70,18 @@ def test_a_failure_that_the_failover_test_heals_leaves_a_caveat_and_a_task(tmp_p
     assert sum("found without mail" in task for task in run.record["due"]) == 1
 
 
+def test_a_store_that_a_move_mounts_again_leaves_a_task(tmp_path: Path) -> None:
+    with Stage(CLUSTER, tmp_path) as stage:
+        stage.build()
+        store = stage.group.databases[0]
+        stage.fault(stage.hosts["ex1"], "mount Mailbox Store", times=1)
+        with stage.world.clock.lock:
+            stage.world.stores.mount(stage.hosts["ex1"], store)
+        run = stage.run()
+    assert run.outcome == "done"
+    assert sum(f"{store.name} was not mounted" in task for task in run.record["due"]) == 1
+
+
 def test_the_move_of_a_rescue_raises_no_doubt(tmp_path: Path) -> None:
     with Stage(CLUSTER, tmp_path) as stage:
         stage.build()

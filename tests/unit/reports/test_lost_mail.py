@@ -20,7 +20,11 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.ch
     OutageHistory,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.failure_status import estate_status_lines
-from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.lost_mail import HealthCheck, date_loss
+from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.lost_mail import (
+    HealthCheck,
+    RemountedStores,
+    date_loss,
+)
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.outages import VirtualServerOutages
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.record import Record
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.report import render
@@ -184,6 +188,24 @@ def test_which_move_raises_doubt(rescue: dict[str, str] | None, final_owner: str
     for host in ("n1", "n2"):
         record.status_read(host, {"cluster": {"name": "mail", "service": "running", "virtual_servers": groups}}, at(9))
     assert ("not_known" in ended(record)["virtual_servers"][EVS]) is is_in_doubt
+
+
+@pytest.mark.parametrize("is_planned", [True, False])
+def test_a_restart_by_a_custom_task_gets_a_caveat(is_planned: bool) -> None:
+    record = rolled(two_nodes())
+    step = next(step for step in record.plan["steps"] if step["step"] == "restart_host")
+    record.host_restarted(step["host"], {"seconds": 20}, at(step["index"] + 0.5 if is_planned else 150))
+    assert ("not_known" not in ended(record)["virtual_servers"][EVS]) is is_planned
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "tasks"), [("failed", "", 1), ("", "", 0), ("failed", "failed", 0), ("", "failed", 0)]
+)
+def test_a_store_that_a_move_has_mounted_again_gets_a_task(before: str, after: str, tasks: int) -> None:
+    stores = RemountedStores()
+    stores.add_reading({"Store": before}, at(1), is_baseline=True)
+    stores.add_reading({"Store": after}, at(2), is_baseline=False)
+    assert len(stores.follow_up_tasks) == tasks
 
 
 @pytest.mark.parametrize(("state", "end"), [("online", 40), ("failed", None)])

@@ -23,6 +23,7 @@ END_NOT_SEEN = "no run saw when an outage ended"
 NO_RESULT = "a step that causes an outage has no result"
 CHANGED_UNSEEN = "a server was updated or restarted while no run was watching"
 MOVED_UNSEEN = "it has moved, and no run has timed that"
+RESTARTED = "a task outside the plan restarted a server that was in service"
 LOST_CONTACT = "a run lost contact with a server"
 
 _UNDATED_STOPS = (STOPPING_STEPS | {"optimize"}) - {"begin_maintenance"}
@@ -142,12 +143,27 @@ def track_server(host: str, runs: Sequence[ChangeRecord]) -> OutageHistory:
             continue
         if has_lost_contact(run, host) and not history.is_out:
             history.mark_incomplete(LOST_CONTACT)
+        if _was_restarted_in_service(host, run, history):
+            history.mark_incomplete(RESTARTED)
         previous = run
     last = observed_server(runs[-1], host)
     if last and not history.is_out and {"begin_maintenance", "leave_rotation"} & set(last["next_steps"]):
         # Only the next run reads on the server whether that step took effect.
         history.mark_incomplete(NO_RESULT)
     return history
+
+
+def _was_restarted_in_service(host: str, run: ChangeRecord, history: OutageHistory) -> bool:
+    """Return whether a custom task or a user's play has restarted a server outside its steps and outages."""
+    restarts = [restart["at"] for restart in run["restarted"] if restart["host"] == host]
+    if not (restarts and run["observed"]) or host in run["observed"]["tools"]:
+        return False
+    periods = [(outage["from"], outage["to"]) for outage in history.outages]
+    periods += [(step["started"], step["ended"]) for step in run["steps"] if step["host"] == host]
+    # The time of a restart is rounded to a second.
+    return not all(
+        any(seconds_between(at, begin) <= 1 and at <= (end or at) for begin, end in periods) for at in restarts
+    )
 
 
 def observed_server(run: ChangeRecord, host: str) -> ObservedServer | None:
@@ -214,6 +230,8 @@ def track_pool(members: Iterable[str], servers: Mapping[str, OutageHistory]) -> 
 def find_doubt_in_pool(members: Iterable[str], servers: Mapping[str, OutageHistory]) -> str:
     """Return why all members of a pool may be out of service without a step that says so, or an empty text."""
     histories = [servers.get(host, OutageHistory()) for host in members]
+    if all(history.not_known == RESTARTED for history in histories):
+        return RESTARTED
     return NO_RESULT if all(history.is_out or history.not_known == NO_RESULT for history in histories) else ""
 
 
@@ -297,7 +315,7 @@ def _find_doubt_in_group(name: str, run: ChangeRecord, servers: Mapping[str, Out
     for host, observed in members.items():
         if observed["group"] != name.partition("/")[0]:
             continue
-        if servers[host].not_known in (LOST_CONTACT, CHANGED_UNSEEN):
+        if servers[host].not_known in (LOST_CONTACT, CHANGED_UNSEEN, RESTARTED):
             return servers[host].not_known
         if host in owners and _UNDATED_STOPS & set(observed["next_steps"]):
             # Exchange 5.5 is installed on the active node.

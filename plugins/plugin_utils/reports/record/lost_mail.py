@@ -12,6 +12,7 @@ from ...rolling.data_format import Plan
 from ...wording.servers import same_server
 from ..data_format import ChangeRecord, FinalDatabase, LostMail, Observed, RecordedOutage
 from ..mail_service import NO_MAILBOX_STORE, MailService
+from ..times import format_time_of_day
 
 
 class HealthCheck(NamedTuple):
@@ -20,6 +21,26 @@ class HealthCheck(NamedTuple):
     at: str
     host: str
     failed_stores: frozenset[str]
+
+
+class RemountedStores:
+    """Finds the stores of clusters that a move has mounted again. A comparison reports only what has got worse."""
+
+    def __init__(self) -> None:
+        self.follow_up_tasks: list[str] = []
+        self._not_mounted_at: dict[str, str] = {}
+
+    def add_reading(self, problems: Mapping[str, str], at: str, *, is_baseline: bool) -> None:
+        """Add a reading of stores, each with its problem or an empty text."""
+        for store, problem in problems.items():
+            if problem and is_baseline:
+                self._not_mounted_at.setdefault(store, at)
+            elif not problem and store in self._not_mounted_at:
+                time = format_time_of_day(self._not_mounted_at.pop(store))
+                self.follow_up_tasks.append(
+                    f"The store {store} was not mounted at {time}, and has mounted since. The outages lack that time."
+                    " Find the cause in the Application logs of the nodes (sources MSExchangeIS, ESE)."
+                )
 
 
 def subjects_without_mail(

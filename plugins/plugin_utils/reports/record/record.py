@@ -58,7 +58,7 @@ from .earlier_runs import History
 from .excluded_servers import EarlierKnowledge
 from .failure_status import PUT_BACK, StatusCollector
 from .host_levels import HostLevels
-from .lost_mail import HealthCheck, add_missing_entries, date_loss, subjects_without_mail
+from .lost_mail import HealthCheck, RemountedStores, add_missing_entries, date_loss, subjects_without_mail
 from .measured_outages import MeasuredOutages, RunSoFar
 from .observations import Observer
 from .outages import VirtualServerOutages
@@ -174,6 +174,7 @@ class Record:
         self._found_without_mail: set[str] | None = None
         """Those that had no mail when the first plan was made."""
         self._health_checks: list[HealthCheck] = []
+        self._remounted_stores = RemountedStores()
         self._statuses = StatusCollector()
         self._manual_commands: dict[str, list[str]] = {}
         """Server -> the commands that return it to service."""
@@ -442,6 +443,9 @@ class Record:
         if "cluster" in facts:
             cluster = read_as(ClusterFacts, facts["cluster"], "cluster")
             self._virtual_server_outages.add_reading(cluster, self._clock.latest)
+        if host in self.servers.mail.nodes:
+            stores = scrub((facts.get("found") or {}).get("databases") or {})
+            self._remounted_stores.add_reading(stores, self._clock.latest, is_baseline="since" not in facts)
         if "since" in facts:
             failed_stores = frozenset(facts["since"].get("databases", ()))
             self._health_checks.append(HealthCheck(self._clock.latest, host, failed_stores))
@@ -590,7 +594,7 @@ class Record:
             gaps=self._outages.gaps_by_host(self._run_so_far()),
             service_steps=self._service_steps,
             until=self._clock.latest,
-            lasting_tasks=[*planned_tasks, *self._virtual_server_outages.follow_up_tasks()],
+            lasting_tasks=[*planned_tasks, *self._tasks_for_found_outages()],
         )
         found = self._found_without_mail if self._steps else without_mail
         observed["lost_mail"] = {
@@ -598,6 +602,9 @@ class Record:
             for name in without_mail
         }
         return observed
+
+    def _tasks_for_found_outages(self) -> list[str]:
+        return [*self._virtual_server_outages.follow_up_tasks(), *self._remounted_stores.follow_up_tasks]
 
     def _run_so_far(self) -> RunSoFar:
         return RunSoFar(
@@ -690,7 +697,7 @@ class Record:
         if self.check_mode:
             # Nothing was installed.
             return tasks
-        tasks += self._virtual_server_outages.follow_up_tasks()
+        tasks += self._tasks_for_found_outages()
         tasks += planned_follow_up_tasks(self._plan, self._steps, self._reported_tasks)
         # The texts of modules are more precise, because these have read the host itself.
         with_reported_backup = {name for task in self._reported_tasks for name in servers_to_back_up(task)}
