@@ -259,7 +259,7 @@ class HumanOperator:
         found = programs[0] if programs else next(filter(None, elsewhere), None)
         if found is None:
             archive = self._archive(host, folder, key)
-            run_installer(context, archive, [f"/x:{folder}\\package", "/q"])
+            run_installer(context, archive, [f"/x:{folder}\\unpacked", "/q"])
             found = operator_packages.find_below(context, folder, key, "connector")
         return failure_of(run_installer(context, found, [])) if found is not None else ""
 

@@ -77,8 +77,8 @@ def unpacked(context: Context, file: str, folder: str) -> str:
         return file
     if found := find_below(context, folder, tag["package"], "setup"):
         return found
-    run_installer(context, file, [f"/x:{folder}\\package", "/q"])
-    return f"{folder}\\package\\{context.world.packages.described(tag['package'])['setup']}"
+    run_installer(context, file, [f"/x:{folder}\\unpacked", "/q"])
+    return f"{folder}\\unpacked\\{context.world.packages.described(tag['package'])['setup']}"
 
 
 def answers(context: Context, program: str) -> list[str]:
