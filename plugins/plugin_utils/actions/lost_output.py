@@ -82,7 +82,7 @@ class OutputGuard:
             # After `2>&1`, both are lost.
             for lost in [other for other in (1, 2) if os.path.sameopenfile(other, descriptor)]:
                 redirect_to_terminal(lost)
-            _tell(f"[ERROR]: The run stops, because its output cannot be written: {reason}. Rerun it to resume.")
+            _tell(f"[ERROR]: The run stops, because its output cannot be written: {reason}.")
         finally:
             # Not SIGHUP, which `nohup` ignores, and Ansible does not pass on to its workers.
             os.kill(self._main_process, signal.SIGTERM)

@@ -182,6 +182,11 @@ class NextStep:
         return " ".join(filter(None, [self.preface, self.lead, action, remark]))
 
     @property
+    def without_command(self) -> str:
+        """The words of the step if the typed command was itself the mistake."""
+        return f"{self.around('rerun with a corrected command')}."
+
+    @property
     def heading(self) -> str:
         """The words above the command in a terminal."""
         if self.is_routine:

@@ -11,6 +11,12 @@ import sys
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[3]
+#: An exception in the table of docs/development/design.md.
+GUARDED_OUTPUT = {
+    f"sys.{stream} {method}"
+    for stream in ("stdout", "stderr", "__stdout__", "__stderr__")
+    for method in ("write", "flush")
+}
 
 # It needs its own process, because this one has already imported the collection.
 COMPARE = r"""
@@ -78,4 +84,4 @@ def test_importing_the_collection_replaces_nothing_outside() -> None:
     command = [sys.executable, "-c", COMPARE, str(ROOT)]
     done = subprocess.run(command, capture_output=True, text=True, env=environment)
     assert done.returncode == 0, done.stderr
-    assert done.stdout == "", done.stderr
+    assert set(done.stdout.splitlines()) == GUARDED_OUTPUT, done.stderr

@@ -75,7 +75,7 @@ def _command_lines(step: NextStep, playbook: PlaybookRecord) -> list[str]:
         return [wrap_text(step.preface, terminal_width())] if step.preface else []
     problems = [problem["what"] for problem in playbook.record.to_dict()["problems"]]
     if repeats_mistake(step, spell_out(sys.argv), problems):
-        return [wrap_text(f"{step.around('rerun with a corrected command')}.", terminal_width(), hang=0)]
+        return [wrap_text(step.without_command, terminal_width(), hang=0)]
     heading = wrap_text(f"{step.heading}:", terminal_width(), hang=0)
     text = f"{heading}\n  {command}"
     follows_summary = playbook.deserves_record and not playbook.has_own_report

@@ -18,7 +18,7 @@ from ...wording.failed_groups import name_failures
 from ..cluster.model import ClusterState
 from ..cluster.operations import UNDECIDED_STATES, read_settled_group
 
-_REMEDY = "A rerun makes a new plan from where the virtual servers are then."
+_REMEDY = "The next run makes a new plan from where the virtual servers are then."
 
 
 def plan_check(session: Session, options: Mapping[str, Any]) -> Callable[[ClusterState], None] | None:
