@@ -135,3 +135,14 @@ def test_they_only_warn_after_an_installer_that_has_rolled_back(tmp_path: Path) 
         next_stage = site.type("apply --limit ex2").run
         assert next_stage.outcome == "done"
         assert NO_RESULT in str(next_stage.record)
+
+
+def test_an_excluded_server_that_is_switched_off_holds_nobody(tmp_path: Path) -> None:
+    with site_of(tmp_path, two_servers("5.5"), imitated=False) as site:
+        with site.world.clock.lock:
+            site.world.hosts["ex1"].shutdown(restart=False, cause="windows")
+            site.world.clock.sleep(600)
+        began = site.world.clock.time
+
+        assert site.lab.run("plan", limit=["ex2"], extra=site.settings).record["problems"] == []
+        assert site.world.clock.time - began < 300
