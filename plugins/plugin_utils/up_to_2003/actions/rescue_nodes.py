@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
@@ -88,12 +89,13 @@ class NodeFinder:
         forecast = self.forecast or self._forecast_without_run()
         view = current_view(state, forecast)
         versions = dict(view.versions)
-        if "updating" in forecast:
-            versions[forecast["updating"]] = None
         this_node = state.find_node(computer_name(self.session)) or ""
         this_version = self._read_node_version(view.versions.get(this_node))
         if this_node and this_version:
             versions[this_node] = this_version
+        if updating := forecast.get("updating"):
+            reading = this_version if updating == this_node else None
+            versions[updating] = self._version_after_update(updating, Version.of(forecast["nodes"][updating]), reading)
 
         planned = forecast["virtual_servers"].get(name)
         old = Version.of(planned) if planned else self._version_without_run(this_version)
@@ -134,6 +136,17 @@ class NodeFinder:
             self.session.progress(f"the event log cannot be searched for the cause: {error.message}")
             return
         self._has_newer_databases |= any(event.source.casefold().startswith("msexchangeis") for event in events)
+
+    def _version_after_update(self, node: str, before: Version, reading: Version | None) -> Version | None:
+        """Return the version of the node whose update has stopped. Keep its reading for a rescue from another node."""
+        if not before.lacks:
+            return reading or before
+        key = f"the version of {node} after the update from {before.to_dict()}"
+        if reading:
+            self.session.run_facts.save(key, json.dumps(reading.to_dict()).encode())
+            return reading
+        saved = self.session.run_facts.load(key)
+        return Version.of(json.loads(saved)) if saved else None
 
     def _has_reached_updated_node(self, name: str) -> bool:
         if self._was_on_updated_node or not self.forecast:

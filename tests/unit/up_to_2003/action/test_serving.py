@@ -124,3 +124,18 @@ def test_a_neighbour_that_is_offline_on_purpose_stays_so():
     cluster.park_on("N1")
     assert cluster.rescue(forecast=cluster.forecast, only_if_failed=True)["changed"] is False
     assert cluster.resources[STORE].state == "offline"
+
+
+def test_a_second_rescue_from_the_other_node_knows_what_the_first_has_read():
+    cluster = Cluster()
+    cluster.park_on("N1")
+    cluster.resources[STORE].fails_on = {"N1"}
+    peer = LabSession(cluster.session.world, "n1")
+    peer.run_facts = cluster.session.run_facts
+
+    for session in (cluster.session, peer):
+        cluster.session = session
+        with pytest.raises(CommandFailed):
+            cluster.rescue(forecast=cluster.forecast)
+
+    assert cluster.group.owner == "N1"
