@@ -110,3 +110,22 @@ def test_the_rescue_upgrades_no_databases(tmp_path):
 
         assert "bring_online" in failed_steps(lab.run())
         assert server.database_version == version
+
+
+@pytest.mark.parametrize(("event", "updated_nodes"), [("installer_started", 0), ("move_requested", 4)])
+def test_the_rescue_needs_no_update_of_exchange(tmp_path, event, updated_nodes):
+    estate = cluster_of("2003", 3, 1) | {"update": "windows2003-kb831464"}
+    for host in estate["hosts"].values():
+        host.update(hotfixes=[], os_service_pack=0, service_pack=0)
+    with calm_bench(tmp_path, estate, extra=QUICK, imitated=True) as lab:
+        cluster = lab.world.clusters["mail"]
+        store = resource(lab, "EVS3", "Store")
+
+        def is_due(facts):
+            has_progress = sum(bool(node.host.hotfixes) for node in cluster.nodes.values()) == updated_nodes
+            return has_progress and ("group" not in facts or facts["group"].virtual_server)
+
+        once(lab, event, lambda: cluster.work.set_state(store, "failed", "failure"), is_due)
+
+        assert lab.run().outcome == "stopped"
+        assert unavailable(lab) == []

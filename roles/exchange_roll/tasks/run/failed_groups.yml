@@ -13,7 +13,7 @@
     group: "{{ item }}"
     update: >-
       {{ exchange_roll_current.entries
-         | selectattr('product', 'eq', exchange_roll_forecast.product)
+         | selectattr('product', 'in', [exchange_roll_forecast.product, 'windows'])
          | map(attribute='id')
          | last }}
     timeout: "{{ exchange_roll_group_timeout }}"
