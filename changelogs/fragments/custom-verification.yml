@@ -7,3 +7,5 @@ bugfixes:
   - preflight - the setup trial also tests the account for ``mailops_exchange_upgrade_command``, and for an unattended Setup of
     Active Directory Connector. A wrong password used to show only while mail was offline. If only the upgrade command needs the
     account, its fault is a warning in a rerun, and with hooks or replaced steps.
+  - apply - an excluded server with Exchange 2003 or earlier that another run is updating only causes a warning, unless it has
+    failed a check.

@@ -11,6 +11,7 @@ from ..plugin_utils.actions import health_baseline
 from ..plugin_utils.actions.action import Session
 from ..plugin_utils.actions.health_action import HealthAction
 from ..plugin_utils.actions.health_messages import TITLES, describe_problems, remedies, web_cure
+from ..plugin_utils.actions.run_identity import other_run
 from ..plugin_utils.actions.update_action import UpdateAction
 from ..plugin_utils.exchange.catalogue.modern_exchange import read_installed
 from ..plugin_utils.exchange.guards import verification
@@ -19,6 +20,7 @@ from ..plugin_utils.exchange.maintenance.incomplete_recovery import IncompleteRe
 from ..plugin_utils.exchange.servers.exchange_info import read_exchange
 from ..plugin_utils.exchange.servers.server_health import DATABASES
 from ..plugin_utils.exchange.servers.service_health import SERVICES
+from ..plugin_utils.exchange.state_files import lock_file
 from ..plugin_utils.exchange.state_files.server_record import MAINTENANCE, UNRECOVERED
 from ..plugin_utils.formats.health import FailedHealth, RecheckResult, unknown_health
 from ..plugin_utils.hosts.errors import HostError
@@ -42,6 +44,8 @@ class ActionModule(UpdateAction, HealthAction):
         recovery = incomplete_recovery.read_current(session)
         if UNRECOVERED in record.obsolete:
             return None
+        if options["excluded"] and self._is_being_updated(session, recovery):
+            return unknown_health(session.host, "another run is updating it")
         health = self._read_again(session, options, recovery, in_maintenance=MAINTENANCE in record.entries)
         if MAINTENANCE not in record.entries:
             health = self._with_last_checks(session, options, recovery, health)
@@ -54,6 +58,16 @@ class ActionModule(UpdateAction, HealthAction):
             "updates": sorted({*health["updates"], *(recovery.mail.get("updates") or ())}),
             "failed_mail": recovery.mail["servers"],
         }
+
+    def _is_being_updated(self, session: Session, recovery: IncompleteRecovery) -> bool:
+        """Return whether another run has yet to check a server that has no maintenance mode, and has failed nothing."""
+        saved = recovery.before_installer
+        if not session.is_legacy or not saved:
+            return False
+        if saved.get("last") or saved.get("rescued") or recovery.mail or recovery.custom_result == "failed":
+            return False
+        other = other_run(lock_file.read(session), self.own_run(session))
+        return other is not None and not other["over"]
 
     def _read_again(
         self, session: Session, options: dict[str, Any], recovery: IncompleteRecovery, *, in_maintenance: bool

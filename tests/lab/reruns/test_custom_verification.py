@@ -146,3 +146,21 @@ def test_an_excluded_server_that_is_switched_off_holds_nobody(tmp_path: Path) ->
 
         assert site.lab.run("plan", limit=["ex2"], extra=site.settings).record["problems"] == []
         assert site.world.clock.time - began < 300
+
+
+@pytest.mark.parametrize(("fails", "expected"), [(False, ["done", "done"]), (True, ["refused", "stopped"])])
+def test_a_server_that_another_run_is_updating_holds_nobody_until_it_fails(
+    tmp_path: Path, *, fails: bool, expected: list[str]
+) -> None:
+    with site_of(tmp_path, two_servers("5.5")) as site:
+        failing_step("verify_host")(site)
+        site.settings["fax_is_down"] = fails
+        outcomes: list[str] = []
+
+        def start_second_run(unused: object) -> None:
+            if site.installed and has_saved_result(site) == fails and not outcomes:
+                outcomes.append(site.lab.run(extra=site.settings, limit=["ex2"]).outcome)
+
+        outcomes.append(site.lab.run(extra=site.settings, limit=["ex1"], between=start_second_run).outcome)
+
+        assert outcomes == expected
