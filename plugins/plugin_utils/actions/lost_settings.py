@@ -194,7 +194,7 @@ def _is_read_outside_role(variable: str) -> bool:
 
 def _is_same(one: Any, other: Any) -> bool:
     """Return whether two values are written alike. One that cannot be decrypted equals only itself."""
-    with suppress(AnsibleError):
+    with suppress(AnsibleError, RecursionError):
         return one is other or bool(one == other)
     return False
 
@@ -210,10 +210,10 @@ def _used_variables(name: str, variables: Mapping[str, Any]) -> set[str]:
     return used
 
 
-def _words_in_templates(value: Any) -> Iterator[str]:
-    """Yield the words of each template in a value. Nothing is decrypted."""
-    if isinstance(value, Mapping | list):
+def _words_in_templates(value: Any, outer_ids: tuple[int, ...] = ()) -> Iterator[str]:
+    """Yield the words of each template in a value, which may contain itself by a YAML anchor. Nothing is decrypted."""
+    if isinstance(value, Mapping | list) and id(value) not in outer_ids:
         for item in value.values() if isinstance(value, Mapping) else value:
-            yield from _words_in_templates(item)
+            yield from _words_in_templates(item, (*outer_ids, id(value)))
     elif isinstance(value, str) and is_template(value):
         yield from _WORD.findall(value)

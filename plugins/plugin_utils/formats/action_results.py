@@ -241,6 +241,7 @@ class PreflightResult(Result, total=False):
     table: list[str]
     title: str
     """That of the updates."""
+    update_keys: list[str]
     wait: dict[str, int] | None
     """The next pause and the most readings if the run waits for backups, or else None."""
 

@@ -15,10 +15,12 @@ import pytest
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.last_lines.summary import summary
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.next_step import next_step
+from ansible_collections.mailops.exchange.tests.support.data.parity_table import Topology
 from ansible_collections.mailops.exchange.tests.support.estates.for_guards import SINGLE, interrupt
 from ansible_collections.mailops.exchange.tests.support.estates.topologies import BY_TOOL
 from ansible_collections.mailops.exchange.tests.support.playbooks.bench import bench
 from ansible_collections.mailops.exchange.tests.support.playbooks.own_plays import FINISH, START
+from ansible_collections.mailops.exchange.tests.support.playbooks.parity_stage import Stage
 from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import LIMIT, ROOT, write
 
 WINDOW = {"start_after": f"{datetime.now(UTC) + timedelta(days=3):%A} 22:17", "stop_after": "04:00"}
@@ -115,6 +117,31 @@ def test_a_killed_cluster_is_refused_outside_its_window_and_resumes_as_advised(t
         resumed = lab.run(site, extra={**BY_TOOL, **next_step(refused.situation).variables})
         assert group.state == "online"
         assert ("install_update", "n1") not in [(step["step"], step["host"]) for step in resumed.record["steps"]]
+
+
+def test_a_refused_rerun_names_a_failed_store_and_keeps_its_change(tmp_path):
+    with Stage(Topology("2003", "single"), tmp_path) as stage:
+        stage.build(names=("ex1",), imitated=False)
+        stage.fault(stage.hosts["ex1"], "mount Mailbox Store")
+        first = stage.run().record
+        refused = stage.run(project(tmp_path, WINDOW))
+    assert_refused(refused, "mailops_exchange_start_after")
+    assert list(refused.record["no_mail"]) == ["ex1"]
+    assert refused.record["title"] == first["title"]
+    assert refused.record["servers"] == first["servers"]
+
+
+def test_a_refused_rerun_finds_its_change_by_the_name_of_a_release(tmp_path):
+    with Stage(Topology("se", "dag"), tmp_path) as stage:
+        stage.build(imitated=False)
+        first = stage.run(between=lambda kill: stage.installations and kill()).record
+        assert stage.run(project(tmp_path, WINDOW)).record["title"] == first["title"]
+
+        for host in stage.hosts.values():
+            host.up = False
+        without_plan = stage.run().record
+    assert without_plan["digest"] is None
+    assert len(without_plan["earlier_runs"]) == 2
 
 
 def test_a_job_of_awx_resumes_as_advised(tmp_path):

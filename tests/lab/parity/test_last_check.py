@@ -167,6 +167,29 @@ def test_a_store_that_a_move_has_healed_fails_nothing_although_one_log_lacks_tha
         assert run.record["no_mail"] == {}
 
 
+@pytest.mark.explore(release=["2003-cluster"])
+@pytest.mark.parametrize("topology", [SINGLE, CLUSTER], ids=str)
+def test_a_restart_after_each_update_fails_nothing(tmp_path: Path, topology: Topology) -> None:
+    hook = tmp_path / "restart.yml"
+    hook.write_text("- mailops.exchange.host_restart: {reason: our habit, required: true}")
+    with Stage(topology, tmp_path) as stage:
+        stage.build()
+        stage.lab.may_break(8, because="the hook restarts a server that needs no restart")
+        run = stage.run(extra={"mailops_exchange_hooks": {"after_turn": str(hook)}})
+        assert {restart["host"] for restart in run.record["restarted"]} == {"ex1", "ex2"}
+        assert run.outcome == "done"
+        assert run.record["no_mail"] == {}
+
+
+def test_a_loss_outside_the_limit_fails_nothing(tmp_path: Path) -> None:
+    with Stage(SINGLE, tmp_path) as stage:
+        stage.build()
+        assert stage.run(limit=["ex1"]).outcome == "done"
+        stage.lab.may_miss("ex1", because="the limit excludes it")
+        fail_store(stage)
+        assert stage.run(limit=["ex2"]).outcome == "done"
+
+
 def test_an_offline_backup_from_after_run_on_fails_nothing(tmp_path: Path) -> None:
     hook = tmp_path / "backup.yml"
     hook.write_text("""- ansible.builtin.raw: cluster res "Exchange Information Store (EVS1)" /offline /wait""")

@@ -90,7 +90,10 @@ def test_the_move_of_a_rescue_raises_no_doubt(tmp_path: Path) -> None:
         rerun = stage.run()
     assert rerun.outcome == "done"
     assert len(rerun.record["virtual_servers"][EVS]["outages"]) == 3
-    assert "downtime unknown" not in render(rerun.record)
+    page = render(rerun.record)
+    assert "downtime unknown" not in page
+    assert '<td>virtual server</td><td data-head="Before">Service Pack 1' in page
+    assert "..</li>" not in page
 
 
 def test_a_rerun_that_gets_no_plan_keeps_the_change(tmp_path: Path) -> None:

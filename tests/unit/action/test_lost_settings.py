@@ -103,6 +103,7 @@ WARNED = {
     "locked vault": ({BESIDE: VAULT}, {}),
     "locked value": ({BESIDE: INLINE}, {}),
     "locked value and a plain one": ({BESIDE: INLINE, PROD: WINDOW}, {}),
+    "contains itself": ({BESIDE: b"mailops_exchange_keep_services: &a [*a]"}, {}),
     "not YAML": ({BESIDE: f"{DRY}=true".encode()}, {}),
     "undefined in the inventory": ({PROD: {DRY: "{{ dry }}"}}, {}),
 }

@@ -136,6 +136,12 @@ def mail_of(tmp_path, monkeypatch):
             {**OUT, "no_mail": {"ex2": "no other server has its mailboxes"}},
             "NO MAIL on ex2; ex2 is OUT OF SERVICE; apply was stopped",
         ),
+        (
+            "apply",
+            "TERM",
+            {"mail": {"ex2": {"result": "stuck", "why": "1 in the queue"}}},
+            "MAIL DOES NOT FLOW; apply was stopped",
+        ),
         ("apply", 250, {"changed": True}, "Action needed: apply failed"),
         ("apply", "KILL", None, "Action needed: apply was killed"),
         ("apply", 0, None, "Action needed: the result of apply is UNKNOWN"),

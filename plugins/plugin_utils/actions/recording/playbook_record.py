@@ -73,6 +73,8 @@ def add_action_result(record: Record, task: FinishedTask, result: Mapping[str, A
 
 def add_settings_result(record: Record, result: Mapping[str, Any]) -> None:
     """Add to a record which servers the limit excludes, where an approved digest comes from, and how to resume."""
+    if "update_keys" in result:
+        record.history.update_keys = list(result["update_keys"])
     if variables := result.get("variables_to_resume"):
         record.invocation.variables_to_resume = dict(variables)
         record.invocation.stop_cause = Cause.MUST_FINISH

@@ -45,21 +45,26 @@ class History:
         self._past: _Past | None = None
         self.approved_title = ""
         """Title of the approved plan, if a part of that plan was installed before this run."""
+        self.update_keys: list[str] = []
+        """The updates as a plan would name them. The setting may have a KB number, or the name of a release."""
 
     def complete(self, this_run: ChangeRecord, status: FinalState, left_out: Collection[str]) -> ChangeRecord:
         """Return the record of the whole change.
 
         status: the servers and databases as this run knows them. left_out: the servers that its limit excludes.
         """
-        was_refused_a_plan = this_run["ended"] and this_run["problems"] and update_keys(this_run)
+        with_keys = this_run.copy()
+        if self.update_keys and not this_run["digest"]:
+            with_keys["update"] = self.update_keys
+        was_refused_a_plan = this_run["ended"] and this_run["problems"] and update_keys(with_keys)
         if not (this_run["digest"] or was_refused_a_plan) or this_run["other_runs"]:
             return join_runs([], this_run, status)
         # If somebody has edited a saved record, this run must still get its own.
         with suppress(*_DAMAGED):
             if self._past is None:
                 saved, saved_again = tee(self._read_saved())
-                past = _find_past(this_run, saved)
-                self._past = _with_stages(past, _find_stages(this_run, past, saved_again, left_out), this_run)
+                past = _find_past(with_keys, saved)
+                self._past = _with_stages(past, _find_stages(with_keys, past, saved_again, left_out), this_run)
                 if self._past.runs:
                     render(self._join(self._past, this_run, status))
             return self._join(self._past, this_run, status)

@@ -169,6 +169,8 @@ def _read_plan(record: Record, task: FinishedTask, result: PlanResult) -> None:
 
 def _read_preflight_checks(record: Record, task: FinishedTask, result: PreflightResult) -> None:
     record.updates_specified(task.arguments.get("updates"), result.get("title"))
+    if "update_keys" in result:
+        record.history.update_keys = list(result["update_keys"])
     if "gates" in result:
         record.preflight_checked(result["gates"], task.received)
         record.invocation.to_confirm = list(result.get("to_state", ()))

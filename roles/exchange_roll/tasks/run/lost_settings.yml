@@ -6,12 +6,23 @@
 # Refuses a run that has lost a restriction, such as its maintenance window. Only the servers show whether it is a
 # rerun, and who has no mail.
 
-- name: Read the server
-  ansible.builtin.import_tasks: ../facts.yml
-  vars:
-    exchange_roll_only_state: true
+- name: Find out who has no mail
   ignore_errors: true # The refusal does not depend on it.
   ignore_unreachable: true
+  block:
+    - name: Read the server
+      ansible.builtin.import_tasks: ../facts.yml
+      vars:
+        exchange_roll_only_state: true
+
+    - name: Read the stores and databases of the organization
+      ansible.builtin.import_tasks: ../organization.yml
+      vars:
+        exchange_roll_for_preflight: true # A failed read does not stop the run.
+
+    - name: Read again the health checks that the server has not passed
+      mailops.exchange.health_recheck:
+      when: inventory_hostname | mailops.exchange.to_recheck(exchange_roll_facts, none) | length > 0
 
 - name: Check that no restriction is lost
   mailops.exchange.settings:
