@@ -29,11 +29,12 @@ def once(lab, event, act, condition=lambda facts: True):
     lab.world.observers.append(observe)
 
 
-def fail_store(lab, server, nodes, seconds):
+def fail_store(lab, server, nodes, seconds=None):
     store = resource(lab, server, "Store")
     store.fails_on.update(nodes)
     lab.world.clusters["mail"].fail_resource(store.name)
-    lab.world.clock.after(seconds, store.fails_on.clear)
+    if seconds:
+        lab.world.clock.after(seconds, store.fails_on.clear)
 
 
 def is_updated(facts):
@@ -106,7 +107,7 @@ def test_the_rescue_upgrades_no_databases(tmp_path):
     with calm_bench(tmp_path, estate, extra=extra) as lab:
         server = lab.world.clusters["mail"].groups["EVS1"].virtual_server
         version = server.database_version
-        once(lab, "installer_started", lambda: fail_store(lab, "EVS1", ["N1"], 86400))
+        once(lab, "installer_started", lambda: fail_store(lab, "EVS1", ["N1"]))
 
         assert "bring_online" in failed_steps(lab.run())
         assert server.database_version == version
