@@ -18,7 +18,7 @@ SHAPES = {**{update: (update, 1, 1) for update in UPDATES}, "2003 with three nod
 @pytest.mark.parametrize("shape", SHAPES)
 def test_the_cluster_is_updated(tmp_path, shape):
     estate = cluster_of(*SHAPES[shape], quorum={"disk_of": "EVS1"})
-    with calm_bench(tmp_path, estate, extra=QUICK | BY_TOOL, imitated=True) as lab:
+    with calm_bench(tmp_path, estate, extra=QUICK | BY_TOOL) as lab:
         assert lab.world.clusters["mail"].quorum_group.name == "EVS1"
         assert lab.run().outcome == "done"
         assert lab.world.referee.report()["violations"] == []

@@ -61,7 +61,7 @@ def test_a_virtual_server_that_fails_in_the_failover_test_is_rescued(tmp_path):
 
 
 def test_no_virtual_server_goes_offline_for_a_taken_node(tmp_path):
-    with calm_bench(tmp_path, cluster_of("2003", 3, 2), extra=QUICK | BY_TOOL, imitated=True) as lab:
+    with calm_bench(tmp_path, cluster_of("2003", 3, 2), extra=QUICK | BY_TOOL) as lab:
         evs2 = lab.world.clusters["mail"].groups["EVS2"]
         once(
             lab,
@@ -118,7 +118,7 @@ def test_the_rescue_needs_no_update_of_exchange(tmp_path, event, updated_nodes):
     estate = cluster_of("2003", 3, 1) | {"update": "windows2003-kb831464"}
     for host in estate["hosts"].values():
         host.update(hotfixes=[], os_service_pack=0, service_pack=0)
-    with calm_bench(tmp_path, estate, extra=QUICK, imitated=True) as lab:
+    with calm_bench(tmp_path, estate, extra=QUICK) as lab:
         cluster = lab.world.clusters["mail"]
         store = resource(lab, "EVS3", "Store")
 

@@ -192,8 +192,9 @@ def test_only_sweeps_use_it() -> None:
         "test_missing_lines",
         "test_unwatched_setup",
         "test_failed_cumulative_update",
-        # Every resource of a virtual server
+        # Every resource of a virtual server, and every mishap on a larger cluster
         "test_failed_resource",
+        "test_larger_nights",
         # Random estates and months, and random orders of two runs
         "test_properties",
         "test_windows_updates_sweep",
@@ -205,6 +206,7 @@ def test_only_sweeps_use_it() -> None:
         "test_growth",
         "test_earlier_approvals",
         "test_run_summary",
+        "test_server_files",
         # The imitation itself
         "bench",
         "test_imitation",
