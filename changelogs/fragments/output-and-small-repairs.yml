@@ -5,7 +5,8 @@ minor_changes:
 bugfixes:
   - apply - with Ansible's default callback and redirected output, the prompt for an operator appears at once.
   - apply - a run whose output goes to a closed pipe or a full disk stops as after SIGTERM. It used to hang, also while mail was offline.
-  - apply - a whole display name counts in ``mailops_exchange_keep_services`` and ``mailops_exchange_interfering_services``. A plan that gains a step needs a new approval.
+  - apply - a whole display name counts in ``mailops_exchange_keep_services`` and ``mailops_exchange_interfering_services``. A
+    plan that gains a step needs a new approval.
   - apply - GroupShield (``AVExch32Service``) is a mail scanner, so it keeps running while the run waits for an operator.
   - catalogue files - a command line that is folded with ``>`` no longer fails at the installation. Its digest stays the same.
   - ready, verify - a skipped task no longer takes minutes with some hundred servers.

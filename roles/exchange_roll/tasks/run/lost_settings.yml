@@ -6,7 +6,7 @@
 # Refuses a run that has lost a restriction, such as its maintenance window. Only the servers show whether it is a
 # rerun, and who has no mail.
 
-- name: Find out who has no mail
+- name: Find out who has no mail # noqa: ignore-errors
   ignore_errors: true # The refusal does not depend on it.
   ignore_unreachable: true
   block:
