@@ -6,3 +6,4 @@ bugfixes:
     rescues a virtual server no longer makes the downtime unknown.
   - change record - a refused rerun keeps the title, the original versions, the outages and the backup task of its change.
   - last lines - "Mail is available" no longer stands beside ``NO MAIL``, ``NOT MOUNTED``, ``UNKNOWN`` or a failed mail test.
+  - change record - the outage of a pool includes the time in which custom tasks for the load balancer drain it.

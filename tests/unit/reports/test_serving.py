@@ -287,6 +287,16 @@ def test_a_member_that_is_back_in_its_pool_does_not_drain() -> None:
     assert record.to_dict()["out_of_service"] == {}
 
 
+def test_the_outage_of_a_pool_begins_with_the_custom_tasks_that_drain_it() -> None:
+    record = before_the_pool_drains()
+    record.custom_drain_begun("web1", at(1))
+    record.custom_drain_begun("web2", at(2))
+    for step in record.plan["steps"]:
+        if step["step"] == "leave_rotation":
+            record.step_done(step["host"], result_of(step, 9), BEGIN)
+    assert ended(record)["sets"]["web"]["outages"] == [{"from": at(2), "to": None}]
+
+
 def test_a_failed_drain_is_an_outage() -> None:
     record = before_the_pool_drains()
     for step in record.plan["steps"]:

@@ -30,6 +30,7 @@ from ...reports.record.result_readers import (
     result_with_plan,
 )
 from ...reports.times import to_timestamp
+from ...run.places import BALANCER, Place, places_of
 from ...run.progress import RUN, STATE
 from ...run.run_state import HostState
 from ..restarts import starts_in
@@ -224,7 +225,7 @@ class PlaybookRecord:
 
         host = result_attribute(result, "host").get_name()
         if state := (data.get("ansible_facts") or {}).get(STATE):
-            self._host_states[delegate_of(result, data) or host] = HostState.of(state)
+            self._save_host_state(delegate_of(result, data) or host, HostState.of(state))
         action = collection_action_of(result_attribute(result, "task"))
         is_recorded = is_recorded_action(action)
         if action == "settings":
@@ -243,6 +244,11 @@ class PlaybookRecord:
             self._record_failure(result, data, status)
         changes.concerns_record = is_recorded or changes.has_failed
         return changes
+
+    def _save_host_state(self, host: str, state: HostState) -> None:
+        self._host_states[host] = state
+        if state.custom and Place(BALANCER, "leave") in places_of(state.custom[-1]):
+            self.record.custom_drain_begun(host, self.record.time(now()))
 
     def _record_action_result(self, result: Any, data: Mapping[str, Any], status: TaskStatus) -> PlanResult | None:
         """Record the result of one of the collection's actions. Return it if it has a plan that gets its pages."""

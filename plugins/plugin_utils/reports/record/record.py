@@ -156,6 +156,7 @@ class Record:
         self._service_steps: list[RecordedStep] = []
         """The steps, and between them each begin and end of maintenance mode that is no step of a plan."""
         self._cut_off_steps: dict[int, Span] = {}
+        self._draining_since: dict[str, str] = {}
         self._has_unplanned_change = False
         self._problems = RunProblems()
         self._reported_tasks: list[str] = []
@@ -315,6 +316,10 @@ class Record:
             self._outages.found_out_since[host] = at
             self.servers.taken_out(host, at, for_update=bool(self._plan["steps"]))
 
+    def custom_drain_begun(self, host: str, at: str) -> None:
+        """Record that custom tasks begin to take a server out of its pool. Their step reports only afterwards."""
+        self._draining_since[host] = at
+
     def cut_off_while_draining(self, host: str, at: str) -> None:
         """Record that the run ends while a server leaves its pool. It has got no new client since ``at``."""
         for step in self._plan["steps"]:
@@ -370,6 +375,8 @@ class Record:
                 return
 
         step = step_from_result(target, result, at, status)
+        if step["step"] == "leave_rotation":
+            step["started"] = min(step["started"], self._draining_since.pop(step["host"], step["started"]))
         self._clock.advance_to(step["ended"])
         self._steps.append(step)
         self._steps_of_plan.append(step)

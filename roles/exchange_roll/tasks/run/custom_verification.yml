@@ -24,7 +24,7 @@
       ansible.builtin.debug:
         msg: "Each rerun repeats verify_host. {{ inventory_hostname | mailops.exchange.way_past_checks }}"
       vars:
-        follow_up_task: true # The change record lists this message as a follow-up task.
+        follow_up_task: true
 
     - name: Stop with the failure of the check
       ansible.builtin.fail:
