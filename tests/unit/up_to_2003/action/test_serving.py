@@ -17,10 +17,9 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.action
     restore_virtual_server,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.cluster import operations
+from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.cluster.state_reader import read_cluster
 from ansible_collections.mailops.exchange.tests.support.estates.upgradable_cluster import WorldDirectory
 from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import CLUSTER, LabSession, world_of
-
-pytestmark = pytest.mark.ci
 
 SP2 = "exchange2003-sp2"
 STORE = "Exchange Information Store (EVS1)"
@@ -63,6 +62,7 @@ def unreadable(*arguments, **options):
     raise Unreadable("access is denied")
 
 
+@pytest.mark.ci
 def test_an_online_virtual_server_is_left_alone():
     cluster = Cluster()
     assert cluster.rescue()["changed"] is False
@@ -70,6 +70,7 @@ def test_an_online_virtual_server_is_left_alone():
 
 
 @pytest.mark.parametrize("fallback", ["n1", None])
+@pytest.mark.ci
 def test_a_virtual_server_of_the_old_version_goes_back(fallback):
     cluster = Cluster()
     cluster.park_on("N2")
@@ -79,6 +80,7 @@ def test_a_virtual_server_of_the_old_version_goes_back(fallback):
     assert events_of(result) == ["moved", "online"]
 
 
+@pytest.mark.ci
 def test_a_virtual_server_upgraded_meanwhile_returns_to_the_updated_node(monkeypatch):
     cluster = Cluster()
     cluster.park_on("N2")
@@ -93,6 +95,7 @@ def test_a_virtual_server_upgraded_meanwhile_returns_to_the_updated_node(monkeyp
     assert events_of(result) == ["moved", "moved", "online"]
 
 
+@pytest.mark.ci
 def test_a_node_whose_version_cannot_be_read_is_tried(monkeypatch):
     cluster = Cluster()
     cluster.park_on("N1")
@@ -101,6 +104,7 @@ def test_a_node_whose_version_cannot_be_read_is_tried(monkeypatch):
     assert cluster.rescue(forecast=cluster.forecast)["after"] == {"owner": "N2", "state": "online"}
 
 
+@pytest.mark.ci
 def test_a_virtual_server_that_comes_online_nowhere_fails_with_its_events():
     cluster = Cluster()
     cluster.park_on("N2")
@@ -110,6 +114,7 @@ def test_a_virtual_server_that_comes_online_nowhere_fails_with_its_events():
     assert events_of(caught.value.details) == ["moved"]
 
 
+@pytest.mark.ci
 def test_without_a_directory_nothing_is_touched():
     cluster = Cluster()
     cluster.park_on("N2")
@@ -119,6 +124,7 @@ def test_without_a_directory_nothing_is_touched():
     assert cluster.group.owner == "N2"
 
 
+@pytest.mark.ci
 def test_a_neighbour_that_is_offline_on_purpose_stays_so():
     cluster = Cluster()
     cluster.park_on("N1")
@@ -126,6 +132,7 @@ def test_a_neighbour_that_is_offline_on_purpose_stays_so():
     assert cluster.resources[STORE].state == "offline"
 
 
+@pytest.mark.ci
 def test_a_second_rescue_from_the_other_node_knows_what_the_first_has_read():
     cluster = Cluster()
     cluster.park_on("N1")
@@ -139,3 +146,14 @@ def test_a_second_rescue_from_the_other_node_knows_what_the_first_has_read():
             cluster.rescue(forecast=cluster.forecast)
 
     assert cluster.group.owner == "N1"
+
+
+@pytest.mark.parametrize(("is_upgraded", "possible_owners"), [(False, ["N1", "N2"]), (True, ["N1"])])
+def test_only_an_upgraded_virtual_server_is_kept_on_the_updated_nodes(is_upgraded, possible_owners):
+    cluster = Cluster()
+    if is_upgraded:
+        set_virtual_server(cluster.group, 2)
+
+    cluster.rescue(updated_nodes=["N1"])
+
+    assert read_cluster(cluster.session).groups["EVS1"].possible_owners == possible_owners
