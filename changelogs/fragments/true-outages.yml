@@ -7,3 +7,4 @@ bugfixes:
   - change record - a refused rerun keeps the title, the original versions, the outages and the backup task of its change.
   - last lines - "Mail is available" no longer stands beside ``NO MAIL``, ``NOT MOUNTED``, ``UNKNOWN`` or a failed mail test.
   - change record - the outage of a pool includes the time in which custom tasks for the load balancer drain it.
+  - change record - if the hook ``before_installation`` stops Exchange 5.5 with ``exchange_services``, the outage begins then.

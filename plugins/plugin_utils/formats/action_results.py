@@ -101,6 +101,7 @@ class CommonResult(LevelResult, StepsResult, PlayCheckResult, total=False):
 
     step: Mapping[str, Any]
     """The step of the plan that the task performs."""
+    started: str
     ended: str
     details: ErrorDetails
     stranded: list[str]

@@ -64,7 +64,7 @@ def took_effect_at(step: RecordedStep) -> str | None:
     """Return from when users could notice a step. None if it has left Exchange running, for an operator."""
     after = step.get("after", {}) if step["status"] == "ok" else {}
     if step["step"] == "stop_exchange" and set(after.get("services", {}).values()) == {"running"}:
-        return None
+        return step.get("stopped_at")
     if step["step"] == "optimize" and after.get("optimized") is False:
         return None
     return step.get("stopped_at", step["started"])

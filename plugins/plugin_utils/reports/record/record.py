@@ -47,7 +47,14 @@ from ..data_format import (
 from ..follow_up import backups_due, planned_follow_up_tasks, without_repeated_backups
 from ..mail import mail_results, missing_mail_tests
 from ..next_step import Situation
-from ..recorded_steps import short_turns, step_from_result, step_sort_key, unplanned_cluster_step, virtual_server_events
+from ..recorded_steps import (
+    short_turns,
+    step_from_result,
+    step_sort_key,
+    took_effect_at,
+    unplanned_cluster_step,
+    virtual_server_events,
+)
 from ..rollback import describe_rollback, planned_hosts_by_update, updated_hosts_by_update
 from ..scrub import scrub
 from ..server_states import UNKNOWN_TIME, ServerStates, maintenance_step
@@ -315,6 +322,12 @@ class Record:
         if not self.check_mode and self._outages.found_out_since.get(host) is None:
             self._outages.found_out_since[host] = at
             self.servers.taken_out(host, at, for_update=bool(self._plan["steps"]))
+
+    def custom_stop_begun(self, host: str, at: str) -> None:
+        """Record that a custom task has stopped Exchange 5.5, which the planned step had left to an operator."""
+        last_step = next((step for step in reversed(self._steps_of_plan) if step["host"] == host), None)
+        if last_step and last_step["step"] == "stop_exchange" and not took_effect_at(last_step):
+            last_step["stopped_at"] = at
 
     def custom_drain_begun(self, host: str, at: str) -> None:
         """Record that custom tasks begin to take a server out of its pool. Their step reports only afterwards."""

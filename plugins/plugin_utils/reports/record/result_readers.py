@@ -286,6 +286,13 @@ def _read_restart(record: Record, task: FinishedTask, result: RestartResult) -> 
         record.host_restarted(task.server, result, record.time(task.received))
 
 
+def _read_unplanned_stop(record: Record, task: FinishedTask, result: CommonResult) -> None:
+    """Add a stop of Exchange that is no step of a plan."""
+    has_stopped = task.arguments.get("state") == "stopped" and result.get("changed") and not task.check_mode
+    if has_stopped and not result.get("step"):
+        record.custom_stop_begun(task.server, result.get("started") or record.time(task.received))
+
+
 def _read_unplanned_maintenance(record: Record, task: FinishedTask, result: CommonResult) -> None:
     """Add a begin or an end of maintenance mode that is no step of a plan."""
     if not result.get("step") and not task.check_mode:
@@ -300,6 +307,7 @@ READERS: Final[dict[str, tuple[Reader, ...]]] = {
     "database_info": (_read_databases,),
     "directory_info": (_read_directory,),
     "exchange_info": (_read_role_and_work,),
+    "exchange_services": (_read_unplanned_stop,),
     "health_recheck": (_read_earlier_health,),
     "host_info": (_read_host, _read_final_state),
     "host_restart": (_read_restart,),
