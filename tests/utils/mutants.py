@@ -39,6 +39,7 @@ TABLES = {
     "run/last_checks.py": "run/test_last_checks.py",
     "run/repeated_checks.py": "run/test_repeated_checks.py",
     "run/run_start.py": "run/test_run_start.py",
+    "run/way_back.py": "run/test_way_back.py",
     "dag/activation.py": "dag",
     "dag/client_cover.py": "dag",
     "dag/dead_partner.py": "dag",

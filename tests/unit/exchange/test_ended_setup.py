@@ -21,6 +21,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installe
     close,
     is_restart_due,
     judge,
+    read_status,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.installer import Installer
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.job_outcome import (
@@ -205,6 +206,23 @@ def test_the_verdict_on_an_operators_setup(attempt, known, follows):
     assert verdict.outcome.success is (follows != "failed")
     assert verdict.outcome.restart_required is (follows == "restart")
     assert verdict.may_lack_restart is (follows == "unknown")
+
+
+#: The stage of an attempt, its job, and changes to the server; its status.
+WITHOUT_VERDICT = {
+    "the job runs": ("command", JobState("running"), {}, "running"),
+    "it has not started": ("command", JobState("armed"), {}, "waiting"),
+    "it was cut off": ("command", JobState("interrupted"), {}, "waiting"),
+    "it was removed": ("command", JobState("none"), {}, "void"),
+    "the server has a later service pack": ("command", JobState("running"), {"service_pack": 3}, "void"),
+    "a job has replaced the operator": ("operator", JobState("finished", 0), {}, "void"),
+}
+
+
+@pytest.mark.parametrize(("stage", "job", "changes", "status"), WITHOUT_VERDICT.values(), ids=WITHOUT_VERDICT)
+def test_the_status_of_an_attempt_that_cannot_be_judged(stage, job, changes, status):
+    attempt = Attempt(BOOT, stage, service_pack=1)
+    assert read_status(SimpleNamespace(session=None), SP2, attempt, job, WITH_SP2 | changes) == (status, None)
 
 
 #: The update and its server, the stage, success and need of a restart; the start of Windows that stays saved.

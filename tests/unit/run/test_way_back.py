@@ -45,6 +45,7 @@ CASES: dict[str, tuple[Any, Any, Any, str, bool, bool]] = {
     "unread after a skipped one": (UNREAD, {}, {"skipped": True}, "", False, False),
     "unread with an earlier run's restart": (UNREAD, DUE, {}, "", False, True),
     "unread after an installation": (UNREAD, {}, {"changed": True}, "", False, True),
+    "unread after one that had nothing to do": (UNREAD, {}, {"changed": False}, "", False, True),
     "unread after the only one was refused": (UNREAD, {}, REFUSED, "", False, False),
     "unread after an earlier run's installer": (UNREAD, RUNNING, REFUSED, "", False, True),
     "unread after a refusal, with an earlier run's restart": (UNREAD, DUE, REFUSED, "", False, True),
@@ -62,6 +63,7 @@ def test_the_way_back(case: str) -> None:
     assert word in way["stays"]
     assert way["untouched"] == untouched
     assert way["restarts"] == restarts
+    assert way["boot_time"] == ""
 
 
 @pytest.mark.parametrize(
@@ -98,4 +100,20 @@ def test_a_refused_second_update_does_not_drop_the_restart_of_the_first() -> Non
 )
 def test_what_the_occasion_decides_for_a_member_that_needs_a_restart(occasion: str, decided: set[str]) -> None:
     way = decide_way_back(read(restart=True), occasion, before={"exchange": {"member": True}})
+    assert {name for name, value in way.items() if value} == decided
+
+
+@pytest.mark.parametrize(
+    ("occasion", "decided"),
+    [
+        ("failure", {"waits"}),
+        ("interruption", {"failure", "waits", "retries"}),
+        ("left", {"failure", "waits", "retries", "fails_back"}),
+        ("maintenance_failed", {"retries", "fails_back"}),
+    ],
+)
+def test_a_failed_reinstallation_fails_a_run_only_once(occasion: str, decided: set[str]) -> None:
+    now = read()
+    now["unfinished_work"]["failed_reinstall"] = {"update": "su", "exit_code": 1603}
+    way = decide_way_back(now, occasion, before={"exchange": {"member": False}})
     assert {name for name, value in way.items() if value} == decided
