@@ -29,6 +29,8 @@ class StopTime(TypedDict, total=False):
     """When Exchange was last seen running, in epoch seconds. None if it has kept running."""
     restart_outages: list[dict[str, float]]
     """Earlier outages, by restarts at the prompt: ``from`` and ``to``, in epoch seconds."""
+    untimed: bool
+    """True if Setup stopped Exchange before the step, at a time that no run has seen."""
 
 
 class PartialReturn(TypedDict, total=False):

@@ -144,6 +144,8 @@ class RecordedStep(TypedDict, total=False):
     """When Exchange stopped, if the step has left that to an operator. None if it has kept running."""
     restart_outages: list[dict[str, str]]
     """Earlier outages, by restarts at the step's prompt: ``from`` and ``to``."""
+    untimed: bool
+    """True if the server's outage began before this installation, or has lasted beyond this end of maintenance."""
     no_mail: bool
     """True if the server has returned to service, but its users have no mail."""
     unpredictable: bool

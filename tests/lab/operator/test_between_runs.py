@@ -128,7 +128,6 @@ def test_a_security_update_that_comes_after_the_plan_gets_one_restart(tmp_path: 
         host["setup"] = {"minutes": 2}
     with window(tmp_path, estate, method="command") as played:
         played.lab.may_break(11, 12, 13, because="an administrator updates the member that has the databases")
-        played.lab.may_miss("DAG1/DB01", "DAG1/DB02", because="that Setup begins and ends between two readings")
         others = []
 
         def update_the_other(host: Host) -> None:

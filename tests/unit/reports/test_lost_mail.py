@@ -16,6 +16,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.last_line
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.mail_service import NO_MAILBOX_STORE
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.change_outages import (
     BEGIN_NOT_SEEN,
+    CHANGED_UNSEEN,
     END_NOT_SEEN,
     OutageHistory,
 )
@@ -196,6 +197,27 @@ def test_a_restart_by_a_custom_task_gets_a_caveat(is_planned: bool) -> None:
     step = next(step for step in record.plan["steps"] if step["step"] == "restart_host")
     record.host_restarted(step["host"], {"seconds": 20}, at(step["index"] + 0.5 if is_planned else 150))
     assert ("not_known" not in ended(record)["virtual_servers"][EVS]) is is_planned
+
+
+@pytest.mark.parametrize(
+    ("host", "step", "result", "caveats"),
+    [
+        pytest.param("ex1", "install_update", {"untimed": True}, {"ex1": CHANGED_UNSEEN}, id="an uncalled Setup"),
+        pytest.param("ex1", "install_update", {"details": {"untimed": True}}, {"ex1": CHANGED_UNSEEN}, id="a timeout"),
+        pytest.param("ex1", "install_update", {"untimed": False}, {}, id="an update of Windows"),
+        pytest.param("n1", "install_update", {"untimed": True}, {EVS: CHANGED_UNSEEN}, id="on a node"),
+        pytest.param("web1", "install_update", {"untimed": True}, {"web": CHANGED_UNSEEN}, id="in a pool"),
+        pytest.param("ex1", "end_maintenance", {"untimed": True}, {"ex1": END_NOT_SEEN}, id="it stays offline"),
+    ],
+)
+def test_an_outage_beyond_its_step_gets_a_caveat(host: str, step: str, result: Any, caveats: dict[str, str]) -> None:
+    world = with_set(two_nodes(), "in")
+    world.server("ex1", 1)
+    record = rolled(world)
+    record.step_done(host, {"step": {"step": step}, **result}, at(150))
+    final = ended(record)
+    entries = final["servers"] | final["sets"] | final["virtual_servers"]
+    assert {name: entry["not_known"] for name, entry in entries.items() if "not_known" in entry} == caveats
 
 
 @pytest.mark.parametrize(

@@ -23,7 +23,7 @@ from ...formats.states import ENDED_PHASES, UNSTARTED_PHASES, AttemptStatus
 from ...formats.update import Update
 from ...hosts.boot_times import boot_time_of
 from ...hosts.deadline import Deadline
-from ...hosts.errors import Refused
+from ...hosts.errors import Refused, WaitTimeout
 from ...hosts.jobs import Job, JobState
 from ...hosts.session import Session
 from ...legacy_loader import require_legacy
@@ -401,7 +401,11 @@ def _result_of_installed_update(
         )
         return {**_result(installer, Verdict(outcome, evidence, task.before, task.before)), "changed": False}
     stop_if_call_only(options)
-    after, outcome = uncalled_setup.finish(task, lacking_since)
+    try:
+        after, outcome = uncalled_setup.finish(task, lacking_since)
+    except WaitTimeout as timeout:
+        timeout.typed_details["untimed"] = installer.kind.is_for_exchange
+        raise
     result = _result(installer, Verdict(outcome, evidence, task.before, after))
     return {**result, "changed": False, "unchecked_log": describe_operators_log(session, installer)}
 

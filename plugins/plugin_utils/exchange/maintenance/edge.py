@@ -203,7 +203,8 @@ class EdgeMaintenance:
                 f"{self.session.host}: It was still {offline} when its maintenance ended. "
                 f"Ignore this if your own tasks have brought it online since. {remedy}"
             )
-            return {**result, "msg": message, "due": [*result.get("due", ()), task]}
+            result = {**result, "msg": message, "due": [*result.get("due", ()), task]}
+            return {**result, "untimed": True} if self.planned else result
         remedy += " To let it stay offline, override the check in_service."
         return {**result, "failed": True, "msg": message, "remedy": remedy, "after": {"serving": False}}
 

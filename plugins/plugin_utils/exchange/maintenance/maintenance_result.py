@@ -23,3 +23,5 @@ class MaintenanceResult(Result, total=False):
     """After the end: the components that an interrupted Setup had left offline."""
     switched: str
     """When a component was switched, in ISO 8601."""
+    untimed: bool
+    """In a run: True if the server stays offline after the end, until a time that the run does not see."""

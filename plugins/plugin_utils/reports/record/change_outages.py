@@ -145,6 +145,9 @@ def track_server(host: str, runs: Sequence[ChangeRecord]) -> OutageHistory:
             history.mark_incomplete(LOST_CONTACT)
         if _was_restarted_in_service(host, run, history):
             history.mark_incomplete(RESTARTED)
+        for step in run["steps"]:
+            if step["host"] == host and step.get("untimed"):
+                history.mark_incomplete(END_NOT_SEEN if step["step"] == END_MAINTENANCE else CHANGED_UNSEEN)
         previous = run
     last = observed_server(runs[-1], host)
     if last and not history.is_out and {"begin_maintenance", "leave_rotation"} & set(last["next_steps"]):
@@ -232,6 +235,8 @@ def find_doubt_in_pool(members: Iterable[str], servers: Mapping[str, OutageHisto
     histories = [servers.get(host, OutageHistory()) for host in members]
     if all(history.not_known == RESTARTED for history in histories):
         return RESTARTED
+    if any(history.not_known == CHANGED_UNSEEN for history in histories):
+        return CHANGED_UNSEEN
     return NO_RESULT if all(history.is_out or history.not_known == NO_RESULT for history in histories) else ""
 
 

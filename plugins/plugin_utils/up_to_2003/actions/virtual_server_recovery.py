@@ -74,7 +74,7 @@ def restore_virtual_server(
 
             if failure:
                 finder.read_failure(state, name, started)
-            # The versions are read anew each time, because an operator may have upgraded it just now.
+            # The versions are read again each time, because an operator may have upgraded it just now.
             nodes = [current.owner] if state.is_in_service(name) else finder.find(state, name)
             target = next((node for node in nodes if node not in tried_nodes), None)
             if target is None:
