@@ -12,6 +12,7 @@ from typing import Any, NamedTuple
 
 from ansible_collections.mailops.exchange.lab.world import World
 
+_WEB = "W3SVC"
 _LONGEST_PAUSE = 20.0
 """Seconds after which the witness is asked anyway, because a test may change the lab without an event."""
 _MOST_MAILBOXES = 50
@@ -50,14 +51,16 @@ class MailHistory:
         self._world = world
         self._lasting: dict[Subject, Loss] = {}
         self._active_runs: list[str] = []
+        self._without_web: set[str] = set()
+        """The servers on which IIS was disabled before the first run. Such a front-end only passes on mail."""
         self._read_at = 0.0
         self._read_state: tuple[int, int] | None = None
 
     def begin_run(self, process: str) -> None:
         """Put what is lost from now on down to this run."""
         with self._world.clock.lock:
-            if self._read_state is None and len(self._world.referee.witness.mailboxes()) <= _MOST_MAILBOXES:
-                self._world.clock.before_advance = self._read_if_changed
+            if self._read_state is None:
+                self._begin()
             self._read()
             self._active_runs.append(process)
 
@@ -69,6 +72,13 @@ class MailHistory:
             for loss in self.losses:
                 if loss.run_id == process:
                     loss.run_id = run_id
+
+    def _begin(self) -> None:
+        if len(self._world.referee.witness.mailboxes()) <= _MOST_MAILBOXES:
+            self._world.clock.before_advance = self._read_if_changed
+        for name, host in self._world.hosts.items():
+            if _WEB in host.services and host.services[_WEB].start_type == "disabled":
+                self._without_web.add(name)
 
     def _state(self) -> tuple[int, int]:
         return self._world.generation, self._world.clock._happened
@@ -120,5 +130,9 @@ class MailHistory:
             elif host.role in ("front_end", "edge"):
                 members["servers", name] = [name]
         for (kind, name), hosts in members.items():
-            if all(self._world.referee.witness.state(host) != "in_service" for host in hosts):
+            if all(map(self._is_out_of_service, hosts)):
                 yield Subject(kind, name, tuple(hosts))
+
+    def _is_out_of_service(self, host: str) -> bool:
+        missing = {lack.name for lack in self._world.referee.witness.lacks(host) if lack.vital}
+        return bool(missing - {_WEB} if host in self._without_web else missing)
