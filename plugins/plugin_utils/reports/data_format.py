@@ -310,6 +310,13 @@ class FoundOutage(TypedDict):
     """The steps that return the server to service."""
 
 
+class ReplacedStep(TypedDict):
+    """The beginning of custom tasks that replace a step."""
+
+    step: str
+    at: str
+
+
 class ObservedServer(TypedDict):
     """A server in one run."""
 
@@ -328,6 +335,8 @@ class ObservedServer(TypedDict):
     """The seconds for which Windows had run when the last of them was read."""
     next_steps: list[str]
     """The steps that may be in progress. Empty once the run has ended."""
+    replaced_steps: NotRequired[list[ReplacedStep]]
+    """Those whose work no module of the collection has timed."""
     lacks: list[str]
     """The planned updates that it has not got."""
     planned_articles: list[str]

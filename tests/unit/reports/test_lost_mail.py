@@ -18,6 +18,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.ch
     BEGIN_NOT_SEEN,
     CHANGED_UNSEEN,
     END_NOT_SEEN,
+    REPLACED,
     OutageHistory,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.failure_status import estate_status_lines
@@ -199,6 +200,18 @@ def test_a_restart_by_a_custom_task_gets_a_caveat(is_planned: bool) -> None:
     assert ("not_known" not in ended(record)["virtual_servers"][EVS]) is is_planned
 
 
+def update_of_each_topology() -> Record:
+    world = with_set(two_nodes(), "in")
+    world.server("ex1", 1)
+    return rolled(world)
+
+
+def caveats_of(record: Record) -> dict[str, str]:
+    final = ended(record)
+    entries = final["servers"] | final["sets"] | final["virtual_servers"]
+    return {name: entry["not_known"] for name, entry in entries.items() if "not_known" in entry}
+
+
 @pytest.mark.parametrize(
     ("host", "step", "result", "caveats"),
     [
@@ -211,13 +224,37 @@ def test_a_restart_by_a_custom_task_gets_a_caveat(is_planned: bool) -> None:
     ],
 )
 def test_an_outage_beyond_its_step_gets_a_caveat(host: str, step: str, result: Any, caveats: dict[str, str]) -> None:
-    world = with_set(two_nodes(), "in")
-    world.server("ex1", 1)
-    record = rolled(world)
+    record = update_of_each_topology()
     record.step_done(host, {"step": {"step": step}, **result}, at(150))
-    final = ended(record)
-    entries = final["servers"] | final["sets"] | final["virtual_servers"]
-    assert {name: entry["not_known"] for name, entry in entries.items() if "not_known" in entry} == caveats
+    assert caveats_of(record) == caveats
+
+
+@pytest.mark.parametrize(
+    ("host", "step", "result", "in_doubt"),
+    [
+        pytest.param("ex1", "install_update", {}, ["ex1"], id="without the original"),
+        pytest.param("ex1", "restart_host", {"step": {"step": "restart_host"}}, ["ex1"], id="it has nothing to do"),
+        pytest.param("ex1", "restart_host", {"step": {"step": "restart_host"}, "changed": True}, [], id="it does it"),
+        pytest.param("ex1", "install_update", {"step": {"step": "restart_host"}, "changed": True}, ["ex1"], id="later"),
+        pytest.param("ex1", "verify_host", {}, [], id="no outage"),
+        pytest.param("web1", "leave_rotation", {}, ["web"], id="in a pool"),
+        pytest.param("n1", "install_update", {}, [], id="on a passive node"),
+        pytest.param("n1", "move_group", {}, [EVS], id="a move"),
+        pytest.param("n1", "move_group", {"events": [{"event": "moved"}]}, [], id="a move by cluster_group"),
+    ],
+)
+def test_a_replaced_step_gets_a_caveat(host: str, step: str, result: Any, in_doubt: list[str]) -> None:
+    record = update_of_each_topology()
+    record.observer.replacement_begun(host, step, at(150))
+    record.step_done(host, result, at(151))
+    assert caveats_of(record) == dict.fromkeys(in_doubt, REPLACED)
+
+
+def test_a_replaced_restart_within_an_outage_gets_none() -> None:
+    record = update_of_each_topology()
+    step = next(step for step in record.plan["steps"] if (step["host"], step["step"]) == ("ex1", "restart_host"))
+    record.observer.replacement_begun("ex1", "restart_host", at(step["index"]))
+    assert caveats_of(record) == {}
 
 
 @pytest.mark.parametrize(

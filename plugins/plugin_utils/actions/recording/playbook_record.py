@@ -30,7 +30,7 @@ from ...reports.record.result_readers import (
     result_with_plan,
 )
 from ...reports.times import to_timestamp
-from ...run.places import BALANCER, Place, places_of
+from ...run.places import BALANCER, STEP, Place, places_of
 from ...run.progress import RUN, STATE
 from ...run.run_state import HostState
 from ..restarts import starts_in
@@ -246,9 +246,15 @@ class PlaybookRecord:
         return changes
 
     def _save_host_state(self, host: str, state: HostState) -> None:
+        earlier_labels = self._host_states[host].custom if host in self._host_states else ()
         self._host_states[host] = state
-        if state.custom and Place(BALANCER, "leave") in places_of(state.custom[-1]):
-            self.record.custom_drain_begun(host, self.record.time(now()))
+        if len(state.custom) <= len(earlier_labels):
+            return
+        for place in places_of(state.custom[-1]):
+            if place == Place(BALANCER, "leave"):
+                self.record.custom_drain_begun(host, self.record.time(now()))
+            elif place.kind == STEP:
+                self.record.observer.replacement_begun(host, place.name, self.record.time(now()))
 
     def _record_action_result(self, result: Any, data: Mapping[str, Any], status: TaskStatus) -> PlanResult | None:
         """Record the result of one of the collection's actions. Return it if it has a plan that gets its pages."""

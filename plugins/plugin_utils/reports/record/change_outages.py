@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Literal
 
@@ -24,6 +24,7 @@ NO_RESULT = "a step that causes an outage has no result"
 CHANGED_UNSEEN = "a server was updated or restarted while no run was watching"
 MOVED_UNSEEN = "it has moved, and no run has timed that"
 RESTARTED = "a task outside the plan restarted a server that was in service"
+REPLACED = "custom tasks have replaced a step that causes an outage"
 LOST_CONTACT = "a run lost contact with a server"
 
 _UNDATED_STOPS = (STOPPING_STEPS | {"optimize"}) - {"begin_maintenance"}
@@ -53,6 +54,16 @@ class OutageHistory:
         """Observed time out of service."""
         times = (seconds_between(outage["from"], outage["to"] or self.seen_until) for outage in self.outages)
         return self.undated_seconds + sum(times)
+
+    def covers(self, at: str) -> bool:
+        """Return whether a time is within an outage."""
+        return any(outage["from"] <= at <= (outage["to"] or at) for outage in self.outages)
+
+    def check_replacements(self, observed: ObservedServer, steps: Collection[str]) -> None:
+        """Mark the outages as incomplete if custom tasks have replaced one of these steps outside of them."""
+        for replaced in observed.get("replaced_steps", ()):
+            if replaced["step"] in steps and not self.covers(replaced["at"]):
+                self.mark_incomplete(REPLACED)
 
     def mark_incomplete(self, reason: str) -> None:
         """Mark the outages as incomplete. The first reason stays."""
@@ -98,9 +109,7 @@ class OutageHistory:
     def add_own_losses(self, name: str, runs: Sequence[ChangeRecord]) -> None:
         """Add what the runs have read of a pool or a database whose outages are otherwise those of its servers."""
         for run in runs[:-1]:
-            end = last_seen(run)
-            is_covered = any(outage["from"] <= end <= (outage["to"] or end) for outage in self.outages)
-            if find_loss(name, run) and not is_covered:
+            if find_loss(name, run) and not self.covers(last_seen(run)):
                 self.mark_incomplete(BEGIN_NOT_SEEN)
         self.add_loss(runs[-1], find_loss(name, runs[-1]))
 
@@ -190,6 +199,7 @@ def _add_observed(history: OutageHistory, observed: ObservedServer, run: ChangeR
     if found_outage and found_outage["partly_returned"]:
         history.mark_incomplete(END_NOT_SEEN)
     history.add_run(run, observed["outages"], began_earlier=bool(found_outage), loss=loss)
+    history.check_replacements(observed, STOPPING_STEPS | {"optimize", "leave_rotation"})
     if not history.is_out and _UNDATED_STOPS & set(observed["next_steps"]):
         history.mark_incomplete(NO_RESULT)
 
@@ -235,8 +245,9 @@ def find_doubt_in_pool(members: Iterable[str], servers: Mapping[str, OutageHisto
     histories = [servers.get(host, OutageHistory()) for host in members]
     if all(history.not_known == RESTARTED for history in histories):
         return RESTARTED
-    if any(history.not_known == CHANGED_UNSEEN for history in histories):
-        return CHANGED_UNSEEN
+    for history in histories:
+        if history.not_known in (CHANGED_UNSEEN, REPLACED):
+            return history.not_known
     return NO_RESULT if all(history.is_out or history.not_known == NO_RESULT for history in histories) else ""
 
 
@@ -297,6 +308,9 @@ def track_movable(
         last_location = location["last"] if location else None
 
         history.add_run(run, outages, began_earlier=began_earlier, loss=loss)
+        for observed in run["observed"]["servers"].values() if run["observed"] else ():
+            if observed["group"] == group:
+                history.check_replacements(observed, _INTERRUPTING)
         if location and location.get("has_failed_over"):
             history.mark_incomplete(MOVED_UNSEEN)
         if not run["observed"] and not run["ended"]:

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 
 from ...formats.host import HostFacts
 from ...rolling.data_format import Plan, Step
@@ -21,6 +21,7 @@ from ..data_format import (
     ObservedServer,
     RecordedOutage,
     RecordedStep,
+    ReplacedStep,
 )
 from ..plan.schedule import turn_steps
 from ..service_gaps import END_MAINTENANCE, JOIN_POOL, Gap, tools_only_hosts
@@ -38,10 +39,21 @@ class Observer:
     def __init__(self, starts: WindowsStarts) -> None:
         self._starts = starts
         self._found_outages: dict[str, FoundOutage | None] = {}
+        self._replaced_steps: dict[str, list[ReplacedStep]] = {}
 
     def server_read(self, host: str, facts: HostFacts) -> None:
         """Record the facts of a server. Only the first ones count."""
         self._found_outages.setdefault(host, _find_outage(facts))
+
+    def replacement_begun(self, host: str, step: str, at: str) -> None:
+        """Record that custom tasks begin in place of a step."""
+        self._replaced_steps.setdefault(host, []).append({"step": step, "at": at})
+
+    def step_timed(self, host: str, names: Collection[str]) -> None:
+        """Record that a module has done the work of one of these steps, so that its replacement hides no outage."""
+        replaced_steps = self._replaced_steps.get(host)
+        if replaced_steps and replaced_steps[-1]["step"] in names:
+            replaced_steps.pop()
 
     def to_dict(
         self,
@@ -81,6 +93,8 @@ class Observer:
                 "lacks": missing_updates.get(host, []),
                 "planned_articles": list(dict.fromkeys(planned_articles.get(host, ()))),
             }
+            if replaced_steps := self._replaced_steps.get(host):
+                servers[host]["replaced_steps"] = list(replaced_steps)
 
         return {
             "until": record["ended"] or until,

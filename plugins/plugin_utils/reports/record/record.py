@@ -25,6 +25,7 @@ from ...formats.states import RunOutcome, TaskStatus
 from ...formats.verdict import Verdict
 from ...formats.windows_start import WindowsStart
 from ...rolling.data_format import Plan, no_plan, read_plan
+from ...rolling.steps import MOVES
 from ...updates.saved_progress import saved_progress
 from ...updates.server_state import ServerState
 from ...wording.follow_up_tasks import servers_to_back_up
@@ -378,6 +379,8 @@ class Record:
         planned = result.get("step")
         if not isinstance(planned, Mapping) or not planned.get("step"):
             self._unplanned_step_done(host, result, at)
+            if virtual_server_events(result):
+                self.observer.step_timed(host, {*MOVES, "take_offline"})
             return
         if planned.get("phase") == PUT_BACK:
             self._unplanned_step_done(host, result, at)
@@ -390,6 +393,8 @@ class Record:
         step = step_from_result(target, result, at, status)
         if step["step"] == "leave_rotation":
             step["started"] = min(step["started"], self._draining_since.pop(step["host"], step["started"]))
+        if step["changed"]:
+            self.observer.step_timed(host, [step["step"]])
         self._clock.advance_to(step["ended"])
         self._steps.append(step)
         self._steps_of_plan.append(step)
