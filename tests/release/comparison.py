@@ -70,6 +70,8 @@ class Row:
     intended: Sequence[Intended] = ()
     may_break: Mapping[int, str] = field(default_factory=dict)
     """The rules of the referee that the situation breaks on purpose, each with the reason."""
+    may_miss: Mapping[str, str] = field(default_factory=dict)
+    """Whose outage no run can see, each with the reason."""
 
 
 def all_rows() -> dict[str, Row]:
@@ -94,10 +96,12 @@ def ask(row: Row, folder: Path) -> Answers:
         patch.dict(os.environ, ANSIBLE_HOME=str(folder / "home"), PWD=str(folder)),
         bench(estate, folder, faults=faults, extra={"mailops_exchange_verify_package": "size", **row.settings}) as lab,
     ):
-        # The bench of release 1.10.0 does not ask the referee.
-        if hasattr(lab, "may_break"):
-            for rule, reason in row.may_break.items():
-                lab.may_break(rule, because=reason)
+        for rule, reason in row.may_break.items():
+            lab.may_break(rule, because=reason)
+        # The bench of release 1.11.0 does not ask the witness.
+        if hasattr(lab, "may_miss"):
+            for name, reason in row.may_miss.items():
+                lab.may_miss(name, because=reason)
 
         row.arrange(lab)
         for name, command in row.commands.items():

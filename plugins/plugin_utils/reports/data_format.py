@@ -369,6 +369,8 @@ class Observed(TypedDict):
     """The hosts that have only the management tools."""
     servers: dict[str, ObservedServer]
     locations: dict[str, Location]
+    without_web: NotRequired[list[str]]
+    """The servers whose automatic web service was stopped at their first reading, although no run had them out."""
     lasting_tasks: list[str]
     """The follow-up tasks that no rerun does away with."""
     lost_mail: NotRequired[dict[str, LostMail]]

@@ -12,7 +12,9 @@ import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.report import render
 from ansible_collections.mailops.exchange.tests.support.data.parity_table import Topology
+from ansible_collections.mailops.exchange.tests.support.estates.topologies import ESTATES, QUICK
 from ansible_collections.mailops.exchange.tests.support.faults.administrator import after, wait
+from ansible_collections.mailops.exchange.tests.support.playbooks.bench import calm_bench
 from ansible_collections.mailops.exchange.tests.support.playbooks.parity_stage import STORE, Stage, last_lines
 
 SINGLE = Topology("2003", "single")
@@ -139,3 +141,11 @@ def test_the_bench_fails_for_an_unseen_outage_until_the_test_names_it(tmp_path: 
         with pytest.raises(AssertionError, match="ex2: its outages lack 90 s"):
             stage.lab.ask_witness()
         stage.lab.may_miss("ex2", because="its store stops and starts between two readings")
+
+
+def test_a_pool_whose_other_member_is_declared_dead_gets_a_caveat(tmp_path: Path) -> None:
+    with calm_bench(tmp_path, ESTATES["2000 front ends"], extra=QUICK) as lab:
+        with lab.world.clock.lock:
+            lab.world.hosts["fe2"].service_manager.set_at_once("W3SVC", "stopped", "boot")
+        run = lab.run(limit=["fe1", "fe2"], extra={"mailops_exchange_dead_members": ["fe2"]})
+    assert "a member may not have served" in run.record["sets"]["web"]["not_known"]

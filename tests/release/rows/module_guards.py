@@ -58,6 +58,10 @@ ROWS = {
     "a_2000_pool_of_one": Row({**POOL, "hosts": {"fe1": POOL["hosts"]["fe1"]}}, commands=UPDATE_FE1),
     "a_2000_partner_serves_only_smtp": Row(POOL, stop_iis_of_fe2("disabled"), UPDATE_FE1),
     "a_2000_partner_is_declared_dead": Row(
-        POOL, stop_iis_of_fe2("auto"), UPDATE_FE1, {"mailops_exchange_dead_members": ["fe2"]}
+        POOL,
+        stop_iis_of_fe2("auto"),
+        UPDATE_FE1,
+        {"mailops_exchange_dead_members": ["fe2"]},
+        may_miss={"web": "the limit excludes fe2"},
     ),
 }

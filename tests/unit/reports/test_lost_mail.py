@@ -20,6 +20,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.ch
     END_NOT_SEEN,
     REPLACED,
     OutageHistory,
+    may_have_lacked_cover,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.failure_status import estate_status_lines
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.lost_mail import (
@@ -248,6 +249,23 @@ def test_a_replaced_step_gets_a_caveat(host: str, step: str, result: Any, in_dou
     record.observer.replacement_begun(host, step, at(150))
     record.step_done(host, result, at(151))
     assert caveats_of(record) == dict.fromkeys(in_doubt, REPLACED)
+
+
+@pytest.mark.parametrize(
+    ("state", "own", "partners", "is_in_doubt"),
+    [
+        pytest.param("stopped", [], [[(1, 9)]], True, id="its partner was updated"),
+        pytest.param("unreachable", [], [[(1, 9)]], True, id="it does not respond"),
+        pytest.param("", [], [[(1, 9)]], True, id="only its web service was stopped"),
+        pytest.param("in_service", [], [[(1, 9)]], False, id="it serves"),
+        pytest.param("stopped", [], [[(1, 9)], [(10, 19)]], False, id="two partners in turn"),
+        pytest.param("stopped", [(10, None)], [[(1, 9)]], False, id="its own update has failed"),
+    ],
+)
+def test_a_member_that_is_down_covers_no_pool(state: str, own: Any, partners: Any, is_in_doubt: bool) -> None:
+    servers = {f"fe{number}": OutageHistory(outages(*periods)) for number, periods in enumerate([own, *partners])}
+    run = {"server_states": {"fe0": state}, "observed": {"without_web": [] if state else ["fe0"]}}
+    assert may_have_lacked_cover(list(servers), run, servers) is is_in_doubt
 
 
 def test_a_replaced_restart_within_an_outage_gets_none() -> None:

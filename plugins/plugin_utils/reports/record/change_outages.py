@@ -25,12 +25,14 @@ CHANGED_UNSEEN = "a server was updated or restarted while no run was watching"
 MOVED_UNSEEN = "it has moved, and no run has timed that"
 RESTARTED = "a task outside the plan restarted a server that was in service"
 REPLACED = "custom tasks have replaced a step that causes an outage"
+NO_COVER = "a member may not have served while the others were updated"
 LOST_CONTACT = "a run lost contact with a server"
 
 _UNDATED_STOPS = (STOPPING_STEPS | {"optimize"}) - {"begin_maintenance"}
 """Steps that stop a server, and do not save on it when they did."""
 _INTERRUPTING = MOVES | DATABASE_MOVES | {"take_offline"}
 """Steps that interrupt a database or a virtual server."""
+_NOT_SERVING = (ServerState.STOPPED.value, ServerState.DISABLED.value, ServerState.UNREACHABLE.value)
 
 
 @dataclass
@@ -249,6 +251,15 @@ def find_doubt_in_pool(members: Iterable[str], servers: Mapping[str, OutageHisto
         if history.not_known in (CHANGED_UNSEEN, REPLACED):
             return history.not_known
     return NO_RESULT if all(history.is_out or history.not_known == NO_RESULT for history in histories) else ""
+
+
+def may_have_lacked_cover(members: Sequence[str], run: ChangeRecord, servers: Mapping[str, OutageHistory]) -> bool:
+    """Return whether a pool has depended on members that a run has read as out of service, without an outage."""
+    without_web = run["observed"].get("without_web", ()) if run["observed"] else ()
+    down = [host for host in members if host in without_web or run["server_states"].get(host) in _NOT_SERVING]
+    untimed = [host for host in down if not (host in servers and servers[host].is_out)]
+    others = [host for host in members if host not in untimed]
+    return bool(untimed and track_pool(others, servers).outages)
 
 
 def track_clients(name: str, runs: Sequence[ChangeRecord], servers: Mapping[str, OutageHistory]) -> OutageHistory:

@@ -7,7 +7,8 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
 
-from ...formats.host import HostFacts
+from ...formats.host import HostFacts, no_exchange
+from ...formats.states import AUTOMATIC_BUT_STOPPED
 from ...rolling.data_format import Plan, Step
 from ...rolling.steps import DATABASE_MOVES, MOVES
 from ...updates.saved_progress import is_held_out, saved_progress
@@ -39,11 +40,16 @@ class Observer:
     def __init__(self, starts: WindowsStarts) -> None:
         self._starts = starts
         self._found_outages: dict[str, FoundOutage | None] = {}
+        self._without_web: list[str] = []
         self._replaced_steps: dict[str, list[ReplacedStep]] = {}
 
     def server_read(self, host: str, facts: HostFacts) -> None:
         """Record the facts of a server. Only the first ones count."""
-        self._found_outages.setdefault(host, _find_outage(facts))
+        if host in self._found_outages:
+            return
+        self._found_outages[host] = _find_outage(facts)
+        if not self._found_outages[host] and _has_stopped_web_service(facts):
+            self._without_web.append(host)
 
     def replacement_begun(self, host: str, step: str, at: str) -> None:
         """Record that custom tasks begin in place of a step."""
@@ -102,6 +108,7 @@ class Observer:
             "tools": sorted(tools_only_hosts(plan)),
             "servers": servers,
             "locations": _find_locations(plan, service_steps, record["standing"] or {}),
+            "without_web": sorted(self._without_web),
             "lasting_tasks": lasting_tasks,
         }
 
@@ -137,6 +144,11 @@ def _find_outage(facts: HostFacts) -> FoundOutage | None:
         "partly_returned": progress.partly_returned,
         "ends_with": ends_with,
     }
+
+
+def _has_stopped_web_service(facts: HostFacts) -> bool:
+    service = (facts.get("exchange") or no_exchange())["services"].get("W3SVC", {})
+    return (service.get("start_type"), service.get("state")) == AUTOMATIC_BUT_STOPPED
 
 
 def _find_return(steps: Iterable[RecordedStep]) -> str | None:

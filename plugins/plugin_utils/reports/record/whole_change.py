@@ -172,6 +172,10 @@ def _join_outages(
                 if kind == "sets" and not history.is_out:
                     history.mark_incomplete(change_outages.find_doubt_in_pool(entries[-1]["hosts"], server_histories))
 
+            if kind == "sets" and change_outages.may_have_lacked_cover(
+                entries[-1]["hosts"], runs[-1], server_histories
+            ):
+                history.mark_incomplete(change_outages.NO_COVER)
             if whole["missing_before"]:
                 history.not_known = change_outages.NO_RECORD
             joined[name] = change_outages.join_availability(entries, history)
