@@ -30,7 +30,7 @@ class LegacyCode:
     read_settled_cluster = staticmethod(databases.read_settled_cluster)
     read_stores = staticmethod(store_mounts.read_stores)
     read_update_time = staticmethod(last_check.read_update_time)
-    last_check = last_check.LastCheck
+    LastCheck = last_check.LastCheck
     read_owners = staticmethod(owners.read_state_file)
     read_exchange55 = staticmethod(exchange55_server.read_exchange55)
     saved_services_file = exchange55_server.SERVICES_FILE
