@@ -5,28 +5,30 @@
 
 from __future__ import annotations
 
-import re
-from fnmatch import fnmatch
+from collections.abc import Iterator
 
+from ansible_collections.mailops.exchange.lab.windows.files import Files
 from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench
-from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import ROOT
+from ansible_collections.mailops.exchange.tests.support.playbooks.server_files import unlisted
 
 PLACE = r"C:\Windows\mailops"
-PAGE = (ROOT / "docs/security.md").read_text(encoding="utf-8")
-STATE_FILES = (ROOT / "plugins/plugin_utils/exchange/state_files/__init__.py").read_text(encoding="utf-8")
-"""The list to which the table refers for the state files."""
+
+
+def _files_below(files: Files, folder: str) -> Iterator[str]:
+    for name in files.listdir(folder):
+        path = rf"{folder}\{name}"
+        if files.is_dir(path):
+            yield from _files_below(files, path)
+        else:
+            yield path
 
 
 def kept(lab: Bench) -> set[str]:
-    """Return the state files and the other folders on the server, which the table has to list."""
-    files, roll = lab.world.hosts["ex1"].files, rf"{PLACE}\roll"
-    names = set(files.listdir(PLACE)) - {"roll"} if files.exists(PLACE) else set()
-    paths = {f"{name}\\" for name in names if files.listdir(rf"{PLACE}\{name}")}
-    paths |= {rf"roll\{name}" for name in files.listdir(roll)} if files.exists(roll) else set()
-    cells = " ".join(re.findall(r"^\| (`.*?) \|", PAGE.partition("| Kept until |")[2], re.MULTILINE))
-    listed = [re.sub(r"(?<=\\)<\w+>\\", "", each) for each in re.findall(r"`(.*?)`", cells)]
-    listed.remove(r"roll\*.json")
-    listed += [rf"roll\{name}" for name in re.findall(r"^\* ``(.*?)``", STATE_FILES, re.MULTILINE)]
-    patterns = [each.replace("<update>", "exchange*") for each in listed]
-    assert [path for path in paths if not any(fnmatch(path, pattern) for pattern in patterns)] == []
-    return paths
+    """Return the state files, and the other folders that have files. The table has to list each file."""
+    files = lab.world.hosts["ex1"].files
+    if not files.exists(PLACE):
+        return set()
+    paths = {path.removeprefix(f"{PLACE}\\") for path in _files_below(files, PLACE)}
+    assert unlisted(paths) == set()
+    state_files = {path for path in paths if path.startswith("roll\\")}
+    return state_files | {path.split("\\")[0] + "\\" for path in paths - state_files}

@@ -1,7 +1,7 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A run leaves no files on a server but those in the table of docs/security.md, and each as long as the table says."""
+"""A run leaves no files on a server but those in docs/development/server-files.md, each as long as that page says."""
 
 from __future__ import annotations
 
