@@ -3,21 +3,19 @@ ancestor: null
 releases:
   1.0.0:
     changes:
-      release_summary: |-
-        The first release installs updates on whole estates of Microsoft Exchange, in the right order and with little outage:
-
-        * security and cumulative updates on Exchange 2013, 2016, 2019 and Subscription Edition, with availability groups
-          and Edge Transport servers
-        * service packs and hotfixes on Exchange 5.5, 2000 and 2003, with their clusters
-
-        It checks every condition first, shows its plan for approval, continues after an interruption, and writes a change
-        record. You can rehearse an update on a model of your own servers.
-
-        **Tested with** ansible-core 2.18 to 2.22, simulated servers made from Microsoft's documents and public recordings, and
-        real programs in place of single parts of Windows and AWX: Samba (domain controller and file server), OpenLDAP, MIT
-        Kerberos, PowerShell 7 and ansible-runner.
-
-        **Not tested yet with** a real Windows, Exchange or AWX. Start with a server whose outage harms nobody.
+      release_summary: "The first release installs updates on whole estates of Microsoft\
+        \ Exchange, in the right order and with little outage:\n\n* security and cumulative\
+        \ updates on Exchange 2013, 2016, 2019 and Subscription Edition, with availability\
+        \ groups\n  and Edge Transport servers\n* service packs and hotfixes on Exchange\
+        \ 5.5, 2000 and 2003, with their clusters\n\nIt checks every condition first,\
+        \ shows its plan for approval, continues after an interruption, and writes\
+        \ a change\nrecord. You can rehearse an update on a model of your own servers.\n\
+        \n**Tested with** ansible-core 2.18 to 2.22, simulated servers made from Microsoft's\
+        \ documents and public recordings, and\nreal programs in place of single parts\
+        \ of Windows and AWX: Samba (domain controller and file server), OpenLDAP,\
+        \ MIT\nKerberos, PowerShell 7 and ansible-runner.\n\n**Not tested yet with**\
+        \ a real Windows, Exchange or AWX. Start with a server whose outage harms\
+        \ nobody."
     release_date: '2026-12-24'
   1.1.0:
     changes:
@@ -286,19 +284,18 @@ releases:
           mode. They are installed only if the accept list has their number.
         - windows-updates - a new .NET Framework is installed only if the accept list
           specifies it, and the category ``*`` brings no upgrade of Windows.
-      release_summary: |
-        A month can run by itself, from a systemd timer or an AWX schedule, in a recurring maintenance window. A run proves the
-        result of Windows updates and custom tasks before it ends with 0, and an approval also covers packages and custom tasks.
-        Playbooks can follow each other in a ``site.yml``. A server spends less time in maintenance mode.
-
-        This release finishes an update that 1.1.0 has begun, and approved plans stay approved. After the upgrade:
-
-        * Use ansible-core 2.18.1 or later, and read the security fixes.
-        * AWX: rerun the playbook ``awx``, and rebuild the execution environment.
-        * Run ``preflight``. ``windows-updates`` now needs 5000 MB more on the system drive, and custom tasks that could leave a
-          server in maintenance mode are refused.
-
-        It has not yet updated a real Windows or Exchange server.
+      release_summary: "A month can run by itself, from a systemd timer or an AWX\
+        \ schedule, in a recurring maintenance window. A run proves the\nresult of\
+        \ Windows updates and custom tasks before it ends with 0, and an approval\
+        \ also covers packages and custom tasks.\nPlaybooks can follow each other\
+        \ in a ``site.yml``. A server spends less time in maintenance mode.\n\nThis\
+        \ release finishes an update that 1.1.0 has begun, and approved plans stay\
+        \ approved. After the upgrade:\n\n* Use ansible-core 2.18.1 or later, and\
+        \ read the security fixes.\n* AWX: rerun the playbook ``awx``, and rebuild\
+        \ the execution environment.\n* Run ``preflight``. ``windows-updates`` now\
+        \ needs 5000 MB more on the system drive, and custom tasks that could leave\
+        \ a\n  server in maintenance mode are refused.\n\nIt has not yet updated a\
+        \ real Windows or Exchange server.\n"
       security_fixes:
         - Active Directory - NTLM is no longer used if Kerberos is chosen for any
           host of the run.
@@ -443,28 +440,27 @@ releases:
         - verify - with ``exchange-newest-su`` or ``newest``, Windows Update is asked
           for updates of Exchange also without ``windows-updates``, if the connection
           allows it.
-      release_summary: |
-        ``verify`` gives each server one verdict: patched, missing something, or not known. After a failure or an interruption,
-        a server with Exchange 2013 or later comes back even if a package is unusable or another server cannot be read. A run
-        installs only packages that are proved to be updates, and that its plan has seen.
-
-        **verify now fails where 1.2.0 succeeded**, if you specify ``exchange-newest-su`` or ``newest``. Your timer's mail and
-        AWX's workflow then report a failure, too:
-
-        * Windows Update offers an update of Exchange, even one that the collection does not know. Download and install it. To go
-          without it, put its KB number into ``mailops_exchange_windows_reject``.
-        * A server lacks a known security update that no run would install, because it needs a paid contract or a later
-          cumulative update. To accept that, specify one release, such as ``exchange-2026-10-su``, which gives a warning.
-
-        This release finishes an update that 1.2.0 has begun, and approved plans stay approved. After the upgrade:
-
-        * Run ``make install`` again, or rebuild the execution environment, to get the library ``tzlocal``.
-        * Run ``preflight``. It refuses a package that only its file name identifies, and shows the two lines that accept a
-          genuine one.
-        * A maintenance window from ``Saturday 22:00`` to ``Saturday 04:00`` is now refused. Write ``Sunday 04:00``.
-        * If you use the timer, add ``exchange@preflight.timer`` and take the new service from ``docs/unattended.md``.
-
-        It has not yet updated a real Windows or Exchange server.
+      release_summary: "``verify`` gives each server one verdict: patched, missing\
+        \ something, or not known. After a failure or an interruption,\na server with\
+        \ Exchange 2013 or later comes back even if a package is unusable or another\
+        \ server cannot be read. A run\ninstalls only packages that are proved to\
+        \ be updates, and that its plan has seen.\n\n**verify now fails where 1.2.0\
+        \ succeeded**, if you specify ``exchange-newest-su`` or ``newest``. Your timer's\
+        \ mail and\nAWX's workflow then report a failure, too:\n\n* Windows Update\
+        \ offers an update of Exchange, even one that the collection does not know.\
+        \ Download and install it. To go\n  without it, put its KB number into ``mailops_exchange_windows_reject``.\n\
+        * A server lacks a known security update that no run would install, because\
+        \ it needs a paid contract or a later\n  cumulative update. To accept that,\
+        \ specify one release, such as ``exchange-2026-10-su``, which gives a warning.\n\
+        \nThis release finishes an update that 1.2.0 has begun, and approved plans\
+        \ stay approved. After the upgrade:\n\n* Run ``make install`` again, or rebuild\
+        \ the execution environment, to get the library ``tzlocal``.\n* Run ``preflight``.\
+        \ It refuses a package that only its file name identifies, and shows the two\
+        \ lines that accept a\n  genuine one.\n* A maintenance window from ``Saturday\
+        \ 22:00`` to ``Saturday 04:00`` is now refused. Write ``Sunday 04:00``.\n\
+        * If you use the timer, add ``exchange@preflight.timer`` and take the new\
+        \ service from ``docs/unattended.md``.\n\nIt has not yet updated a real Windows\
+        \ or Exchange server.\n"
       security_fixes:
         - apply - packages, installation media and custom tasks that change after
           the plan are no longer copied or included.
@@ -596,24 +592,23 @@ releases:
         - The new playbook ``ready`` runs the preflight checks, makes the plan, and
           lists what is still to download or to confirm. The new playbook ``confirm``
           stores that you have read the release notes of a KB number.
-      release_summary: |
-        The modules that install, restart or end maintenance mode now check the server themselves, whichever playbook calls them. The last
-        lines of every run give each server one state, and you one next step. One playbook sets up a timer, whose mails have the result in
-        their subject. A topology's role runs under ``serial: 1`` in a playbook of ten lines.
-
-        This release finishes an update that 1.3.0 has begun, and approved plans stay approved. Units that you have copied from the manual go
-        on working. **Some runs that worked are now refused, or fail**: read the breaking changes. ``docs/upgrading.md`` has the steps.
-
-        **After the upgrade:**
-
-        * If you have systemd units that you have copied from the manual: The units continue to work. If you want the
-          timer's mails, replace the units: run the playbook ``timer`` with ``--vault-password-file .vault-password``,
-          so that the playbook can read your vault. It keeps your vault, window and override, and disables the old
-          timers. See ``docs/unattended.md``.
-        * If you have an installation with ``KERBEROS=no``: When you upgrade, run ``make install`` with ``KERBEROS=no``
-          again. It may also ask you to specify ``FOLDER``.
-
-        It has not yet updated a real Windows or Exchange server.
+      release_summary: "The modules that install, restart or end maintenance mode\
+        \ now check the server themselves, whichever playbook calls them. The last\n\
+        lines of every run give each server one state, and you one next step. One\
+        \ playbook sets up a timer, whose mails have the result in\ntheir subject.\
+        \ A topology's role runs under ``serial: 1`` in a playbook of ten lines.\n\
+        \nThis release finishes an update that 1.3.0 has begun, and approved plans\
+        \ stay approved. Units that you have copied from the manual go\non working.\
+        \ **Some runs that worked are now refused, or fail**: read the breaking changes.\
+        \ ``docs/upgrading.md`` has the steps.\n\n**After the upgrade:**\n\n* If you\
+        \ have systemd units that you have copied from the manual: The units continue\
+        \ to work. If you want the\n  timer's mails, replace the units: run the playbook\
+        \ ``timer`` with ``--vault-password-file .vault-password``,\n  so that the\
+        \ playbook can read your vault. It keeps your vault, window and override,\
+        \ and disables the old\n  timers. See ``docs/unattended.md``.\n* If you have\
+        \ an installation with ``KERBEROS=no``: When you upgrade, run ``make install``\
+        \ with ``KERBEROS=no``\n  again. It may also ask you to specify ``FOLDER``.\n\
+        \nIt has not yet updated a real Windows or Exchange server.\n"
     fragments:
       - 1.4.0.yml
     release_date: '2026-12-29'
@@ -693,22 +688,20 @@ releases:
           the servers that ``--limit`` names, which is Microsoft's first cure for
           a broken OWA or ECP. The next step after a failed web check names it.
         - timer - ``timer_delay=yes`` updates one week later each month.
-      release_summary: |
-        A run keeps the last working server for a client protocol in service, and keeps an update that has damaged one server off the others.
-        In your own play, a role fails like any other, so ``rescue`` and ``always`` run. The timer's mails have the date of its next update,
-        and it can update one week later. The new playbook ``reinstall`` installs a security update again. The manual has one first path:
-        ``begin``, ``doctor``, ``ready``, ``apply`` and ``verify``.
-
-        This release has no breaking changes. It finishes an update that 1.4.0 has begun, and approved plans stay approved. Some runs that
-        would have harmed users, or have reported a false result, now stop: the bugfixes below list them.
-        **If you have a timer, rerun the playbook** ``timer``.
-
-        **After the upgrade:**
-
-        * If you have an interrupted update, after which the control node was restarted: When you rerun the update,
-          ``apply`` prints an option for taking over the old run's locks. Rerun with that option.
-
-        It has not yet updated a real Windows or Exchange server.
+      release_summary: "A run keeps the last working server for a client protocol\
+        \ in service, and keeps an update that has damaged one server off the others.\n\
+        In your own play, a role fails like any other, so ``rescue`` and ``always``\
+        \ run. The timer's mails have the date of its next update,\nand it can update\
+        \ one week later. The new playbook ``reinstall`` installs a security update\
+        \ again. The manual has one first path:\n``begin``, ``doctor``, ``ready``,\
+        \ ``apply`` and ``verify``.\n\nThis release has no breaking changes. It finishes\
+        \ an update that 1.4.0 has begun, and approved plans stay approved. Some runs\
+        \ that\nwould have harmed users, or have reported a false result, now stop:\
+        \ the bugfixes below list them.\n**If you have a timer, rerun the playbook**\
+        \ ``timer``.\n\n**After the upgrade:**\n\n* If you have an interrupted update,\
+        \ after which the control node was restarted: When you rerun the update,\n\
+        \  ``apply`` prints an option for taking over the old run's locks. Rerun with\
+        \ that option.\n\nIt has not yet updated a real Windows or Exchange server.\n"
       security_fixes:
         - locks - a text in a server's lock file could become a template on the control
           node if an operator copied the advised option to take over. Values in printed
@@ -866,29 +859,29 @@ releases:
         - timer - the questions tell the backup of the system state from that of the
           databases. ``timer_override_databases=yes`` extends the override to the
           databases. A stored answer stays as it is.
-      release_summary: |
-        A run does no more than it was asked to. ``apply`` can ask before it changes anything, and refuses slips that Ansible ignores, such as
-        ``-check``. The suggested next command stays within your limit and your approval. A rollout in stages has one change record.
-        ``make rehearse PLAYBOOK=site.yml`` tries a playbook of your own. The guides are half as long, and troubleshooting begins with symptoms.
-
-        This release has no breaking changes. It finishes an update that 1.5.0 has begun, and approved plans stay approved. Some runs that
-        would have harmed users, or have reported a false result, now stop: the entries below list them.
-
-        **After the upgrade:**
-
-        * If you have AWX, with settings in the group ``all``: Move them to ``exchange_servers``. See ``docs/awx.md``.
-        * If you have AWX, with a template *Exchange reinstall* that you have made yourself: The playbook ``awx`` adds a
-          survey that asks for the server's name, so remove the name from the template's *Limit* field.
-        * If you have a world-writable installation folder, such as one on a Windows drive under WSL: When you upgrade,
-          name that folder: ``make install FOLDER=...``.
-        * If you have your own tasks with the collection's modules: The modules now take more defaults from your
-          settings. If a task needs a different value, specify the option there. See
-          ``docs/reference/own-playbooks.md``.
-        * If you have a playbook that restarts a node without ``host_restart``, and then runs a ``cluster_*`` module:
-          Add a task that waits for the node. If the node is not responding yet, the ``cluster_*`` module now reports it
-          as unreachable.
-
-        It has not yet updated a real Windows or Exchange server.
+      release_summary: "A run does no more than it was asked to. ``apply`` can ask\
+        \ before it changes anything, and refuses slips that Ansible ignores, such\
+        \ as\n``-check``. The suggested next command stays within your limit and your\
+        \ approval. A rollout in stages has one change record.\n``make rehearse PLAYBOOK=site.yml``\
+        \ tries a playbook of your own. The guides are half as long, and troubleshooting\
+        \ begins with symptoms.\n\nThis release has no breaking changes. It finishes\
+        \ an update that 1.5.0 has begun, and approved plans stay approved. Some runs\
+        \ that\nwould have harmed users, or have reported a false result, now stop:\
+        \ the entries below list them.\n\n**After the upgrade:**\n\n* If you have\
+        \ AWX, with settings in the group ``all``: Move them to ``exchange_servers``.\
+        \ See ``docs/awx.md``.\n* If you have AWX, with a template *Exchange reinstall*\
+        \ that you have made yourself: The playbook ``awx`` adds a\n  survey that\
+        \ asks for the server's name, so remove the name from the template's *Limit*\
+        \ field.\n* If you have a world-writable installation folder, such as one\
+        \ on a Windows drive under WSL: When you upgrade,\n  name that folder: ``make\
+        \ install FOLDER=...``.\n* If you have your own tasks with the collection's\
+        \ modules: The modules now take more defaults from your\n  settings. If a\
+        \ task needs a different value, specify the option there. See\n  ``docs/reference/own-playbooks.md``.\n\
+        * If you have a playbook that restarts a node without ``host_restart``, and\
+        \ then runs a ``cluster_*`` module:\n  Add a task that waits for the node.\
+        \ If the node is not responding yet, the ``cluster_*`` module now reports\
+        \ it\n  as unreachable.\n\nIt has not yet updated a real Windows or Exchange\
+        \ server.\n"
       security_fixes:
         - make install - installs ansible-core 2.21.6 (2.19.15 on Python 3.11) and
           pyspnego 0.13.0, which have security fixes.
@@ -1025,27 +1018,25 @@ releases:
           are mounted.
         - update_install - warns if a service pack or cumulative update still awaits
           its restart.
-      release_summary: |
-        Exchange 5.5, 2000 and 2003 have the guards of the newer versions. What ran before an update runs after it, the scanner starts
-        before the mail, and a failure counts until it is repaired: a rerun no longer spreads it to the next server.
-        A task with ``delegate_to`` obeys the settings of the server that it contacts.
-
-        This release has no breaking changes. It finishes an update that 1.6.0 has begun, and approved plans stay approved. Some runs that
-        would have harmed users, or have reported a false result, now stop: the entries below list them.
-
-        **After the upgrade:**
-
-        * If you have a task that runs one of the collection's modules with ``delegate_to``: The settings of the
-          delegated server now take precedence. To keep using a setting of the play's host, pass it as a module option.
-          Do the same if the task warns that it cannot tell whether a value comes from ``set_fact``. See
-          ``docs/reference/own-playbooks.md``.
-        * If you have an unused back-end with Exchange 2003 or earlier, whose Information Store service you have
-          disabled: A disabled store now makes ``apply`` and ``verify`` fail. Override the preflight check
-          ``services_enabled`` for that server. See ``docs/reference/server-states.md``.
-        * If you have ``mailops_exchange_ask: true``: If you want ``apply`` to prompt for ``yes`` even when you pipe its
-          output to ``tee``, change the value to ``always``.
-
-        It has not yet updated a real Windows or Exchange server.
+      release_summary: "Exchange 5.5, 2000 and 2003 have the guards of the newer versions.\
+        \ What ran before an update runs after it, the scanner starts\nbefore the\
+        \ mail, and a failure counts until it is repaired: a rerun no longer spreads\
+        \ it to the next server.\nA task with ``delegate_to`` obeys the settings of\
+        \ the server that it contacts.\n\nThis release has no breaking changes. It\
+        \ finishes an update that 1.6.0 has begun, and approved plans stay approved.\
+        \ Some runs that\nwould have harmed users, or have reported a false result,\
+        \ now stop: the entries below list them.\n\n**After the upgrade:**\n\n* If\
+        \ you have a task that runs one of the collection's modules with ``delegate_to``:\
+        \ The settings of the\n  delegated server now take precedence. To keep using\
+        \ a setting of the play's host, pass it as a module option.\n  Do the same\
+        \ if the task warns that it cannot tell whether a value comes from ``set_fact``.\
+        \ See\n  ``docs/reference/own-playbooks.md``.\n* If you have an unused back-end\
+        \ with Exchange 2003 or earlier, whose Information Store service you have\n\
+        \  disabled: A disabled store now makes ``apply`` and ``verify`` fail. Override\
+        \ the preflight check\n  ``services_enabled`` for that server. See ``docs/reference/server-states.md``.\n\
+        * If you have ``mailops_exchange_ask: true``: If you want ``apply`` to prompt\
+        \ for ``yes`` even when you pipe its\n  output to ``tee``, change the value\
+        \ to ``always``.\n\nIt has not yet updated a real Windows or Exchange server.\n"
       security_fixes:
         - last lines - the advised command repeats only ``-e @FILE``, ``ansible_user``
           and the collection's variables without a password.
@@ -1180,32 +1171,31 @@ releases:
           are faster.
         - server_maintenance, update_install - add the results ``stranded`` and ``stopped_at``,
           respectively.
-      release_summary: |
-        The job of KB 328839 works from the manual alone. A hotfix needs only its name and its package, and a service pack of Exchange 2003
-        can run unattended outside clusters. What a server shows counts more than what a run has saved, and no advised command confirms
-        anything in your name.
-
-        This release has no breaking changes. It finishes an update that 1.7.0 has begun, and approved plans stay approved. Some runs that
-        would have harmed users, or have reported a false result, now stop: the entries below list them.
-
-        **After the upgrade:**
-
-        * If you have Exchange 5.5: Confirm the backup of the databases before each update, and after a service pack.
-          Configure the Performance Optimizer's answers, or run the Optimizer yourself. See ``docs/gates.md`` and
-          ``docs/exchange-2003/versions.md``.
-        * If you have Mailbox Manager or InterOrg Replication on 5.5: Set ``mailops_exchange_addon_source``, or upgrade
-          these add-ons yourself. See ``docs/exchange-2003/versions.md``.
-        * If you have an operator who installs Exchange 5.5 service packs: The Exchange services now keep running during
-          the hook ``before_installation``. The operator stops them later, when prompted. If your hook needs the
-          services stopped, begin it with the task ``mailops.exchange.exchange_services: {state: stopped}``. See
-          ``docs/exchange-2003/versions.md``.
-        * If you have a mounted store with *Do not mount this store at start-up*: Clear that box. Otherwise, the store
-          stays dismounted after the update, and the health check ``databases`` may fail. See
-          ``docs/exchange-2003/reference.md``.
-        * If you have an Exchange 2003 pool under Network Load Balancing that needs over 60 seconds to drain: Set
-          ``mailops_exchange_drain_timeout`` to the number of seconds that the pool needs.
-
-        It has not yet updated a real Windows or Exchange server.
+      release_summary: "The job of KB 328839 works from the manual alone. A hotfix\
+        \ needs only its name and its package, and a service pack of Exchange 2003\n\
+        can run unattended outside clusters. What a server shows counts more than\
+        \ what a run has saved, and no advised command confirms\nanything in your\
+        \ name.\n\nThis release has no breaking changes. It finishes an update that\
+        \ 1.7.0 has begun, and approved plans stay approved. Some runs that\nwould\
+        \ have harmed users, or have reported a false result, now stop: the entries\
+        \ below list them.\n\n**After the upgrade:**\n\n* If you have Exchange 5.5:\
+        \ Confirm the backup of the databases before each update, and after a service\
+        \ pack.\n  Configure the Performance Optimizer's answers, or run the Optimizer\
+        \ yourself. See ``docs/gates.md`` and\n  ``docs/exchange-2003/versions.md``.\n\
+        * If you have Mailbox Manager or InterOrg Replication on 5.5: Set ``mailops_exchange_addon_source``,\
+        \ or upgrade\n  these add-ons yourself. See ``docs/exchange-2003/versions.md``.\n\
+        * If you have an operator who installs Exchange 5.5 service packs: The Exchange\
+        \ services now keep running during\n  the hook ``before_installation``. The\
+        \ operator stops them later, when prompted. If your hook needs the\n  services\
+        \ stopped, begin it with the task ``mailops.exchange.exchange_services: {state:\
+        \ stopped}``. See\n  ``docs/exchange-2003/versions.md``.\n* If you have a\
+        \ mounted store with *Do not mount this store at start-up*: Clear that box.\
+        \ Otherwise, the store\n  stays dismounted after the update, and the health\
+        \ check ``databases`` may fail. See\n  ``docs/exchange-2003/reference.md``.\n\
+        * If you have an Exchange 2003 pool under Network Load Balancing that needs\
+        \ over 60 seconds to drain: Set\n  ``mailops_exchange_drain_timeout`` to the\
+        \ number of seconds that the pool needs.\n\nIt has not yet updated a real\
+        \ Windows or Exchange server.\n"
     fragments:
       - advice-and-downtime.yml
       - clone.yml
@@ -1357,22 +1347,20 @@ releases:
           matters.
         - update_install - ``state=evaluated`` checks a Setup that has ended while
           no task was watching, and never starts one.
-      release_summary: |
-        What a run has not seen no longer counts as good. The next run evaluates a Setup that has ended after a kill or a timeout, and a
-        server that Setup has left offline no longer counts as in service. Exchange 2013 can be updated, slow servers get more time, and
-        Python 3.15 is supported.
-
-        This release has no breaking changes. It finishes an update that 1.8.0 has begun, and approved plans stay approved. Some runs that
-        would have harmed users, or have reported a false result, now stop: the entries below list them.
-
-        **After the upgrade:**
-
-        * If you take an Edge Transport server offline with ``Set-ServerComponentState`` before a run: Earlier releases wrongly
-          reported that such a server accepts mail, and ended ``done`` while it was still offline. The run now refuses to update that
-          server. Leave the server online, because the run pauses transport itself, or override the check ``in_service`` for it. See
-          ``docs/reference/server-states.md``.
-
-        It has not yet updated a real Windows or Exchange server.
+      release_summary: "What a run has not seen no longer counts as good. The next\
+        \ run evaluates a Setup that has ended after a kill or a timeout, and a\n\
+        server that Setup has left offline no longer counts as in service. Exchange\
+        \ 2013 can be updated, slow servers get more time, and\nPython 3.15 is supported.\n\
+        \nThis release has no breaking changes. It finishes an update that 1.8.0 has\
+        \ begun, and approved plans stay approved. Some runs that\nwould have harmed\
+        \ users, or have reported a false result, now stop: the entries below list\
+        \ them.\n\n**After the upgrade:**\n\n* If you take an Edge Transport server\
+        \ offline with ``Set-ServerComponentState`` before a run: Earlier releases\
+        \ wrongly\n  reported that such a server accepts mail, and ended ``done``\
+        \ while it was still offline. The run now refuses to update that\n  server.\
+        \ Leave the server online, because the run pauses transport itself, or override\
+        \ the check ``in_service`` for it. See\n  ``docs/reference/server-states.md``.\n\
+        \nIt has not yet updated a real Windows or Exchange server.\n"
       security_fixes:
         - catalogue - the text of an answer file that is pasted into ``answer_file``
           no longer appears in the output and the change record.
@@ -1474,27 +1462,28 @@ releases:
           one page each.
         - plan - a notice says that a lookup in ``ansible_password``, other than ``env``
           or ``file``, must work until the run ends.
-      release_summary: |
-        An operator who runs Setup may now restart the server, cancel Setup, try again, come late, or take another server first.
-        Check mode runs the tasks of the roles, so it reports what a real run would change.
-
-        This release has no breaking changes. It finishes an update that 1.9.0 has begun, and approved plans stay approved. Some runs that
-        would have reported a false result now stop: the entries below list them.
-
-        **After the upgrade:**
-
-        * If your operators install security updates (``mailops_exchange_setup_method: operator``), or repeat a failed Setup: The run
-          now waits for proof of success. Tell them to delete the file that the prompt names if the run still waits after a successful
-          Setup. See ``docs/maintenance-window.md``.
-        * If a script or pipeline reads the result of ``apply --check``: Check mode now reports ``changed`` for each server that would be
-          updated, and takes longer. It exits with 2 where the real run would, as for a server whose Exchange services are disabled. Do
-          not take ``changed=0`` as proof of a dry run. For a quick answer, use ``ready``.
-        * If your catalogue file has ``exit_codes`` or ``log`` for a security or cumulative update: Your keys now add to the built-in ones
-          instead of replacing them. Check that the built-in exit codes suit you, and that a good log has none of your ``log.failure``
-          phrases. An unattended CU uses neither your codes nor your phrases, and the ``.exe`` of an SU writes no log at the default
-          ``log.path``. See ``docs/reference/packages.md``.
-
-        It has not yet updated a real Windows or Exchange server.
+      release_summary: "An operator who runs Setup may now restart the server, cancel\
+        \ Setup, try again, come late, or take another server first.\nCheck mode runs\
+        \ the tasks of the roles, so it reports what a real run would change.\n\n\
+        This release has no breaking changes. It finishes an update that 1.9.0 has\
+        \ begun, and approved plans stay approved. Some runs that\nwould have reported\
+        \ a false result now stop: the entries below list them.\n\n**After the upgrade:**\n\
+        \n* If your operators install security updates (``mailops_exchange_setup_method:\
+        \ operator``), or repeat a failed Setup: The run\n  now waits for proof of\
+        \ success. Tell them to delete the file that the prompt names if the run still\
+        \ waits after a successful\n  Setup. See ``docs/maintenance-window.md``.\n\
+        * If a script or pipeline reads the result of ``apply --check``: Check mode\
+        \ now reports ``changed`` for each server that would be\n  updated, and takes\
+        \ longer. It exits with 2 where the real run would, as for a server whose\
+        \ Exchange services are disabled. Do\n  not take ``changed=0`` as proof of\
+        \ a dry run. For a quick answer, use ``ready``.\n* If your catalogue file\
+        \ has ``exit_codes`` or ``log`` for a security or cumulative update: Your\
+        \ keys now add to the built-in ones\n  instead of replacing them. Check that\
+        \ the built-in exit codes suit you, and that a good log has none of your ``log.failure``\n\
+        \  phrases. An unattended CU uses neither your codes nor your phrases, and\
+        \ the ``.exe`` of an SU writes no log at the default\n  ``log.path``. See\
+        \ ``docs/reference/packages.md``.\n\nIt has not yet updated a real Windows\
+        \ or Exchange server.\n"
     fragments:
       - catalogue-keys.yml
       - examples-run-twice.yml
@@ -1595,7 +1584,8 @@ releases:
           offline.
         - apply - without the callback ``change_record``, a successful run ends with
           its result, its follow-up tasks and the next command. Some follow-up tasks
-          also appear as warnings when they arise, and the plan no longer refers to ``plan.html``.
+          also appear as warnings when they arise, and the plan no longer refers to
+          ``plan.html``.
         - lab - services start in the order of their dependencies, and the operator
           begins only when the prompt allows it.
         - ready - without the callback ``change_record``, the playbook also says that
@@ -1606,17 +1596,26 @@ releases:
           On a cluster node of Exchange 2003 or earlier, it says not to restart first,
           and in which state of the node Setup may begin. The new result ``restart_outages``
           has the times of such restarts on other servers of these versions.
-      release_summary: |
-        A rerun makes the checks that an updated server has failed or not reached, before it begins another server. The run prepares
-        a server again that has restarted at a prompt. A virtual server keeps its mail if a resource fails that mail does not need.
-
-        This release has no breaking changes. It finishes an update that 1.10.0 has begun, and approved plans stay approved. Some runs that
-        would have harmed users, or have reported a false result, now stop: the entries below list them.
-
-        **If you use AWX, rerun the playbook** ``awx``. **Until then, a launch with the job type Check changes the servers.**
-        ``docs/upgrading.md`` has the other actions.
-
-        It has not yet updated a real Windows or Exchange server.
+      release_summary: "A rerun makes the checks that an updated server has failed\
+        \ or not reached, before it begins another server. The run prepares\na server\
+        \ again that has restarted at a prompt. A virtual server keeps its mail if\
+        \ a resource fails that mail does not need.\n\nThis release has no breaking\
+        \ changes. It finishes an update that 1.10.0 has begun, and approved plans\
+        \ stay approved. Some runs that\nwould have harmed users, or have reported\
+        \ a false result, now stop: the entries below list them.\n\n**If you use AWX,\
+        \ rerun the playbook** ``awx``. **Until then, a launch with the job type Check\
+        \ changes the servers.**\n\n**After the upgrade:**\n\n* If an update has stopped\
+        \ after an installation: The rerun first makes the checks that an updated\
+        \ server has failed or not\n  reached: ``verify_host``, the mail test, and\
+        \ the canary's check. So it can stop where it used to go on. See the ways\
+        \ past a\n  failed check in ``docs/reference/health-checks.md``.\n* If your\
+        \ update has a prerequisite, such as SP2 on an Exchange 2003 cluster: Run\
+        \ ``doctor`` and ``ready``. The setup trial now\n  runs for such updates,\
+        \ too, so closed SMB, a wrong share or an unfit setup account stops a run\
+        \ before its first change.\n* If ``mailops_exchange_interfering_services``\
+        \ or ``mailops_exchange_keep_services`` has a semicolon: Check the names.\
+        \ The\n  semicolon now separates them, so these services are stopped or kept.\n\
+        \nIt has not yet updated a real Windows or Exchange server.\n"
     fragments:
       - catalogue-log.yml
       - dry-run-and-typed-forms.yml
@@ -1629,3 +1628,155 @@ releases:
       - trial-and-summary.yml
       - uncalled-setup.yml
     release_date: '2027-01-02'
+  1.12.0:
+    changes:
+      bugfixes:
+        - apply - GroupShield (``AVExch32Service``) is a mail scanner, so it keeps
+          running while the run waits for an operator.
+        - apply - ``--limit`` no longer leads past a failed check on a server with
+          Exchange 5.5, or on a node of an excluded cluster.
+        - apply - a cluster can be updated without a failed resource, also if that
+          still shows Failed after ``cluster res /off``.
+        - apply - a rerun no longer upgrades an offline virtual server on a node that
+          runs another one, unless the cluster has to share a node.
+        - apply - a run whose output goes to a closed pipe or a full disk stops as
+          after SIGTERM. It used to hang, also while mail was offline.
+        - apply - a virtual server whose disk holds the quorum is updated, and the
+          dress rehearsal includes it. That disk stays online.
+        - apply - a whole display name counts in ``mailops_exchange_keep_services``
+          and ``mailops_exchange_interfering_services``. A plan that gains a step
+          needs a new approval.
+        - apply - after a hotfix of Exchange 2000 has upgraded the databases, the
+          rescue brings mail back on the updated node.
+        - apply - an excluded server with Exchange 2003 or earlier that another run
+          is updating only causes a warning, unless it has failed a check.
+        - apply - check mode ends with a result even without the collection's callbacks.
+        - apply - custom tasks for ``verify_host`` that have passed are no longer
+          repeated by a rerun, where they could meet a server with users. Their result
+          is saved when they end, and counts until the next installer starts.
+        - apply - on Server 2003 over RPC, the prompt no longer promises that the
+          console session avoids a restart.
+        - apply - on a cluster of Exchange 2000 or 2003, the run stops before the
+          next node or outage if another virtual server has failed, and brings that
+          one online. On Exchange 2003 with three or more nodes, it also stops if
+          a failover has taken the target of a move. One rerun finishes.
+        - apply - the advice for a failed virtual server names a node that can run
+          it, with the command. ``HALF UPDATED`` offers no node that is down or taken,
+          and says when no failover is left.
+        - apply - the prompt for a service pack of Exchange 5.5 says how to unpack
+          it as its readme does.
+        - apply - the refusal of a failed Exchange 5.5 group names the resource, and
+          appears once.
+        - apply - up to Exchange 2003, the last check also reads the stores and virtual
+          servers that the change has updated. A store that has failed since its update,
+          or a virtual server without mail, fails the run, each rerun and ``verify``
+          until it is repaired or ``mailops_exchange_databases_failure`` is ``continue``.
+          An older failure gets a follow-up task.
+        - apply - with Ansible's default callback and redirected output, the prompt
+          for an operator appears at once.
+        - apply, reinstall, maintenance, start_run - settings in ``group_vars`` or
+          ``host_vars`` next to an importing playbook, which Ansible does not pass
+          to the run, were ignored in silence. A run that changes servers is now refused
+          if it would use the default instead of ``start_after``, ``stop_after``,
+          ``rehearsal``, ``approved_plan``, ``rehearsed`` or ``hosts``, also if one
+          of them names an undefined variable in the ``vars`` of the import. Other
+          losses cause a warning.
+        - catalogue files - a command line that is folded with ``>`` no longer fails
+          at the installation. Its digest stays the same.
+        - change record - a pool gets a caveat if its only other members were stopped
+          or unreachable during an update.
+        - change record - a refused rerun keeps the title, the original versions,
+          the outages and the backup task of its change.
+        - change record - a virtual server that a step unexpectedly finds without
+          mail gets a caveat and a follow-up task.
+        - change record - if a part of the downtime is unknown, the measured part
+          is shown, with "at least". The move by which a run rescues a virtual server
+          no longer makes the downtime unknown.
+        - change record - if the hook ``before_installation`` stops Exchange 5.5 with
+          ``exchange_services``, the outage begins then.
+        - change record - the outage of a pool includes the time in which custom tasks
+          for the load balancer drain it.
+        - change record - the outages get a caveat if a Setup ran that no run has
+          asked for, if custom tasks have done the work of a step that causes an outage,
+          or if an Edge Transport server is still offline when its maintenance ends.
+        - change record - whoever has no mail at the end of a run has an open outage,
+          and is not shown as in service. A store that did not mount had counted as
+          no outage.
+        - change_record - ``MAIL DOES NOT FLOW`` is among the alarms. The last lines
+          say "Fix the cause" once, name the installer's log, and do not offer a command
+          again whose own option was refused.
+        - change_record - the page shows the earlier version of an upgraded virtual
+          server, and no double full stops.
+        - cluster_group, cluster_resource - if the cluster refuses to start a group,
+          its resources are started one by one. A move waits for the pending resources
+          of a group that shows Failed.
+        - host_restart, mail_test - a partly online group of Exchange 5.5 counts as
+          in service while its store runs.
+        - last lines - "Mail is available" no longer stands beside ``NO MAIL``, ``NOT
+          MOUNTED``, ``UNKNOWN`` or a failed mail test.
+        - preflight - the setup trial also tests the account for ``mailops_exchange_upgrade_command``,
+          and for an unattended Setup of Active Directory Connector. A wrong password
+          used to show only while mail was offline. If only the upgrade command needs
+          the account, its fault is a warning in a rerun, and with hooks or replaced
+          steps.
+        - ready, verify - a skipped task no longer takes minutes with some hundred
+          servers.
+        - server_maintenance - ``servers`` with only an empty name is refused at once.
+          ``state=left`` used to retry for 30 minutes.
+        - start_run - a setting as a parameter of a topology's role is refused before
+          the servers are locked.
+        - verify - custom tasks for ``verify_host`` that have never run only cause
+          a warning, unless the server provably has its update. The same holds for
+          a server that ``--limit`` excludes.
+        - virtual_server - the remedy says to take the resources offline before the
+          move, as KB 328839 does.
+        - virtual_server - while the store runs, a resource that has just failed and
+          that mail does not need is not started again.
+      minor_changes:
+        - lab - from three nodes up, Exchange 2003 starts no second virtual server
+          on a node, and a failed resource stays failed when it is taken offline.
+          The keys ``second_virtual_server`` and ``failed_resource`` of a cluster
+          switch that off.
+        - make install - also installs pywinrm, so that your own tasks work with Ansible's
+          connection ``winrm`` and NTLM.
+        - modules - each page begins with what the module does, and with its shortest
+          example. Special cases are at their option, or in the notes.
+        - preflight checks - ``quorum`` warns of a Majority Node Set of two nodes
+          without a file share witness, which stops while a node is updated. ``cluster_info``
+          returns that share as ``witness_share``.
+        - virtual_server - ``state=serving`` tries each node that may run the virtual
+          server once, also without ``fallback_node``.
+      release_summary: 'A run notices what its plan did not foresee: a virtual server
+        that has failed or moved, a store that has failed since its update,
+
+        and a restriction that Ansible has not passed on. If a part of the downtime
+        is unknown, the change record shows the measured part.
+
+
+        This release has no breaking changes. It finishes an update that 1.11.0 has
+        begun, and approved plans stay approved unless they
+
+        gain a step for a service that was overlooked. Some runs that would have harmed
+        users, or have reported a false result, now stop:
+
+        the entries below list them. ``docs/upgrading.md`` says what to do after the
+        upgrade.
+
+
+        It has not yet updated a real Windows or Exchange server.
+
+        '
+      security_fixes:
+        - AWX - the manual told you to add answer files to Git. If you have pushed
+          one that holds a password, change that password.
+    fragments:
+      - custom-verification.yml
+      - failed-resources.yml
+      - last-check.yml
+      - lost-settings.yml
+      - output-and-small-repairs.yml
+      - summary.yml
+      - true-outages.yml
+      - untimed.yml
+      - usable-nodes.yml
+    release_date: '2027-01-03'
