@@ -24,11 +24,13 @@ def _files_below(files: Files, folder: str) -> Iterator[str]:
 
 
 def kept(lab: Bench) -> set[str]:
-    """Return the state files, and the other folders that have files. The table has to list each file."""
+    """Return the state files, and the other folders that are not empty. The table has to list each file."""
     files = lab.world.hosts["ex1"].files
     if not files.exists(PLACE):
         return set()
     paths = {path.removeprefix(f"{PLACE}\\") for path in _files_below(files, PLACE)}
     assert unlisted(paths) == set()
-    state_files = {path for path in paths if path.startswith("roll\\")}
-    return state_files | {path.split("\\")[0] + "\\" for path in paths - state_files}
+    folders = {f"{name}\\" for name in files.listdir(PLACE) if name != "roll" and files.listdir(rf"{PLACE}\{name}")}
+    roll = rf"{PLACE}\roll"
+    state_files = {rf"roll\{name}" for name in files.listdir(roll)} if files.exists(roll) else set()
+    return folders | state_files
