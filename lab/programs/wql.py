@@ -8,6 +8,7 @@ from __future__ import annotations
 import re
 from collections.abc import Callable
 from datetime import UTC, datetime, timedelta
+from functools import lru_cache
 
 Record = dict[str, str]
 Condition = Callable[[Record], bool]
@@ -103,6 +104,7 @@ def _compare(record: Record, name: str, operator: str, wanted: str) -> bool:
     return {"<": less, "<=": less or equal, ">": not less and not equal, ">=": not less}[operator]
 
 
+@lru_cache(maxsize=4096)
 def _comparable(text: str) -> float | str:
     """Return a value for comparison: seconds for a date, a number, or else text in lower case."""
     moment = MOMENT.fullmatch(text)

@@ -111,10 +111,13 @@ def _candidates(shell: Shell, name: str) -> list[str]:
     found: list[str] = []
     # For a plain name along the PATH, checking the folder's entries is faster.
     plain = len(folders) > 1 and not any(char in name for char in '<>|?*/"')
+    lowered_names = {each.lower() for each in names}
     for folder in folders:
         inside = shell.disk.find(folder or ".") if plain else None
+        if plain and (inside is None or inside.children.keys().isdisjoint(lowered_names)):
+            continue
         for candidate in names:
-            if plain and (inside is None or candidate.lower() not in inside.children):
+            if inside is not None and candidate.lower() not in inside.children:
                 continue
             full = shell.disk.resolve(folder + candidate)
             if _runnable(full) and shell.disk.is_file(full) and full not in found:

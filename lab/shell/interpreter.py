@@ -12,6 +12,7 @@ from __future__ import annotations
 
 import dataclasses
 from collections.abc import Callable
+from functools import lru_cache
 from typing import TYPE_CHECKING
 
 from ..errors import Win32Error
@@ -281,6 +282,8 @@ class Shell:
             # The name comes from a variable: the part after a delimiter is argument text.
             name, extra = _split_name(name)
             rest = extra + rest
+        if not node.redirects:
+            return self.execute(name, rest, opened)
         with self.disk.holding(self._written(node.redirects)):
             return self.execute(name, rest, opened)
 
@@ -353,7 +356,7 @@ class Shell:
         command = BUILTINS[name]
         call = Call(self, name, rest, [], streams)
         # "/?" among the arguments asks for help, even after the text of an echo, but not after "echo(" [R].
-        if rest[:1] in DELIMITERS and "/?" in split_words(rest) and name != "rem":
+        if "/?" in rest and rest[:1] in DELIMITERS and "/?" in split_words(rest) and name != "rem":
             call.line(call.text("cmd.help", name=name.upper()))
             self.errorlevel = 1
             return 1
@@ -400,6 +403,7 @@ class Shell:
         return self.execute(node.name, node.rest, streams)
 
 
+@lru_cache(maxsize=4096)
 def _split_name(text: str) -> tuple[str, str]:
     """Split a text after its first word; a quoted part belongs to the word."""
     quoted = False

@@ -20,7 +20,7 @@ BEHIND_IT = re.compile(r"[\w\\.:\- ]+", re.ASCII)
 COMPARISONS = ("equ", "neq", "lss", "leq", "gtr", "geq")
 
 
-@lru_cache(maxsize=1024)
+@lru_cache(maxsize=4096)
 def parse_line(line: str) -> Node | None:
     """Return the commands of a line at the prompt. Clients repeat their lines, so callers share the result."""
     return Parser(line).parse()

@@ -97,6 +97,23 @@ class Share:
     writable: bool = False
 
 
+@lru_cache(maxsize=4096)
+def absolute_path(path: str, cwd: str) -> str:
+    """Return the absolute form of a path, for a program whose current directory is `cwd`."""
+    path = path.strip().strip('"').replace("/", "\\")
+    if path.startswith("\\\\"):
+        full = path
+    elif path[1:2] == ":":
+        same = cwd[:2].upper() == path[:2].upper()
+        full = path if path[2:3] == "\\" else f"{cwd if same else path[:2]}\\{path[2:]}"
+    elif path.startswith("\\"):
+        full = cwd[:2] + path if cwd[1:2] == ":" else split_path(cwd)[0] + path
+    else:
+        full = f"{cwd}\\{path}"
+    root, parts = split_path(full)
+    return "\\".join([root, *parts]) if parts else root + "\\"
+
+
 def split_path(path: str) -> tuple[str, list[str]]:
     """Split an absolute path into its root (`C:` or `\\\\server\\share`) and its parts; "." and ".." are resolved."""
     root, parts = _split(path)

@@ -20,7 +20,7 @@ from typing import TYPE_CHECKING, Any
 
 from ..errors import Win32Error
 from . import rights as access
-from .file_entries import BAD_NETPATH, INVALID_NAME, PATH_NOT_FOUND, Entry, Share, Volume, split_path
+from .file_entries import BAD_NETPATH, INVALID_NAME, PATH_NOT_FOUND, Entry, Share, Volume, absolute_path, split_path
 from .scratch import is_of_runs
 
 if TYPE_CHECKING:
@@ -94,19 +94,7 @@ class Files:
 
     def absolute(self, path: str, context: Context | None = None) -> str:
         """Return the absolute form of a path."""
-        path = path.strip().strip('"').replace("/", "\\")
-        cwd = context.cwd if context else "C:\\"
-        if path.startswith("\\\\"):
-            full = path
-        elif path[1:2] == ":":
-            same = cwd[:2].upper() == path[:2].upper()
-            full = path if path[2:3] == "\\" else f"{cwd if same else path[:2]}\\{path[2:]}"
-        elif path.startswith("\\"):
-            full = cwd[:2] + path if cwd[1:2] == ":" else split_path(cwd)[0] + path
-        else:
-            full = f"{cwd}\\{path}"
-        root, parts = split_path(full)
-        return "\\".join([root, *parts]) if parts else root + "\\"
+        return absolute_path(path, context.cwd if context else "C:\\")
 
     def entry(self, path: str, context: Context | None = None, *, itself: bool = False) -> Entry:
         """Return the file or directory at `path`; raises Win32Error 2 or 3 if there is none.

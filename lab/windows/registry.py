@@ -78,6 +78,7 @@ class Registry:
     def __init__(self, host: Host, views: list[tuple[str, Callable[[Host], Tree]]]) -> None:
         self._host = host
         self._views = [([part.lower() for part in split_key(top)], view) for top, view in views]
+        self._views_by_path: dict[tuple[str, ...], tuple[int, ...]] = {}
         self._written = Key("")
         self._standing: dict[tuple[int, ...], Key] | None = None
 
@@ -189,19 +190,23 @@ class Registry:
 
     def _layers(self, parts: list[str]) -> list[Key]:
         """Return the views and the written keys as two trees. Views that cannot contain the path are left out."""
-        lowered = [part.lower() for part in parts]
-        taken = []
-        for number, (top, unused) in enumerate(self._views):
-            shared = min(len(top), len(lowered))
-            if top[:shared] == lowered[:shared]:
-                taken.append(number)
-        known = None if self._standing is None else self._standing.get(tuple(taken))
+        taken = self._views_with(tuple(parts))
+        known = None if self._standing is None else self._standing.get(taken)
         seen = known or self._seen(taken)
         if self._standing is not None:
-            self._standing[tuple(taken)] = seen
+            self._standing[taken] = seen
         return [seen, self._written]
 
-    def _seen(self, taken: list[int]) -> Key:
+    def _views_with(self, parts: tuple[str, ...]) -> tuple[int, ...]:
+        """Return the numbers of the views that can contain a path."""
+        if parts not in self._views_by_path:
+            lowered = [part.lower() for part in parts]
+            self._views_by_path[parts] = tuple(
+                number for number, (top, unused) in enumerate(self._views) if top[: len(parts)] == lowered[: len(top)]
+            )
+        return self._views_by_path[parts]
+
+    def _seen(self, taken: tuple[int, ...]) -> Key:
         seen = Key("")
         for number in taken:
             for path, values in self._views[number][1](self._host).items():

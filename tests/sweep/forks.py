@@ -30,6 +30,8 @@ from ansible_collections.mailops.exchange.tests.sweep.stage import Stage, lab_of
 
 _LONGEST_SECONDS = 300
 """The processor time after which a night counts as hanging."""
+_WORTH_A_WARM_UP = 20
+"""So many nights gain more from the caches that a whole calm night fills than that night costs."""
 
 Receiver = Callable[[Observations], None]
 
@@ -130,6 +132,9 @@ def _has_other_threads() -> bool:
 def play_nights(nights: Iterable[Night], receive: Receiver) -> None:
     """Play nights of one topology, and pass on each when it has ended."""
     waiting = list(nights)
+    if len(waiting) >= _WORTH_A_WARM_UP:
+        with TemporaryDirectory(prefix="sweep-") as temporary:
+            play(Night(waiting[0].topology), Path(temporary))
     with TemporaryDirectory(prefix="sweep-") as temporary:
         folder = Path(temporary, "night")
         folder.mkdir()

@@ -12,7 +12,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 
 from ansible_collections.mailops.exchange.tests.sweep.space import Night
 
-_BAND = 300
+_BAND = 1200
 """The nights are begun in bands of this many, so that a sweep which is stopped has played the first of its draw."""
 _FEWEST = 8
 """A batch plays the calm run once, which is not worth it for fewer nights unless the topology has no more."""
@@ -32,24 +32,29 @@ def batches(nights: Sequence[Night], cores: int) -> Iterator[list[Night]]:
 
 def run_all(jobs: Iterable[Callable[[], None]], cores: int) -> bool:
     """Run each job in a fork of its own, as many at a time as there are cores. Return whether all have succeeded."""
+    usable = os.sched_getaffinity(0)
+    # The lab's threads take turns, which is faster on one core. With spare cores, the system chooses.
+    free = [{core} for core in usable] if cores == len(usable) else [usable] * cores
     statuses = []
-    running = 0
+    running: dict[int, set[int]] = {}
     for job in jobs:
-        if running == cores:
-            statuses.append(os.wait()[1])
-            running -= 1
-        _start(job)
-        running += 1
-    statuses += [os.wait()[1] for _job in range(running)]
+        if not free:
+            process, status = os.wait()
+            statuses.append(status)
+            free.append(running.pop(process))
+        place = free.pop()
+        running[_start(job, place)] = place
+    statuses += [os.wait()[1] for _process in running]
     return not any(statuses)
 
 
-def _start(job: Callable[[], None]) -> None:
+def _start(job: Callable[[], None], cores: set[int]) -> int:
     sys.stdout.flush()
-    if os.fork():
-        return
+    if process := os.fork():
+        return process
     status = 1
     try:
+        os.sched_setaffinity(0, cores)
         job()
         status = 0
     except Exception:

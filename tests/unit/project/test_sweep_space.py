@@ -81,11 +81,11 @@ def test_a_step_keeps_its_moments(seconds: dict[str, float], earlier: list[str],
 
 
 def test_the_batches_have_each_night_once_and_begin_with_the_first_of_the_draw() -> None:
-    nights = draw(1, 8, ALL)
+    nights = draw(1, 20, ALL)
     shared = list(batches(nights, cores=16))
     in_order = [night for batch in shared for night in batch]
     assert sorted(in_order, key=nights.index) == nights
-    assert set(in_order[:300]) == set(nights[:300])
+    assert set(in_order[:1200]) == set(nights[:1200])
     assert {len({night.topology for night in batch}) for batch in shared} == {1}
     assert max(map(len, shared)) <= len(nights) / 32
 
