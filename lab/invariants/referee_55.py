@@ -61,7 +61,9 @@ class Referee55:
         packs = [package for package in mine if package["kind"] == "service_pack"]
         updated = [host for host in hosts if all(has_update(host, package) for package in packs)]
         returns_after_setup = updated == [target] and target in self._updated_as_owner
-        if not returns_after_setup:
+        # The cluster would have done the same, had the other node been there.
+        replaces_failover = updated == hosts and any(resource.state == "failed" for resource in resources_of(group))
+        if not returns_after_setup and not replaces_failover:
             if not any(package["kind"] == "hotfix" for package in mine):
                 return "no hotfix requires it"
             if updated != hosts:

@@ -1,7 +1,7 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a plan expects of a cluster with Exchange 2000 or 2003 at one point. ``rolling/forecast.py`` makes it."""
+"""What a plan expects of a cluster with Exchange 2003 or earlier at one point. ``rolling/forecast.py`` makes it."""
 
 from __future__ import annotations
 

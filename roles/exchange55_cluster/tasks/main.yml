@@ -151,3 +151,16 @@
     databases: "{{ exchange_roll_databases }}"
     step: "{{ exchange_roll_todo.note_backup_due }}"
   when: exchange_roll_todo.note_backup_due is defined
+
+# While this node was updated, the group could not fail over. If it has failed, the rescue brings it online here.
+- name: Check that Exchange is still online, after the service pack of the passive node
+  mailops.exchange.cluster_info:
+    expect:
+      group: "{{ item }}"
+      state: online
+    settle: "{{ exchange_roll_group_timeout }}"
+  loop: "{{ exchange55_cluster_groups }}"
+  when:
+    - exchange_roll_todo.note_backup_due is defined # The node's last step
+    - exchange55_cluster_is_passive
+    - not exchange_roll_check_mode

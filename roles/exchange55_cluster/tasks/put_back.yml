@@ -42,7 +42,11 @@
         fallback_node: "{{ exchange55_cluster_first_owners[item] }}" # The group's owner before the update
         directory: {} # Active Directory has no data of Exchange 5.5.
         timeout: "{{ exchange_roll_group_timeout }}"
-        step: "{{ exchange_roll_put_back | combine({'step': 'bring_online', 'object': item}) }}"
+        step: >-
+          {{ exchange_roll_put_back
+             | combine(
+                 {'step': 'bring_online', 'object': item},
+                 {'forecast': exchange55_cluster_forecast} if exchange55_cluster_has_service_pack else {}) }}
       loop: "{{ exchange55_cluster_groups }}"
 
   # A restart during a hotfix moves the offline group to the other node, and this node may then fail to rejoin.

@@ -7,3 +7,21 @@ exchange55_cluster_groups: "{{ exchange55_cluster_first_owners.keys() | list }}"
 exchange55_cluster_update: >-
   {{ exchange55_cluster_installations[0].object | default(exchange_roll_turn.updates | last) }}
 exchange55_cluster_installations: "{{ exchange_roll_turn.steps | selectattr('step', 'eq', 'install_update') }}"
+
+# The plan installs a service pack, and this node does not own the group.
+exchange55_cluster_is_passive: >-
+  {{ exchange_roll_turn.forecast is defined and exchange_roll_turn.virtual_servers | length == 0 }}
+
+# The service pack's Setup has succeeded on the active node. From then on, the group can run only on an updated node.
+exchange55_cluster_has_service_pack: >-
+  {{ exchange_roll_turn.forecast is defined
+     and exchange_roll_state.status not in ['skipped', 'postponed']
+     and (exchange55_cluster_is_passive or exchange55_cluster_setup_has_succeeded) }}
+exchange55_cluster_setup_has_succeeded: >-
+  {{ exchange_roll_installed.after is defined
+     and exchange_roll_installed.call is undefined
+     and exchange_roll_installed is not failed }}
+
+# For the rescue: the versions of the nodes, and the other node, for which it may wait
+exchange55_cluster_forecast: >-
+  {{ exchange_roll_turn.forecast | combine({'awaited': exchange_roll_turn.peers_up, 'may_wait': true}) }}

@@ -113,7 +113,9 @@ class NodeFinder:
             versions[fallback] = versions[fallback] or old
 
         self._was_on_updated_node |= versions.get(group.owner) == new
-        if self._has_newer_databases or has_service_pack(self.update, entry):
+        # Setup of Exchange 5.5 starts the store on its own node, which upgrades the databases [V, KB 328839, Q248138].
+        is_updated_in_place = not procedure_of(view.product).needs_empty_node and versions.get(fallback or "") == new
+        if self._has_newer_databases or is_updated_in_place or has_service_pack(self.update, entry):
             possible = [new]
         elif procedure_of(view.product).upgrades_databases and self._has_reached_updated_node(name):
             possible = [new, old]

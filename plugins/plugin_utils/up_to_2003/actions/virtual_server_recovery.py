@@ -20,6 +20,7 @@ from ...hosts.errors import CommandFailed, HostError, NotAnswering, Refused, Wai
 from ...hosts.restart import NODE_LOST_SECONDS
 from ...hosts.session import Session
 from ...hosts.timeouts import seconds_left
+from ...updates.procedures import procedure_for
 from ...wording.names import is_among
 from ..cluster import operations
 from ..cluster.model import ClusterState, Group
@@ -87,7 +88,7 @@ def restore_virtual_server(
                 continue
             target = next((node for node in nodes if node not in tried_nodes), None)
             if target is None:
-                _give_up(session, name, current.owner, failure)
+                _give_up(session, name, current.owner, update, failure)
             tried_nodes.append(target)
             try:
                 if target != current.owner:
@@ -150,15 +151,17 @@ def _wait_for_node(session: Session, state: ClusterState, nodes: Mapping[str, st
         session.run_facts.save(key, str(waited + session.clock.now() - started).encode())
 
 
-def _give_up(session: Session, name: str, owner: str, last_failure: CommandFailed | None) -> NoReturn:
+def _give_up(session: Session, name: str, owner: str, update: Update, last_failure: CommandFailed | None) -> NoReturn:
     """End the task because no node is left to try."""
     if last_failure:
         raise last_failure
-    error = Refused(
-        f"{name} cannot run on {owner}, and no suitable node was found",
-        remedy="Move it manually to a free node with the Exchange version that the directory shows for it, and bring it"
-        " online there; or upgrade it on an updated node",
+    remedy = (
+        "Move it manually to a free node with the Exchange version that the directory shows for it, and bring it"
+        " online there; or upgrade it on an updated node"
     )
+    if not procedure_for(update).uses_active_directory:
+        remedy = "Start the node that has the service pack, move the group there, and bring it online"
+    error = Refused(f"{name} cannot run on {owner}, and no suitable node was found", remedy=remedy)
     # A user's task in check mode does not fail, but reports the expected state.
     session.caller.stop(error, Expected(f"{name} is on a node of its own version", "cluster_group"))
 

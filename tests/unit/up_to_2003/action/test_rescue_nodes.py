@@ -130,6 +130,11 @@ RESCUES = {
     "2000, upgraded": (Rescue(SP3_OF_2000, in_directory=3, owner="N1"), "N2"),
     "5.5, never on the updated node": (Rescue(SP4_OF_5_5, owner="N1"), "N1 N3"),
     "5.5, on the updated node": (Rescue(SP4_OF_5_5), "N2 N1 N3"),
+    "5.5, failed over after Setup on its node": (Rescue(SP4_OF_5_5, owner="N1", fallback="N2"), "N2"),
+    "5.5, its node has not got the service pack": (
+        Rescue(SP4_OF_5_5, owner="N1", fallback="N2", is_updated=False),
+        "N1 N2 N3",
+    ),
 }
 
 

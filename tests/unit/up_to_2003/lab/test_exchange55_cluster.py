@@ -121,6 +121,19 @@ def test_an_offline_group_may_return_to_the_only_updated_node_but_not_leave_it()
     assert hand.violations == [(5, "n2")]
 
 
+@pytest.mark.parametrize(("has_failed", "violations"), [(True, []), (False, [(5, "n2")])])
+def test_between_updated_nodes_only_a_failed_group_may_move(has_failed: bool, violations: list) -> None:
+    hand = pair()
+    assert hand.install("n1", SP4) == 0
+    assert hand.install("n2", SP4) == 0
+    hand.line("n1", "cluster group Exchange /offline /wait:600")
+    if has_failed:
+        next(each for each in hand.group("Exchange").resources if each.service == "MSExchangeIS").state = "failed"
+
+    hand.move("n1", "Exchange", "N2")
+    assert hand.violations == violations
+
+
 @pytest.mark.parametrize("what", ["net stop clussvc", "restart"])
 def test_the_active_nodes_cluster_service_stays_up(what: str) -> None:
     hand = pair()

@@ -92,6 +92,7 @@ def _active_turn(draft: Draft, cluster_name: str, node: str) -> Turn:
     host = draft.cluster(cluster_name).hosts[node]
     group = _exchange_group(draft.cluster(cluster_name)).name
     chain = draft.model.hosts[host].missing_updates
+    forecast = draft.forecast(cluster_name)
 
     steps = host_turns.stop_services(draft, host)
     for update_id in chain:
@@ -110,6 +111,7 @@ def _active_turn(draft: Draft, cluster_name: str, node: str) -> Turn:
     reason = f"{node} owns {group}: the active node comes first, and the group stays on it."
     turn = make_turn(draft, host, True, steps, reason)
     turn["virtual_servers"] = [{"group": group, "steps": [_verify_step(draft, cluster_name, host)]}]
+    turn["forecast"] = {**forecast, "updating": node}
     return _complete_turn(draft, turn)
 
 
@@ -119,6 +121,7 @@ def _passive_turn(draft: Draft, cluster_name: str, node: str) -> Turn:
     installs = bool(draft.model.hosts[host].missing_updates)
     steps: list[Step] = []
     groups_left: list[GroupLeft] = []
+    forecast = draft.forecast(cluster_name)
     reason = f"{node} does not own the group; the active node has the service pack."
     if node not in draft.cluster(cluster_name).up:
         reason = f"{node} is out of the cluster already: an earlier run has stopped its Cluster service."
@@ -136,7 +139,10 @@ def _passive_turn(draft: Draft, cluster_name: str, node: str) -> Turn:
     if node not in draft.cluster(cluster_name).up:
         steps.append(draft.add_cluster_service_step("start_cluster_service", host, "The node joins the cluster again."))
     steps.append(host_turns.verify_host(draft, host))
-    return _complete_turn(draft, {**make_turn(draft, host, installs, steps, reason), "left": groups_left})
+    turn = make_turn(draft, host, installs, steps, reason)
+    turn["left"] = groups_left
+    turn["forecast"] = {**forecast, "updating": node}
+    return _complete_turn(draft, turn)
 
 
 def _stops_passive_node(draft: Draft) -> bool:
