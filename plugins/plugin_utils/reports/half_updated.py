@@ -247,13 +247,14 @@ class HalfUpdatedClusters:
         return own is not None and any(other.service_pack != own.service_pack or other < own for other in others)
 
     def _virtual_server(self, cluster_name: str, name: str, group: _Group) -> VirtualServer:
-        """Return a virtual server with its last known version. Unless it has failed, that is the one of its node."""
+        """Return a virtual server with its last known version. That is its node's, unless it or its upgrade failed."""
         owner_version = self._node_version(group.owner) or Version(_UNLIKE_ANY)
         server = VirtualServer(name, group.owner, group.nodes - group.removed, owner_version)
-        if group.state != "failed":
+        key = f"{cluster_name}/{name}"
+        stays_offline_after_upgrade = group.state != "online" and key in self._unproven_upgrades
+        if group.state != "failed" and not stays_offline_after_upgrade:
             return server
 
-        key = f"{cluster_name}/{name}"
         if key in self._server_versions:
             upgrades_itself = procedure_of(self._clusters[cluster_name].product).upgrades_databases
             may_be_newer = upgrades_itself or key in self._unproven_upgrades
@@ -265,7 +266,7 @@ class HalfUpdatedClusters:
 
 
 def _usable(view: ClusterView, server: VirtualServer, group: _Group) -> UsableNodes:
-    """Return the nodes for a virtual server. Name none for a failed one whose version is unsure."""
+    """Return the nodes for a virtual server. Name none for one whose version is unsure."""
     nodes = {*usable_nodes(view, server), *nodes_with(Obstacle.UNKNOWN_VERSION, view, server)}
     if not nodes and group.state != "failed":
         nodes = {group.owner}

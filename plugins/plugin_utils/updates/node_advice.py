@@ -45,6 +45,8 @@ def _sentences(cluster: ClusterView, server: VirtualServer) -> list[str]:
     if server.may_be_newer and newer_nodes and server.owner not in newer_nodes:
         move = _move_first(server, newer_nodes[0])
         if_upgraded = f"If it has ever started on an updated node, it needs such a node: {move}"
+    elif server.may_be_newer and upgraded != server and not newer_nodes:
+        if_upgraded = _advise_absent_node(cluster, upgraded, "If it has ever started on an updated node, it needs")
 
     if nodes:
         return [_advise_move(cluster, server, nodes[0]), if_upgraded, online]
@@ -71,21 +73,28 @@ def _advise_move(cluster: ClusterView, server: VirtualServer, target: str) -> st
 
 def _advise_without_node(cluster: ClusterView, server: VirtualServer) -> str:
     """Return what gives a virtual server a node of its version, or nothing if none may own it."""
-
-    def then_move(node: str) -> str:
-        return "" if node == server.owner else f", and move {server.name} there ({move_command(server.name, node)})"
-
-    if absent := nodes_with(Obstacle.NOT_UP, cluster, server):
-        node = absent[0]
-        return f"It needs {node}, which is not up. Bring that node back into the cluster{then_move(node)}."
+    if advice := _advise_absent_node(cluster, server, "It needs"):
+        return advice
     if taken := nodes_with(Obstacle.NO_ROOM, cluster, server):
         node = taken[0]
         other = taken_by(cluster, server.name, node)
-        advice = f"No node of its version is free. Move {other} off {node}{then_move(node)}."
+        advice = f"No node of its version is free. Move {other} off {node}{_then_move(server, node)}."
         if any(version and version < server.version for version in cluster.versions.values()):
             advice += f" If {other} has no other node either, update a free node by hand."
         return advice
     return ""
+
+
+def _advise_absent_node(cluster: ClusterView, server: VirtualServer, lead: str) -> str:
+    """Return the advice to bring back a node that could run a virtual server, or nothing if none is away."""
+    absent = nodes_with(Obstacle.NOT_UP, cluster, server)
+    if not absent:
+        return ""
+    return f"{lead} {absent[0]}, which is not up. Bring that node back into the cluster{_then_move(server, absent[0])}."
+
+
+def _then_move(server: VirtualServer, node: str) -> str:
+    return "" if node == server.owner else f", and move {server.name} there ({move_command(server.name, node)})"
 
 
 def _move_first(server: VirtualServer, node: str) -> str:

@@ -80,6 +80,23 @@ def test_an_upgraded_group_that_has_fallen_back_belongs_on_the_updated_node():
     assert clusters.to_dict(FAILED_ON_N1) == {"MAIL/EVS1": {"nodes": ["N2"], "excluded": ["N1", "N3"]}}
 
 
+@pytest.mark.parametrize(("state", "nodes"), [("partially_online", []), ("online", ["N2"])])
+def test_after_a_failed_upgrade_only_a_running_store_proves_its_node(state, nodes):
+    clusters = read([1, 2, 1])
+    step = {"step": "upgrade_virtual_server", "host": "n2", "cluster": "MAIL", "object": "EVS1", "status": "failed"}
+    clusters.step_taken(step)
+    group = {"owner": "N2", "state": state, "has_mail": state == "online"}
+    assert clusters.to_dict({"servers": {}, "virtual_servers": {"MAIL/EVS1": group}})["MAIL/EVS1"]["nodes"] == nodes
+
+
+def test_the_remedy_names_an_updated_node_that_is_down():
+    (remedy,) = read([1, 2, 1]).remedies_for_failed({**FAILED_ON_N1, "servers": {"n2": {"cluster_service": None}}})
+    assert (
+        "If it has ever started on an updated node, it needs N2, which is not up. Bring that node back into the"
+        ' cluster, and move EVS1 there (cluster group "EVS1" /moveto:"N2").'
+    ) in remedy
+
+
 MOVE = 'move it there first (cluster group "EVS1" /moveto:"N2"). '
 ONLINE = 'Bring the group online (cluster group "EVS1" /on)'
 SEARCH_HAS_FAILED = {"has_mail": True, "failed": ["Search"], "dispensable": ["Search"]}

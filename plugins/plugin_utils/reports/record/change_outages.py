@@ -145,8 +145,10 @@ def last_seen(run: ChangeRecord) -> str:
 
 def has_lost_contact(run: ChangeRecord, host: str) -> bool:
     """Return whether a server could not be read at the end of a run."""
-    status = (run["standing"] or {}).get("servers", {}).get(host, {})
-    return bool(status.get("problem"))
+    if not run["standing"]:
+        # A run that stops before its first wave reads no status.
+        return host in run.get("unreachable", ()) and any(step["host"] == host for step in run["steps"])
+    return bool(run["standing"].get("servers", {}).get(host, {}).get("problem"))
 
 
 def track_server(host: str, runs: Sequence[ChangeRecord]) -> OutageHistory:

@@ -96,8 +96,8 @@ def _half_updated_lines(record: ChangeRecord) -> list[str]:
 def _describe_usable_nodes(name: str, usable: UsableNodes, *, has_mail: bool) -> str:
     if not usable["nodes"]:
         return (
-            f"HALF UPDATED: {name} has failed, and its nodes have different service packs. Bring it online only on a"
-            " node with its own. If it has ever started on an updated node, that may be the new one."
+            f"HALF UPDATED: {name} is not online, and its nodes have different service packs. Bring it online only on"
+            " a node with its own. If it has ever started on an updated node, that may be the new one."
         )
     verb = "Keep it" if has_mail else "It can run only"
     no_failover = " No failover is left." if len(usable["nodes"]) == 1 else ""

@@ -208,6 +208,8 @@ def _read_final_state(record: Record, task: FinishedTask, result: FinalStateResu
     if "state_facts" in result:
         with suppress(WrongForm):
             record.servers.server_read_at_end(task.server, read_host_facts(result["state_facts"], _WHERE))
+    elif details_of(result).get("silent"):
+        record.servers.not_reached(task.server)
 
 
 def _read_lock(record: Record, task: FinishedTask, result: LockResult) -> None:
