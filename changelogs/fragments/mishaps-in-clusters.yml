@@ -14,3 +14,11 @@ bugfixes:
   - apply - if only a node that is down can run a virtual server, the rescue waits five minutes for that node.
   - record - the last lines name the node on which the last check has found a virtual server, which
     ``record.json`` has in ``owners``.
+  - apply - if the group of Exchange 5.5 fails after the active node's service pack, the run brings it online on an updated
+    node.
+  - apply - a server up to Exchange 2003 that is lost before its virus scanner has started stops the run, and gets no mail
+    without the scanner.
+  - apply - the rescue does not wait another two hours to restart a server that has been silent for over an hour.
+  - record - the advice for a failed virtual server names the updated node that it may need, even while that node is down.
+  - record - after a failed upgrade, ``HALF UPDATED`` no longer says that the virtual server can run only on the updated node.
+  - record - a server that is lost before the first wave is named as ``UNREACHABLE``.

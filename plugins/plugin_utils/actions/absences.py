@@ -29,6 +29,8 @@ from .reachability import wait_for_response
 
 _UNNOTICED_SECONDS = 120.0
 """Seconds for which a host may have been away when a task notices that."""
+_DEAD_SECONDS = 3600.0
+"""Seconds of silence after which not even the rescue's restart, which has its own timeout, waits for a host."""
 
 
 class Absence:
@@ -37,6 +39,7 @@ class Absence:
     def __init__(self, session: Session) -> None:
         self._session = session
         self._changed = f"this run has changed {session.host}"
+        self._dead = f"this run has waited an hour for {session.host}"
         self._lost_at = 0.0
 
     def remember_change(self) -> None:
@@ -46,13 +49,21 @@ class Absence:
     def remember_response(self) -> None:
         """Remember that the host has responded, so that a new absence gets a new wait."""
         self._session.run_facts.forget(_given_up_fact(self._session.host))
+        self._session.run_facts.forget(self._dead)
 
     def remember_failure(self, error: Exception, reach_timeout: float) -> None:
         """Remember it if a task has failed after it has waited for the host, so that the rescue does not wait again."""
         session = self._session
-        has_waited = session.caller.silence.seconds(session.clock.now()) >= min(reach_timeout, NODE_LOST_SECONDS)
-        if has_waited or isinstance(error, MailStaysOffline):
+        silent_seconds = session.caller.silence.seconds(session.clock.now())
+        if silent_seconds >= min(reach_timeout, NODE_LOST_SECONDS) or isinstance(error, MailStaysOffline):
             give_up_host(session, session.host)
+        if silent_seconds >= _DEAD_SECONDS:
+            session.run_facts.remember(self._dead)
+
+    @property
+    def is_dead(self) -> bool:
+        """True if a task has waited an hour for the host, which has not responded since."""
+        return self._session.run_facts.knows(self._dead)
 
     def wait(self, error: Exception, reach_timeout: float) -> str:
         """Wait for the host if a task has failed for lack of it. Return the follow-up task once it is back, else "".

@@ -18,6 +18,12 @@
       ansible.builtin.include_tasks: "{{ exchange_roll_step_file }}"
 
   rescue:
+    # If the server responded again for a later step, it would get mail without its virus scanner.
+    - name: Stop if the agents were not started because the server does not respond
+      ansible.builtin.fail:
+        msg: "{{ exchange_roll_failure }}"
+      when: exchange_roll_failed_result.details.silent | default(false)
+
     # In a cluster, the store may return to this node only during another node's update or the failback. The node that
     # does that work (`retry_by`) then retries by delegation, which is not possible with custom tasks.
     - name: Stop if another node would have to repeat this one's custom tasks

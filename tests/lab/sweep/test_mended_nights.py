@@ -29,6 +29,14 @@ NIGHTS = {
     "the coordinator fails over": ("2003-sp/down/n1/n2.move_group", RERUN, 8),
     "a slow restart leaves a virtual server failed": ("2003-2+1/slow/n2/n2.note_backup_due", RERUN, 27),
     "the only old node restarts": ("2003-2+1/crash/n1/n2.upgrade_virtual_server+57", RERUN, 18),
+    "a node is lost before its scanner starts": ("2003-sp/net20/n2/n2.verify_host", RERUN, 6),
+    "a node is back in time for its scanner": ("2003-sp/net1/n2/n2.verify_host", DONE, 6),
+    "5.5 fails over to the old node": ("55-cluster/crash/n1/n1.verify_host", RERUN, 22),
+    "5.5 fails over to the node that is next": ("55-cluster/crash/n1/n2.stop_services", RERUN, 16),
+    "5.5 stays on its node while the other one crashes": ("55-cluster/crash/n2/n1.verify_host", DONE, 9),
+    "the only updated node of 5.5 dies": ("55-cluster/down/n1/n2.stop_services", RERUN, 38),
+    "the only updated node of 2000 dies": ("2000-ap/down/n2/n2.move_group+217", RERUN, 275),
+    "a server dies before the first wave": ("55-single/down/s1/s1.stage_package", RERUN, 30),
 }
 """The night, the outcomes of its runs, and the most minutes without mail."""
 
@@ -55,6 +63,20 @@ def test_the_last_lines_name_the_node_of_the_last_check(tmp_path: Path, night: s
 
     assert "It has left N1" in seen["runs"][0]["last_lines"]
     assert Clause.WRONG_PLACE not in [finding.clause for finding in findings]
+
+
+def test_a_group_of_exchange_55_leaves_a_broken_store_once_both_nodes_are_updated(tmp_path: Path) -> None:
+    seen, _findings = play_night("55-cluster/store-lasting/n1/n2.install_update+274", tmp_path)
+
+    assert seen["runs"][0]["offline"] == {}
+    assert seen["broken_rules"] == []
+
+
+def test_the_rescue_does_not_wait_another_two_hours_for_a_dead_dag_member(tmp_path: Path) -> None:
+    seen, _findings = play_night("dag/down/ex1/ex1.end_maintenance+22", tmp_path)
+
+    assert seen["runs"][0]["seconds_since_mishap"] < 2.5 * 3600
+    assert [run["outcome"] for run in seen["runs"]] == RERUN
 
 
 def test_setup_does_not_follow_a_restart_that_has_started_exchange_55_again(tmp_path: Path) -> None:

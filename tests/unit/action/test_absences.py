@@ -9,6 +9,7 @@ from typing import Any, ClassVar
 
 import pytest
 
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.absences import Absence
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.action import IN_TURN, HostAction
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.playbook_starts import APPLY
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import (
@@ -217,3 +218,13 @@ def test_the_events_of_both_attempts_are_kept(server):
 
     server.leave(1)
     assert task(server, Stop)[0]["events"] == ["offline", "online"]
+
+
+@pytest.mark.parametrize(("waited", "is_dead"), [(600, False), (7200, True)])
+def test_a_server_counts_as_dead_only_after_an_hour_and_until_it_responds(server, waited, is_dead):
+    server.leave(FOR_EVER)
+    task(server, Read, {"reach_timeout": waited})
+    assert Absence(server).is_dead is is_dead
+
+    Absence(server).remember_response()
+    assert not Absence(server).is_dead

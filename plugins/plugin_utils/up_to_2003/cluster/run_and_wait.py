@@ -75,6 +75,7 @@ def run_and_wait(
     """
     lost_connections = 0
     failed_output: Output | None = None
+    done_despite_failure: Reading | None = None
     reporter = ProgressReporter(awaited, timeout, session.clock, session.progress)
     # A simulated wait takes no time, and needs no explanation.
     pending_hints = [hint] if hint and not session.clock.waits_take_no_time else []
@@ -86,7 +87,7 @@ def run_and_wait(
 
     def run_command() -> str:
         """Run the command. Return the kind of its exit code (done, pending, retry, failed), or ``lost``."""
-        nonlocal lost_connections, failed_output
+        nonlocal lost_connections, failed_output, done_despite_failure
         seconds_left = max(math.ceil(timeout - (session.clock.now() - reporter.start)), 1)
         try:
             output = session.run(
@@ -114,11 +115,15 @@ def run_and_wait(
                 return "failed"
             if reading.verdict == "unchanged":
                 raise command_error(f"{what}: {reading.detail}", output)
+            if reading.verdict == "done":
+                done_despite_failure = reading
         if code.kind == "retry":
             session.progress(f"{what}: {code.meaning}; trying again")
         return code.kind
 
     outcome = run_command()
+    if done_despite_failure:
+        return done_despite_failure
     last_snapshot: Hashable = None
     equal_readings = 0
 
