@@ -29,6 +29,7 @@ NIGHTS = {
     "the coordinator fails over": ("2003-sp/down/n1/n2.move_group", RERUN, 8),
     "a slow restart leaves a virtual server failed": ("2003-2+1/slow/n2/n2.note_backup_due", RERUN, 27),
     "the only old node restarts": ("2003-2+1/crash/n1/n2.upgrade_virtual_server+57", RERUN, 18),
+    "a taken node is tried before the wait": ("2003-2+1/slow/n2/n1.move_group", RERUN, 22),
     "a node is lost before its scanner starts": ("2003-sp/net20/n2/n2.verify_host", RERUN, 6),
     "a node is back in time for its scanner": ("2003-sp/net1/n2/n2.verify_host", DONE, 6),
     "5.5 fails over to the old node": ("55-cluster/crash/n1/n1.verify_host", RERUN, 22),

@@ -81,23 +81,27 @@ def restore_virtual_server(
                 finder.read_failure(state, name, started)
             # The versions are read again each time, because an operator may have upgraded it just now.
             nodes = [current.owner] if state.is_in_service(name) else finder.find(state, name)
-            awaited = {} if tried_nodes else _nodes_to_await(finder, state, name, nodes)
-            if awaited and forecast and not forecast.get("may_wait"):
+            untried = [node for node in nodes if node not in tried_nodes]
+            # A task that has made an attempt cannot be postponed, so it waits only if that delays no other rescue.
+            may_await = not tried_nodes or _without_store(state) == [name]
+            awaited = _nodes_to_await(finder, state, name, untried) if may_await else {}
+            if awaited and not tried_nodes and forecast and not forecast.get("may_wait"):
                 return {"changed": False, "postponed": True, "msg": f"{name} waits for {' or '.join(awaited)}."}
             if awaited and _wait_for_node(session, state, awaited):
                 continue
-            target = next((node for node in nodes if node not in tried_nodes), None)
-            if target is None:
+            if not untried:
                 _give_up(session, name, current.owner, update, failure)
+            target = untried[0]
             tried_nodes.append(target)
             try:
                 if target != current.owner:
                     events += _move(session, state, name, target, seconds_left(session.clock, started, timeout))
                 _restrict(session, current, target, update, directory, updated_nodes)
                 offline_before = left_offline(session, name)
-                change = bring_online_after_failure(
-                    session, name, seconds_left(session.clock, started, timeout), leave_offline=offline_before
-                )
+                # Only a store that may be running is worth the further reading which protects it.
+                store_may_run = target != current.owner or state.is_in_service(name)
+                bring_online = bring_online_after_failure if store_may_run else operations.bring_online
+                change = bring_online(session, name, seconds_left(session.clock, started, timeout), offline_before)
             except CommandFailed as error:
                 failure = error
                 events += error.typed_details.pop("events", [])
@@ -107,6 +111,11 @@ def restore_virtual_server(
     except HostError as error:
         error.typed_details["events"] = [*events, *error.typed_details.get("events", [])]
         raise
+
+
+def _without_store(state: ClusterState) -> list[str]:
+    """Return the virtual servers whose store does not run."""
+    return [name for name, group in state.groups.items() if group.virtual_server and not state.is_in_service(name)]
 
 
 def _nodes_to_await(finder: NodeFinder, state: ClusterState, name: str, nodes: Sequence[str]) -> dict[str, str]:
