@@ -22,3 +22,4 @@ bugfixes:
   - record - the advice for a failed virtual server names the updated node that it may need, even while that node is down.
   - record - after a failed upgrade, ``HALF UPDATED`` no longer says that the virtual server can run only on the updated node.
   - record - a server that is lost before the first wave is named as ``UNREACHABLE``.
+  - apply - if Setup leaves the group of Exchange 5.5 offline, the run starts the virus scanner before the group.

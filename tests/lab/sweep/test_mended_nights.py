@@ -35,6 +35,7 @@ NIGHTS = {
     "5.5 fails over to the old node": ("55-cluster/crash/n1/n1.verify_host", RERUN, 22),
     "5.5 fails over to the node that is next": ("55-cluster/crash/n1/n2.stop_services", RERUN, 16),
     "5.5 stays on its node while the other one crashes": ("55-cluster/crash/n2/n1.verify_host", DONE, 9),
+    "Setup of 5.5 leaves its group offline": ("55-cluster/store-lasting/n1/n1.install_update+299", RERUN, 37),
     "the only updated node of 5.5 dies": ("55-cluster/down/n1/n2.stop_services", RERUN, 38),
     "the only updated node of 2000 dies": ("2000-ap/down/n2/n2.move_group+217", RERUN, 275),
     "a server dies before the first wave": ("55-single/down/s1/s1.stage_package", RERUN, 30),

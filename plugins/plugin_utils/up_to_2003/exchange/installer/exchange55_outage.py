@@ -16,18 +16,22 @@ from typing import Any
 
 from ....exchange.installer.install import InstallOutcome, install
 from ....exchange.installer.virtual_server_troubles import explain_failures
+from ....exchange.maintenance import interfering_services
 from ....formats.cluster import ServerEvent
 from ....formats.host import CLUSTER_SERVICE
 from ....formats.states import ResourceState
 from ....formats.update import Update
 from ....hosts.computer import computer_name
-from ....hosts.errors import CommandFailed, ConnectionLost, HostError, Refused, Unreachable, WaitTimeout
+from ....hosts.errors import CommandFailed, ConnectionLost, HostError, Refused, Unreachable, Unreadable, WaitTimeout
 from ....hosts.session import Session
 from ....hosts.timeouts import at_least, remainder
 from ...cluster import operations
 from ...cluster.run_and_wait import STABLE_READINGS, TRANSIENT_ERRORS
 from ...cluster.state_reader import read_cluster
 from .cluster55 import find_exchange_group, move_back, read_when_ready, services_of
+
+_AGENT_SECONDS = 60.0
+"""The longest time for which mail waits for the start of each agent."""
 
 
 class Outage:
@@ -131,6 +135,7 @@ def install_during_outage(
         seconds_left = at_least(remainder(timeout, session.clock.now() - started), 600.0)
         if not _wait_until_online(session, outage, seconds_left) and result["success"]:
             _undo_failover(session, outage, seconds_left)
+            _start_agents(session)
             session.progress(f"Setup has left {outage.group} offline; bringing it online")
             with explain_failures(session, str(update["product"])):
                 operations.bring_online(session, outage.group, seconds_left)
@@ -155,6 +160,15 @@ def outage_to_watch(session: Session) -> Outage | None:
     owner = state.groups[group].owner
     other_groups = [name for name, other in state.groups.items() if name != group and other.owner == owner]
     return Outage(session, group, services_of(state, group), other_groups)
+
+
+def _start_agents(session: Session) -> None:
+    """Try to start the agents that a run has stopped. One that needs the store is left to the step start_services."""
+    if not session.caller.is_ours:
+        return
+    with suppress(CommandFailed, Unreadable):
+        if saved := interfering_services.read_state_file(session):
+            interfering_services.start_saved(session, saved, _AGENT_SECONDS)
 
 
 def _undo_failover(session: Session, outage: Outage, timeout: float) -> None:
