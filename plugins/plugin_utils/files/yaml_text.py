@@ -139,7 +139,7 @@ class LimitedLoader(yaml.SafeLoader):
         before = self._parts
         deepest = self._deepest
         if isinstance(event, yaml.AliasEvent):
-            parts, levels = self._measured.get(id(self.anchors.get(event.anchor)), (1, 0))
+            parts, levels = self._measured.get(id(self.anchors.get(event.anchor or "")), (1, 0))
         else:
             parts = 1 + len(getattr(event, "value", "")) // _CHARACTERS_PER_PART
             levels = 0

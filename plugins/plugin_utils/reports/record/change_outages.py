@@ -147,7 +147,7 @@ def has_lost_contact(run: ChangeRecord, host: str) -> bool:
     """Return whether a server could not be read at the end of a run."""
     if not run["standing"]:
         # A run that stops before its first wave reads no status.
-        return host in run.get("unreachable", ()) and any(step["host"] == host for step in run["steps"])
+        return host in run["unreachable"] and any(step["host"] == host for step in run["steps"])
     return bool(run["standing"].get("servers", {}).get(host, {}).get("problem"))
 
 
