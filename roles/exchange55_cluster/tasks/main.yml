@@ -162,5 +162,5 @@
   loop: "{{ exchange55_cluster_groups }}"
   when:
     - exchange_roll_todo.note_backup_due is defined # The node's last step
-    - exchange55_cluster_is_passive
+    - exchange55_cluster_is_passive and exchange_roll_turn.install
     - not exchange_roll_check_mode

@@ -24,4 +24,5 @@ exchange55_cluster_setup_has_succeeded: >-
 
 # For the rescue: the versions of the nodes, and the other node, for which it may wait
 exchange55_cluster_forecast: >-
-  {{ exchange_roll_turn.forecast | combine({'awaited': exchange_roll_turn.peers_up, 'may_wait': true}) }}
+  {{ exchange_roll_turn.forecast | default({})
+     | combine({'awaited': exchange_roll_turn.peers_up | default({}), 'may_wait': true}) }}
