@@ -87,8 +87,15 @@ get_python() { # sets $python to the version $1
   python=$prefix/bin/python3
 }
 
+# End the script if pip's output $1 reports a wrong hash, also where the caller could do without the download.
+refuse_wrong_hash() {
+  [[ $1 == *"DO NOT MATCH THE HASHES"* ]] || return 0
+  say "$1"
+  say "A download does not have the hash in the folder requirements, and was not installed. Check your package index or proxy."
+  exit 1
+}
+
 # Run pip for the environment $1. If the interpreter has neither pip nor ensurepip, run it from its wheel.
-# A wrong hash ends the script, also where the caller could do without the download.
 pip_in() {
   local python=$1/bin/python pip=(-m pip) said status=0
   shift
@@ -97,11 +104,8 @@ pip_in() {
     pip=(.cache/pip.whl/pip)
   fi
   said=$("$python" "${pip[@]}" -qq "$@" 2>&1) || status=$?
+  refuse_wrong_hash "$said"
   [ -z "$said" ] || say "$said"
-  if [[ $said == *"DO NOT MATCH THE HASHES"* ]]; then
-    say "A download does not have the hash in the folder requirements, and was not installed. Check your package index or proxy."
-    exit 1
-  fi
   return "$status"
 }
 
@@ -123,15 +127,17 @@ remove_programs_of_impacket() (
 )
 
 find_uv() { # sets $uv; empty: there is none
+  local said
   uv=$(command -v uv || true)
   [ -n "$uv" ] && "$uv" --version >/dev/null 2>&1 && return
   uv=.cache/uv/bin/uv
   "$uv" --version >/dev/null 2>&1 && return
   rm -rf .cache/uv
   # The interpreter's own pip saves an environment with a second pip. If it fails, the usual way reports why.
-  "$python" -m pip -qq install --no-compile --target .cache/uv --only-binary :all: --require-hashes \
-    -r requirements/uv.txt >/dev/null 2>&1 && "$uv" --version >/dev/null 2>&1 && return
+  said=$("$python" -m pip -qq install --no-compile --target .cache/uv --only-binary :all: --require-hashes \
+    -r requirements/uv.txt 2>&1) && "$uv" --version >/dev/null 2>&1 && return
   rm -rf .cache/uv
+  refuse_wrong_hash "$said"
   if plain_environment .cache/uv && pip_in .cache/uv install --only-binary :all: --require-hashes -r requirements/uv.txt; then
     "$uv" --version >/dev/null 2>&1 && return
   fi

@@ -24,7 +24,16 @@ _ANSIBLE_CONNECTIONS = {
     "psrp": (("remote_addr", "remote_user", "remote_password"), (PREFIX,)),
     "ssh": (("host", "remote_user", "password"), ()),
 }
-_PROTECTION = ("scheme", "auth", "message_encryption", "signing", "ntlm")
+_PROTECTION = (
+    "scheme",
+    "cert_validation",
+    "auth",
+    "send_cbt",
+    "kerberos_delegation",
+    "message_encryption",
+    "signing",
+    "ntlm",
+)
 """The fields of the endpoints of WinRM and RPC by which a site protects a logon."""
 _SSH_ARGUMENTS = ("ssh_args", "ssh_common_args", "ssh_extra_args")
 _JUMP = re.compile(r"(?i:Proxy(?:Jump|Command)[\s=]+(?!none\b)[^\s=])|(?:^|\s)-J")

@@ -142,7 +142,11 @@ def _format_value(value: Any) -> str:
         escaped = "".join(character if character.isprintable() else repr(character)[1:-1] for character in text)
         text = f"'{escaped}'"
     elif isinstance(value, Mapping | Sequence):
-        text = json.dumps(value, default=str, ensure_ascii=False)
+        try:
+            text = json.dumps(value, default=str, ensure_ascii=False)
+        except (TypeError, ValueError):
+            # JSON has no form for a key that is a date, or for a list that contains itself.
+            text = str(value)
     else:
         text = str(value)
     return text if len(text) <= _MAX_SHOWN_LENGTH else f"{text[:_MAX_SHOWN_LENGTH]} ..."
@@ -281,9 +285,14 @@ def _read_mapping(setting: Setting, place: str, value: Any, mistakes: list[Mista
     return converted or None
 
 
+def looks_like_collection(text: str) -> bool:
+    """Return whether a text begins like a list or mapping in JSON or YAML."""
+    return bool(re.match(r"\s*([\[{]|- |[\w-]+:\s)", text))
+
+
 def _parse_collection(text: str) -> Any:
     """Return the value of a text that is JSON or YAML, if it is a list or mapping, or else the text itself."""
-    if not re.match(r"\s*([\[{]|- |[\w-]+:\s)", text):
+    if not looks_like_collection(text):
         return text
     try:
         return yaml.load(text, LimitedLoader)

@@ -13,13 +13,14 @@ from collections.abc import Iterator
 from itertools import pairwise
 
 from .check import GivenVariable, setting_of
+from .values import looks_like_collection
 
 _COMMENT = re.compile(r"(?:^|\s)#.*")
 _KEY = re.compile(r"""(?:^[\s-]*+|[{,]\s*+)["']?(?P<name>\w++)["']?\s*+[:=](?=\s*+(?P<value>\{\}|[^,}]{0,200}))""")
 """A key at the start of a line, or in JSON. An INI file's key counts, too."""
 _BLANK = ("", "null", "~", "[]", "{}")
 _UNKNOWN = "?"
-"""Stands for a value on the following lines."""
+"""Stands for a value on the following lines, and for a list or mapping, which would be parsed as YAML later."""
 
 
 def settings_in_text(text: str) -> Iterator[GivenVariable]:
@@ -27,14 +28,15 @@ def settings_in_text(text: str) -> Iterator[GivenVariable]:
     without_comments = (_COMMENT.sub("", line) for line in text.split("\n"))
     lines = [line for line in without_comments if line.strip()]
     for line, next_line in pairwise([*lines, ""]):
+        continues = _continues(line, next_line)
         for key in _KEY.finditer(line):
             if not setting_of(key["name"]):
                 continue
             value = key["value"].strip().strip("\"'")
-            if not key["value"] and _continues(line, next_line):
+            if not key["value"] and continues:
                 yield GivenVariable(key["name"], _UNKNOWN)
             elif value.lower() not in _BLANK:
-                yield GivenVariable(key["name"], value)
+                yield GivenVariable(key["name"], _UNKNOWN if looks_like_collection(value) else value)
 
 
 def _continues(line: str, next_line: str) -> bool:

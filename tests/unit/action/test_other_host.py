@@ -67,6 +67,11 @@ LOGONS = {
     "both strict": (WINRM | STRICT, WINRM | STRICT, True),
     "another account": (WINRM, WINRM | {"ansible_user": "CONTOSO\\other"}, True),
     "only the play is strict": (WINRM | STRICT, WINRM, False),
+    "only the play checks the certificate": (
+        WINRM | STRICT,
+        WINRM | STRICT | {"ansible_winrm_server_cert_validation": "ignore"},
+        False,
+    ),
     "another channel": (WINRM, {}, False),
 }
 

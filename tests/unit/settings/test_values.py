@@ -182,3 +182,9 @@ def test_a_command_line_that_double_quotes_have_spoilt(written: str) -> None:
     assert found is None
     assert "single quotes" in mistake.remedy
     assert means("connector_command", "copy a b\n{folder}\\setup.exe") == "copy a b\n{folder}\\setup.exe"
+
+
+@pytest.mark.parametrize("typed", ["[[2026-01-01: x]]", "[&a [*a]]"])
+def test_a_value_that_json_cannot_show_is_one_mistake(typed: str) -> None:
+    (mistake,) = mistakes("keep_services", typed)
+    assert mistake.what.startswith(f"{PREFIX}keep_services")

@@ -27,7 +27,7 @@ KEY = "mailops_exchange_start_after"
         ("KEY:\n\n  # late\n  22:00", ["?"]),
         ("KEY:\n- 22:00", ["?"]),
         ("KEY: >-\n  22:00", [">-"]),
-        ("KEY: {{ start }}", ["{{ start"]),
+        *((f"KEY: {parsed}", ["?"]) for parsed in ("{{ start }}", "[&a [*a]]", "'[[2026-01-01: x]]'", "a: 1")),
         *((f"KEY: {blank}\nnext: 1", []) for blank in ("", "''", '""', "~", "Null", "[]", "{}", "# 22:00")),
         ("# KEY: 22:00", []),
         ("a: 1 # , KEY: 22:00", []),
