@@ -153,14 +153,20 @@
   when: exchange_roll_todo.note_backup_due is defined
 
 # While this node was updated, the group could not fail over. If it has failed, the rescue brings it online here.
-- name: Check that Exchange is still online, after the service pack of the passive node
-  mailops.exchange.cluster_info:
-    expect:
-      group: "{{ item }}"
-      state: online
-    settle: "{{ exchange_roll_group_timeout }}"
-  loop: "{{ exchange55_cluster_groups }}"
+- name: Check that Exchange has not failed, after the service pack of the passive node
   when:
     - exchange_roll_todo.note_backup_due is defined # The node's last step
     - exchange55_cluster_is_passive and exchange_roll_turn.install
     - not exchange_roll_check_mode
+  block:
+    - name: Read the state of the Exchange group
+      mailops.exchange.cluster_info:
+        settle: "{{ exchange_roll_group_timeout }}"
+      register: exchange55_cluster_read
+
+    # A resource that is merely offline may be so on purpose.
+    - name: Stop if the Exchange group has failed
+      ansible.builtin.fail:
+        msg: "{{ item }} has failed on {{ exchange55_cluster_read.cluster.groups[item].owner }}."
+      loop: "{{ exchange55_cluster_groups }}"
+      when: exchange55_cluster_read.cluster.groups[item].state | default('') == 'failed'

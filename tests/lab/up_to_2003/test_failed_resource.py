@@ -132,6 +132,47 @@ def test_the_rerun_on_exchange_55_names_the_failed_resource(tmp_path, service):
         assert lab.run().outcome == "done"
 
 
+def at_start_of_setup_on_n2(lab, do):
+    def observe(kind, facts):
+        if kind == "installer_started" and facts["host"].name == "n2":
+            lab.world.clock.after(1, do)
+
+    lab.world.observers.append(observe)
+
+
+def test_a_connector_of_exchange_55_that_is_taken_offline_during_the_passive_setup_stays_offline(tmp_path):
+    with calm_bench(tmp_path, cluster55("MSExchangeIMC"), imitated=True) as lab:
+        connector = next(each for each in evs1(lab).resources if each.service == "MSExchangeIMC")
+        at_start_of_setup_on_n2(lab, lambda: lab.world.clusters["mail"].offline_resource(connector.name))
+
+        lab.run()
+
+        assert lab.world.referee.report()["installations"] == {"n1": 1, "n2": 1}
+        assert not_online(lab) == {connector.name: "offline"}
+
+
+def test_after_two_service_packs_the_rescue_of_exchange_55_keeps_off_the_old_node(tmp_path):
+    updates = ["exchange55-sp3", "exchange55-sp4"]
+    estate = cluster55("MSExchangeIMC") | {"update": updates, "updates": updates}
+    estate["hosts"] = {name: host | {"service_pack": 2} for name, host in estate["hosts"].items()}
+    with calm_bench(tmp_path, estate, imitated=True) as lab:
+        cluster = lab.world.clusters["mail"]
+        store = next(each for each in evs1(lab).resources if each.service == "MSExchangeIS")
+
+        def break_store_when_n2_has_left(kind, facts):
+            if kind == "node" and facts["state"] == "down":
+                store.fails_on = {"N1"}
+                lab.world.clock.after(1, lambda: cluster.fail_resource(store.name))
+
+        lab.world.observers.append(break_store_when_n2_has_left)
+        run = lab.run()
+
+        assert run.outcome == "stopped"
+        assert lab.world.referee.report()["installations"] == {"n1": 2}
+        assert evs1(lab).owner == "N1"
+        assert not [call for call in run.calls if '"EVS1" /moveto' in call["call"]]
+
+
 def test_a_partly_online_group_of_exchange_55_has_users(tmp_path):
     mailbox = "probe@contoso.example"
     with site({**cluster55("MSExchangeMCA"), "mail_test": mailbox}, tmp_path) as here:

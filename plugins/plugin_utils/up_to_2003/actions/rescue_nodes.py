@@ -24,7 +24,7 @@ from ...hosts.session import Session
 from ...rolling.data_format import Step
 from ...updates.procedures import procedure_of
 from ...updates.usable_nodes import ClusterView, Obstacle, Version, VirtualServer, nodes_with, usable_nodes
-from ..cluster.model import ClusterState
+from ..cluster.model import ClusterState, Group
 from ..exchange.installer.virtual_server import ServerDirectory
 from .overtaken_plan import current_view
 
@@ -54,6 +54,20 @@ def nodes_to_try(
     # This cluster may start a second virtual server on a node after all, and a paused node may keep its own.
     taken = [node for node in nodes_with(Obstacle.NO_ROOM, cluster, variants[0]) if not is_elsewhere(node)]
     return taken or [node for node in nodes_with(Obstacle.NOT_UP, cluster, variants[0]) if node == server.owner]
+
+
+def _nodes_after_setup_in_place(cluster: ClusterView, name: str, group: Group, forecast: Forecast) -> list[str]:
+    """Return the nodes for the group of Exchange 5.5: the plan's active node, and those known to have its version.
+
+    Setup has started the store on that node, which has upgraded the databases [V, KB 328839, Q248138].
+    """
+    active = forecast["owners"][name]
+    suitable = {active}
+    if forecast.get("updating") != active:
+        suitable |= {node for node, version in cluster.versions.items() if version == cluster.versions[active]}
+    # A paused node may keep its own group.
+    nodes = [node for node in group.possible_owners if node in suitable and node in (*cluster.up, group.owner)]
+    return sorted(nodes, key=lambda node: node != group.owner)
 
 
 @contextmanager
@@ -100,6 +114,9 @@ class NodeFinder:
             reading = this_version if updating == this_node else None
             versions[updating] = self._version_after_update(updating, Version.of(forecast["nodes"][updating]), reading)
 
+        if self.forecast and not procedure_of(view.product).needs_empty_node:
+            return _nodes_after_setup_in_place(replace(view, versions=versions), name, group, forecast)
+
         planned = forecast["virtual_servers"].get(name)
         old = Version.of(planned) if planned else self._version_without_run(this_version)
         awaits_upgrade = self.update["upgrades_virtual_server"] and self.update["id"] in old.lacks
@@ -113,9 +130,7 @@ class NodeFinder:
             versions[fallback] = versions[fallback] or old
 
         self._was_on_updated_node |= versions.get(group.owner) == new
-        # Setup of Exchange 5.5 starts the store on its own node, which upgrades the databases [V, KB 328839, Q248138].
-        is_updated_in_place = not procedure_of(view.product).needs_empty_node and versions.get(fallback or "") == new
-        if self._has_newer_databases or is_updated_in_place or has_service_pack(self.update, entry):
+        if self._has_newer_databases or has_service_pack(self.update, entry):
             possible = [new]
         elif procedure_of(view.product).upgrades_databases and self._has_reached_updated_node(name):
             possible = [new, old]

@@ -28,9 +28,10 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.cluste
 
 SP2_OF_2003 = "exchange2003-sp2"
 SP3_OF_2000 = "exchange2000-sp3"
+SP3_OF_5_5 = "exchange55-sp3"
 SP4_OF_5_5 = "exchange55-sp4"
 HOTFIX = "exchange2003-kb931832"
-OLD_LEVELS = {SP2_OF_2003: 1, SP3_OF_2000: 2, SP4_OF_5_5: 3, HOTFIX: 2}
+OLD_LEVELS = {SP2_OF_2003: 1, SP3_OF_2000: 2, SP3_OF_5_5: 2, SP4_OF_5_5: 3, HOTFIX: 2}
 """Update -> the service pack of all nodes before it."""
 NODES = ["N1", "N2", "N3"]
 STORE = "Microsoft Exchange Information Store"
@@ -101,6 +102,17 @@ class Rescue:
 OLD = {"service_pack": 1, "lacks": [SP2_OF_2003]}
 NEW = {"service_pack": 2, "lacks": []}
 N3_IS_UPDATED = {"nodes": {"N1": OLD, "N2": OLD, "N3": NEW}}
+
+
+def exchange55(service_pack):
+    return {"service_pack": service_pack, "lacks": []}
+
+
+def active_turn(before=3):
+    return {"nodes": dict.fromkeys(NODES, exchange55(before)), "owners": {"EVS1": "N2"}}
+
+
+PASSIVE_TURN = {"nodes": {"N1": exchange55(4), "N2": exchange55(2), "N3": exchange55(2)}}
 RESCUES = {
     "not upgraded": (Rescue(in_directory=1), "N1 N3"),
     "upgraded": (Rescue(in_directory=2, owner="N1"), "N2"),
@@ -128,13 +140,18 @@ RESCUES = {
     "2000, never on the updated node": (Rescue(SP3_OF_2000, in_directory=2, owner="N1"), "N1 N3"),
     "2000, on the updated node": (Rescue(SP3_OF_2000, in_directory=2), "N2 N1 N3"),
     "2000, upgraded": (Rescue(SP3_OF_2000, in_directory=3, owner="N1"), "N2"),
-    "5.5, never on the updated node": (Rescue(SP4_OF_5_5, owner="N1"), "N1 N3"),
-    "5.5, on the updated node": (Rescue(SP4_OF_5_5), "N2 N1 N3"),
-    "5.5, failed over after Setup on its node": (Rescue(SP4_OF_5_5, owner="N1", fallback="N2"), "N2"),
-    "5.5, its node has not got the service pack": (
-        Rescue(SP4_OF_5_5, owner="N1", fallback="N2", is_updated=False),
-        "N1 N2 N3",
+    "5.5, failed on the active node": (Rescue(SP4_OF_5_5, plan=active_turn()), "N2"),
+    "5.5, failed over from the active node": (Rescue(SP4_OF_5_5, owner="N1", plan=active_turn()), "N2"),
+    "5.5, after two service packs": (Rescue(SP3_OF_5_5, plan=active_turn(before=2)), "N2"),
+    "5.5, an earlier run has saved another owner": (Rescue(SP4_OF_5_5, fallback="N1", plan=active_turn()), "N2"),
+    "5.5, from the old node while the active one is down": (
+        Rescue(SP4_OF_5_5, owner="N1", this_node="N1", is_updated=False, down="N2", plan=active_turn()),
+        "",
     ),
+    "5.5, the passive node has the service pack": (Rescue(SP4_OF_5_5, owner="N1", plan=PASSIVE_TURN), "N1 N2"),
+    "5.5, failed over to the updated passive node": (Rescue(SP4_OF_5_5, plan=PASSIVE_TURN), "N2 N1"),
+    "5.5, the passive node lacks it": (Rescue(SP4_OF_5_5, is_updated=False, plan=PASSIVE_TURN), "N1"),
+    "5.5, the passive node has only the first of two": (Rescue(SP3_OF_5_5, plan=PASSIVE_TURN), "N1"),
 }
 
 
@@ -146,6 +163,8 @@ def test_the_nodes_and_their_order(rescue, expected):
 UNREADABLE = {
     "not upgraded": (Rescue(in_directory=1), "N1 N3 N2"),
     "upgraded": (Rescue(in_directory=2), "N2"),
+    "5.5, the active node": (Rescue(SP4_OF_5_5, owner="N1", plan=active_turn()), "N2"),
+    "5.5, the passive node": (Rescue(SP4_OF_5_5, plan=PASSIVE_TURN), "N1"),
     "2000, whose databases it might upgrade": (Rescue(SP3_OF_2000, in_directory=2, owner="N1"), "N1 N3"),
 }
 
@@ -187,7 +206,7 @@ def test_databases_may_be_newer_after_a_move_of_this_run(was_issued, expected):
 
 @pytest.mark.parametrize(("source", "expected"), [("MSExchangeIS Private", "N2"), ("Backup", "N1 N3")])
 def test_event_1197_of_the_store_proves_newer_databases(source, expected):
-    rescue = Rescue(SP4_OF_5_5, owner="N1")
+    rescue = Rescue(SP3_OF_2000, in_directory=2, owner="N1")
     finder = rescue.finder()
     finder.session.events = lambda log, **options: [SimpleNamespace(source=source)]
     finder.read_failure(rescue.state(), "EVS1", since=0)
