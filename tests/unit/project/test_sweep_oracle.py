@@ -130,9 +130,9 @@ def test_an_open_fault_is_never_called_a_limit() -> None:
     assert [known for known in OPEN_FAULTS if known.cause in list(Limit)] == []
 
 
-def test_the_page_has_each_kind_of_limit() -> None:
+def test_the_page_has_each_kind_of_limit_and_each_open_fault() -> None:
     page = (ROOT / "docs/development/testing.md").read_text(encoding="utf-8")
-    assert [limit for limit in Limit if f"| {limit} |" not in page] == []
+    assert [known.cause for known in (*LIMITS, *OPEN_FAULTS) if f"| {known.cause} |" not in page] == []
 
 
 @pytest.mark.parametrize(
