@@ -1,7 +1,7 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""`make install` takes ansible.windows out of a wheel with a pinned hash. Here pip finds it in a folder."""
+"""The installation takes ansible.windows and uv out of wheels with pinned hashes. Here pip finds them in a folder."""
 
 from __future__ import annotations
 
@@ -34,22 +34,22 @@ class Node:
         (folder / "venv/bin/python").write_text(f'#!/bin/sh\nexec "{sys.executable}" "$@"\n')
         (folder / "venv/bin/python").chmod(0o755)
 
-    def publish(self, version: str, digest: str = "") -> Path:
+    def publish(self, version: str, digest: str = "", name: str = "ansible", pins: str = "collections") -> Path:
         """Write a wheel, and pin it."""
-        wheel, info = self.folder / f"wheels/ansible-{version}-py3-none-any.whl", f"ansible-{version}.dist-info"
+        wheel, info = self.folder / f"wheels/{name}-{version}-py3-none-any.whl", f"{name}-{version}.dist-info"
         with zipfile.ZipFile(wheel, "w") as file:
             file.writestr(f"{INSIDE}/{version}", "")
-            file.writestr(f"{info}/METADATA", f"Metadata-Version: 2.1\nName: ansible\nVersion: {version}\n")
+            file.writestr(f"{info}/METADATA", f"Metadata-Version: 2.1\nName: {name}\nVersion: {version}\n")
             file.writestr(f"{info}/WHEEL", "Wheel-Version: 1.0\nTag: py3-none-any\n")
-        pin = f"ansible=={version} --hash=sha256:{digest or sha256(wheel.read_bytes()).hexdigest()}\n"
-        (self.folder / "requirements/collections.txt").write_text(pin)
+        pin = f"{name}=={version} --hash=sha256:{digest or sha256(wheel.read_bytes()).hexdigest()}\n"
+        (self.folder / f"requirements/{pins}.txt").write_text(pin)
         return wheel
 
-    def install(self) -> tuple[int, str, list[str]]:
+    def install(self, what: str = "windows", **variables: str) -> tuple[int, str, list[str]]:
         """Return status and output of the script, and the versions that are installed afterwards."""
         done = subprocess.run(
-            [str(self.folder / "scripts/install.sh"), "windows", "venv"],
-            env={**os.environ, "PIP_NO_INDEX": "1", "PIP_FIND_LINKS": str(self.folder / "wheels")},
+            [str(self.folder / "scripts/install.sh"), what, "venv"],
+            env={**os.environ, "PIP_NO_INDEX": "1", "PIP_FIND_LINKS": str(self.folder / "wheels"), **variables},
             capture_output=True,
             text=True,
             timeout=120,
@@ -67,6 +67,22 @@ def test_a_wrong_hash_stops_it(tmp_path: Path) -> None:
     assert installed == []
     assert digest in said
     assert "could not be downloaded" not in said
+
+
+def test_a_wrong_hash_of_uv_stops_it_although_pip_could_do_its_work(tmp_path: Path) -> None:
+    node = Node(tmp_path)
+    digest = sha256(node.publish("1.0", "0" * 64, name="uv", pins="uv").read_bytes()).hexdigest()
+    (tmp_path / "venv/made-for").write_text(f"{tmp_path}\n{sys.executable}\n")
+    # A uv on the PATH would be used instead.
+    programs = tmp_path / "programs"
+    programs.mkdir()
+    for program in ("bash", "dirname", "sed", "rm"):
+        (programs / program).symlink_to(shutil.which(program))
+    status, said, _installed = node.install("legacy", PATH=str(programs))
+    assert status == 1
+    assert digest in said
+    assert not (tmp_path / ".cache/uv").exists()
+    assert "using pip" not in said
 
 
 def test_it_follows_the_pinned_version_if_that_can_be_downloaded(tmp_path: Path) -> None:
