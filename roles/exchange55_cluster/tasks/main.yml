@@ -167,6 +167,8 @@
     # A resource that is merely offline may be so on purpose.
     - name: Stop if the Exchange group has failed
       ansible.builtin.fail:
-        msg: "{{ item }} has failed on {{ exchange55_cluster_read.cluster.groups[item].owner }}."
+        msg: >-
+          {{ item }} has failed on {{ exchange55_cluster_read.cluster.groups[item].owner }}. Check the Application and System
+          logs of that node.
       loop: "{{ exchange55_cluster_groups }}"
       when: exchange55_cluster_read.cluster.groups[item].state | default('') == 'failed'
