@@ -1,4 +1,6 @@
 ---
+minor_changes:
+  - lab - a server up to Windows Server 2003 refuses NTLMv2 over SMB if its ``clock_skew`` is beyond what Windows tolerates.
 bugfixes:
   - rpc - a request for a restart has the form that Windows expects, which would have refused the earlier one with error 87.
   - rpc - a long folder is listed as other clients do it, because Windows 2000 can otherwise leave out names.

@@ -20,6 +20,8 @@ from .observed_servers import EstatePart, hours
 MEGABYTE = 2**20
 #: Beginnings of the names of databases, and their kind in the estate.
 _DATABASE_KINDS = {"priv": "mailbox", "pub": "public", "dir": "directory"}
+_MOST_SKEW = {"nt4": 1800, "2000": 1800, "server2003": 36 * 3600}
+"""Seconds beyond which NTLMv2 fails. The real server was then read with NTLMv1, which a rehearsal does not use."""
 TOLERATED_SKEW = 5.0
 """Deviation in seconds up to which a clock counts as right, because requesting the time takes time, too."""
 RESTARTS = {
@@ -38,7 +40,8 @@ def machine(facts: PreflightFacts) -> EstatePart:
     """Return the parts that any computer has in the estate, from the facts for the preflight checks."""
     model: EstatePart = {}
     if abs(drift := facts["drift"] or 0) > TOLERATED_SKEW:
-        model["clock_skew"] = round(drift)
+        most = _MOST_SKEW.get(facts["system"] or "", abs(drift))
+        model["clock_skew"] = round(max(-most, min(drift, most)))
     if facts.get("rights") == "none":
         model["admin_rights"] = False
     volumes = (facts.get("drives") or {}).items()

@@ -11,6 +11,7 @@ from __future__ import annotations
 import re
 from typing import Any
 
+import pytest
 import yaml
 
 from ansible_collections.mailops.exchange.lab.estate.rules import REACHING, REACHING_TOO
@@ -155,6 +156,20 @@ def test_an_unstoppable_service_is_unstoppable_on_the_model_too() -> None:
         "SmcService": {"state": "running", "refuses": "protected"},
         "SNMP": "running",
     }, "and Defender is on the model by itself"
+
+
+@pytest.mark.parametrize(
+    ("system", "drift", "skew"),
+    [
+        ("nt4", 3600.4, 1800),
+        ("2000", -3600, -1800),
+        ("2000", 900.4, 900),
+        ("server2003", 3600, 3600),
+        (None, -9e5, -9e5),
+    ],
+)
+def test_a_wrong_clock_does_not_keep_the_rehearsal_from_logging_on(system, drift, skew) -> None:
+    assert machines.machine({"system": system, "drift": drift, "processes": []})["clock_skew"] == skew
 
 
 def test_old_files_hide_no_restart_that_is_needed() -> None:
