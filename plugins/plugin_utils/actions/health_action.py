@@ -62,10 +62,16 @@ class HealthAction(FrontEndAction):
         return None
 
     def _has_only_windows_updates(self) -> bool:
-        """Return whether the run's plan has updates, but none of Exchange. A task outside of a run has no plan."""
+        """Return whether the run's plan has updates for the host, but none of Exchange. A lone task has no plan."""
         control_node = self._task_variables.get("hostvars", {}).get("localhost") or {}
-        entries = (control_node.get(_PLAN) or {}).get("entries")
-        return bool(entries) and not any(kind_of(entry).is_for_exchange for entry in entries or ())
+        plan = control_node.get(_PLAN) or {}
+        entries = plan.get("entries") or ()
+        # On a host with which it has begun, an earlier run may have installed any of them.
+        if entries and self._host_name not in plan["begun"]:
+            installations = (step for step in plan["steps"] if step["step"] == "install_update")
+            own = {step["object"] for step in installations if step["host"] == self._host_name}
+            entries = [entry for entry in entries if entry["id"] in own] or entries
+        return bool(entries) and not any(kind_of(entry).is_for_exchange for entry in entries)
 
     def _listed_stores(self, computer: str) -> ListedStores:
         """Return the stores that the run has read from the directory. A task outside of a run knows none."""

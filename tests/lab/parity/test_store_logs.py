@@ -85,10 +85,11 @@ def test_a_log_that_is_enlarged_after_a_turn_has_still_lost_its_entries(tmp_path
         assert tasks_for_full_log(stage.run()) == ["ex1"]
 
 
-def test_an_update_of_windows_without_a_restart_needs_no_log(tmp_path: Path) -> None:
+@pytest.mark.parametrize("beside", [[], ["exchange2003-sp2"]], ids=["alone", "beside one that the server has"])
+def test_an_update_of_windows_without_a_restart_needs_no_log(tmp_path: Path, beside: list[str]) -> None:
     package: dict[str, Any] = {"file": "fix.exe", "product": "windows", "hotfix": "KB900001", "os": ["server2003"]}
     with Stage(Topology("2003", "single"), tmp_path) as stage:
-        server = {"os_service_pack": 0, **FULL}
+        server = {"os_service_pack": 0, "service_pack": 2, **FULL}
         stage.build(server, names=("ex1",), imitated=False, update="windows-fix", packages={"windows-fix": package})
         catalogue = yaml.safe_load((tmp_path / "catalogue.yml").read_text(encoding="utf-8"))
         catalogue["windows-fix"] |= {
@@ -102,7 +103,7 @@ def test_an_update_of_windows_without_a_restart_needs_no_log(tmp_path: Path) -> 
             "exit_codes": {0: {"meaning": "success", "success": True}},
         }
         (tmp_path / "catalogue.yml").write_text(yaml.safe_dump(catalogue), encoding="utf-8")
-        run = stage.run()
+        run = stage.run(extra={"mailops_exchange_update": ["windows-fix", *beside]})
 
         assert run.outcome == "done"
         assert stage.installations == ["ex1"]
