@@ -55,6 +55,24 @@ def test_a_hook_that_was_killed_runs_again_with_those_after_it(tmp_path: Path, p
     assert report["installations"] == {"ex1": 1}
 
 
+def test_a_hook_and_a_catalogue_in_the_working_folder_are_used(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    working_folder = tmp_path / "site"
+    write(working_folder / "group_vars", "all.yml", {"ntp": "dc1"})
+    write(working_folder, "ours.yml", {"exchange2003-sp2": {"title": "Our service pack"}})
+    hooks(working_folder, "before_run")
+    monkeypatch.chdir(working_folder)
+    relative = {
+        "mailops_exchange_hooks": {"before_run": "hook.yml"},
+        "mailops_exchange_catalogue": [str(tmp_path / "catalogue.yml"), "ours.yml"],
+    }
+    server = complete({**topologies.ESTATES["2003 server"], "speed": 0, "weather": "calm"})
+    with bench(server, tmp_path, extra=topologies.extra("2003 server") | relative) as lab:
+        run = lab.run()
+    assert run.outcome == "done", run.record["problems"]
+    assert printed(run) == ["before_run"]
+    assert "Our service pack" in [entry["title"] for entry in run.plan["entries"]]
+
+
 def test_a_failed_hook_after_an_installation_runs_again_in_maintenance_mode(tmp_path: Path) -> None:
     with bench(estate("ex1"), tmp_path, extra=hooks(tmp_path, "after_installation", "always")) as lab:
         failed = lab.run(extra={"failing": "after_installation"})

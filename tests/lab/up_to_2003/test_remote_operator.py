@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import json
 from pathlib import Path
 from typing import Any
 
@@ -54,6 +55,18 @@ def test_pcanywhere_is_restored_if_the_site_keeps_it_only_after_an_interruption(
         assert pcanywhere_of(lab.world.hosts["s1"]) == ("stopped", "disabled")
         pass_time(lab, 30)
         assert lab.run(extra=KEEP).outcome == "done"
+        assert pcanywhere_of(lab.world.hosts["s1"]) == ("running", "auto")
+
+
+def test_a_half_done_plan_that_stops_pcanywhere_stays_approved(tmp_path: Path) -> None:
+    with with_pcanywhere(tmp_path) as lab:
+        plan = lab.run("plan").plan
+        kill_during_setup(lab)
+        assert pcanywhere_of(lab.world.hosts["s1"]) == ("stopped", "disabled")
+        pass_time(lab, 30)
+        (tmp_path / "plan.json").write_text(json.dumps(plan), encoding="utf-8")
+        run = lab.run(extra={"approved_plan": plan["digest"]})
+        assert run.outcome == "done", run.record["problems"]
         assert pcanywhere_of(lab.world.hosts["s1"]) == ("running", "auto")
 
 

@@ -28,6 +28,7 @@ from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     failing,
     intercepted,
     later,
+    losing,
     responds_late,
     set_service,
     starts_late,
@@ -244,6 +245,16 @@ def test_a_vote_that_returns_late_is_waited_for() -> None:
 
         assert result["failed"] is False
         assert cluster.state(lab.world.hosts["ex3"]) == "up"
+
+
+def test_a_restart_whose_answer_is_lost_is_requested_once(server: LabSession) -> None:
+    boot_time = server.boot_time()
+    with losing("shutdown -r", 1, arrives=True) as sent:
+        result = host_restart(server)
+
+    assert result["failed"] is False
+    assert server.boot_time() != boot_time
+    assert len(sent) == 1
 
 
 def test_a_failed_shutdown_fails_the_task(server: LabSession) -> None:

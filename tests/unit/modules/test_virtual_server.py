@@ -159,6 +159,18 @@ def test_without_its_upgrade_it_goes_online_on_the_fallback_node(node: LabSessio
     assert not virtual_server(node, task, state="verified", update="exchange2003-kb912442")["failed"]
 
 
+def test_a_task_of_the_user_does_not_wait_for_a_dead_fallback_node(node: LabSession, task: dict[str, Any]) -> None:
+    with node.world.clock.lock:
+        node.world.hosts["n2"].crash(comes_back=False)
+    node.clock.sleep(60)
+    started = node.clock.now()
+
+    result = virtual_server(node, task, state="serving", fallback_node="N2")
+
+    assert result["failed"]
+    assert node.clock.now() - started < 300
+
+
 def test_after_its_upgrade_it_goes_online_and_is_verified(node: LabSession, task: dict[str, Any]) -> None:
     virtual_server(node, task, command=TOOL)
     virtual_server(node, task, state="serving", fallback_node="N2")

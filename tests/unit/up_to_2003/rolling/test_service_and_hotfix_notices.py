@@ -51,6 +51,11 @@ def test_a_site_that_keeps_pcanywhere_still_stops_the_other_products_of_its_make
     assert notices_with(plan, "pcAnywhere") == []
 
 
+@pytest.mark.parametrize("listed", [[], ["awhost32"]], ids=["by default", "listed by the site"])
+def test_all_products_of_symantec_are_stopped(listed: list[str]) -> None:
+    assert set(services_to_stop(SERVICES, extra=listed)) == set(SERVICES)
+
+
 def test_pcanywhere_is_not_called_an_antivirus_program() -> None:
     assert "remote control" in services_to_stop(SERVICES)["awhost32"]["why"]
 
