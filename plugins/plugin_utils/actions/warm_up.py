@@ -13,8 +13,6 @@ from contextlib import suppress
 from functools import cache
 from importlib import import_module
 
-from cryptography.hazmat.primitives.ciphers import Cipher, algorithms, modes
-
 from ansible.plugins.loader import connection_loader, filter_loader, lookup_loader, shell_loader, test_loader
 
 from ..exchange.catalogue import load as catalogue
@@ -69,7 +67,10 @@ def _load_common_parts() -> None:
     for encoding in ("ascii", "cp437", "utf-16-le"):
         codecs.lookup(encoding)
     # The first cipher of a process builds a table of all ciphers, and each NTLM logon needs one.
-    Cipher(algorithms.AES(bytes(16)), modes.CBC(bytes(16))).encryptor()
+    with suppress(ImportError):  # The sanity test `import` hides this library.
+        from cryptography.hazmat.primitives.ciphers import Cipher, algorithms, modes
+
+        Cipher(algorithms.AES(bytes(16)), modes.CBC(bytes(16))).encryptor()
     catalogue.load()
     # For a loop without items, ansible-core 2.21 reads the stack. The first reading resolves the paths of all modules.
     inspect.stack()
