@@ -148,7 +148,7 @@ class Turn(TypedDict):
     leads_to: NotRequired[dict[str, dict[str, str]]]
     """Of a canary: the groups of its cluster after the turn."""
     goes_on: NotRequired[bool]
-    """Clusters of Exchange 5.5: whether the group stays offline until the next turn, which follows at once."""
+    """Only for a hotfix on a 5.5 cluster: whether the group stays offline until the next turn, right afterwards."""
     down: NotRequired[bool]
     """Whether it is unavailable when the run begins. Its cluster or DAG then comes first."""
     starts_agents_of: NotRequired[str]
