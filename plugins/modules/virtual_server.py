@@ -36,7 +36,7 @@ options:
       - V(verified) changes nothing. It checks that the virtual server is online and, if the update upgrades virtual
         servers, waits until O(directory) shows its new version.
       - After a service pack, the Exchange 5.5 group comes online on its current node. After a hotfix, it is first moved
-        back to O(fallback_node) while it is offline.
+        back to O(fallback_node) while it is offline. If its store does not start there, the other node is tried.
     type: str
     choices:
       - upgraded

@@ -63,7 +63,7 @@ def _matches(text: str, patterns: tuple[str, ...]) -> bool:
 
 _CRASHES = ("crash/*", "slow/*", "down/*")
 _LOSSES_OF_CONTACT = (*_CRASHES, "net*", "kill/-")
-_CLUSTERS = ("2003-sp", "2003-operator", "2003-hotfix", "2003-2+1", "2000-a?", "55-cluster")
+_CLUSTERS = ("2003-sp", "2003-operator", "2003-hotfix", "2003-2+1", "2000-a?", "55-cluster", "55-hotfix")
 _STANDALONE = ("*-single", "2003-pool")
 _LOST_MAIL = (Clause.LONG_OUTAGE, Clause.ENDS_OFFLINE)
 _NODE_LEAVES = ("n?.move_group*", "n?.stop_services*", "n?.stop_cluster_service*")
@@ -164,7 +164,7 @@ OPEN_FAULTS = (
         ("n3.stop_*", "n3.install_update+*"),
         50,
     ),
-    Known(_LATE_RESCUE, (Clause.LONG_OUTAGE,), ("2003-2+1",), _CRASHES, (*_NODE_IS_OUT, "n2.limit_owners"), 13),
+    Known(_LATE_RESCUE, (Clause.LONG_OUTAGE,), ("2003-2+1",), _CRASHES, _NODE_IS_OUT, 13),
     Known(
         "on three nodes, a rerun reads all servers while a virtual server is offline",
         (Clause.LONG_OUTAGE,),

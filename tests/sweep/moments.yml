@@ -85,6 +85,13 @@
   n2.stop_services n2.stop_cluster_service n2.install_update+274 n2.install_update n2.start_cluster_service+18
   n2.start_cluster_service n2.verify_host n2.start_services n2.note_backup_due
 
+55-hotfix: >-
+  n1.stage_package+31 n1.stage_package n2.stage_package+31 n2.stage_package n1.note_owners n2.note_owners
+  n1.stop_services n1.take_offline+93 n1.take_offline n1.install_update+280 n1.install_update n1.verify_host+32
+  n1.verify_host n1.start_services n2.stop_services n2.move_group+41 n2.move_group n2.install_update+250
+  n2.install_update n2.verify_host+32 n2.verify_host n2.move_group~2+11 n2.move_group~2 n2.bring_online+36
+  n2.bring_online n2.verify_virtual_server n2.start_services n1.remove_note n2.remove_note
+
 2003-single: >-
   s1.stage_package s1.stop_services+12 s1.stop_services s1.install_update+248 s1.install_update s1.restart_host
   s1.start_services+11 s1.start_services s1.verify_host s1.note_backup_due+33 s1.note_backup_due

@@ -35,6 +35,7 @@ _SP_2003 = Update("exchange2003-sp2", {"hotfixes": ["KB831464"]})
 _HOTFIX_2003 = Update("exchange2003-kb912442", {"hotfixes": ["KB831464"], "service_pack": 2})
 _SP_2000 = Update("exchange2000-sp3", WINDOWS_2000)
 _SP_55 = Update("exchange55-sp4", NT4)
+_HOTFIX_55 = Update("exchange55-kb894689", {**NT4, "service_pack": 4})
 _SECURITY_UPDATE = Update("exchange-2026-10-su", {"product": "se"})
 
 
@@ -81,6 +82,7 @@ TOPOLOGIES = {
     "2000-ap": _cluster(_SP_2000),
     "2000-aa": _cluster(_SP_2000, virtual_servers=2),
     "55-cluster": _cluster(_SP_55),
+    "55-hotfix": _cluster(_HOTFIX_55),
     "2003-single": _single(_SP_2003),
     "2000-single": _single(_SP_2000),
     "55-single": _single(_SP_55),

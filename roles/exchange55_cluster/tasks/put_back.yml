@@ -3,19 +3,56 @@
 # installer is still running, the group stays as it is, and the next run continues.
 # The option `step` only labels a task in the change record. exchange_roll_put_back holds the label's common fields.
 
-- name: Start the antivirus and backup agents again
-  ansible.builtin.include_role:
-    name: mailops.exchange.exchange_roll
-    tasks_from: put_back
-    rolespec_validate: false
-  vars:
-    exchange_roll_agents_may_fail: true # A failed agent must not keep mail offline. The last task retries.
+- name: Start the agents again, and check for an installer
+  block:
+    - name: Start the antivirus and backup agents again
+      ansible.builtin.include_role:
+        name: mailops.exchange.exchange_roll
+        tasks_from: put_back
+        rolespec_validate: false
+      vars:
+        exchange_roll_agents_may_fail: true # A failed agent must not keep mail offline. The last task retries.
 
-- name: Check whether an installer is still running on the node
-  mailops.exchange.update_install:
-    update: "{{ exchange55_cluster_update }}"
-    state: observed
-  register: exchange55_cluster_own
+    - name: Check whether an installer is still running on the node
+      mailops.exchange.update_install:
+        update: "{{ exchange55_cluster_update }}"
+        state: observed
+      register: exchange55_cluster_own
+
+  # This node is unreachable, or cannot run commands. During a hotfix, that must not keep the group offline.
+  rescue:
+    - name: Bring the Exchange group online on the other node, unless an installer may be using its disks here (hotfix)
+      when:
+        - exchange_roll_turn.goes_on is defined # The plan installs a hotfix.
+        - exchange_roll_cluster_peers | length > 0
+      delegate_to: "{{ exchange_roll_cluster_peers | first | default(inventory_hostname) }}"
+      ignore_errors: true # The next task reports the first failure.
+      block:
+        - name: Read on the other node who owns the Exchange group
+          mailops.exchange.cluster_info:
+          register: exchange55_cluster_read
+
+        - name: Bring the Exchange group online on the other node
+          mailops.exchange.virtual_server:
+            state: serving
+            group: "{{ item }}"
+            update: "{{ exchange55_cluster_update }}"
+            # Its virus scanner is running, whereas that of this node may be stopped.
+            fallback_node: "{{ exchange55_cluster_read.cluster.nodes | reject('eq', exchange_roll_turn.node) | first }}"
+            directory: {}
+            timeout: "{{ exchange_roll_group_timeout }}"
+            step: "{{ exchange_roll_put_back | combine({'step': 'bring_online', 'object': item}) }}"
+          loop: "{{ exchange55_cluster_groups }}"
+          when:
+            - exchange55_cluster_read is succeeded
+            - item in exchange55_cluster_read.cluster.groups # The other node is in the cluster.
+            - >-
+              exchange55_cluster_read.cluster.groups[item].owner != exchange_roll_turn.node
+              or exchange55_cluster_is_between_installers
+
+    - name: Report what could not be restored
+      ansible.builtin.fail:
+        msg: "{{ exchange_roll_failure }}"
 
 - name: Report that an installer is still running
   ansible.builtin.debug:

@@ -22,6 +22,12 @@ exchange55_cluster_setup_has_succeeded: >-
      and exchange_roll_installed.call is undefined
      and exchange_roll_installed is not failed }}
 
+# No run has started an installer on this node, or the last one has succeeded. Custom tasks do not tell.
+exchange55_cluster_is_between_installers: >-
+  {{ 'install_update' not in exchange_roll_step_tasks
+     and (exchange55_cluster_setup_has_succeeded
+          or not (exchange_roll_under_way or exchange_roll_installed | default({}))) }}
+
 # For the rescue: the versions of the nodes, and the other node, for which it may wait
 exchange55_cluster_forecast: >-
   {{ exchange_roll_turn.forecast | default({})

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from itertools import takewhile
 from pathlib import Path
 
 import pytest
@@ -23,6 +24,7 @@ NIGHTS = {
     "a front-end is lost for a minute": ("2003-pool/net1/fe2/fe2.note_backup_due+33", DONE, 40),
     "a front-end crashes after Setup": ("2003-pool/crash/fe2/fe2.install_update", DONE, 40),
     "a slow restart before bring_online": ("2003-sp/slow/n2/n2.limit_owners", DONE, 17),
+    "a slow restart, and a failover to a taken node": ("2003-2+1/slow/n2/n2.limit_owners", RERUN, 21),
     "both nodes are lost for seven minutes": ("2003-sp/net7/-/n2.take_offline", DONE, 14),
     "the updated node dies before the move": ("2003-sp/down/n2/n2.take_offline", RERUN, 15),
     "the updated node dies in the upgrade": ("2003-sp/down/n2/n2.upgrade_virtual_server+57", RERUN, 16),
@@ -37,10 +39,18 @@ NIGHTS = {
     "5.5 stays on its node while the other one crashes": ("55-cluster/crash/n2/n1.verify_host", DONE, 9),
     "Setup of 5.5 leaves its group offline": ("55-cluster/store-lasting/n1/n1.install_update+299", RERUN, 37),
     "the only updated node of 5.5 dies": ("55-cluster/down/n1/n2.stop_services", RERUN, 38),
+    "the other node dies before a hotfix": ("55-hotfix/down/n2/n1.take_offline", RERUN, 35),
+    "the next node dies between two hotfixes": ("55-hotfix/down/n2/n1.install_update", RERUN, 42),
+    "the owner cannot run commands before its hotfix": ("55-hotfix/disk/n1/n1.take_offline+93", RERUN, 46),
+    "the store is broken on the first owner": ("55-hotfix/store-lasting/n1/n1.take_offline", RERUN, 42),
     "the only updated node of 2000 dies": ("2000-ap/down/n2/n2.move_group+217", RERUN, 275),
     "a server dies before the first wave": ("55-single/down/s1/s1.stage_package", RERUN, 30),
 }
 """The night, the outcomes of its runs, and the most minutes without mail."""
+
+
+def first_run_of(seen) -> list[str]:
+    return list(takewhile(lambda event: not event.endswith("CURE"), seen["story"]))
 
 
 @pytest.mark.parametrize(("night", "outcomes", "most_minutes"), NIGHTS.values(), ids=NIGHTS)
@@ -57,6 +67,20 @@ def test_ansibles_executor_lets_a_task_ask_another_node(tmp_path: Path) -> None:
 
     assert findings == []
     assert seen["lost_minutes"]["EVS1"] <= 15
+
+
+def test_ansibles_executor_brings_a_group_online_from_the_other_node_during_a_hotfix(tmp_path: Path) -> None:
+    seen, findings = play_night("55-hotfix/net20/n1/n1.verify_host+32", tmp_path, imitated=False)
+
+    assert findings == []
+    assert seen["runs"][0]["offline"] == {}
+
+
+def test_the_disks_stay_on_a_node_that_is_out_of_reach_before_its_hotfix_has_ended(tmp_path: Path) -> None:
+    seen, _findings = play_night("55-hotfix/net20/n1/n1.take_offline", tmp_path)
+
+    assert not any("goes to" in event for event in first_run_of(seen))
+    assert [run["outcome"] for run in seen["runs"]] == RERUN
 
 
 @pytest.mark.parametrize("night", ["2003-2+1/move/n1/n1.move_home+11", "2003-sp/store-lasting/n1/n1.move_home"])
@@ -84,8 +108,7 @@ def test_the_rescue_does_not_wait_another_two_hours_for_a_dead_dag_member(tmp_pa
 def test_setup_does_not_follow_a_restart_that_has_started_exchange_55_again(tmp_path: Path) -> None:
     seen, _findings = play_night("55-single/crash/s1/s1.stop_exchange", tmp_path)
 
-    first_run = seen["story"][: next(index for index, event in enumerate(seen["story"]) if event.endswith("CURE"))]
-    assert not any("installer_started" in event for event in first_run)
+    assert not any("installer_started" in event for event in first_run_of(seen))
     assert [run["outcome"] for run in seen["runs"]] == RERUN
 
 

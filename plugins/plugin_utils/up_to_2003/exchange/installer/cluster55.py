@@ -258,7 +258,8 @@ def restore_group(session: Session, group: str, update: Update, first_owner: str
 
     After a service pack the group comes online on its current node, and is never moved. After a hotfix it is first
     moved to ``first_owner``, still offline. If that fails, it comes online on its current node: the store has not
-    started since the hotfix, so it has not upgraded the databases yet, as some hotfixes make it do [V, Q244976].
+    started since the hotfix, so it has not upgraded the databases yet, as some hotfixes make it do [V, Q244976]. If
+    the store does not start on ``first_owner``, the other node is tried.
     """
     started = session.clock.now()
     state = read_cluster(session, settle=timeout, restoring=True)
@@ -275,8 +276,16 @@ def restore_group(session: Session, group: str, update: Update, first_owner: str
     original_node = state.find_node(first_owner) if is_hotfix and first_owner else None
     try:
         if original_node is not None and original_node != current.owner:
-            events += move_back(session, name, original_node, seconds_left(session.clock, started, timeout))
-        change = bring_online_after_failure(session, name, seconds_left(session.clock, started, timeout))
+            events += move_offline(session, name, original_node, seconds_left(session.clock, started, timeout))
+        try:
+            change = bring_online_after_failure(session, name, seconds_left(session.clock, started, timeout))
+        except CommandFailed as error:
+            other_node = _node_to_try_next(session, name, original_node) if original_node else None
+            if other_node is None:
+                raise
+            events += error.typed_details.pop("events", [])
+            events += move_offline(session, name, other_node, seconds_left(session.clock, started, timeout))
+            change = bring_online_after_failure(session, name, seconds_left(session.clock, started, timeout))
     except HostError as error:
         error.typed_details["events"] = [*events, *error.typed_details.get("events", [])]
         raise
@@ -284,13 +293,24 @@ def restore_group(session: Session, group: str, update: Update, first_owner: str
     return _online_result(name, before, after, [*events, *change["events"]], changed=True)
 
 
-def move_back(session: Session, name: str, original_node: str, timeout: float) -> list[ServerEvent]:
-    """Move the offline group back to its original node. A failure is reported, but raises no error."""
+def _node_to_try_next(session: Session, name: str, tried_node: str) -> str | None:
+    """Return the other node if it is up, and the group is still on the tried one without a running store."""
+    state = read_cluster(session, restoring=True)
+    group = state.groups[name]
+    if group.owner != tried_node or state.is_in_service(name):
+        return None
+    return next(
+        (node for node in group.possible_owners if node != tried_node and state.nodes[node].state == "up"), None
+    )
+
+
+def move_offline(session: Session, name: str, node: str, timeout: float) -> list[ServerEvent]:
+    """Move the group offline to a node. A failure is reported, but raises no error."""
     events: list[ServerEvent] = []
     try:
         events += operations.take_offline(session, name, timeout=timeout)["events"]
-        session.progress(f"moving {name} back to its original owner {original_node}")
-        events += operations.move_group(session, name, original_node, timeout)["events"]
+        session.progress(f"moving {name} to {node}")
+        events += operations.move_group(session, name, node, timeout)["events"]
     except (CommandFailed, Refused) as error:
         events += error.typed_details.get("events", [])
         session.progress(f"{name} stays where it is: {error.message}")

@@ -28,7 +28,7 @@ from ....hosts.timeouts import at_least, remainder
 from ...cluster import operations
 from ...cluster.run_and_wait import STABLE_READINGS, TRANSIENT_ERRORS
 from ...cluster.state_reader import read_cluster
-from .cluster55 import find_exchange_group, move_back, read_when_ready, services_of
+from .cluster55 import find_exchange_group, move_offline, read_when_ready, services_of
 
 _AGENT_SECONDS = 60.0
 """The longest time for which mail waits for the start of each agent."""
@@ -176,7 +176,7 @@ def _undo_failover(session: Session, outage: Outage, timeout: float) -> None:
     this_node = computer_name(session)
     if read_when_ready(session).groups[outage.group].owner.casefold() == this_node.casefold():
         return
-    move_back(session, outage.group, this_node, timeout)
+    move_offline(session, outage.group, this_node, timeout)
     for group in outage.other_groups:
         # If it stays, the step that stops the other node's Cluster service says so. Mail must not wait for that.
         with suppress(CommandFailed, Refused):
