@@ -1,7 +1,7 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Ends a step whose node has died while a virtual server is offline for its upgrade, and can still go back.
+"""Ends a step whose node has died while a virtual server is offline for an update, and can still go back.
 
 Silence alone proves nothing, because the control node may have lost its network. So another node has to show the silent
 one as down. In all other cases the step keeps its own timeout.
@@ -32,14 +32,21 @@ class WayBack(NamedTuple):
 
     group: str
     silent_node: str
-    back: str
+    back: str | None
+    """None during a hotfix of Exchange 5.5, whose group can run on the other node at any time."""
 
 
 def find_way_back(plan: Plan, host: str, step: Step) -> WayBack | None:
     """Return the way back if the step leads to the upgrade of a virtual server, or is that. ``host`` sends it.
 
-    Only Exchange 2003 has that step. Other moves keep mail online, or upgrade what they move.
+    Only Exchange 2003 has that step. Other moves keep mail online, or upgrade what they move. During a hotfix of
+    Exchange 5.5, each task has a way back.
     """
+    own_turn = plan["turns"].get(host)
+    if own_turn and "goes_on" in own_turn:
+        group = next(iter(plan["first_owners"][str(own_turn["cluster"])]))
+        return WayBack(group, own_turn["node"] or host, None)
+
     turn = plan["turns"].get(step["host"])
     if turn is None:
         return None
@@ -55,8 +62,9 @@ def find_way_back(plan: Plan, host: str, step: Step) -> WayBack | None:
 def is_lost(cluster: ClusterFacts, way: WayBack, *, has_begun: bool) -> bool:
     """Return whether a reading of another node shows that the step should end. ``has_begun``: it has sent a command."""
     states = {name: node["state"] for name, node in cluster["nodes"].items()}
-    is_offline = has_begun or way.group not in running_servers(cluster)
-    return is_offline and states.get(way.silent_node) == "down" and states.get(way.back) == "up"
+    is_offline = way.group not in running_servers(cluster)
+    can_go_back = ((has_begun or is_offline) and states.get(way.back) == "up") if way.back else is_offline
+    return can_go_back and states.get(way.silent_node) == "down"
 
 
 @dataclass

@@ -9,7 +9,12 @@ from contextlib import nullcontext
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.lost_node import LostNodeWatch, find_way_back
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.lost_node import (
+    LostNodeWatch,
+    WayBack,
+    find_way_back,
+    is_lost,
+)
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.preparations import MailStaysOffline
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import (
@@ -18,6 +23,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors impo
     Unreachable,
     WaitTimeout,
 )
+from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.data_format import no_step
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.cluster import operations
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.installer import virtual_server
 from ansible_collections.mailops.exchange.tests.support.estates.exchange2003 import setup_account
@@ -48,6 +54,23 @@ LIMITED = {
 @pytest.mark.parametrize(("plan", "expected"), LIMITED.values(), ids=LIMITED)
 def test_which_steps_are_limited(plan, expected):
     assert [step["step"] for step in plan["steps"] if find_way_back(plan, "n2", step)] == expected
+
+
+@pytest.mark.parametrize(
+    ("node_state", "group_state", "expected"),
+    [("down", "partially_online", True), ("down", "online", False), ("up", "partially_online", False)],
+)
+def test_any_task_of_a_hotfix_of_5_5_is_limited_while_the_group_is_offline(node_state, group_state, expected):
+    turn = {"node": "N2", "cluster": "mail", "goes_on": False, "virtual_servers": []}
+    way = find_way_back({"turns": {"n2": turn}, "first_owners": {"mail": {"EVS1": "N1"}}}, "n2", no_step())
+    cluster = {
+        "nodes": {"N1": {"state": "up"}, "N2": {"state": node_state}},
+        "groups": {"EVS1": {"virtual_server": True, "state": group_state, "owner": "N1", "resources": []}},
+        "resources": {},
+    }
+
+    assert way == WayBack("EVS1", "N2", None)
+    assert is_lost(cluster, way, has_begun=True) is expected
 
 
 def watched(open_session=None, *, is_offline=True):

@@ -11,6 +11,7 @@ from typing import Any
 from ...exchange.installer.virtual_server_troubles import read_resource_failures
 from ...formats.cluster_resources import failed_resources, needed_for_mail, resources_of, stores_of
 from ...formats.forecast import Forecast
+from ...hosts.computer import computer_name
 from ...hosts.errors import Refused
 from ...hosts.session import Session
 from ...rolling.data_format import Step, read_step
@@ -41,6 +42,22 @@ def plan_check(session: Session, options: Mapping[str, Any]) -> Callable[[Cluste
             objection = find_taken_target(state, step)
         if objection:
             raise Refused(objection, remedy=_REMEDY)
+
+    return check
+
+
+def place_check(session: Session, options: Mapping[str, Any]) -> Callable[[ClusterState], None] | None:
+    """Return the check before a run brings a group online that its plan has on another node, or None."""
+    step = read_step(options["step"], "step")
+    if not session.caller.is_ours or step.get("node_host", session.host) == session.host:
+        return None
+
+    def check(state: ClusterState) -> None:
+        name = state.find_group(options["group"]) or ""
+        owner = state.groups[name].owner
+        # The rescue starts the virus scanner of this node first, which the plan does only later.
+        if not state.is_in_service(name) and owner == state.find_node(computer_name(session)):
+            raise Refused(f"{name} has failed over to {owner}, whose virus scanner may be stopped", remedy=_REMEDY)
 
     return check
 

@@ -264,7 +264,13 @@ def _running_or_meant_to_run(state: ClusterState, resources: Sequence[str]) -> l
     return [name for name in resources if name in meant_to_run or state.resources[name].state not in _DOWN_STATES]
 
 
-def bring_online(session: Session, group: str, timeout: float, leave_offline: Sequence[str] = ()) -> Change:
+def bring_online(
+    session: Session,
+    group: str,
+    timeout: float,
+    leave_offline: Sequence[str] = (),
+    check: Callable[[ClusterState], None] | None = None,
+) -> Change:
     """Bring a group online, and wait until all of its resources are online, except those in ``leave_offline``.
 
     ``leave_offline``: resources that were offline before the update and stay so. Raises ``CommandFailed`` with the name
@@ -274,6 +280,8 @@ def bring_online(session: Session, group: str, timeout: float, leave_offline: Se
     """
     started = session.clock.now()
     state, name, _initial = read_settled_group(session, group, timeout, despite_unknown=True)
+    if check:
+        check(state)
     to_leave_offline = {resource.lower() for resource in leave_offline}
     wanted = [
         resource for resource in reversed(_dependents_first(state, name)) if resource.lower() not in to_leave_offline
