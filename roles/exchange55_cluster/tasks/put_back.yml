@@ -28,6 +28,11 @@
       delegate_to: "{{ exchange_roll_cluster_peers | first | default(inventory_hostname) }}"
       ignore_errors: true # The next task reports the first failure.
       block:
+        - name: Start the agents that an interrupted run has left stopped on the other node
+          mailops.exchange.interfering_services:
+            state: restored
+          when: exchange_roll_turn.starts_agents_of is defined
+
         - name: Read on the other node who owns the Exchange group
           mailops.exchange.cluster_info:
           register: exchange55_cluster_read
@@ -37,7 +42,7 @@
             state: serving
             group: "{{ item }}"
             update: "{{ exchange55_cluster_update }}"
-            # Its virus scanner is running, whereas that of this node may be stopped.
+            # The other node, because the virus scanner of this one may be stopped.
             fallback_node: "{{ exchange55_cluster_read.cluster.nodes | reject('eq', exchange_roll_turn.node) | first }}"
             directory: {}
             timeout: "{{ exchange_roll_group_timeout }}"
@@ -49,6 +54,12 @@
             - >-
               exchange55_cluster_read.cluster.groups[item].owner != exchange_roll_turn.node
               or exchange55_cluster_is_between_installers
+
+    - name: Retry the agents that could not start without the Information Store
+      ansible.builtin.include_role: &exchange55_cluster_retry_agents
+        name: mailops.exchange.exchange_roll
+        tasks_from: put_back_agents
+        rolespec_validate: false
 
     - name: Report what could not be restored
       ansible.builtin.fail:
@@ -94,12 +105,13 @@
       delegate_to: "{{ exchange_roll_cluster_peers | first | default(inventory_hostname) }}"
       when: exchange55_cluster_joined is failed
 
+    - name: Retry the agents that could not start without the Information Store
+      ansible.builtin.include_role: *exchange55_cluster_retry_agents
+      when: exchange55_cluster_joined is failed
+
     - name: Report what could not be restored
       ansible.builtin.fail:
         msg: "{{ exchange_roll_failure }}"
 
 - name: Retry the agents that could not start without the Information Store
-  ansible.builtin.include_role:
-    name: mailops.exchange.exchange_roll
-    tasks_from: put_back_agents
-    rolespec_validate: false
+  ansible.builtin.include_role: *exchange55_cluster_retry_agents

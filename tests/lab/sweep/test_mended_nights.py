@@ -44,6 +44,7 @@ NIGHTS = {
     "the owner cannot run commands before its hotfix": ("55-hotfix/disk/n1/n1.take_offline+93", RERUN, 46),
     "the owner dies during its hotfix": ("55-hotfix/down/n1/n1.install_update+280", ["stopped", *RERUN], 43),
     "the group fails over before it is online": ("55-hotfix/crash/n1/n2.move_group~2", RERUN, 31),
+    "the other node is lost for a minute before bring_online": ("55-hotfix/net1/n2/n2.move_group~2", DONE, 31),
     "the owner crashes between two hotfixes": ("55-hotfix/crash/n1/n1.install_update", DONE, 32),
     "the store is broken on the first owner": ("55-hotfix/store-lasting/n1/n1.take_offline", RERUN, 42),
     "the only updated node of 2000 dies": ("2000-ap/down/n2/n2.move_group+217", RERUN, 275),

@@ -422,6 +422,21 @@ def test_a_slow_move_back_of_exchange_55_is_waited_for(offline55: Cluster55) -> 
 
 
 @pytest.mark.release
+@pytest.mark.parametrize(("broken", "owner", "fails"), [(["N1"], "N2", False), (["N1", "N2"], "N1", True)])
+def test_exchange_55_tries_the_other_node_and_returns_if_that_is_no_better(
+    offline55: Cluster55, broken: list[str], owner: str, fails: bool
+) -> None:
+    (store,) = (each for each in offline55.group.cluster.resources.values() if each.service == "MSExchangeIS")
+    store.fails_on.update(broken)
+
+    result = bring_online55(offline55)
+
+    assert result["failed"] is fails
+    assert offline55.group.owner == owner
+    assert ("does not come online on N1" if fails else "is online on N2") in result["msg"]
+
+
+@pytest.mark.release
 def test_exchange_55_comes_online_where_it_is_if_the_move_back_fails(offline55: Cluster55) -> None:
     with failing("cluster /moveto"):
         result = bring_online55(offline55)

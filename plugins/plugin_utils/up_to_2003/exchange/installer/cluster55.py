@@ -33,7 +33,7 @@ from ....hosts.session import Session
 from ....hosts.timeouts import seconds_left
 from ....updates.kinds import kind_of
 from ...cluster import operations
-from ...cluster.model import ClusterState
+from ...cluster.model import Change, ClusterState
 from ...cluster.run_and_wait import TRANSIENT_ERRORS
 from ...cluster.state_reader import read_cluster, require_group
 from ...cluster.staying_online import staying_online
@@ -275,17 +275,16 @@ def restore_group(session: Session, group: str, update: Update, first_owner: str
     is_hotfix = kind_of(update).cluster55 != "in_place"
     original_node = state.find_node(first_owner) if is_hotfix and first_owner else None
     try:
-        if original_node is not None and original_node != current.owner:
+        # A run stops no store just to move it.
+        stays = original_node in (None, current.owner) or (session.caller.is_ours and state.is_in_service(name))
+        if original_node and not stays:
             events += move_offline(session, name, original_node, seconds_left(session.clock, started, timeout))
         try:
             change = bring_online_after_failure(session, name, seconds_left(session.clock, started, timeout))
         except CommandFailed as error:
-            other_node = _node_to_try_next(session, name, original_node) if original_node else None
-            if other_node is None:
+            if original_node is None:
                 raise
-            events += error.typed_details.pop("events", [])
-            events += move_offline(session, name, other_node, seconds_left(session.clock, started, timeout))
-            change = bring_online_after_failure(session, name, seconds_left(session.clock, started, timeout))
+            change = _try_other_node(session, name, original_node, error, seconds_left(session.clock, started, timeout))
     except HostError as error:
         error.typed_details["events"] = [*events, *error.typed_details.get("events", [])]
         raise
@@ -293,15 +292,28 @@ def restore_group(session: Session, group: str, update: Update, first_owner: str
     return _online_result(name, before, after, [*events, *change["events"]], changed=True)
 
 
-def _node_to_try_next(session: Session, name: str, tried_node: str) -> str | None:
-    """Return the other node if it is up, and the group is still on the tried one without a running store."""
+def _try_other_node(session: Session, name: str, tried_node: str, failure: CommandFailed, timeout: float) -> Change:
+    """Bring the group online on the other node. If it cannot run there either, move it back, and raise ``failure``.
+
+    Only the tried node may have the hotfix that the databases need.
+    """
+    started = session.clock.now()
     state = read_cluster(session, restoring=True)
     group = state.groups[name]
-    if group.owner != tried_node or state.is_in_service(name):
-        return None
-    return next(
-        (node for node in group.possible_owners if node != tried_node and state.nodes[node].state == "up"), None
-    )
+    others = [node for node in group.possible_owners if node != tried_node and state.nodes[node].state == "up"]
+    if group.owner != tried_node or state.is_in_service(name) or not others:
+        raise failure
+
+    events = failure.typed_details.setdefault("events", [])
+    events += move_offline(session, name, others[0], timeout)
+    try:
+        change = bring_online_after_failure(session, name, seconds_left(session.clock, started, timeout))
+    except CommandFailed as error:
+        events += error.typed_details.get("events", [])
+        if not read_cluster(session, restoring=True).is_in_service(name):
+            events += move_offline(session, name, tried_node, seconds_left(session.clock, started, timeout))
+        raise failure from error
+    return {**change, "events": [*events, *change["events"]]}
 
 
 def move_offline(session: Session, name: str, node: str, timeout: float) -> list[ServerEvent]:
