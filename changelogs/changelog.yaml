@@ -1746,26 +1746,28 @@ releases:
           returns that share as ``witness_share``.
         - virtual_server - ``state=serving`` tries each node that may run the virtual
           server once, also without ``fallback_node``.
-      release_summary: 'A run notices what its plan did not foresee: a virtual server
-        that has failed or moved, a store that has failed since its update,
-
-        and a restriction that Ansible has not passed on. If a part of the downtime
-        is unknown, the change record shows the measured part.
-
-
-        This release has no breaking changes. It finishes an update that 1.11.0 has
-        begun, and approved plans stay approved unless they
-
-        gain a step for a service that was overlooked. Some runs that would have harmed
-        users, or have reported a false result, now stop:
-
-        the entries below list them. ``docs/upgrading.md`` says what to do after the
-        upgrade.
-
-
-        It has not yet updated a real Windows or Exchange server.
-
-        '
+      release_summary: "A run notices what its plan did not foresee: a virtual server\
+        \ that has failed or moved, a store that has failed since its update,\nand\
+        \ a restriction that Ansible has not passed on. If a part of the downtime\
+        \ is unknown, the change record shows the measured part.\n\nThis release has\
+        \ no breaking changes. It finishes an update that 1.11.0 has begun, and approved\
+        \ plans stay approved unless they\ngain a step for a service that was overlooked.\
+        \ Some runs that would have harmed users, or have reported a false result,\
+        \ now stop:\nthe entries below list them.\n\n**After the upgrade:**\n\n* If\
+        \ custom tasks take a cluster's store offline for a backup: Move them into\
+        \ the hook ``after_run``. An offline store resource now\n  fails the last\
+        \ check.\n* If you have settings next to a playbook or AWX project, with the\
+        \ inventory elsewhere: Run it with ``--check``, and follow the\n  warning.\
+        \ A lost restriction now refuses the run, even a rerun. See ``docs/reference/own-playbooks.md``.\n\
+        * If ``mailops_exchange_interfering_services`` or ``mailops_exchange_keep_services``\
+        \ has a display name: That service is now stopped\n  or kept. A plan that\
+        \ gains a step needs a new approval.\n* If you update in stages with ``--limit``,\
+        \ on Exchange 5.5 or on several clusters: A server that has failed a check\
+        \ now blocks the\n  others, even if ``--limit`` excludes it. See the ways\
+        \ past it in ``docs/reference/health-checks.md``.\n* If you use ``mailops_exchange_upgrade_method:\
+        \ command``: Run ``doctor``. An unfit setup account now stops a first run\
+        \ before any\n  change.\n\nIt has not yet updated a real Windows or Exchange\
+        \ server.\n"
       security_fixes:
         - AWX - the manual told you to add answer files to Git. If you have pushed
           one that holds a password, change that password.
@@ -1780,3 +1782,193 @@ releases:
       - untimed.yml
       - usable-nodes.yml
     release_date: '2027-01-03'
+  1.13.0:
+    changes:
+      bugfixes:
+        - A hotfix that registers with an ending, as in ``KB926666-v2``, counts as
+          installed.
+        - A list or mapping that is given as a text, and has a part that YAML cannot
+          convert, such as an impossible date, is named as a mistake in that setting,
+          and no longer ends the run with an error of Python.
+        - A maintenance window, a dry run or another restriction next to an importing
+          playbook now refuses the run also if its file is no valid YAML.
+        - apply - a run that is stopped by SIGTERM with ansible-core 2.18, or by a
+          closed terminal, no longer leaves a worker behind that goes on changing
+          its server.
+        - apply - a run upgrades no virtual server on a node that another one has
+          left in this run because its store failed.
+        - apply - a server that goes silent while an operator is awaited is reported
+          as lost, and the advice no longer asks for an operator.
+        - apply - a server up to Exchange 2003 that is lost before its virus scanner
+          has started stops the run, and gets no mail without the scanner.
+        - apply - a store in a recovery storage group that cannot mount no longer
+          stops the run after a server's update.
+        - apply - a store of Exchange 2000 or 2003 that cannot mount after its update
+          stops the run also without a recent event 1221, unless the log shows that
+          failure from before (to go on, set ``mailops_exchange_databases_failure``
+          to ``continue``).
+        - apply - a store of Exchange 2000 or 2003 that dismounts itself after event
+          1159 or 1112 fails the check ``databases``.
+        - apply - a task that loses a server which the run has changed waits once
+          for ``mailops_exchange_reach_timeout``, and is repeated without starting
+          Setup, a restart or a custom command again.
+        - apply - a virtual server that had no mail before the run fails no stage
+          that leaves its cluster alone.
+        - apply - a virtual server whose SMTP or store has failed counts as without
+          mail, also while another of its resources is pending.
+        - apply - after a run that is done, a mail test that failed in an earlier
+          run is a follow-up task, and no alarm.
+        - apply - if Setup leaves the group of Exchange 5.5 offline, the run starts
+          the virus scanner before the group.
+        - apply - if a node of Exchange 2003 dies while a virtual server is offline
+          for its upgrade, the run brings mail back on the previous node after five
+          minutes.
+        - apply - if a node of Exchange 5.5 dies during a hotfix, the run brings the
+          group online on the other node after five minutes.
+        - apply - if a server that ``--limit`` excludes has an unfinished installation,
+          the advice is to finish it, and no longer ``net start``, which broke a running
+          Setup.
+        - apply - if only a node that is down can run a virtual server, the rescue
+          waits five minutes for that node.
+        - apply - if the group of Exchange 5.5 fails after the active node's service
+          pack, the run brings it online on an updated node.
+        - apply - if the group of Exchange 5.5 fails over just after a hotfix, the
+          run starts the virus scanner before the group.
+        - apply - the only member of a DAG is updated, and keeps the role of Primary
+          Active Manager.
+        - apply - the rescue does not wait another two hours to restart a server that
+          has been silent for over an hour.
+        - apply - the stores of Exchange 2000 and 2003 get a follow-up task, instead
+          of passing as healthy, if a full Application log lacks their events since
+          the update began.
+        - apply - the upgrade of a virtual server waits two minutes for a transaction
+          coordinator that is failing over.
+        - change record - a playbook without a plan no longer claims that an update
+          is complete, and says that it has not measured outages.
+        - change record - a server that is lost before the first wave is named as
+          ``UNREACHABLE``.
+        - change record - after a failed upgrade, ``HALF UPDATED`` no longer says
+          that the virtual server can run only on the updated node.
+        - change record - one reason for doubt about a server no longer hides another,
+          which could make an outage look shorter than it was.
+        - change record - the advice for a failed virtual server names the updated
+          node that it may need, even while that node is down.
+        - change record - the last lines name the node on which the last check has
+          found a virtual server, which ``record.json`` has in ``owners``.
+        - cluster_resource - the module reports it if the cluster refuses to take
+          a failed resource offline whose ``PersistentState`` is missing or ``0xffffffff``,
+          as on a real cluster.
+        - cluster_resource, cluster_group - a resource that is offline only because
+          of a failure or a failover is taken offline, too, so that the next move
+          does not start it on a node of another version.
+        - dress_rehearsal - the model has the services in ``mailops_exchange_interfering_services``,
+          and ``estate-without-names.yml`` hides their names.
+        - lab - a cluster group whose owner is down can be moved to another node.
+        - lab - the answer to a task with a module of ``ansible.windows`` says that
+          the server is simulated.
+        - preflight - a warning names a full Application log of Exchange 2000 or 2003
+          that discards new entries, and says how to enlarge it.
+        - ready, apply - a wrong placeholder, a line break or a character that the
+          server cannot write in one of your command lines, such as ``mailops_exchange_upgrade_command``,
+          is refused before any change if the plan runs that command.
+        - rpc - a long folder is listed as other clients do it, because Windows 2000
+          can otherwise leave out names.
+        - rpc - a request for a restart has the form that Windows expects, which would
+          have refused the earlier one with error 87.
+        - rpc - an alias as the address, and a logon that fails beside a very wrong
+          clock, are explained with their remedy.
+        - rpc - the members of Administrators are read even if there are 115 or more.
+        - virtual_server - after a hotfix of Exchange 5.5, ``state=serving`` tries
+          the other node if the store does not start on ``fallback_node``.
+        - winrm - a Kerberos ticket that is too large, and a service name that another
+          account holds, are reported with their remedies, and not as a wrong port
+          or password.
+      known_issues:
+        - On a cluster up to Exchange 2003, a failure of a node or store at some moments
+          keeps mail offline for up to 50 minutes longer than necessary, which the
+          run reports (``docs/development/testing.md`` lists these moments).
+      minor_changes:
+        - A run needs about a tenth less processor time on the control node, and ``make
+          rehearse`` sets up its environment faster.
+        - The example ``own-inventory`` shows the layout with ``inventories/prod``
+          and a ``site.yml``.
+        - The warning of lost settings also names the connection variables that are
+          next to an importing playbook and do not reach the run.
+        - '``make sweep`` plays each injected fault at each moment of an update, and
+          with ``FIRST``, ``ESTATES`` or ``ARGS`` it still tries random estates, as
+          ``make sweep-estates`` does.'
+        - change record - the page shows each planned outage beside the measured one,
+          and has plainer words in its head and tables.
+        - lab - a fault file can drop the network to one server or to all (``disconnect``),
+          slow down the restart after a ``crash`` (``minutes``), and fill drive C
+          (``disk_full``).
+        - lab - a server up to Windows Server 2003 refuses NTLMv2 over SMB if its
+          ``clock_skew`` is beyond what Windows tolerates.
+        - lab - an estate can age a server up to Exchange 2003 (``age``, ``event_logs``,
+          and a cluster's ``resources``), as the example ``aged`` does.
+        - manual - the troubleshooting pages explain each alarm and each heading of
+          a run's last lines.
+        - plan - a note says if the run stops pcAnywhere, and that ``mailops_exchange_keep_services``
+          keeps it running.
+        - plan - if a server already shows the number of your own hotfix, a note says
+          that a later release under that number is skipped.
+        - plan - the head of the page says if there is no uninstall.
+        - preflight - the hint on where to find all checks points to the page of the
+          change record, because ``-v`` also prints every task's result.
+        - ready, plan, apply - the plan warns of a custom task with a module of ``ansible.windows``
+          if the server's connection is one of this collection, over which that module
+          cannot run.
+        - rpc - a server with hundreds of Windows updates, or a cluster with many
+          resources, is read in far fewer round trips, which shortens the outage of
+          a virtual server.
+      release_summary: 'A run outlasts a server that is briefly lost, and brings mail
+        back sooner if a cluster node dies. Old servers with many Windows
+
+        updates, or with a full event log, are read faster and judged more carefully.
+        A run needs less processor time.
+
+
+        **This release closes a security hole of 1.12.0**: a template in the working
+        folder could run commands as the operator.
+
+
+        It has no breaking changes. It finishes an update that 1.12.0 has begun, and
+        approved plans stay approved. Some runs that would
+
+        have harmed users, or have reported a false result, now stop: the entries
+        below list them. ``docs/upgrading.md`` says what to do
+
+        after the upgrade.
+
+
+        It has not yet updated a real Windows or Exchange server.
+
+        '
+      security_fixes:
+        - A template in the ``group_vars`` or ``host_vars`` of the working folder
+          no longer runs commands as the operator, and no line of such a file is shown,
+          as both could happen in 1.12.0.
+        - The lab's ``serve --detach`` and ``replay`` no longer execute a ``lab.py``
+          in the working folder.
+    fragments:
+      - aged-estates.yml
+      - aged-servers-over-rpc.yml
+      - cheaper-runs.yml
+      - failed-smtp-beside-pending.yml
+      - hotfix-of-55.yml
+      - lab-mishaps.yml
+      - later-stages.yml
+      - lost-server-and-plan-notes.yml
+      - lost-settings.yml
+      - mishaps-in-clusters.yml
+      - pages.yml
+      - rehearsed-services.yml
+      - rpc-requests.yml
+      - site-commands.yml
+      - site-remedies.yml
+      - stopped-workers.yml
+      - store-logs.yml
+      - summary.yml
+      - text-that-is-no-yaml.yml
+      - troubleshooting-alarms.yml
+    release_date: '2027-01-04'

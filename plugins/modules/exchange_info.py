@@ -278,6 +278,7 @@ exchange:
       type: list
       elements: str
       returned: if there are any
+      version_added: 1.13.0
     earlier_hotfixes:
       description: Hotfixes for an earlier service pack, which do not apply to this one.
       type: list
