@@ -127,6 +127,7 @@ LIMITS = (
 
 _SLOW_RESCUE = "the rescue tries the node with the broken store first"
 _LATE_RESCUE = "on three nodes, a failed virtual server waits for the steps before its rescue"
+_HOTFIX_WAITS = "a hotfix of 5.5 waits for a node that is out of reach, has a full disk, or dies in the last move"
 OPEN_FAULTS = (
     Known(
         "the old node dies during the upgrade command, which is not repeated",
@@ -143,6 +144,23 @@ OPEN_FAULTS = (
         ("net20/n?",),
         ("n?.take_offline",),
         14,
+    ),
+    Known(
+        _HOTFIX_WAITS,
+        (Clause.LONG_OUTAGE,),
+        ("55-hotfix",),
+        ("net20/n?", "disk/n2"),
+        ("n?.install_update*", "n2.verify_host*", "n2.move_group~2*"),
+        20,
+    ),
+    Known(_HOTFIX_WAITS, (Clause.LONG_OUTAGE,), ("55-hotfix",), ("down/n2", "slow/n2"), ("n2.move_group~2+*",), 12),
+    Known(
+        "a hotfix of 5.5 leaves the group on an owner that cannot say whether its installer runs",
+        _LOST_MAIL,
+        ("55-hotfix",),
+        ("net20/n?", "disk/n?"),
+        ("n1.take_offline", "n2.move_group"),
+        33,
     ),
     Known(
         "the only updated node returns just after the rescue's five minutes",

@@ -39,6 +39,7 @@ NIGHTS = {
     "5.5 stays on its node while the other one crashes": ("55-cluster/crash/n2/n1.verify_host", DONE, 9),
     "Setup of 5.5 leaves its group offline": ("55-cluster/store-lasting/n1/n1.install_update+299", RERUN, 37),
     "the only updated node of 5.5 dies": ("55-cluster/down/n1/n2.stop_services", RERUN, 38),
+    "the group fails over before its hotfix": ("55-hotfix/crash/n1/n1.stage_package", RERUN, 28),
     "the other node dies before a hotfix": ("55-hotfix/down/n2/n1.take_offline", RERUN, 35),
     "the next node dies between two hotfixes": ("55-hotfix/down/n2/n1.install_update", RERUN, 42),
     "the owner cannot run commands before its hotfix": ("55-hotfix/disk/n1/n1.take_offline+93", RERUN, 46),

@@ -47,16 +47,22 @@ def plan_check(session: Session, options: Mapping[str, Any]) -> Callable[[Cluste
 
 
 def place_check(session: Session, options: Mapping[str, Any]) -> Callable[[ClusterState], None] | None:
-    """Return the check before a run brings a group online that its plan has on another node, or None."""
+    """Return the check that the group of Exchange 5.5 has not failed over since the plan, or None."""
     step = read_step(options["step"], "step")
-    if not session.caller.is_ours or step.get("node_host", session.host) == session.host:
+    if not session.caller.is_ours or "node_host" not in step:
         return None
 
     def check(state: ClusterState) -> None:
         name = state.find_group(options["group"]) or ""
         owner = state.groups[name].owner
+        is_here = owner == state.find_node(computer_name(session))
+        is_planned_here = step["node_host"] == session.host
+        if step["step"] == "take_offline" and is_planned_here and not is_here:
+            raise Refused(
+                f"{name} is not taken offline: it has gone to {owner} since the plan was made", remedy=_REMEDY
+            )
         # The rescue starts the virus scanner of this node first, which the plan does only later.
-        if not state.is_in_service(name) and owner == state.find_node(computer_name(session)):
+        if step["step"] == "bring_online" and is_here and not is_planned_here and not state.is_in_service(name):
             raise Refused(f"{name} has failed over to {owner}, whose virus scanner may be stopped", remedy=_REMEDY)
 
     return check
