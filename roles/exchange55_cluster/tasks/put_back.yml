@@ -26,7 +26,8 @@
         - exchange_roll_turn.goes_on is defined # The plan installs a hotfix.
         - exchange_roll_cluster_peers | length > 0
       delegate_to: "{{ exchange_roll_cluster_peers | first | default(inventory_hostname) }}"
-      ignore_errors: true # The next task reports the first failure.
+      # The last task of this rescue reports the first failure.
+      ignore_errors: true # noqa: ignore-errors
       block:
         - name: Start the agents that an interrupted run has left stopped on the other node
           mailops.exchange.interfering_services:
