@@ -158,6 +158,33 @@ def test_the_update_is_finished_under_its_old_approval(tmp_path: Path, released_
             assert {step["host"] for step in record["steps"] if step["step"] == "start_services"} == set(hosts)
 
 
+@pytest.mark.parametrize(
+    ("topology", "update", "node_has"),
+    [
+        ("2003 cluster", "exchange2003-sp2", {}),
+        ("2000 cluster", "exchange2000-sp3", {}),
+        ("5.5 cluster", "exchange55-sp4", {}),
+        ("5.5 cluster", "exchange55-kb894689", {"service_pack": 4}),
+    ],
+    ids=["2003", "2000", "5.5", "hotfix of 5.5"],
+)
+def test_a_cluster_over_rpc_is_finished(
+    tmp_path: Path, released_tree: Path, topology: str, update: str, node_has: dict[str, int]
+) -> None:
+    hosts = {name: host | node_has | {"channel": "rpc"} for name, host in ESTATES[topology]["hosts"].items()}
+    with Lab(complete({"speed": 0, **ESTATES[topology], "update": update, "hosts": hosts})) as lab:
+        node = ControlNode(lab, tmp_path)
+        found = lab.world.referee.report()["final"]
+        settings = ["-e", json.dumps(extra(topology))]
+        node.apply(released_tree, "--check", *settings)
+        settings += ["-e", json.dumps({"approved_plan": node.read("plan.json")["digest"]})]
+        kill_after(lab, "call", lambda: any(lab.world.hosts[name].installing for name in hosts))
+        assert node.apply(released_tree, *settings), node.output[-4000:]
+
+        node.finish(found, *settings)
+        assert lab.world.referee.report()["installations"] == {"n1": 1, "n2": 1}
+
+
 def test_a_repeated_service_pack_on_a_cluster_is_finished(tmp_path: Path, released_tree: Path) -> None:
     """A step of the operator's first Setup fails, and the last release is killed during his second one."""
     estate = {"speed": 0, **ESTATES["2003 cluster"], "packages": {"exchange2003-sp2": {"by_hand": True}}}
