@@ -55,6 +55,8 @@ class Site:
         }
         write(self.folder / "group_vars", "windows.yml", variables | more)
         command = ["make", "conformance", f"INVENTORY={self.folder}/hosts", f"OUT={self.folder}", f"ARGS={arguments}"]
+        # The tests may have been started in the background of a script, which ignores Ctrl-C.
+        command = ["env", "--default-signal=INT", *command]
         streams = {"stdin": subprocess.DEVNULL, "stdout": subprocess.PIPE, "stderr": subprocess.STDOUT}
         return subprocess.Popen(command, cwd=self.root, text=True, start_new_session=True, **streams)
 
