@@ -116,7 +116,8 @@ def test_tasks_without_a_result_are_due_on_a_server_that_has_its_update(tmp_path
         assert site.lab.run(extra=site.settings).killed
         site.lab.settle()
 
-        assert NOT_PASSED in last_lines(site, "apply --limit ex2")
+        # No run has seen the installer's end, so the advice is to finish the installation.
+        assert "ex1: earlier_health: its installation is unfinished" in last_lines(site, "apply --limit ex2")
         assert NOT_PASSED in last_lines(site, "verify --limit ex1 -e mailops_exchange_update=exchange2003-sp2")
         assert "The fax connector is down" in last_lines(site, "apply")
         assert site.installed == ["ex1"]
