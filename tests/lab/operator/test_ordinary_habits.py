@@ -9,16 +9,19 @@ import copy
 from pathlib import Path
 from typing import Any
 
+import pytest
 import yaml
 
 from ansible_collections.mailops.exchange.lab.rehearsal.inventory import CATALOGUE
 from ansible_collections.mailops.exchange.lab.windows.host import Host
+from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Unreadable
 from ansible_collections.mailops.exchange.tests.lab.operator.estates import ESTATES, SP2, Estate
 from ansible_collections.mailops.exchange.tests.lab.operator.table import CLOCK_IS_CORRECTED, FAILS
 from ansible_collections.mailops.exchange.tests.lab.operator.window import window
 from ansible_collections.mailops.exchange.tests.support.faults.administrator import after, unavailable
 from ansible_collections.mailops.exchange.tests.support.faults.unwatched_setup import at_first_setup, files_of_attempts
 from ansible_collections.mailops.exchange.tests.support.playbooks.user_tasks import Site, task
+from ansible_collections.mailops.exchange.tests.support.sessions.rpc_sessions import DirectRpcSession
 
 MARK = rf"C:\WINDOWS\mailops\{SP2}-failed.txt"
 NO_RESTART = {"minutes": 2}
@@ -106,6 +109,31 @@ def test_a_crash_before_setup_needs_no_second_one_without_events(tmp_path: Path)
         assert played.type("apply").run.outcome == "done"
         assert played.histories["ex1"].setups == 1
         assert 6008 in [event.id for event in host.events]
+
+
+def test_an_unreadable_system_log_is_reported_and_needs_no_second_setup(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    read_events = DirectRpcSession.events
+
+    def read_no_system_log(session: Any, log: str, **filters: Any) -> Any:
+        if log == "System":
+            raise Unreadable("the event log file is corrupted")
+        return read_events(session, log, **filters)
+
+    monkeypatch.setattr(DirectRpcSession, "events", read_no_system_log)
+    with window(tmp_path, ESTATES["2000"]) as played:
+        host = played.world.hosts["ex1"]
+        host.setup = {**host.setup, "events": False}
+        after(played.lab, "installer_ended", 0, lambda: host.shutdown(restart=False, cause="operator"))
+        assert played.type("apply").run.outcome == "stopped"
+        with played.world.clock.lock:
+            host.boot()
+        played.pass_minutes(30)
+
+        assert played.type("apply").run.outcome == "done"
+        assert played.histories["ex1"].setups == 1
+    assert "the System log cannot be searched for a crash" in " ".join(capsys.readouterr().out.split())
 
 
 def test_a_job_needs_no_event(tmp_path: Path) -> None:

@@ -11,7 +11,7 @@ After a crash, a new version needs that proof, too, because Setup may write it b
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable
+from collections.abc import Iterable
 
 from ...formats.host import Exchange
 from ...hosts.boot_times import boot_epoch, parse_stamp
@@ -67,9 +67,18 @@ def has_crashed_without_success(session: Session, installer: Installer, attempt:
     """Return whether Windows has crashed since the attempt last saw it, and no event shows a success of Setup."""
     start = parse_stamp(attempt.boot_stamp)
     since = start.at + (start.uptime or 0)
-    crashes = _search(
-        session, lambda: session.events("System", source="EventLog", ids=[_UNEXPECTED_SHUTDOWN], since=since)
-    )
+    try:
+        events = session.events("System", source="EventLog", ids=[_UNEXPECTED_SHUTDOWN], since=since)
+        crashes = own_events(session, events)
+    except CONNECTION_ERRORS:
+        raise
+    except HostError as error:
+        # Most restarts are orderly, so a broken log alone keeps no server out of service.
+        session.progress(
+            f"the System log cannot be searched for a crash: {error.message}. If the server has crashed during the "
+            f"installation of {installer.title}, install it again by hand"
+        )
+        return False
     return bool(crashes) and read_success_time(session, installer, attempt) is None
 
 
@@ -83,23 +92,18 @@ def read_success_time(session: Session, installer: Installer, attempt: Attempt) 
     if installer.kind.is_security_update:
         return windows_installer.installed_at(session, installer.update, since)
 
-    def read_successes() -> list[Event]:
-        if installer.kind.is_service_pack or installer.kind.is_cumulative_update:
-            return session.events("Application", source="MSExchangeSetup", ids=[_SETUP_SUCCEEDED], since=since)
-        return read_hotfix_events(session, [hotfix_number(installer.update)], since)
-
-    return max((event.time for event in _search(session, read_successes)), default=None)
-
-
-def _search(session: Session, read: Callable[[], list[Event]]) -> list[Event]:
-    """Return the server's own events of a reading, or none if its log cannot be searched."""
     try:
-        return own_events(session, read())
+        if installer.kind.is_service_pack or installer.kind.is_cumulative_update:
+            events = session.events("Application", source="MSExchangeSetup", ids=[_SETUP_SUCCEEDED], since=since)
+        else:
+            events = read_hotfix_events(session, [hotfix_number(installer.update)], since)
+        successes = own_events(session, events)
     except CONNECTION_ERRORS:
         raise
     except HostError as error:
         session.trace(f"the event log cannot be searched for the result: {error.message}")
-        return []
+        return None
+    return max((event.time for event in successes), default=None)
 
 
 def read_hotfix_events(session: Session, articles: Iterable[str], since: float) -> list[Event]:
