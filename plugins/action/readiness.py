@@ -82,10 +82,12 @@ class ActionModule(UpdateAction):
 
 
 def _mail_warnings(results: Mapping[str, Mapping[str, Any]]) -> list[str]:
-    """Return a follow-up task for each host that would refuse the test message. results: host -> that of mail_test."""
+    """Return a follow-up task for each host that may refuse the test message. results: host -> that of mail_test."""
     tasks = []
     for host, result in results.items():
         rows = read_as(list[MailTest], result.get("mail", []), "mail")
         if refusals := describe_closed(host, rows):
             tasks.append(f"{host}: {sentence(refusals, capital=True)} {CLOSED_REMEDY}")
+        elif result.get("failed"):
+            tasks.append(f"{host}: The port of the mail test could not be checked: {sentence(result.get('msg', ''))}")
     return tasks

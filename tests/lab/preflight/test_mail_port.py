@@ -92,8 +92,9 @@ def test_a_server_that_cannot_be_asked_is_still_ready(
     monkeypatch.setattr(mail_flow, "servers", fail)
     monkeypatch.setattr(mail_test, "servers", fail)
     with bench(estate(MODERN, mail_test=RECIPIENT), tmp_path) as lab:
-        doctor, _ready = reports(lab, capsys)
+        doctor, ready = reports(lab, capsys)
     assert "warning Mail test (ex1, ex2): this could not be checked: access is denied" in doctor
+    assert "- ex1, ex2: The port of the mail test could not be checked: access is denied" in ready
 
 
 def test_ready_does_not_ask_a_server_that_it_could_not_read(tmp_path: Path) -> None:
