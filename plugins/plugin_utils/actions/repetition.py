@@ -9,7 +9,7 @@ Every action reads the state before it acts, so nothing is done twice. The cause
    Wait: 30 seconds. How often: 12 times. Who: a ``repeatable`` action.
 2. WMI does not respond, because an installer has stopped it (``wmi_recovery.py``).
    Wait: until the installer has ended, within its timeout. How often: once, and without cause 1.
-   Who: every task, unless the run has already waited for that installer in vain. A read-only task does not wait.
+   Who: every task, unless a wait for that installer has already timed out. A read-only task does not wait.
 3. Windows restarts by itself after a restart by the run (``restarts.py``).
    Wait: two hours. While that keeps mail offline or a pool waiting, what is left of ``reach_timeout``, but at least
    five minutes. How often: 5 times for a host. Who: a ``repeatable`` action that is not read-only.
@@ -21,7 +21,8 @@ Every action reads the state before it acts, so nothing is done twice. The cause
    Who: a run's own task on a changed host, if it is ``repeatable`` or has changed nothing. Once a server has failed,
    only on servers in their update.
 
-A repetition for 3, 4 or 5 counts 1 and 2 anew. ``MailStaysOffline`` passes every wait, so that the rescue is not late.
+A repetition for 3, 4 or 5 resets the counts of 1 and 2. ``MailStaysOffline`` passes every wait, so that the rescue
+is not late.
 """
 
 from __future__ import annotations

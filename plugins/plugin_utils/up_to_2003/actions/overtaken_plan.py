@@ -21,8 +21,8 @@ from ...wording.failed_groups import describe_stranded, name_failures
 from ..cluster.model import ClusterState
 from ..cluster.operations import UNDECIDED_STATES, read_settled_group
 
-_FAILOVER_SECONDS = 4 * 3600.0
-"""For so long, the failure of a store counts as the cause of a failover. Two Setups may have run since."""
+_STORE_FAILURE_AGE = 4 * 3600.0
+"""Seconds for which the failure of a store counts as the cause of a failover. Two Setups may have run since."""
 _REMEDY = "The next run makes a new plan from where the virtual servers are then."
 
 
@@ -135,7 +135,7 @@ def _refuse_node_with_failed_store(session: Session, state: ClusterState, step: 
     # This task runs on the target, or on a node that has got a copy of its events. An earlier task may have run on a
     # node that was out of the cluster at the time of the failure.
     stores = stores_of(state.to_dict()["resources"])
-    if read_resource_failures(session, stores, session.clock.now() - _FAILOVER_SECONDS):
+    if read_resource_failures(session, stores, session.clock.now() - _STORE_FAILURE_AGE):
         raise Refused(
             f"{step['object']} is not upgraded on {target}: the Information Store has failed there in this run",
             remedy=f"Check the Application log of {target}, and fix the cause. The next run uses that node again.",
