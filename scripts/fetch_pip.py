@@ -11,6 +11,7 @@ from __future__ import annotations
 
 import configparser
 import hashlib
+import http.client
 import json
 import ssl
 import sys
@@ -25,6 +26,9 @@ JSON = "application/vnd.pypi.simple.v1+json"  # PEP 691
 
 def download(address: str, accept: str = "*/*") -> bytes:
     """Return the content at an address."""
+    if "@" in urllib.parse.urlsplit(address).netloc:
+        # urllib would take the user and the password for a part of the host's name.
+        raise PermissionError("only pip itself can log on to your index")
     context = ssl.create_default_context()
     if authority := pip_setting("cert"):
         context.load_verify_locations(Path(authority).expanduser())
@@ -66,7 +70,7 @@ def main(target: Path) -> None:
 
 try:
     main(Path(sys.argv[1]))
-except (OSError, ValueError, KeyError, configparser.Error) as error:
+except (OSError, ValueError, KeyError, configparser.Error, http.client.HTTPException) as error:
     # The text of other errors may have the index's address, with its password.
     reason = error if isinstance(error, OSError) else "the index or pip.conf has an unexpected form"
     sys.exit(f"pip is missing, and cannot be downloaded ({reason}). On Debian, install the package python3-venv.")

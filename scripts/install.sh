@@ -22,7 +22,7 @@ set_name=$1
 environment=${2:-}
 core=${3:-}
 # No packages of the user or of other environments, and no Python that uv has downloaded.
-unset PYTHONHOME PYTHONPATH VIRTUAL_ENV
+unset PYTHONHOME PYTHONPATH PYTHONSAFEPATH VIRTUAL_ENV
 # With a prefix, Python would ignore the byte code of its own library and of pip, and compile both again.
 unset PYTHONPYCACHEPREFIX
 export PYTHONNOUSERSITE=1 PIP_DISABLE_PIP_VERSION_CHECK=1 PIP_ROOT_USER_ACTION=ignore
@@ -181,6 +181,7 @@ by_uv() {
 
 by_pip() {
   [ -e "$environment/bin/python" ] || plain_environment "$environment"
+  add_pip
   pip_in "$environment" install ${core:+--upgrade} "${exact[@]}" -r "$list"
 }
 

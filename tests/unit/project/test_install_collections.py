@@ -131,6 +131,21 @@ def test_pip_installs_if_the_environment_names_the_source(tmp_path: Path, variab
     assert installer_of(tmp_path, **{variable: "https://packages.contoso.example"}) == "pip"
 
 
+@pytest.mark.parametrize("host", ["127.0.0.1", "127.0.0.1:9"])
+def test_the_download_of_pip_shows_no_password_of_the_index(tmp_path: Path, host: str) -> None:
+    done = subprocess.run(
+        [sys.executable, "-B", ROOT / "scripts/fetch_pip.py", tmp_path / "pip.whl"],
+        env={**os.environ, **NO_PIP_SETTINGS, "PIP_INDEX_URL": f"https://deploy:S3cret@{host}/simple"},
+        capture_output=True,
+        text=True,
+        timeout=120,
+        check=False,
+    )
+    assert done.returncode == 1
+    assert "only pip itself can log on to your index" in done.stderr
+    assert "S3cret" not in done.stderr
+
+
 def test_it_follows_the_pinned_version_if_that_can_be_downloaded(tmp_path: Path) -> None:
     node = Node(tmp_path)
     node.publish("1.0")
