@@ -11,6 +11,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from datetime import date
+from itertools import dropwhile
 from pathlib import Path
 from typing import Any
 
@@ -21,6 +22,8 @@ from ..files import limits
 from ..settings.spec import PREFIX
 from ..settings.written_keys import UNKNOWN
 
+_GROUP_KEYS = {"hosts", "children", "vars"}
+
 
 def dropped_settings(loader: Any, source: str) -> Iterator[tuple[str, Any]]:
     """Yield the name and value of each setting at the top of an inventory file, or directly below a group."""
@@ -28,7 +31,8 @@ def dropped_settings(loader: Any, source: str) -> Iterator[tuple[str, Any]]:
     for mapping in (inventory, *_groups(inventory)):
         for key, value in mapping.items():
             # With a mapping or without a value, such a key may be the name of a group.
-            if str(key).startswith(PREFIX) and not isinstance(value, Mapping) and as_text(value):
+            is_setting = str(key).startswith(PREFIX) and not isinstance(value, Mapping) and as_text(value)
+            if is_setting and not _is_used_anchor(inventory, mapping, key):
                 yield str(key), value
 
 
@@ -67,3 +71,16 @@ def _groups(inventory: Mapping[Any, Any]) -> Iterator[Mapping[Any, Any]]:
         yield group
         if isinstance(children := group.get("children"), Mapping):
             to_read += children.values()
+
+
+def _is_used_anchor(inventory: Mapping[Any, Any], block: Mapping[Any, Any], key: str) -> bool:
+    """Return whether a block is no group, and a later group or host has its very value, as an alias gives it."""
+    if _GROUP_KEYS & block.keys():
+        return False
+    for group in _groups(dict(dropwhile(lambda entry: entry[1] is not block, inventory.items()))):
+        hosts = group.get("hosts")
+        of_hosts = hosts.values() if isinstance(hosts, Mapping) else ()
+        for variables in (group.get("vars"), *of_hosts):
+            if isinstance(variables, Mapping) and variables.get(key) is block[key]:
+                return True
+    return False

@@ -267,6 +267,8 @@ NOT_DROPPED = {
     "below vars": (f"{GROUPS}    {BEGIN}: Saturday 22:00", {}),
     "same value in group_vars": (PASTED, {"files": {PROD: WINDOW}}),
     "same template": (f"{GROUPS}    {DRY}: &dry '{{{{ dry | default(false) }}}}'\n{DRY}: *dry", {}),
+    "block for a group": (f"block: &dry\n  {DRY}: true\n{GROUPS}web:\n  vars: {{<<: *dry, a: 1}}", {}),
+    "block for a host": (f"block: &late\n  {BEGIN}: Sunday 22:00\n{GROUPS}web:\n  hosts: {{www: *late}}", {}),
     "comment": (f"{GROUPS}# {DRY}: true", {}),
     "inside a text": (f"{GROUPS}    note: |\n      {DRY}: true", {}),
     "groups": (f"{GROUPS}{DRY}:\n  hosts: {{ex1: }}\nmailops_exchange_hosts:", {}),
@@ -289,6 +291,20 @@ NOT_DROPPED = {
 @pytest.mark.parametrize(("content", "options"), NOT_DROPPED.values(), ids=NOT_DROPPED)
 def test_an_ordinary_inventory_drops_nothing(find, content, options):
     assert find_in_inventory(find, content, **options) == []
+
+
+@pytest.mark.parametrize(
+    "content",
+    [
+        f"block: &dry\n  {DRY}: true\n{GROUPS}",
+        f"{GROUPS}web:\n  vars: {{{DRY}: true}}\n{DRY}: true",
+        json.dumps({"all": {"hosts": dict.fromkeys(("dc1", "ex1", "ex2"))}, "web": {"vars": {DRY: True}}, DRY: True}),
+    ],
+    ids=["unused block", "typed again", "JSON"],
+)
+def test_a_restriction_that_no_alias_uses_is_dropped(find, content):
+    (loss,) = find_in_inventory(find, content)
+    assert loss.refuses()
 
 
 def test_only_the_yaml_inventories_of_a_folder_are_searched(find, tmp_path):
