@@ -44,7 +44,11 @@ class Outcome:
 
     def unproven(self, what: str) -> Outcome:
         """Return a success as a failure, because its installer may not have reached its end."""
-        problem = make_problem(what, "Check the System log, and the installer's log.")
+        problem = make_problem(
+            what,
+            "Check the System log, and the installer's log. If the installer had ended by itself without an error, "
+            "delete the file that marks the update as unfinished. Otherwise a rerun installs the update again.",
+        )
         return Outcome(success=False, restart_required=False, problems=[problem]) if self.success else self
 
     def with_mark(self, what: str, remedy: str) -> Outcome:
