@@ -315,6 +315,24 @@ def test_a_store_that_is_restarting_on_the_other_node_is_waited_for(
     assert cluster.groups["EVS1"].owner == owner
 
 
+@pytest.mark.release
+def test_the_wait_for_a_pending_store_leaves_the_stop_its_time(
+    node: LabSession, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    resources = node.world.clusters["mail"].resources.values()
+    with node.world.clock.lock:
+        next(resource for resource in resources if resource.service == "MSExchangeIS").state = "online_pending"
+    timeouts = []
+    monkeypatch.setattr(type(node), "stop_service", lambda _session, _name, timeout: timeouts.append(timeout))
+    started = node.clock.now()
+
+    cluster_service(node, state="stopped", timeout=300)
+
+    assert node.clock.now() - started >= 300
+    (seconds_for_stop,) = timeouts
+    assert seconds_for_stop > 200
+
+
 def test_a_service_that_is_still_stopping_is_started_afterwards(stopped_node: LabSession) -> None:
     set_service(machine(stopped_node), "ClusSvc", "stop_pending")
     later(stopped_node.world, lambda: set_service(machine(stopped_node), "ClusSvc", "stopped"))
