@@ -15,6 +15,7 @@ from typing import NotRequired, TypedDict
 from ...hosts.clock import CLOCK_SKEW_SECONDS
 from ...hosts.errors import CommandFailed, HostError, WaitTimeout
 from ...hosts.session import Event, Session
+from ...wording.servers import short
 from ..catalogue.builds import load_data
 
 _MAX_EVENTS = 20
@@ -123,8 +124,13 @@ def recent_events(session: Session, since: float) -> list[Event]:
         return []
 
 
-def read_resource_failures(session: Session, resources: Iterable[str], since: float) -> list[str]:
-    """Return those of the resources whose failure the System log has, or none if it cannot be read."""
+def read_resource_failures(
+    session: Session, resources: Iterable[str], since: float, except_on: Iterable[str] = ()
+) -> list[str]:
+    """Return those of the resources whose failure the System log has, or none if it cannot be read.
+
+    ``except_on``: nodes whose failures do not count. A cluster copies each node's events to the others.
+    """
     try:
         events = session.events(
             "System",
@@ -136,6 +142,8 @@ def read_resource_failures(session: Session, resources: Iterable[str], since: fl
     except HostError as error:
         session.progress(f"the System log cannot be searched for failed resources: {error.message}")
         return []
+    ignored_nodes = {short(node) for node in except_on}
+    events = [event for event in events if short(event.computer) not in ignored_nodes]
     return [name for name in resources if any(_names_resource(event, name) for event in events)]
 
 

@@ -135,7 +135,8 @@ def _refuse_node_with_failed_store(session: Session, state: ClusterState, step: 
     # This task runs on the target, or on a node that has got a copy of its events. An earlier task may have run on a
     # node that was out of the cluster at the time of the failure.
     stores = stores_of(state.to_dict()["resources"])
-    if read_resource_failures(session, stores, session.clock.now() - _STORE_FAILURE_AGE):
+    other_nodes = [node for node in state.nodes if node != state.find_node(target)]
+    if read_resource_failures(session, stores, session.clock.now() - _STORE_FAILURE_AGE, other_nodes):
         raise Refused(
             f"{step['object']} is not upgraded on {target}: the Information Store has failed there in this run",
             remedy=f"Check the Application log of {target}, and fix the cause. The next run uses that node again.",
