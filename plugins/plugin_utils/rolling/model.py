@@ -206,6 +206,11 @@ class Group:
         """True if the cluster allows some nodes to own the group, but not the one that hosts it."""
         return bool(self.allowed_nodes) and self.owner not in self.allowed_nodes
 
+    @property
+    def is_on_node_excluded_by_run(self) -> bool:
+        """True if its owner was a possible owner before an earlier run restricted them."""
+        return self.is_on_excluded_node and self.owner in self.possible_owners
+
 
 @dataclass(frozen=True)
 class Cluster:

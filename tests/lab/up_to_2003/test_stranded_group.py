@@ -270,8 +270,14 @@ def test_a_group_of_one_node_that_is_back_needs_no_task(tmp_path):
         assert place(lab, "Files") == ("online", "N2")
 
 
-def test_a_crash_of_a_node_is_no_failed_store(tmp_path):
+def test_a_crash_of_a_node_and_a_store_s_restart_on_another_one_stop_no_run(tmp_path):
     with cluster(tmp_path, "2003", "offline", active=2) as lab:
+        mail = lab.world.clusters["mail"]
+        store = next(each for each in mail.resources.values() if "Store" in each.name and each.group == "EVS1")
+        with lab.world.clock.lock:
+            mail.fail_resource(store.name)
+        wait(lab, 7200)
+        assert place(lab) == ("online", "N1")
 
         def crash_n2(kind, facts):
             if kind == "installer_started" and facts["host"].name == "n3":
@@ -280,6 +286,17 @@ def test_a_crash_of_a_node_is_no_failed_store(tmp_path):
         lab.world.observers.append(crash_n2)
 
         assert lab.run().outcome == "done"
+
+
+def test_a_virtual_server_with_a_bound_resource_stays_as_its_administrator_has_left_it(tmp_path):
+    with cluster(tmp_path, "2003 hotfix", "offline", passive=2) as lab:
+        type_on(lab, "n1", f'cluster res "{ATTENDANT}" /off')
+        resources = lab.world.clusters["mail"].resources.values()
+        next(each for each in resources if each.group == "EVS1" and "HTTP" in each.name).possible_owners = ["N2", "N3"]
+        before = place(lab)
+
+        assert lab.run().outcome == "refused"
+        assert place(lab) == before
 
 
 def test_no_virtual_server_is_upgraded_on_a_node_whose_store_has_failed_during_a_setup(tmp_path):

@@ -168,8 +168,7 @@ def _can_be_brought_over(group: Group, nodes: Mapping[str, str], hosts: Mapping[
     """
     allowed_hosts = [hosts.get(nodes.get(node, "")) for node in group.allowed_nodes]
     has_updated_node = any(host and host.is_updated for host in allowed_hosts)
-    is_excluded_by_run = group.owner in group.possible_owners
-    return group.state != "failed" and group.upgraded and is_excluded_by_run and has_updated_node
+    return group.state != "failed" and group.upgraded and group.is_on_node_excluded_by_run and has_updated_node
 
 
 def _check_views_agree(name: str, views: Mapping[str, ClusterFacts], problems: Problems) -> None:

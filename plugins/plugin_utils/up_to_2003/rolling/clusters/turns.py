@@ -68,7 +68,7 @@ def check_cluster(draft: Draft, cluster: Cluster, problems: Problems) -> None:
             problems.add(
                 where, f"Some resources of the virtual server {group.name} are offline.", bring_online, "group-state"
             )
-        elif not upgrades and group.state != ONLINE and not host.is_updated and not group.is_on_excluded_node:
+        elif not upgrades and group.state != ONLINE and not host.is_updated and not group.is_on_node_excluded_by_run:
             problems.add(
                 where,
                 f"The virtual server {group.name} is offline except for three resources.",
