@@ -1938,7 +1938,16 @@ releases:
         have harmed users, or have reported a false result, now stop: the entries
         below list them. ``docs/upgrading.md`` says what to do
 
-        after the upgrade.
+        about the security hole.
+
+
+        **After the upgrade:** If a store of Exchange 2000 or 2003 has failed for
+        so long that the Application log no longer shows it,
+
+        or only another node''s log shows its failure: Repair or delete it, or set
+        ``mailops_exchange_databases_failure: continue``.
+
+        Its next failed mount stops the run.
 
 
         It has not yet updated a real Windows or Exchange server.
@@ -1971,4 +1980,126 @@ releases:
       - summary.yml
       - text-that-is-no-yaml.yml
       - troubleshooting-alarms.yml
+    release_date: '2027-01-04'
+  1.14.0:
+    changes:
+      bugfixes:
+        - apply - a follow-up task names a cluster group that has only one possible
+          owner, and that the run leaves offline on another node.
+        - apply - a server that the run has restarted gets ``mailops_exchange_reach_timeout``
+          instead of five minutes while a virtual server is offline for its move or
+          upgrade, and instead of two hours in a pool with ``serve_with_updated``.
+        - apply - a virtual server of Exchange 2000 or 2003 that the cluster has left
+          offline on an excluded node, because its only updated node was down, is
+          brought back by the rescue or by a rerun, and the last lines name the node
+          that can run it.
+        - apply - if a node of a cluster with Exchange 2003 or earlier is unreachable,
+          the last lines say what to do about that node, and no longer advise leaving
+          it out.
+        - apply - if the store of another DAG member stops during an update, the last
+          lines name that member and the switchover, instead of blaming the updated
+          member.
+        - apply - the check against upgrading a virtual server on a node whose Information
+          Store has failed now also finds a failure during another node's Setup.
+        - apply, verify - after a failed Setup of Exchange 2000 or 2003 that has left
+          services stopped, the last lines advise the rerun instead of ``net start``.
+        - apply, verify - the advice to run an installer by hand says to restart the
+          server if the installer asks for that.
+        - apply, verify, maintenance - a security update whose installer was ended,
+          or has failed while no run was watching, no longer counts as installed because
+          the server shows its build; run the package again, or delete the folder
+          that the message names if you have already done so.
+        - awx - each job gets a fresh inventory once you have rerun the playbook ``awx``,
+          and the refusal of lost settings advises Git, because a sync erases typed
+          variables.
+        - cluster_group - a stranded group that arrives offline after a move no longer
+          fails the task.
+        - cluster_group, cluster_owners - no remedy advises adding a node with an
+          older Exchange version to the possible owners.
+        - cluster_owners - the list may lack the group's current node if that is no
+          possible owner already.
+        - cluster_resource - a resource that is taken offline while its group fails
+          over twice no longer starts with the next move.
+        - cluster_service - before it stops the service, the module waits up to five
+          minutes for a virtual server that is pending on another node, so that a
+          failing store can still fail over.
+        - exchange55_cluster - after a crash during Setup, the advice says that the
+          node which owns the group needs the service pack first.
+        - exchange55_cluster - if the owner of the offline group is lost before the
+          hotfix's installer has started, the run brings the group online on the other
+          node.
+        - lab - the mail test works in ``make practice``.
+        - make setup, make rehearse - the set-up trusts the system's CA store, and
+          no longer goes past an index or proxy in ``pip.conf``.
+        - plan - on a narrow screen, ``plan.html`` says that the times of outages
+          count from the start.
+        - reinstall - a server whose installer was ended stays in maintenance mode
+          until the package has been run successfully.
+        - settings - a setting in the working folder's ``group_vars`` gives no warning
+          if the run has a variable of that name, for example by a link.
+        - settings - the remedy for broken YAML also names the indentation.
+        - settings - the run warns of a setting that Ansible skips because it is outside
+          ``vars`` in a YAML inventory, and a run that changes servers is refused
+          if that setting is a restriction, such as the maintenance window.
+        - update_install - up to Exchange 2003, an operator's Setup that a crash has
+          interrupted no longer counts as installed because the registry shows it,
+          nor does a hotfix of Exchange 5.5 after a crash or a timeout; a rerun installs
+          it again, or you delete the file that the message names.
+        - virtual_server - if the domain controller shows the upgrade of a virtual
+          server late, the prompt and the error advise to replicate, and the rescue
+          returns the virtual server to the updated node after event 1025.
+      known_issues:
+        - A hotfix of Exchange 5.5 has no exit code, so one that fails or is ended
+          after the registry and ``store.exe`` show it can count as installed (see
+          ``docs/exchange-2003/when-it-stops.md``).
+        - In a DAG of two, mail can stay offline for two hours if the updated member
+          dies while the other one is in maintenance mode.
+      minor_changes:
+        - change record - ``left_by_setup`` in ``record.json`` lists the servers whose
+          services a failed Setup has left stopped.
+        - change record - ``record.html`` and ``plan.html`` of a rehearsal say that
+          the servers were simulated.
+        - change record - the user impact is above the status of the servers, and
+          the table of runs shows each run's digest.
+        - connection_doctor - the options ``mail_test`` and ``mail_port`` check whether
+          a server would accept the test message.
+        - doctor, ready - if an address for the mail test is set, both warn of a server
+          that would not accept the test message.
+        - examples - the inventories set ``mailops_exchange_ask`` to ``always``, and
+          end with their settings, so that a line that is added at the end is one.
+      release_summary: 'A run notices more installers that have broken off
+        after writing their version, and it brings back a virtual server that
+
+        its cluster has left offline on an excluded node. A maintenance window outside
+        ``vars`` in a YAML inventory is no longer lost.
+
+
+        This release has no breaking changes. It finishes an update that 1.13.0 has
+        begun, and approved plans stay approved. Some runs that
+
+        would have harmed users, or have reported a false result, now stop: the entries
+        below list them. ``docs/upgrading.md`` says what to
+
+        do after the upgrade.
+
+
+        It has not yet updated a real Windows or Exchange server.
+
+        '
+      security_fixes:
+        - The manual says that whoever can write to the working folder can run programs
+          as the operator, because Ansible itself runs plugins from there.
+        - make install, make setup - if Python has no pip and the package index has
+          a password in its address, the error no longer shows that password.
+    fragments:
+      - failed-installers.yml
+      - hotfix-never-started.yml
+      - interrupted-hotfix-55.yml
+      - mail-port-and-pages.yml
+      - pending-virtual-server.yml
+      - release.yml
+      - settings-outside-vars.yml
+      - stranded-virtual-server.yml
+      - upgrade-shows-late.yml
+      - wait-after-restart.yml
     release_date: '2027-01-04'
