@@ -200,14 +200,22 @@ def test_a_store_that_a_move_has_healed_fails_nothing_although_one_log_lacks_tha
 
 @pytest.mark.explore(release=["2003-cluster"])
 @pytest.mark.parametrize("topology", [SINGLE, CLUSTER], ids=str)
-def test_a_restart_after_each_update_fails_nothing(tmp_path: Path, topology: Topology) -> None:
+def test_a_restart_after_each_update_fails_no_last_check(tmp_path: Path, topology: Topology) -> None:
     hook = tmp_path / "restart.yml"
     hook.write_text("- mailops.exchange.host_restart: {reason: our habit, required: true}")
     with Stage(topology, tmp_path) as stage:
         stage.build()
         stage.lab.may_break(8, because="the hook restarts a server that needs no restart")
-        run = stage.run(extra={"mailops_exchange_hooks": {"after_turn": str(hook)}})
-        assert {restart["host"] for restart in run.record["restarted"]} == {"ex1", "ex2"}
+        extra = {"mailops_exchange_hooks": {"after_turn": str(hook)}}
+        run = stage.run(extra=extra)
+        restarts = list(run.record["restarted"])
+        if topology is CLUSTER:
+            # The restart of the only updated node strands the virtual server. The run brings it back, and stops.
+            assert run.outcome == "stopped"
+            assert run.record["no_mail"] == {}
+            run = stage.run(extra=extra)
+            restarts += run.record["restarted"]
+        assert {restart["host"] for restart in restarts} == {"ex1", "ex2"}
         assert run.outcome == "done"
         assert run.record["no_mail"] == {}
 
