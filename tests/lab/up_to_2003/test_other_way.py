@@ -97,4 +97,8 @@ def test_a_hotfix_begins_long_after_its_package_has_returned(tmp_path: Path, mon
         (problem,) = lab.run().record["problems"]
         assert "does not show KB894689" in problem["what"]
         lab.world.clock.sleep(3600)
+
+        # The rescue starts nothing if the installer has appeared by then, which is a matter of seconds.
+        monkeypatch.setattr(installers_55._Course, "run", begin)
+        assert lab.run().outcome == "done"
         assert_in_service(lab)
