@@ -36,6 +36,8 @@ def test_a_kill_does_not_hide_a_later_restart_under_the_virtual_server(tmp_path:
         wait(stage.lab, 1800)
 
         record = stage.run(extra={"mailops_exchange_hooks": {"after_turn": str(hook)}}).record
-    assert record["outcome"] == "done"
+    # The restart of the only updated node strands the virtual server. The run brings it back, and stops.
+    assert record["outcome"] == "stopped"
+    assert record["no_mail"] == {}
     assert record["virtual_servers"]["mail/EVS1"]["not_known"]
     assert RESTARTED in record["closing"]["servers"]["ex2"]["not_known"].split("; ")[1:]
