@@ -47,7 +47,7 @@ class Outcome:
         problem = make_problem(
             what,
             "Check the System log, and the installer's log. If the installer had ended by itself without an error, "
-            "delete the file that marks the update as unfinished. Otherwise a rerun installs the update again.",
+            "delete the file that marks the update as unfinished.",
         )
         return Outcome(success=False, restart_required=False, problems=[problem]) if self.success else self
 
