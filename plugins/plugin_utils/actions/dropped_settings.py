@@ -15,6 +15,8 @@ from itertools import dropwhile
 from pathlib import Path
 from typing import Any
 
+import yaml
+
 from ansible.errors import AnsibleError
 
 from ..ansible_internals import ciphertext_of
@@ -27,12 +29,12 @@ _GROUP_KEYS = {"hosts", "children", "vars"}
 
 def dropped_settings(loader: Any, source: str) -> Iterator[tuple[str, Any]]:
     """Yield the name and value of each setting at the top of an inventory file, or directly below a group."""
-    inventory = _read_yaml_inventory(loader, source)
+    text, inventory = _read_yaml_inventory(loader, source)
     for mapping in (inventory, *_groups(inventory)):
         for key, value in mapping.items():
             # With a mapping or without a value, such a key may be the name of a group.
             is_setting = str(key).startswith(PREFIX) and not isinstance(value, Mapping) and as_text(value)
-            if is_setting and not _is_used_anchor(inventory, mapping, key):
+            if is_setting and not _is_used_anchor(text, inventory, mapping, key):
                 yield str(key), value
 
 
@@ -45,9 +47,9 @@ def as_text(value: Any) -> str:
     return UNKNOWN if value else ""
 
 
-def _read_yaml_inventory(loader: Any, source: str) -> Mapping[Any, Any]:
-    """Return the content of a source, or nothing unless it is a plain YAML inventory that mentions a setting."""
-    content = None
+def _read_yaml_inventory(loader: Any, source: str) -> tuple[str, Mapping[Any, Any]]:
+    """Return a source's text and content, or nothing unless it is a plain YAML inventory that mentions a setting."""
+    text, content = "", None
     with suppress(AnsibleError, OSError, ValueError, RecursionError):
         # Ansible leaves a path with a comma relative, but its parser needs an absolute one.
         path = Path(source).absolute()
@@ -55,8 +57,8 @@ def _read_yaml_inventory(loader: Any, source: str) -> Mapping[Any, Any]:
         if PREFIX in text:
             content = loader.load(text, file_name=str(path))
     if not isinstance(content, Mapping) or content.get("plugin"):
-        return {}
-    return content
+        return "", {}
+    return text, content
 
 
 def _groups(inventory: Mapping[Any, Any]) -> Iterator[Mapping[Any, Any]]:
@@ -73,8 +75,8 @@ def _groups(inventory: Mapping[Any, Any]) -> Iterator[Mapping[Any, Any]]:
             to_read += children.values()
 
 
-def _is_used_anchor(inventory: Mapping[Any, Any], block: Mapping[Any, Any], key: str) -> bool:
-    """Return whether a block is no group, and a later group or host has its very value, as an alias gives it."""
+def _is_used_anchor(text: str, inventory: Mapping[Any, Any], block: Mapping[Any, Any], key: str) -> bool:
+    """Return whether a block is no group, and a later group or host has its value through an alias."""
     if _GROUP_KEYS & block.keys():
         return False
     for group in _groups(dict(dropwhile(lambda entry: entry[1] is not block, inventory.items()))):
@@ -82,5 +84,23 @@ def _is_used_anchor(inventory: Mapping[Any, Any], block: Mapping[Any, Any], key:
         of_hosts = hosts.values() if isinstance(hosts, Mapping) else ()
         for variables in (group.get("vars"), *of_hosts):
             if isinstance(variables, Mapping) and variables.get(key) is block[key]:
-                return True
+                # Every "true" is the same object, also without an alias.
+                return any(inventory.get(name) is block for name in _blocks_with_used_anchor(text))
     return False
+
+
+def _blocks_with_used_anchor(text: str) -> list[str]:
+    """Return the keys at the top of a YAML mapping below which there is an anchor that an alias uses."""
+    try:
+        tokens = list(yaml.scan(text))
+        top = yaml.compose(text, yaml.BaseLoader)
+    except (yaml.YAMLError, RecursionError):
+        # Not all JSON is YAML, and none has anchors.
+        return []
+    aliases = {token.value for token in tokens if isinstance(token, yaml.AliasToken)}
+    anchors = [token for token in tokens if isinstance(token, yaml.AnchorToken) and token.value in aliases]
+    return [
+        name.value
+        for name, block in top.value
+        if any(block.start_mark.index <= anchor.start_mark.index < block.end_mark.index for anchor in anchors)
+    ]

@@ -269,6 +269,9 @@ NOT_DROPPED = {
     "same template": (f"{GROUPS}    {DRY}: &dry '{{{{ dry | default(false) }}}}'\n{DRY}: *dry", {}),
     "block for a group": (f"block: &dry\n  {DRY}: true\n{GROUPS}web:\n  vars: {{<<: *dry, a: 1}}", {}),
     "block for a host": (f"block: &late\n  {BEGIN}: Sunday 22:00\n{GROUPS}web:\n  hosts: {{www: *late}}", {}),
+    "block of values": (f"block:\n  {DRY}: &dry true\n{GROUPS}web:\n  vars: {{{DRY}: *dry}}", {}),
+    "block in a block": (f"a: &a {{{DRY}: true}}\nb: &b {{<<: *a}}\n{GROUPS}web:\n  vars: *b", {}),
+    "block from Notepad": (f"block: &dry\r\n  {DRY}: true\r\n{GROUPS}web:\r\n  vars: *dry".encode("utf-8-sig"), {}),
     "comment": (f"{GROUPS}# {DRY}: true", {}),
     "inside a text": (f"{GROUPS}    note: |\n      {DRY}: true", {}),
     "groups": (f"{GROUPS}{DRY}:\n  hosts: {{ex1: }}\nmailops_exchange_hosts:", {}),
@@ -293,15 +296,20 @@ def test_an_ordinary_inventory_drops_nothing(find, content, options):
     assert find_in_inventory(find, content, **options) == []
 
 
-@pytest.mark.parametrize(
-    "content",
-    [
-        f"block: &dry\n  {DRY}: true\n{GROUPS}",
-        f"{GROUPS}web:\n  vars: {{{DRY}: true}}\n{DRY}: true",
-        json.dumps({"all": {"hosts": dict.fromkeys(("dc1", "ex1", "ex2"))}, "web": {"vars": {DRY: True}}, DRY: True}),
-    ],
-    ids=["unused block", "typed again", "JSON"],
-)
+DRY_WEB = f"web:\n  vars: {{{DRY}: true}}\n"
+DRY_WEB_AS_JSON = {"all": AS_JSON["all"], "web": {"vars": {DRY: True}}}
+WITHOUT_ALIAS = {
+    "unused block": f"block: &dry\n  {DRY}: true\n{GROUPS}",
+    "typed again": f"{GROUPS}{DRY_WEB}{DRY}: true",
+    "empty group, typed again": f"pilot:\n  {DRY}: true\n{GROUPS}{DRY_WEB}",
+    "unused block, typed again": f"block: &dry\n  {DRY}: true\n{GROUPS}{DRY_WEB}",
+    "beside a used block": f"pilot:\n  {DRY}: true\nblock: &dry\n  {DRY}: true\n{GROUPS}web:\n  vars: *dry",
+    "JSON": json.dumps({**DRY_WEB_AS_JSON, DRY: True}),
+    "empty group in JSON with tabs": json.dumps({"pilot": {DRY: True}, **DRY_WEB_AS_JSON}, indent="\t"),
+}
+
+
+@pytest.mark.parametrize("content", WITHOUT_ALIAS.values(), ids=WITHOUT_ALIAS)
 def test_a_restriction_that_no_alias_uses_is_dropped(find, content):
     (loss,) = find_in_inventory(find, content)
     assert loss.refuses()
