@@ -17,7 +17,7 @@ from ansible_collections.mailops.exchange.lab.windows.host import Host
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Unreadable
 from ansible_collections.mailops.exchange.tests.lab.operator.estates import ESTATES, SP2, Estate
 from ansible_collections.mailops.exchange.tests.lab.operator.table import CLOCK_IS_CORRECTED, FAILS
-from ansible_collections.mailops.exchange.tests.lab.operator.window import window
+from ansible_collections.mailops.exchange.tests.lab.operator.window import Window, window
 from ansible_collections.mailops.exchange.tests.support.faults.administrator import after, unavailable
 from ansible_collections.mailops.exchange.tests.support.faults.unwatched_setup import at_first_setup, files_of_attempts
 from ansible_collections.mailops.exchange.tests.support.playbooks.user_tasks import Site, task
@@ -33,6 +33,14 @@ def estate_with(name: str, **server: Any) -> Estate:
     for host in estate["hosts"].values():
         host.update(server)
     return estate
+
+
+def stop_and_switch_on(played: Window, host: Host) -> None:
+    """See a run stop at a server that is down, and start that server again."""
+    assert played.type("apply").run.outcome == "stopped"
+    with played.world.clock.lock:
+        host.boot()
+    played.pass_minutes(30)
 
 
 def test_a_member_that_is_repaired_outside_its_pool_is_not_marked_again(tmp_path: Path) -> None:
@@ -87,10 +95,7 @@ def test_a_server_that_dies_after_setup_needs_no_second_one(tmp_path: Path) -> N
     with window(tmp_path, ESTATES["2003"]) as played:
         host = played.world.hosts["ex1"]
         after(played.lab, "installer_ended", 0, lambda: host.crash(comes_back=False))
-        assert played.type("apply").run.outcome == "stopped"
-        with played.world.clock.lock:
-            host.boot()
-        played.pass_minutes(30)
+        stop_and_switch_on(played, host)
 
         assert played.type("apply").run.outcome == "done"
         assert played.histories["ex1"].setups == 1
@@ -126,10 +131,7 @@ def test_an_unreadable_system_log_is_reported_and_needs_no_second_setup(
         host = played.world.hosts["ex1"]
         host.setup = {**host.setup, "events": False}
         after(played.lab, "installer_ended", 0, lambda: host.shutdown(restart=False, cause="operator"))
-        assert played.type("apply").run.outcome == "stopped"
-        with played.world.clock.lock:
-            host.boot()
-        played.pass_minutes(30)
+        stop_and_switch_on(played, host)
 
         assert played.type("apply").run.outcome == "done"
         assert played.histories["ex1"].setups == 1

@@ -44,7 +44,7 @@ def test_a_long_delay_stops_the_run_with_mail_on_the_updated_node(tmp_path: Path
 
         assert run.outcome == "stopped"
         assert (group.owner, group.state) == ("N2", "online")
-        assert ADVICE in str(run.record["problems"])
+        assert f"{ADVICE} {'before you rerun' if by_operator else 'first'}" in str(run.record["problems"])
 
         with lab.world.clock.lock:
             lab.world.clock.sleep(90 * 60)

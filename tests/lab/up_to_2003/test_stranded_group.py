@@ -270,13 +270,15 @@ def test_a_group_of_one_node_that_is_back_needs_no_task(tmp_path):
         assert place(lab, "Files") == ("online", "N2")
 
 
-def test_a_crash_of_a_node_and_a_store_s_restart_on_another_one_stop_no_run(tmp_path):
+@pytest.mark.parametrize("store_restarts", [False, True], ids=["alone", "after a store's restart on another node"])
+def test_a_crash_of_a_node_is_no_failed_store(tmp_path, store_restarts):
     with cluster(tmp_path, "2003", "offline", active=2) as lab:
-        mail = lab.world.clusters["mail"]
-        store = next(each for each in mail.resources.values() if "Store" in each.name and each.group == "EVS1")
-        with lab.world.clock.lock:
-            mail.fail_resource(store.name)
-        wait(lab, 7200)
+        if store_restarts:
+            mail = lab.world.clusters["mail"]
+            store = next(each for each in mail.resources.values() if "Store" in each.name and each.group == "EVS1")
+            with lab.world.clock.lock:
+                mail.fail_resource(store.name)
+            wait(lab, 7200)
         assert place(lab) == ("online", "N1")
 
         def crash_n2(kind, facts):
