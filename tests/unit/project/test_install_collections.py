@@ -12,6 +12,7 @@ import subprocess
 import sys
 import zipfile
 from hashlib import sha256
+from importlib.metadata import distribution
 from pathlib import Path
 
 import pytest
@@ -46,6 +47,7 @@ class Node:
             file.writestr(f"{INSIDE}/{version}", "")
             file.writestr(f"{info}/METADATA", f"Metadata-Version: 2.1\nName: {name}\nVersion: {version}\n")
             file.writestr(f"{info}/WHEEL", "Wheel-Version: 1.0\nTag: py3-none-any\n")
+            file.writestr(f"{info}/RECORD", "")
         pin = f"{name}=={version} --hash=sha256:{digest or sha256(wheel.read_bytes()).hexdigest()}\n"
         (self.folder / f"requirements/{pins}.txt").write_text(pin)
         return wheel
@@ -129,6 +131,26 @@ def test_pip_installs_if_its_file_names_the_source(tmp_path: Path, configuration
 @pytest.mark.parametrize("variable", ["PIP_INDEX_URL", "PIP_PROXY"])
 def test_pip_installs_if_the_environment_names_the_source(tmp_path: Path, variable: str) -> None:
     assert installer_of(tmp_path, **{variable: "https://packages.contoso.example"}) == "pip"
+
+
+@pytest.mark.release
+def test_an_environment_without_pip_and_ensurepip_gets_pip_from_the_site_s_source(tmp_path: Path) -> None:
+    node = Node(tmp_path)
+    node.publish("1.0", name="gssapi", pins="kerberos")
+    pip = distribution("pip")
+    with zipfile.ZipFile(tmp_path / f"wheels/pip-{pip.version}-py3-none-any.whl", "w") as wheel:
+        for file in pip.files:
+            if file.parts[0] != ".." and file.suffix != ".pyc":
+                wheel.write(file.locate(), file)
+
+    subprocess.run([sys.executable, "-m", "venv", "--clear", "--without-pip", tmp_path / "venv"], check=True)
+    (tmp_path / "venv/made-for").write_text(f"{tmp_path}\n{sys.executable}\n")
+    (packages,) = tmp_path.glob("venv/lib/python*/site-packages")
+    (packages / "no_ensurepip.pth").write_text("import sys; sys.modules['ensurepip'] = None\n")
+
+    status, said, _installed = node.install("kerberos")
+    assert status == 0, said
+    assert (packages / "gssapi-1.0.dist-info").is_dir()
 
 
 @pytest.mark.parametrize("host", ["127.0.0.1", "127.0.0.1:9"])
