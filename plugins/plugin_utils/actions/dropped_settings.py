@@ -91,9 +91,11 @@ def _is_used_anchor(text: str, inventory: Mapping[Any, Any], block: Mapping[Any,
 
 def _blocks_with_used_anchor(text: str) -> list[str]:
     """Return the keys at the top of a YAML mapping below which there is an anchor that an alias uses."""
+    # Ansible prefers libyaml, too, which accepts tabs in more places.
+    loader = getattr(yaml, "CBaseLoader", yaml.BaseLoader)
     try:
-        tokens = list(yaml.scan(text))
-        top = yaml.compose(text, yaml.BaseLoader)
+        tokens = list(yaml.scan(text, loader))
+        top = yaml.compose(text, loader)
     except (yaml.YAMLError, RecursionError):
         # Not all JSON is YAML, and none has anchors.
         return []

@@ -270,6 +270,7 @@ NOT_DROPPED = {
     "block for a group": (f"block: &dry\n  {DRY}: true\n{GROUPS}web:\n  vars: {{<<: *dry, a: 1}}", {}),
     "block for a host": (f"block: &late\n  {BEGIN}: Sunday 22:00\n{GROUPS}web:\n  hosts: {{www: *late}}", {}),
     "block of values": (f"block:\n  {DRY}: &dry true\n{GROUPS}web:\n  vars: {{{DRY}: *dry}}", {}),
+    "block with a tab": (f"block: &dry\n  {DRY}: true\t# für web\n{GROUPS}web:\n  vars: *dry", {}),
     "block in a block": (f"a: &a {{{DRY}: true}}\nb: &b {{<<: *a}}\n{GROUPS}web:\n  vars: *b", {}),
     "block from Notepad": (f"block: &dry\r\n  {DRY}: true\r\n{GROUPS}web:\r\n  vars: *dry".encode("utf-8-sig"), {}),
     "comment": (f"{GROUPS}# {DRY}: true", {}),
