@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import json
 import os
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from itertools import count
 from pathlib import Path
 from threading import Timer
@@ -24,6 +24,7 @@ from ansible_collections.mailops.exchange.lab.rehearsal.running_tasks import Run
 from ansible_collections.mailops.exchange.lab.rehearsal.settle import settle
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.tests.release.history import commit_of, export, last_version
+from ansible_collections.mailops.exchange.tests.release.rows.bound_groups import WITH_BACKUP
 from ansible_collections.mailops.exchange.tests.support.estates.topologies import BY_TOOL, ESTATES, QUICK, extra
 from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import LIMIT, ROOT
 
@@ -89,8 +90,11 @@ class ControlNode:
         """Return a JSON file of the record."""
         return json.loads((self.folder / name).read_text(encoding="utf-8"))
 
-    def finish(self, found: dict[str, Any], *arguments: str) -> None:
-        """Let this checkout finish the saved plan under its approval. ``found``: the servers before the first run."""
+    def finish(self, found: dict[str, Any], *arguments: str, not_back: Sequence[str] = ()) -> None:
+        """Let this checkout finish the saved plan under its approval.
+
+        ``found``: the servers before the first run. ``not_back``: what the referee is expected to miss afterwards.
+        """
         approval = json.dumps({"approved_plan": self.read("plan.json")["digest"]})
         assert not self.apply(THIS_TREE, *arguments, "-e", approval)
         record = self.read("record.json")
@@ -100,7 +104,7 @@ class ControlNode:
         settle(self.lab.world)
         judgement = write_judgement(self.lab, self.folder, found)
         assert judgement["violations"] == []
-        assert judgement["not_back"] == []
+        assert judgement["not_back"] == list(not_back)
         assert self.lab.trouble == []
 
 
@@ -275,6 +279,33 @@ def test_a_cluster_of_four_nodes_is_finished(tmp_path: Path, released_tree: Path
         node.finish(found, *settings)
         assert lab.world.referee.report()["installations"] == dict.fromkeys(hosts, 1)
         assert {name: lab.world.clusters["mail"].groups[name].owner.lower() for name in homes} == homes
+
+
+@pytest.mark.parametrize(
+    ("setup", "not_back"), [(1, ["Backup of mail is offline"]), (2, [])], ids=["on the other node", "on that node"]
+)
+def test_a_cluster_with_a_group_of_one_node_is_finished(
+    tmp_path: Path, released_tree: Path, setup: int, not_back: list[str]
+) -> None:
+    """The group Backup may run only on N1. The last release is killed during the first or the second Setup.
+
+    The update of N1 strands the group. Only a plan that is made after that moves it back, as in 1.13.0.
+    """
+    settings = ["-e", json.dumps(extra("2003 cluster"))]
+    with Lab(complete({"speed": 0, **WITH_BACKUP})) as lab:
+        lab.world.clusters["mail"].groups["Backup"].resources[-1].possible_owners = ["N1"]
+        node = ControlNode(lab, tmp_path)
+        found = lab.world.referee.report()["final"]
+        started = count(1)
+        kill_after(lab, "installer_started", lambda: next(started) == setup)
+        assert node.apply(released_tree, *settings), node.output[-4000:]
+        digest = node.read("plan.json")["digest"]
+
+        node.finish(found, *settings, not_back=not_back)
+        record = node.read("record.json")
+        assert record["approved_digest"] == digest
+        assert ('cluster group "Backup" /moveto:"N1"' in " ".join(record["due"])) is bool(not_back)
+        assert lab.world.referee.report()["installations"] == {"n1": 1, "n2": 1}
 
 
 def test_a_server_gets_its_due_checks_after_its_custom_verification_has_failed(

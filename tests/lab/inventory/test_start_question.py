@@ -104,6 +104,12 @@ def test_always_asks_under_tee_and_takes_no_keys_after_ctrl_z(tmp_path):
         bash.expect(FIRST_STEP)
 
 
+def test_always_does_not_ask_if_the_input_is_no_terminal(tmp_path):
+    with shell(tmp_path) as (_lab, bash):
+        bash.sendline(f"{APPLY.replace('=true', '=always')} </dev/null 2>&1 | tee log")
+        assert bash.expect([FIRST_STEP, PROMPT, ": refused"]) == 0
+
+
 def test_a_run_that_was_sent_to_the_background_does_not_ask(tmp_path):
     with shell(tmp_path) as (_lab, bash):
         bash.sendline(APPLY)

@@ -152,6 +152,17 @@ def test_the_last_member_returns_without_its_restart(tmp_path: Path, options: st
         assert "ex2 needs a restart" in " ".join(screen.run.record["due"])
 
 
+def test_beside_a_dead_member_the_advised_rerun_ends_the_maintenance_mode(tmp_path: Path) -> None:
+    with server_in("interrupted", "partner down", tmp_path) as lab:
+        screen = type_command(lab, "verify")
+        assert screen.heading.startswith("To return ex2 to service")
+        assert is_out(lab) is True
+
+        rerun = type_command(lab, screen.command)
+        assert is_out(lab) is False
+        assert rerun.run.record["out_of_service"] == {}
+
+
 def test_a_member_that_was_only_blocked_takes_the_databases_of_its_partner(tmp_path: Path) -> None:
     with server_in("activation_blocked", "partner down", tmp_path) as lab:
         type_command(lab, "apply")
