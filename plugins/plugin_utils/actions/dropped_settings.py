@@ -95,12 +95,12 @@ def _blocks_with_used_anchor(text: str) -> list[str]:
     loader = getattr(yaml, "CBaseLoader", yaml.BaseLoader)
     try:
         tokens = list(yaml.scan(text, loader))
-        top = yaml.compose(text, loader)
+        top: Any = yaml.compose(text, loader)
     except (yaml.YAMLError, RecursionError):
         # Not all JSON is YAML, and none has anchors.
         return []
     aliases = {token.value for token in tokens if isinstance(token, yaml.AliasToken)}
-    anchors = [token for token in tokens if isinstance(token, yaml.AnchorToken) and token.value in aliases]
+    anchors: list[Any] = [token for token in tokens if isinstance(token, yaml.AnchorToken) and token.value in aliases]
     return [
         name.value
         for name, block in top.value
