@@ -19,6 +19,7 @@ from ansible_collections.mailops.exchange.tests.support.estates.for_recovery imp
     installations,
 )
 from ansible_collections.mailops.exchange.tests.support.faults.administrator import left_behind, unavailable
+from ansible_collections.mailops.exchange.tests.support.faults.closing_window import END, close_window_after
 from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, Ended
 from ansible_collections.mailops.exchange.tests.support.playbooks.hook_tasks import hooks, printed
 from ansible_collections.mailops.exchange.tests.support.playbooks.manual_playbooks import LONG_FORM
@@ -80,9 +81,10 @@ def test_maintenance_is_left_in_the_command_that_has_entered_it(tmp_path: Path) 
         assert (run.status, printed(run), unavailable(lab), locks(lab)) == (0, ["before_run", "always"], [], [])
 
 
-def test_a_computed_end_of_the_window_comes(tmp_path: Path) -> None:
-    """The end is always a second ahead, unless it is resolved once."""
-    window = {"mailops_exchange_stop_after": "{{ '%Y-%m-%d %H:%M:%S' | strftime(now().timestamp() + 1) }}"}
+def test_a_computed_end_of_the_window_comes(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """The end is always six hours ahead, unless it is resolved once."""
+    window = {END: "{{ '%Y-%m-%d %H:%M:%S' | strftime(now().timestamp() + 6 * 3600) }}"}
+    close_window_after(monkeypatch, "stage_package")
     with bench_with_short_setups(tmp_path, ALONE) as lab:
         run = lab.run(extra=window)
         assert run.status == FAILED
