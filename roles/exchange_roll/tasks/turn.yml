@@ -1,8 +1,0 @@
-# Copyright (c) 2026 the mailops.exchange contributors
-# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
-# SPDX-License-Identifier: GPL-3.0-or-later
----
-# Another name of main.yml, which updates one server.
-
-- name: Run main.yml
-  ansible.builtin.import_tasks: main.yml
