@@ -28,7 +28,7 @@ DOCUMENTATION:
       default: true
     after_reading:
       description:
-        - Whether the servers have been read since a first call has returned C(has_lost_restriction). Only this second
+        - Whether the servers have been read since a first call has returned C(has_lost_settings). Only this second
           call refuses the run for that, and it checks nothing else.
       type: bool
       default: false

@@ -3,8 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# Refuses a run that has lost a restriction, such as its maintenance window. Only the servers show whether it is a
-# rerun, and who has no mail.
+# Refuses a run that has lost a setting, such as its maintenance window. Only the servers show whether an update is
+# interrupted, and who has no mail.
 
 - name: Find out who has no mail # noqa: ignore-errors
   ignore_errors: true # The refusal does not depend on it.
@@ -24,7 +24,7 @@
       mailops.exchange.health_recheck:
       when: inventory_hostname | mailops.exchange.to_recheck(exchange_roll_facts, none) | length > 0
 
-- name: Check that no restriction is lost
+- name: Check that no setting is lost
   mailops.exchange.settings:
     hosts: "{{ ansible_play_hosts_all }}"
     after_reading: true
