@@ -12,20 +12,16 @@ from functools import cache
 from types import SimpleNamespace
 from typing import Any
 
-import yaml
-
 from ansible.parsing.dataloader import DataLoader
 from ansible.playbook.play_context import PlayContext
 from ansible.plugins.loader import connection_loader
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.playbook_starts import PLAYBOOKS
 from ansible_collections.mailops.exchange.tests.support.playbooks.real_actions import Actions
-from ansible_collections.mailops.exchange.tests.support.playbooks.roles import ROOT
 
 
 @cache
 def _action(name: str) -> type[Any]:
-    routing = yaml.safe_load((ROOT / "meta/runtime.yml").read_text(encoding="utf-8"))["plugin_routing"]["action"]
-    module = routing.get(name.rpartition(".")[2], {}).get("redirect", name).removeprefix("mailops.exchange.")
+    module = name.removeprefix("mailops.exchange.")
     found = importlib.import_module(f"ansible_collections.mailops.exchange.plugins.action.{module}")
     return found.ActionModule
 
