@@ -8,7 +8,7 @@
        | mailops.exchange.start_check(
            groups,
            mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts'))
-       | mailops.exchange.recorded(capture | default('')) }}
+       | mailops.exchange.start_recording(capture | default('')) }}
   strategy: ansible.builtin.linear
   gather_facts: false
   any_errors_fatal: false

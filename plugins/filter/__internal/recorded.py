@@ -33,4 +33,4 @@ def start_recording(hosts: str, path: object) -> str:
     return hosts
 
 
-FILTERS: dict[str, Callable[..., object]] = {"recorded": start_recording}
+FILTERS: dict[str, Callable[..., object]] = {"start_recording": start_recording}

@@ -85,7 +85,7 @@ def _with_origin(statements: Any, variable: str) -> list[Any]:
 
 
 FILTERS: dict[str, Callable[..., object]] = {
-    "moment": parse_time,
+    "parse_time": parse_time,
     "setting": setting,
     "window": resolve_window,
     "with_stated": with_stated,

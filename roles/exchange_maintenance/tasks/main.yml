@@ -54,8 +54,8 @@
 - name: Check that the maintenance window is open
   ansible.builtin.assert:
     that:
-      - not exchange_maintenance_start or now().timestamp() >= exchange_maintenance_start | mailops.exchange.moment
-      - not exchange_maintenance_stop or now().timestamp() < exchange_maintenance_stop | mailops.exchange.moment
+      - not exchange_maintenance_start or now().timestamp() >= exchange_maintenance_start | mailops.exchange.parse_time
+      - not exchange_maintenance_stop or now().timestamp() < exchange_maintenance_stop | mailops.exchange.parse_time
     quiet: true
     fail_msg: >-
       The current time is outside the maintenance window ({{ exchange_maintenance_start or 'any time' }} to

@@ -29,7 +29,8 @@ exchange_maintenance_own_dags: >-
      | dict2items
      | selectattr('value.members', 'contains', exchange_maintenance_name)
      | map(attribute='key') }}
-exchange_maintenance_taken: "{{ [inventory_hostname] | mailops.exchange.standing_in(exchange_maintenance_estate) }}"
+exchange_maintenance_taken: >-
+  {{ [inventory_hostname] | mailops.exchange.with_covering_servers(exchange_maintenance_estate) }}
 
 # Other runs that hold a lock which this one needs: before it locks the servers, and afterwards
 exchange_maintenance_living: >-

@@ -54,7 +54,7 @@
     - name: Tell whether everything is ready
       mailops.exchange.readiness:
         updates: "{{ exchange_roll_updates }}"
-        hosts: "{{ ansible_play_hosts_all | mailops.exchange.observed(hostvars) }}"
+        hosts: "{{ ansible_play_hosts_all | mailops.exchange.collect_observations(hostvars) }}"
         judged: "{{ preflight_judged }}"
         planned: "{{ exchange_roll_planned }}" # Registered by plan.yml
         excluded: "{{ exchange_roll_lock.results | default([]) }}"

@@ -69,8 +69,8 @@ def test_an_empty_directory_is_none():
         ("domain_host", [{"ex1": WRONG}, "ex1"]),
         ("remote_shell", [[WRONG["exchange"]]]),
         ("survey", [["ex1"], {"ex1": {"exchange_roll_facts": WRONG}}]),
-        ("mend_first", [{"hosts": {"ex1": WRONG}}]),
-        ("standing_in", [["ex1"], {"hosts": {"ex1": WRONG}}]),
+        ("describe_needed_repairs", [{"hosts": {"ex1": WRONG}}]),
+        ("with_covering_servers", [["ex1"], {"hosts": {"ex1": WRONG}}]),
     ],
 )
 def test_a_filter_names_the_part_with_a_wrong_form(name, arguments):

@@ -32,7 +32,7 @@ from ansible_collections.mailops.exchange.tests.support.data.time_zones import (
 
 ROLE = yaml.safe_load((Path(__file__).parents[3] / "roles/exchange_roll/vars/main.yml").read_text(encoding="utf-8"))
 JINJA = NativeEnvironment()
-JINJA.filters["mailops.exchange.moment"] = parse_time
+JINJA.filters["mailops.exchange.parse_time"] = parse_time
 WAIT, CLOSED = (JINJA.from_string(ROLE[f"exchange_roll_{name}"]) for name in ("wait", "window_closed"))
 PRINTED = re.compile(r"(\S+ [0-9:]+)([+-]\d\d:\d\d)?(?: (\S+))?")
 
