@@ -14,6 +14,7 @@ import struct
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
+from .connections import Reset
 from .ntlmssp import Acceptor, Proof, account_of, check_answer, check_barred, check_time, is_clock_too_wrong
 from .smb_commands import command
 from .smb_packet import FLAGS2_EXTENDED_SECURITY, FLAGS2_SIGNATURE, Answer, Block, Message, pack_text
@@ -28,6 +29,7 @@ ENCRYPTED = 0x02
 SIGNING = 0x04
 SIGNING_REQUIRED = 0x08
 EXTENDED = 0x80000000
+FLAGS2_SIGNATURE_REQUIRED = 0x0010
 #: Unicode, large files, NT SMBs, remote APIs, NT status codes, NT find, levels of NT, large reads and writes
 CAPABILITIES = 0x04 | 0x08 | 0x10 | 0x20 | 0x40 | 0x200 | 0x2000 | 0x4000 | 0x8000
 #: NT 4.0: without the levels of NT, and without large writes [R]
@@ -65,7 +67,7 @@ def negotiate(connection: Connection, message: Message, block: Block) -> Answer:
     connection.extended = extended
     connection.dialect = True
     mode = USER_SECURITY | ENCRYPTED
-    mode |= SIGNING if server.signing != "off" else 0
+    mode |= SIGNING if server.signing in ("enabled", "required") else 0
     mode |= SIGNING_REQUIRED if server.signing == "required" else 0
     capabilities = CAPABILITIES_NT4 if host.os == "nt4" else CAPABILITIES
     # A rehearsal sets its clock by this time. So it is the estate's, unless the host's own explains a refused logon.
@@ -99,6 +101,8 @@ def session_setup(connection: Connection, message: Message, block: Block) -> Ans
     """Handle SMB_COM_SESSION_SETUP_ANDX, with a security blob or with responses to the challenge."""
     if not connection.dialect:
         raise NtError(Status.INVALID_SMB)
+    if connection.server.signing == "hangs_up" and message.flags2 & FLAGS2_SIGNATURE_REQUIRED:
+        raise Reset
     if len(block.words) == 24:
         return _with_blob(connection, message, block)
     return _with_answers(connection, message, block)
@@ -161,7 +165,8 @@ def _logged_on(connection: Connection, message: Message, uid: int, account: str,
     admin = connection.host.is_administrator(account)
     connection.sessions[uid] = LogonSession(uid, account, proof.session_key, admin)
     signing = connection.server.signing
-    if signing == "required" or (signing != "off" and message.flags2 & FLAGS2_SIGNATURE):
+    request = {"on_demand": FLAGS2_SIGNATURE_REQUIRED, "enabled": FLAGS2_SIGNATURE}.get(signing, 0)
+    if signing == "required" or message.flags2 & request:
         connection.begin_signing(proof.mac_key)
 
 

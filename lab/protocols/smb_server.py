@@ -30,11 +30,28 @@ CALL_COSTS = 0.05
 CHANNEL = "rpc"
 
 
+def signing_of(host: Host) -> str:
+    """Return how a machine signs SMB 1: as its estate says, or as Windows is installed.
+
+    Only domain controllers offer signing, and those of Server 2003 require it [V, KB 887429]. Server 2003 SP2 signs if
+    the client demands it [I, KB 916846].
+    """
+    if host.smb_signing:
+        return host.smb_signing
+    if host.controller:
+        return "required" if host.os == "server2003" else "enabled"
+    return "on_demand" if host.os == "server2003" and host.os_service_pack > 1 else "never"
+
+
+def can_sign(host: Host) -> bool:
+    """Return whether a client that demands signing gets it."""
+    return host.os in TODAY or signing_of(host) not in ("never", "hangs_up")
+
+
 class SmbServer:
     """The Server service of a machine: SMB 3 on modern Windows, otherwise SMB 1 with the named pipes of IPC$.
 
-    `signing`: off (NT 4.0 as installed), enabled (2000 and Server 2003: used if the client requests it) or required (a
-    domain controller of Server 2003). [R]
+    `signing`: a value of the estate's key `smb_signing`.
     """
 
     def __init__(self, world: World, host: Host, accounts: Accounts, trouble: Callable[[], None]) -> None:
@@ -42,7 +59,7 @@ class SmbServer:
         self.host = host
         self.accounts = accounts
         self.trouble = trouble
-        self.signing = "off" if host.os == "nt4" else "required" if host.controller else "enabled"
+        self.signing = signing_of(host)
         self.weather = Weather(world, f"{host.name} smb")
         self.connections: list[Connection] = []
 

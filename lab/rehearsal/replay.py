@@ -133,6 +133,9 @@ class Replay:
             "mailops_exchange_setup_password": self.password,
             # Nothing can be created on these servers, not even temporarily.
             "mailops_exchange_setup_trial": False,
+            # A capture does not show whether a server signs.
+            "mailops_exchange_signing": "when_possible",
+            "mailops_exchange_smb_port": SMB_PORT + self.offset,
         }
         if self.book.searches:
             authority = str(folder / AUTHORITY)

@@ -18,9 +18,8 @@ description:
     afterwards. Nothing else stays on the host, which needs neither Python nor PowerShell.
   - It supports this collection's modules and M(ansible.builtin.raw). Modules that run on the host, such as
     M(ansible.builtin.command), M(ansible.builtin.copy) and M(ansible.builtin.setup), are refused.
-  - SMB 1 does not encrypt. If the host supports signing, messages are signed and verified in both directions. The
-    password is never sent, but others on the network can read the data. C(docs/exchange-2003/reference.md) describes
-    mitigations.
+  - SMB 1 does not encrypt. By default, messages are signed and verified in both directions. The password is never
+    sent, but others on the network can read the data. C(docs/exchange-2003/reference.md) describes mitigations.
 requirements:
   - impacket on the control node
 notes:
@@ -86,11 +85,13 @@ options:
       - name: mailops_exchange_password
   signing:
     description:
-      - V(when_possible) signs messages if the host supports SMB signing. V(required) refuses a host that does not.
-      - NT 4.0 supports signing since Service Pack 3, if it is enabled there (C(EnableSecuritySignature)).
+      - V(required) demands SMB signing, and refuses a host or a file server that does not sign. V(when_possible) signs
+        only if the host offers it, which by default only domain controllers do.
+      - Before Windows Server 2003 SP2, a member server signs only if that is enabled there
+        (C(EnableSecuritySignature)). NT 4.0 needs Service Pack 3 for it.
     type: str
     choices: [when_possible, required]
-    default: when_possible
+    default: required
     vars:
       - name: mailops_exchange_signing
     env:
@@ -184,6 +185,7 @@ EXAMPLES = r"""
       ansible_connection: mailops.exchange.rpc
       ansible_user: CONTOSO\exadmin
       ansible_password: "{{ vault_exadmin_password }}"
+      mailops_exchange_signing: when_possible # not needed if signing is enabled on the servers
 
 - name: Show the Windows version
   ansible.builtin.raw: ver

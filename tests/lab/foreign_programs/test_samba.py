@@ -93,17 +93,15 @@ def test_messages_are_signed_where_the_host_can(session: RpcSession) -> None:
     assert len(session.link().wire.session_key) == 16
 
 
-def test_a_host_that_does_not_sign_is_refused_where_signing_is_required(
-    tmp_path_factory: pytest.TempPathFactory,
+@pytest.mark.parametrize("signing", ["required", "when_possible"])
+def test_a_host_that_does_not_offer_signing_signs_on_demand(
+    tmp_path_factory: pytest.TempPathFactory, signing: str
 ) -> None:
-    with samba(tmp_path_factory.mktemp("u"), signing="disabled") as unsigned:
-        with opened(unsigned) as free:
-            assert not free.link().wire.signing
-            data = os.urandom(200_000)
-            (unsigned.drive / "big").write_bytes(data)
-            assert free.file_hash("C:\\big") == hashlib.sha256(data).hexdigest()
-        with opened(unsigned, signing="required") as strict, pytest.raises(Unreachable, match="signing is required"):
-            strict.file_size("C:\\x")
+    with samba(tmp_path_factory.mktemp("u"), signing="disabled") as server, opened(server, signing=signing) as session:
+        assert session.link().wire.signing is (signing == "required")
+        data = os.urandom(200_000)
+        (server.drive / "big").write_bytes(data)
+        assert session.file_hash("C:\\big") == hashlib.sha256(data).hexdigest()
 
 
 def test_a_changed_answer_is_noticed(server: Samba) -> None:

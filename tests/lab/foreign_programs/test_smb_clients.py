@@ -58,8 +58,8 @@ def test_smbclient_works_with_files(lab: Lab, tmp_path: Path, name: str, more: s
 
 
 def test_smbclient_signs_when_it_wants_to(lab: Lab) -> None:
-    """Windows 2000 supports signing, and a domain controller requires it."""
-    assert "WINNT" in smbclient(lab, "C$", "ls", more="--option=clientsigning=required")
+    """Server 2003 SP2 signs on demand, and a domain controller requires it."""
+    assert "WINDOWS" in smbclient(lab, "C$", "ls", name="new", more="--option=clientsigning=required")
     assert "E3SP2ENG.EXE" in smbclient(lab, "updates", "ls", name="dc1", user="updshare")
 
 

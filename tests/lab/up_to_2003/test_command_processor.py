@@ -59,7 +59,7 @@ def _open(lab: Lab, channel: str, **options: object) -> Session:
     who = {"user": f"{lab.world.prefix}\\exadmin", "password": lab.password("exadmin"), "port": host.port, **options}
     common = {"host": "n1", "clock": SteppedClock()}
     if channel == "rpc":
-        return rpc.RpcSession(rpc.Endpoint(host.address, **who), **common)  # type: ignore[arg-type]
+        return rpc.RpcSession(rpc.Endpoint(host.address, **who, signing="when_possible"), **common)  # type: ignore[arg-type]
     return WindowsSession(winrm.Endpoint(host.address, **who), **common)  # type: ignore[arg-type]
 
 

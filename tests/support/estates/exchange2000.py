@@ -51,6 +51,7 @@ def opened(lab: Lab, name: str, said: list[str] | None = None, **options: Any) -
     endpoint = Endpoint(
         host.address,
         **logon(lab, name),
+        signing="when_possible",
         share_address=lab.share_address,
         share_port=lab.smb_port,
     )

@@ -58,7 +58,7 @@ def opened(lab: Lab, name: str = "mbx1", **options: Any) -> RpcSession:
     """Open a session to a host of the lab. At speed 0 it passes messages directly, without a network."""
     host = lab.world.hosts[name]
     share = {"share_address": lab.share_address, "share_port": lab.smb_port}
-    endpoint = Endpoint(host.address, **logon(lab, name), **share)
+    endpoint = Endpoint(host.address, **logon(lab, name), **share, signing="when_possible")
     if lab.world.clock.speed:
         return RpcSession(endpoint, host=name, clock=RehearsalClock(lab.world.clock.speed), **options)
     options = {"clock": LabClock(lab.world), "poll_interval": 15.0, **options}

@@ -49,7 +49,8 @@ class Cluster55:
         host = self.world.hosts[name]
         user = f"{self.world.prefix}\\exadmin"
         share = {"share_address": self.lab.share_address, "share_port": self.lab.smb_port}
-        endpoint = Endpoint(host.address, user=user, password=self.lab.password("exadmin"), port=host.port, **share)
+        password = self.lab.password("exadmin")
+        endpoint = Endpoint(host.address, user, password, port=host.port, signing="when_possible", **share)
         if self._wire:
             session = RpcSession(endpoint, host=name, clock=SteppedClock(), progress=self.said.append)
         else:

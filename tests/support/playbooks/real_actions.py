@@ -127,7 +127,8 @@ class Actions:
         def open_session(read_only: bool, progress: Any = None) -> Session:
             """Return a session for command lines, which can open another one by SMB, as for Server 2003."""
             session = DirectSession(self.lab, host, read_only=read_only, progress=progress, killed=self.was_killed)
-            endpoint = Endpoint("", connection.get_option("remote_user"), connection.get_option("password"))
+            account = connection.get_option("remote_user"), connection.get_option("password")
+            endpoint = Endpoint("", *account, signing=connection.get_option("signing"))
             common = {"host": host, "read_only": read_only, "clock": session.clock, "progress": progress}
             session.run_facts, session.open_smb_session = self.run_facts, partial(by_smb, endpoint, **common)
             return session

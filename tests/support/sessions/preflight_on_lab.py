@@ -73,7 +73,7 @@ def session_to(lab: Lab, name: str, *, read_only: bool = True) -> Session:
     }
     if machine.channel == "rpc":
         options |= {"clock": LabClock(lab.world), "poll_interval": 15.0}
-        endpoint = rpc.Endpoint(machine.address, **settings)
+        endpoint = rpc.Endpoint(machine.address, **settings, signing="when_possible")
         return DirectRpcSession(endpoint, servers(lab)(name), lambda: False, **options)
     return winrm.WinrmSession(winrm.Endpoint(machine.address, **settings), **options)
 

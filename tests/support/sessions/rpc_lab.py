@@ -13,6 +13,7 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import load_estate
+from ansible_collections.mailops.exchange.lab.protocols.smb_server import can_sign
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import RehearsalClock, SteppedClock
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.rpc.commands import FOLDER, PREFIX
@@ -45,7 +46,7 @@ def lab_with_one_host(folder: Path, os: str = "server2003", language: str = "en"
 def opened(lab: Lab, **options: Any) -> RpcSession:
     """Open a session to the lab's host."""
     host = lab.world.hosts["n1"]
-    settings = logon(lab, "n1")
+    settings = {**logon(lab, "n1"), "signing": "required" if can_sign(host) else "when_possible"}
     own = {name: options.pop(name) for name in list(options) if name in Endpoint.__dataclass_fields__}
     endpoint = Endpoint(host.address, **{**settings, **own})
     clock = RehearsalClock(SPEED) if lab.world.clock.speed else SteppedClock()

@@ -92,7 +92,7 @@ def replayed(path: Path, *, read_only: bool = False) -> Iterator[tuple[RpcSessio
         assert row["ansible_connection"] == "mailops.exchange.rpc"
         name = row["mailops_exchange_netbios_name"]
         account = {"user": running.user, "password": running.password, "port": row["ansible_port"]}
-        endpoint = Endpoint(row["ansible_host"], netbios_name=name, **account)
+        endpoint = Endpoint(row["ansible_host"], netbios_name=name, signing="when_possible", **account)
         with RpcSession(endpoint, clock=SteppedClock(), read_only=read_only) as session:
             yield session, running
     assert running.trouble == []
@@ -220,7 +220,8 @@ def test_a_cluster_is_read_out_of_the_file(
     clusters = {"mail": {"virtual_servers": {"EVS1": server}}}
     with Lab(complete({"speed": 0, "update": [], "hosts": {"n1": node, "n2": node}, "clusters": clusters})) as lab:
         account = {"user": f"{lab.world.prefix}\\exadmin", "password": lab.password("exadmin"), "port": lab.smb_port}
-        with RpcSession(Endpoint(lab.world.hosts["n1"].address, **account), host="n1", clock=SteppedClock()) as session:
+        endpoint = Endpoint(lab.world.hosts["n1"].address, **account, signing="when_possible")
+        with RpcSession(endpoint, host="n1", clock=SteppedClock()) as session:
             found = read_cluster(session).to_dict()
     recording.recorder = None
     path = tmp_path / "n1.capture"

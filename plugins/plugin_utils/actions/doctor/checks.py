@@ -64,6 +64,7 @@ _TITLES = {
     "code_page": "Code page",
     "tools": "Programs",
     "remote_shell": "Remote shell",
+    "signing": "SMB signing",
     "other_runs": "Other runs",
     "setup_account": "Setup account",
     "share": "Package share",
@@ -75,8 +76,9 @@ _TITLES = {
 _CAUSES = {
     ("channel", "failed"): tuple(f"library_{name}" for names in _CHANNEL_LIBRARIES.values() for name in names),
     ("logon", "failed"): ("library_kerberos", "dialect"),
-    **{(id_, "failed"): ("rights",) for id_ in ("administrative_share", "other_runs", "copying", "server_readings")},
-    ("setup_account", "failed"): ("setup_logon",),
+    ("administrative_share", "failed"): ("rights",),
+    **{(id_, "failed"): ("rights", "signing") for id_ in ("other_runs", "copying", "server_readings")},
+    ("setup_account", "failed"): ("setup_logon", "signing"),
     ("directory", "failed"): tuple(f"library_{name}" for name in _DIRECTORY_LIBRARIES),
     ("setup_logon", "warning"): ("directory", *(f"library_{name}" for name in _DIRECTORY_LIBRARIES)),
 }

@@ -62,18 +62,8 @@ def session(lab: Lab) -> Iterator[RpcSession]:
 
 def test_logon_and_signing(kind: str, session: RpcSession) -> None:
     wire = session.link().wire
-    # By default, NT 4.0 has signing switched off and lacks extended security.
-    assert wire.signing == (kind != "nt4")
+    assert wire.signing == (kind == "server2003")
     assert len(wire.session_key) == 16
-
-
-def test_signing_that_is_required(kind: str, lab: Lab) -> None:
-    with opened(lab, signing="required") as session:
-        if kind == "nt4":
-            with pytest.raises(Unreachable, match="signing is required"):
-                session.boot_time()
-        else:
-            assert session.boot_time()
 
 
 def test_the_older_logon_is_for_those_that_know_no_better(kind: str, lab: Lab) -> None:
@@ -242,7 +232,7 @@ def test_a_session_for_files_beside_another_channel(lab: Lab, tmp_path: Path) ->
     host = lab.world.hosts["n1"]
     user, password = f"{lab.world.prefix}\\exadmin", lab.password("exadmin")
     (tmp_path / "p").write_bytes(b"package")
-    with open_files(host.address, user, password, host="n1", port=lab.smb_port) as files:
+    with open_files(host.address, user, password, host="n1", port=lab.smb_port, signing="when_possible") as files:
         files.put_file(str(tmp_path / "p"), "C:\\p.part")
         assert files.file_hash("C:\\p.part") == hashlib.sha256(b"package").hexdigest()
 

@@ -143,10 +143,11 @@ def test_a_host_over_winrm_gets_it_by_smb(tmp_path: Path, source: str) -> None:
         lab.stop()
 
 
-def test_signing_that_an_operator_requires_counts_beside_winrm() -> None:
+@pytest.mark.parametrize(("written", "signing"), [("", "required"), ("when_possible", "when_possible")])
+def test_the_setting_for_signing_counts_beside_winrm(written: str, signing: str) -> None:
     connection = connection_loader.get("mailops.exchange.winrm", PlayContext(), os.devnull)
     connection.set_options(
-        var_options={"inventory_hostname": "n1", "mailops_exchange_signing": "required"},
+        var_options={"inventory_hostname": "n1", "mailops_exchange_signing": written},
         direct={"remote_user": "exadmin", "password": "secret"},
     )
-    assert connection.open_files(WinrmSession(Endpoint("n1"))).endpoint.signing == "required"
+    assert connection.open_files(WinrmSession(Endpoint("n1"))).endpoint.signing == signing

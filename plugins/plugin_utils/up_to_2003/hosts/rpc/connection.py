@@ -16,7 +16,7 @@ from ....hosts import recording
 from ....hosts.addresses import format_address
 from ....hosts.clock import Clock, RehearsalClock
 from ....hosts.console import output as console
-from ....hosts.errors import ConnectionLost, HostError, ReadOnlyViolation, Refused, Unreachable, Unreadable
+from ....hosts.errors import ConnectionLost, DoesNotSign, HostError, ReadOnlyViolation, Refused, Unreachable, Unreadable
 from ....hosts.registry_fields import Key
 from ....hosts.session import Session
 from ....hosts.wait import Progress
@@ -76,13 +76,29 @@ class ConnectedSession(Session):
             # Servers close idle connections. No request was lost.
             self.drop()
         if self._link is None:
-            link = self.new_link()
+            link = self._log_on()
             if isinstance(self.clock, RehearsalClock) and link.wire.server_time:
                 self.clock.set_time(link.wire.server_time)
             signed = "signed" if link.wire.signing else "not signed"
             self.trace(f"SMB 1 (NT LM 0.12) to {format_address(self.endpoint.address)}, {signed}")
             self._link = link
         return self._link
+
+    def _log_on(self) -> Link:
+        """Return a new connection. A host that has signed in this run can sign, and may only be restarting."""
+        has_signed = f"{self.host} has signed SMB 1"
+        try:
+            link = self.new_link()
+        except DoesNotSign:
+            if not self.run_facts.knows(has_signed):
+                raise
+            raise Unreachable(
+                f"{self.host} does not accept a signed connection now, although it has signed in this run",
+                remedy="check whether it is restarting, and that EnableSecuritySignature has not changed there",
+            ) from None
+        if link.wire.signing:
+            self.run_facts.remember(has_signed)
+        return link
 
     def new_link(self) -> Link:
         """Return another connection. Raises Unreachable."""

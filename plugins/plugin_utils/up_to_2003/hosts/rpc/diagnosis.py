@@ -85,7 +85,8 @@ def _check_dialect(link: Link) -> Finding:
         "Protocol",
         "warning",
         "SMB 1 (NT LM 0.12), not signed and not encrypted: anybody on the network path can read and change everything",
-        "Enable signing on the host (EnableSecuritySignature), or use a network to which others have no access.",
+        "Enable signing on the host (EnableSecuritySignature), and remove mailops_exchange_signing. Or use a network "
+        "to which others have no access.",
     )
 
 

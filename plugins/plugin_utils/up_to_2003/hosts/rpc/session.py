@@ -477,7 +477,7 @@ def open_files(
     read_only: bool = False,
     clock: Clock | None = None,
     progress: Progress | None = None,
-    signing: str = "when_possible",
+    signing: str = "required",
 ) -> RpcSession:
     """Return a session for files only (``put_file``, ``file_hash``, ``move_file``) on a host with another connection.
 
