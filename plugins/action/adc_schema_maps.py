@@ -23,6 +23,7 @@ from ..plugin_utils.hosts import rehearsal
 from ..plugin_utils.hosts.clock import Clock
 from ..plugin_utils.hosts.errors import Refused
 from ..plugin_utils.up_to_2003.exchange.directory import schema_maps
+from ..plugin_utils.wording.follow_up_tasks import task_for
 
 
 class ActionModule(ControlAction):
@@ -85,8 +86,11 @@ class ActionModule(ControlAction):
 
         if options["begun"]:
             result["due"] = [
-                f"{options['host']}: the schema maps of Active Directory Connector were exported only after Setup "
-                "had started, so they may not be the originals."
+                task_for(
+                    options["host"],
+                    "the schema maps of Active Directory Connector were exported only after Setup "
+                    "had started, so they may not be the originals.",
+                )
             ]
         return {**result, "msg": f"The schema maps are in {export_file}; {ldif_file.name} restores them."}
 

@@ -24,6 +24,7 @@ from ..plugin_utils.formats.update import Update
 from ..plugin_utils.rolling.data_format import Step
 from ..plugin_utils.up_to_2003.exchange.installer import connector_setup
 from ..plugin_utils.up_to_2003.exchange.servers.connector import matching_service_pack, read_connector
+from ..plugin_utils.wording.follow_up_tasks import task_for
 
 
 class ConnectorResult(SetupResult, total=False):
@@ -121,8 +122,10 @@ class ActionModule(UpdateAction, OperatorAction):
             return {**task_result, **failed_with("Active Directory Connector was not upgraded", problems)}
         if outcome["restart_required"]:
             task_result["due"] = [
-                f"{session.host}: Setup for Active Directory Connector requested a restart. Restart the server when "
-                "convenient."
+                task_for(
+                    session.host,
+                    "Setup for Active Directory Connector requested a restart. Restart the server when convenient.",
+                )
             ]
         version = connector["version"] if connector else None
         return {

@@ -23,6 +23,7 @@ from ..plugin_utils.rolling.data_format import Step
 from ..plugin_utils.updates.harmful import harm_from_updates
 from ..plugin_utils.updates.kinds import kind_of
 from ..plugin_utils.updates.task_updates import BEGUN, FINISHED, PREPARED, article_names, read_articles
+from ..plugin_utils.wording.follow_up_tasks import task_for
 
 ROUNDS = 6
 """How often the tasks of an update run on a server at most."""
@@ -123,7 +124,7 @@ class ActionModule(UpdateAction, HostAction):
             "left_out": left_out,
             "restart_required": restart_due,
             "boot_time": boot_time_of(after["first_boot"]) if is_served else boot,
-            "due": [*(f"{session.host}: {what}. {remedy}" for what, remedy in harms), *details.get("due", ())],
+            "due": [*(task_for(session.host, f"{what}. {remedy}") for what, remedy in harms), *details.get("due", ())],
             "msg": f"The tasks of {update['id']} have ended.{' A restart is needed.' if restart else ''}",
         }
 

@@ -33,6 +33,7 @@ from ..plugin_utils.updates.windows_calls import (
 )
 from ..plugin_utils.updates.windows_offers import Selection, one_line
 from ..plugin_utils.wording.durations import format_wait
+from ..plugin_utils.wording.follow_up_tasks import task_for
 
 
 class ActionModule(HostAction):
@@ -147,6 +148,6 @@ def _report(host: str, calls: Calls, selection: Selection, *, restart: bool) -> 
         doubt = windows_notices.doubtful_offers_problem(left_out)
         due = [" ".join(doubt)] if doubt else []
         due += [". ".join(windows_notices.still_pending_problem(calls.survived))] if calls.survived else []
-        details["due"] = [f"{host}: {text}" for text in due]
+        details["due"] = [task_for(host, text) for text in due]
     articles = calls.to_install if calls.goal == SEARCHED else calls.installed
     return {"articles": articles, "restart": restart, "problem": calls.problem, "details": details}

@@ -29,10 +29,12 @@ from ..exchange.servers.server_health import (
 from ..exchange.servers.service_health import SERVICES
 from ..formats.components import ACTIVE
 from ..formats.health import VIRTUAL_SERVER, WebCure, is_virtual_server
+from ..formats.results import FollowUp
 from ..updates.reinstall import OWA_REPAIR_ADVICE, REINSTALL_ADVICE
 from ..updates.store_rules import CLEAR_THE_BOX, ENLARGE_LOG
 from ..wording.commands import windows_name
 from ..wording.counts import format_count
+from ..wording.follow_up_tasks import task_for
 from ..wording.names import is_among
 
 TITLES = {
@@ -137,11 +139,11 @@ def task_to_mount_store(host: str, store: str, problem: str) -> str:
     )
 
 
-def task_to_check_unread(host: str, what: str, why: str) -> str:
+def task_to_check_unread(host: str, what: str, why: str) -> FollowUp:
     """Return the follow-up task for what a check could not read. A full log has one text, whichever check meets it."""
     if why == FULL_LOG:
-        return f"{host}: Check in Exchange System Manager that the stores are mounted: {why}. {ENLARGE_LOG}"
-    return f"{host}: Check {what}, which could not be read at the end of the run ({why})."
+        return task_for(host, f"Check in Exchange System Manager that the stores are mounted: {why}. {ENLARGE_LOG}")
+    return task_for(host, f"Check {what}, which could not be read at the end of the run ({why}).")
 
 
 def _bring_online(virtual_server: str) -> str:

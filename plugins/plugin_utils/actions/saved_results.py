@@ -55,9 +55,7 @@ def load_results(variables: Mapping[str, Any]) -> list[tuple[dict[str, Any], dic
 
 
 def _unshown_follow_up_tasks(result: Mapping[str, Any]) -> list[str]:
-    due = result.get("due") or []
-    tasks = due if isinstance(due, list) else [due]
-    return [text for text in tasks if text not in result.get("warnings", ())]
+    return [text for text in result.get("due", ()) if text not in result.get("warnings", ())]
 
 
 def _status_in_successful_run(result: Mapping[str, Any]) -> TaskStatus:

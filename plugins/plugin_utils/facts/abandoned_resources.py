@@ -13,6 +13,7 @@ from collections.abc import Sequence
 from ..exchange.installer.virtual_server_troubles import read_resource_failures
 from ..formats.cluster import ClusterFacts
 from ..formats.cluster_resources import Resources, dispensable_failures, providers_of, resources_of, stores_of
+from ..formats.results import FollowUp
 from ..gates.signed_statements import Override
 from ..hosts.session import Session
 from ..wording.commands import windows_name
@@ -23,7 +24,7 @@ _LOOKBACK_SECONDS = 14 * 86400
 """The rerun may have to wait for the next weekend. A resource with an older failure is tried again."""
 
 
-def mark_abandoned(session: Session, host: str, cluster: ClusterFacts, overrides: Sequence[Override]) -> list[str]:
+def mark_abandoned(session: Session, host: str, cluster: ClusterFacts, overrides: Sequence[Override]) -> list[FollowUp]:
     """Add the key ``abandoned`` to the virtual servers, if their check is overridden. Return the follow-up tasks."""
     if not any(_covers(override, host, str(cluster["name"])) for override in overrides):
         return []
@@ -49,9 +50,9 @@ def _read_abandoned(session: Session, resources: Resources) -> list[str]:
     return [name for name in candidates if name in failed or failed & providers_of([name], resources)]
 
 
-def _follow_up_task(virtual_server: str, resource: str) -> str:
+def _follow_up_task(virtual_server: str, resource: str) -> FollowUp:
     return task_for(
-        [virtual_server],
+        virtual_server,
         f"{resource} stays offline after a failure. Fix the cause, bring it online (cluster res"
         f" {windows_name(resource)} /on), and remove the override of {_CHECK}.",
     )

@@ -16,6 +16,7 @@ from ..exchange.maintenance import interfering_services
 from ..exchange.servers.exchange_info import read_version_facts
 from ..exchange.state_files import attempts, backups_due
 from ..formats.host import BackupDue, Connector, Exchange, Installation, Interfering, StagedPackage
+from ..formats.results import FollowUp
 from ..formats.state_files import SavedOwners
 from ..formats.update import Update
 from ..gates.interfering import is_mail_scanner, is_never_stopped
@@ -26,7 +27,7 @@ from ..legacy_loader import legacy_for_host
 from ..updates.kinds import kind_of
 from ..updates.security import is_for_same_cu
 from ..updates.versions import is_modern
-from ..wording.follow_up_tasks import reported_connector_task
+from ..wording.follow_up_tasks import task_for
 from . import backup_evidence
 
 _EVENT_LIMIT = 3000
@@ -178,10 +179,14 @@ def read_interfering(
     return interfering
 
 
-def describe_skipped_connector(host: str, connector: Connector, catalogue: Mapping[str, Update]) -> str:
+def describe_skipped_connector(host: str, connector: Connector, catalogue: Mapping[str, Update]) -> FollowUp:
     """Return what remains to be done if Active Directory Connector is not upgraded."""
     title = catalogue[connector["update"]]["title"] if connector["update"] else "the service pack"
-    return reported_connector_task(host, connector["version"] or "(unknown version)", title)
+    text = (
+        f"Active Directory Connector {connector['version'] or '(unknown version)'} was left as it is; "
+        f"{title} includes a newer one, with its own setup in its folder ADC\\I386."
+    )
+    return task_for(host, text, "connector")
 
 
 def read_backup_due(

@@ -5,8 +5,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import TypedDict
+from collections.abc import Mapping, Sequence
+from typing import Literal, NotRequired, TypedDict
 
 from .cluster import ServerEvent
 from .host import OtherRun
@@ -60,6 +60,21 @@ class ObjectState(Version, total=False):
     version: Version
 
 
+FollowUpTopic = Literal["backup", "connector", "offline_by_setup"]
+
+
+class FollowUp(TypedDict):
+    """A follow-up task for the operator. ``wording/follow_up_tasks.py`` makes it, and puts it into words."""
+
+    servers: list[str]
+    """The servers or virtual servers (CLUSTER/GROUP) whose names precede the text. It may have none."""
+    text: str
+    topic: NotRequired[FollowUpTopic]
+    """Only for a task that another one, or a later run, may replace."""
+    nodes: NotRequired[str]
+    """The nodes of a virtual server, in words."""
+
+
 class Result(TypedDict, total=False):
     """The keys that any module may return. The base class adds the times and the step."""
 
@@ -69,8 +84,8 @@ class Result(TypedDict, total=False):
     remedy: str
     before: ObjectState
     after: ObjectState
-    due: list[str]
-    """Follow-up tasks for the operator."""
+    due: Sequence[FollowUp | str]
+    """Follow-up tasks. A text is one without servers. The base class turns all into sentences and ``follow_ups``."""
     warnings: list[str]
 
 

@@ -10,24 +10,27 @@ from collections.abc import Iterable, Iterator, Mapping
 
 from ..dag.names import quote
 from ..formats.organization import SettingOverride
+from ..formats.results import FollowUp
 from ..updates.setup_log import LOG_PATH
 from ..updates.versions import build_numbers
+from ..wording.follow_up_tasks import task_for
 from .model import View, read_data
 
 
-def manual_cleanup(view: View) -> Iterator[str]:
-    """Yield the tasks that remain after the run ("SERVER: what, why, and how")."""
+def manual_cleanup(view: View) -> Iterator[FollowUp | str]:
+    """Yield the tasks that remain after the run: what, why, and how."""
     yield from _late_failures(view)
     yield from _needless_workarounds(view)
 
 
-def _late_failures(view: View) -> Iterator[str]:
+def _late_failures(view: View) -> Iterator[FollowUp]:
     for host, facts in view.readable_hosts.items():
         for key, installation in facts["installations"].items():
             if installation and installation.get("failed_late"):
-                yield (
-                    f"{host}: Setup for {key} has failed after its last role, so no run repeats it. Read the end of "
-                    f"{LOG_PATH}, and complete the step that has failed."
+                yield task_for(
+                    host,
+                    f"Setup for {key} has failed after its last role, so no run repeats it. Read the end of "
+                    f"{LOG_PATH}, and complete the step that has failed.",
                 )
 
 

@@ -8,17 +8,11 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
 
+from ..formats.results import FollowUp
 from ..rolling.data_format import Plan
 from ..updates.kinds import kind_of
 from ..updates.procedures import procedure_for
-from ..wording.follow_up_tasks import (
-    backup_task,
-    server_with_old_connector,
-    servers_to_back_up,
-    split_task,
-    task_for,
-    with_nodes,
-)
+from ..wording.follow_up_tasks import backup_task, describe_task
 from .data_format import RecordedStep
 
 _LONGEST_NODE_LIST = 60
@@ -27,8 +21,8 @@ _LONGEST_NODE_LIST = 60
 
 def backups_due(
     plan: Plan, steps: Iterable[RecordedStep], upgraded: Mapping[str, bool | None] | None = None
-) -> list[str]:
-    """Return the full backups that are due after service packs, one text for each server or virtual server.
+) -> list[FollowUp]:
+    """Return the full backups that are due after service packs, one task for each server or virtual server.
 
     KB 328839 asks for a new full backup of all databases as soon as a server is done. The databases of a cluster belong
     to its virtual servers. Until a virtual server has taken them to the new level, they are unchanged, whatever node
@@ -55,7 +49,7 @@ def backups_due(
         elif step["host"] not in without_store:
             title_by_server[step["host"]] = title
 
-    tasks = [_describe_backup(host, title, may_keep_backups) for host, title in sorted(title_by_server.items())]
+    tasks = [_certain_backup(host, title, may_keep_backups) for host, title in sorted(title_by_server.items())]
     for virtual_server in sorted(plan["outages"]):
         title_by_node = node_titles_by_cluster.get(virtual_server.partition("/")[0])
         is_upgraded = (upgraded or {}).get(virtual_server, True)
@@ -66,11 +60,11 @@ def backups_due(
         if len(nodes) >= _LONGEST_NODE_LIST:
             nodes = f"{len(title_by_node)} nodes"
         title = max(title_by_node.values())
-        subject = with_nodes(virtual_server, nodes)
         if is_upgraded:
-            tasks.append(_describe_backup(subject, title, may_keep_backups))
+            task = _certain_backup(virtual_server, title, may_keep_backups)
         else:
-            tasks.append(_describe_possible_backup(subject, title))
+            task = _possible_backup(virtual_server, title)
+        tasks.append({**task, "nodes": nodes})
     return tasks
 
 
@@ -85,56 +79,57 @@ def _installed_service_pack(step: RecordedStep, service_packs: Mapping[str, str]
     return None
 
 
-def _describe_backup(subject: str, title: str, may_keep_backups: Collection[str]) -> str:
+def _certain_backup(server: str, title: str, may_keep_backups: Collection[str]) -> FollowUp:
     """Return the task. may_keep_backups: the service packs after which older backups may still be restored."""
     fate = "may no longer be usable" if title in may_keep_backups else "can no longer be restored to this server"
-    return backup_task(subject, f"{title} was installed; earlier backups {fate}.")
+    return backup_task(server, f"{title} was installed; earlier backups {fate}.")
 
 
-def _describe_possible_backup(subject: str, title: str) -> str:
+def _possible_backup(server: str, title: str) -> FollowUp:
     return backup_task(
-        subject,
+        server,
         f"It is unknown whether its upgrade to {title} took effect. If it did, earlier backups can no longer be "
         "restored.",
         unless="the virtual server still has its former version",
     )
 
 
-def without_repeated_backups(tasks: Sequence[str], cluster_of: Mapping[str, str]) -> list[str]:
-    """Return the tasks with each backup once, in its last wording. cluster_of: node -> its cluster.
+def servers_to_back_up(tasks: Iterable[FollowUp]) -> list[str]:
+    """Return the servers and virtual servers whose backup these tasks ask for."""
+    return [server for task in tasks if task.get("topic") == "backup" for server in task["servers"]]
+
+
+def without_repeated_backups(tasks: Sequence[FollowUp], cluster_of: Mapping[str, str]) -> list[FollowUp]:
+    """Return each task once, and each backup in its last wording. cluster_of: node -> its cluster.
 
     Every node reports the databases of its cluster. So they share one task, unless the virtual servers have theirs.
     """
-    names = list(dict.fromkeys(name for task in tasks for name in servers_to_back_up(task)))
-    task_by_subject: dict[str, str] = {}
+    names = set(servers_to_back_up(tasks))
+    task_by_subject: dict[str, FollowUp] = {}
     for task in tasks:
-        servers = servers_to_back_up(task)
-        cluster = cluster_of.get(servers[0]) if servers else None
+        if task.get("topic") != "backup":
+            task_by_subject[describe_task(task)] = task
+            continue
+        cluster = cluster_of.get(task["servers"][0])
         if not cluster:
-            task_by_subject[servers[0] if servers else task] = task
+            task_by_subject[task["servers"][0]] = task
         elif not any(name.startswith(f"{cluster}/") for name in names):
             nodes = sorted(name for name in names if cluster_of.get(name) == cluster)
-            task_by_subject[nodes[0]] = task_for(nodes, split_task(task)[1])
+            task_by_subject[nodes[0]] = {**task, "servers": nodes}
     return list(task_by_subject.values())
 
 
-def planned_follow_up_tasks(plan: Plan, steps: Iterable[RecordedStep], reported: Collection[str]) -> list[str]:
-    """Return what the plan leaves to an operator ("HOST: what and why") on the hosts that this run has updated.
+def planned_follow_up_tasks(
+    plan: Plan, steps: Iterable[RecordedStep], reported: Collection[FollowUp]
+) -> list[FollowUp]:
+    """Return what the plan leaves to an operator on the hosts that this run has updated.
 
     reported: the tasks that modules have reported. Those about the Active Directory Connector replace the plan's.
     Servers that stay on an older Exchange were already named with the plan.
     """
     updated_hosts = {step["host"] for step in steps if step["step"] == "install_update" and step["status"] == "ok"}
-    beginnings = tuple(task_for([host], "") for host in updated_hosts)
-    tasks = [task for task in plan["due"] if task not in reported and task.startswith(beginnings)]
-    with_reported_connector = set(filter(None, map(server_with_old_connector, reported)))
-    return [task for task in tasks if server_with_old_connector(task) not in with_reported_connector]
-
-
-def merge_equal_tasks(tasks: Sequence[str]) -> list[str]:
-    """Return the tasks, with one line for all servers that have the same ("mbx1, mbx2: full backup due ...")."""
-    servers_by_text: dict[str, list[str]] = {}
-    for task in tasks:
-        subject, text = split_task(task)
-        servers_by_text.setdefault(text, []).append(subject)
-    return [text if text in tasks else task_for(servers, text) for text, servers in servers_by_text.items()]
+    tasks = [task for task in plan["due"] if task not in reported and updated_hosts.intersection(task["servers"])]
+    with_reported_connector = [task["servers"] for task in reported if task.get("topic") == "connector"]
+    return [
+        task for task in tasks if task.get("topic") != "connector" or task["servers"] not in with_reported_connector
+    ]

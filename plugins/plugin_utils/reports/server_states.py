@@ -13,6 +13,7 @@ from ..dag.state import BLOCKED
 from ..formats.action_results import PartialReturn, details_of
 from ..formats.dag import DagFacts
 from ..formats.host import DirectoryServer, HostFacts, OtherRun, UnfinishedWork
+from ..formats.results import FollowUp
 from ..formats.states import OUT_OF_POOL, PoolState, StepName
 from ..updates.saved_progress import saved_progress
 from ..updates.server_state import (
@@ -31,7 +32,7 @@ from ..updates.serving import (
     has_disabled_store,
     is_left_stopped_by_setup,
 )
-from ..wording.follow_up_tasks import offline_by_setup_task
+from ..wording.follow_up_tasks import task_for
 from ..wording.servers import Server, same_server
 from .data_format import EstateStatus, RecordedStep, ServerStatesPart
 from .half_updated import HalfUpdatedClusters
@@ -149,10 +150,10 @@ class ServerStates:
         if state is not ServerState.UNREACHABLE:
             self._refused_logons.pop(host, None)
 
-    def follow_up_tasks(self) -> list[str]:
+    def follow_up_tasks(self) -> list[FollowUp]:
         """Return the tasks that end with a server's state, because the run itself may repair it."""
         return [
-            scrub(offline_by_setup_task(host, remedy))
+            scrub(task_for(host, f"Setup has taken it offline. {remedy}", "offline_by_setup"))
             for host, remedy in sorted(self._remedies_for_setup.items())
             if self._states[host] is ServerState.OFFLINE_BY_SETUP
         ]

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from ..formats.cluster import ClusterFacts
 from ..formats.cluster_resources import is_stranded
+from ..formats.results import FollowUp
 from ..wording.failed_groups import advise_move_back, describe_stranded
 from ..wording.follow_up_tasks import task_for
 
@@ -16,7 +17,7 @@ class StrandedGroups:
 
     def __init__(self) -> None:
         self._seen_online: set[str] = set()
-        self.follow_up_tasks: dict[str, str] = {}
+        self.follow_up_tasks: dict[str, FollowUp] = {}
         """CLUSTER/GROUP -> its task."""
 
     def cluster_read(self, cluster: ClusterFacts) -> None:
@@ -29,4 +30,4 @@ class StrandedGroups:
             elif key in self._seen_online and is_stranded(cluster, name):
                 place = describe_stranded(name, group["state"], group["owner"])
                 advice = advise_move_back(name, group["possible_owners"])
-                self.follow_up_tasks[key] = task_for([str(cluster["name"])], f"{place}. {advice}")
+                self.follow_up_tasks[key] = task_for(str(cluster["name"]), f"{place}. {advice}")

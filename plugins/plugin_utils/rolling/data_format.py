@@ -12,6 +12,8 @@ from ..formats.articles import Article
 from ..formats.clients import PlannedClients
 from ..formats.forecast import Forecast
 from ..formats.incoming import read_as
+from ..formats.old_follow_ups import convert_follow_ups
+from ..formats.results import FollowUp
 from ..formats.states import GroupState, StepName, StepPhase
 from ..formats.update import FinalLevel, LevelState, PlannedUpdate
 
@@ -351,7 +353,7 @@ class Summary(TypedDict):
     """Whether the plan continues an interrupted run."""
     notices: list[str]
     """What an operator should know."""
-    due: list[str]
+    due: list[FollowUp]
     """Follow-up tasks for an operator."""
     outages: dict[str, ExpectedOutage]
     """By "CLUSTER/GROUP"."""
@@ -445,7 +447,7 @@ class Plan(Order, Summary, RoleInputs, OptionalPlanKeys):
 
     load_balanced: dict[str, list[str]]
     """Every pool -> all its members, including those outside of the run."""
-    staying: list[str]
+    staying: list[FollowUp]
     """Those of ``due`` about servers that stay on an older Exchange, because there is no upgrade in place."""
     not_back: str
     """Services and databases that have not recovered since the last update, in words. May be empty."""
@@ -487,6 +489,8 @@ def read_turn(value: object, where: str) -> Turn:
 
 def read_plan(value: object, where: str) -> Plan:
     """Return a plan from a file, an option or a result, with empty values for the keys it lacks. Raises WrongForm."""
+    if isinstance(value, Mapping):
+        value = {**value, **{key: convert_follow_ups(value.get(key)) for key in ("due", "staying")}}
     return read_as(Plan, _with_defaults(_PLAN_DEFAULTS, value), where)
 
 

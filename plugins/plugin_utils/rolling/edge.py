@@ -15,8 +15,10 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 
 from ..formats.host import DirectoryServer, HostFacts, no_exchange
+from ..formats.results import FollowUp
 from ..updates.kinds import kind_of
 from ..updates.server_state import ServerState, is_out_of_service, server_state
+from ..wording.follow_up_tasks import task_for
 from .data_format import Turn
 from .draft import Draft
 from .model import Host, Model
@@ -108,7 +110,7 @@ def _out_of_service_during(turn: Turn, turns: Mapping[str, Turn], hosts: Mapping
     return computers
 
 
-def follow_up_tasks(draft: Draft, host: Host, units_with_work: Sequence[str]) -> list[str]:
+def follow_up_tasks(draft: Draft, host: Host, units_with_work: Sequence[str]) -> list[FollowUp]:
     """Return what an operator has to do after a cumulative update.
 
     The organisation shows the version that the server had when it was subscribed [V, Microsoft's support pages].
@@ -116,6 +118,9 @@ def follow_up_tasks(draft: Draft, host: Host, units_with_work: Sequence[str]) ->
     if not host.edge or not any(kind_of(draft.updates.by_id[key]).is_cumulative_update for key in host.missing_updates):
         return []
     return [
-        f"{host.name}: renew the Edge subscription (New-EdgeSubscription). Until then the organization shows the "
-        "server's previous version."
+        task_for(
+            host.name,
+            "renew the Edge subscription (New-EdgeSubscription). Until then the organization shows the "
+            "server's previous version.",
+        )
     ]

@@ -16,6 +16,7 @@ from dataclasses import dataclass, replace
 
 from ..dag.state import Member
 from ..formats.host import HostFacts
+from ..formats.results import FollowUp
 from ..updates.problems import Problems
 from ..updates.saved_progress import saved_progress
 from ..updates.updates import Updates
@@ -74,7 +75,7 @@ def end_maintenance_steps(draft: Draft, name: str) -> list[Step]:
     return [*service_steps, draft.add_host_step("end_maintenance", name, "after", reason, before, after, turn=name)]
 
 
-def follow_up_tasks(draft: Draft, host: Host, units_with_work: Sequence[str]) -> list[str]:
+def follow_up_tasks(draft: Draft, host: Host, units_with_work: Sequence[str]) -> list[FollowUp]:
     """Return what an operator has to do after a cumulative update."""
     return [*edge.follow_up_tasks(draft, host, units_with_work), *management_tools.follow_up_tasks(draft, host)]
 

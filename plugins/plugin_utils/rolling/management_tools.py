@@ -14,7 +14,9 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 
 from ..formats.host import DirectoryServer
+from ..formats.results import FollowUp
 from ..updates.kinds import kind_of
+from ..wording.follow_up_tasks import task_for
 from .data_format import Turn
 from .draft import Draft
 from .model import Host, Model
@@ -62,7 +64,7 @@ def add_notices(draft: Draft, turns: Mapping[str, Turn]) -> None:
         )
 
 
-def follow_up_tasks(draft: Draft, host: Host) -> list[str]:
+def follow_up_tasks(draft: Draft, host: Host) -> list[FollowUp]:
     """Return what an operator has to do after a cumulative update if no Exchange server is left.
 
     The preparation of Active Directory restores some objects that Microsoft's script has removed [V, Microsoft's page
@@ -73,6 +75,9 @@ def follow_up_tasks(draft: Draft, host: Host) -> list[str]:
     if not (host.tools_only and no_server_left and prepares_directory):
         return []
     return [
-        f"{host.name}: repeat CleanupActiveDirectoryEMT.ps1 if you ran it after removing the last Exchange "
-        "server. Preparing Active Directory has recreated some of its objects."
+        task_for(
+            host.name,
+            "repeat CleanupActiveDirectoryEMT.ps1 if you ran it after removing the last Exchange "
+            "server. Preparing Active Directory has recreated some of its objects.",
+        )
     ]

@@ -8,10 +8,11 @@ from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 
+from ..formats.results import FollowUp
 from ..formats.update import PlannedUpdate
 from ..updates.levels import WINDOWS
 from ..updates.updates import Updates, title_of
-from ..wording.follow_up_tasks import planned_connector_task
+from ..wording.follow_up_tasks import task_for
 from . import host_turns
 from .approval import started_units
 from .dags import database_summary
@@ -101,9 +102,10 @@ def _title(updates: Updates, installed: Collection[str], initial: Model) -> str:
     return title_of(installed_updates or updates.specified, builds)
 
 
-def _follow_up_tasks(initial: Model, draft: Draft, units_with_work: Sequence[str]) -> list[str]:
+def _follow_up_tasks(initial: Model, draft: Draft, units_with_work: Sequence[str]) -> list[FollowUp]:
     """Return what an operator has to do after the run."""
-    tasks = [planned_connector_task(host.name) for host in draft.model.hosts.values() if host.connector]
+    connector_task = "the upgrade of the Active Directory Connector (the option connector is leave)."
+    tasks = [task_for(host.name, connector_task, "connector") for host in draft.model.hosts.values() if host.connector]
     for host in initial.hosts.values():
         tasks += planner_of(host.product).follow_up_tasks(draft, host, units_with_work)
     return tasks

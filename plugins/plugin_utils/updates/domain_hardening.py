@@ -15,7 +15,9 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
 from ..formats.directory import DirectoryFacts, Preparation
+from ..formats.results import FollowUp
 from ..formats.update import Update
+from ..wording.follow_up_tasks import task_for
 from .directory_requirements import find_pending_preparation, most_demanding_update, numbers_needed
 from .kinds import kind_of
 from .versions import build_numbers
@@ -131,14 +133,14 @@ def remaining_preparation(
     )
 
 
-def preparation_reminders(directory: DirectoryFacts | None, chains: Mapping[str, Updates]) -> list[str]:
-    """Return the manual work after the run: a text for each host on which it can be done ("HOST: what and why")."""
+def preparation_reminders(directory: DirectoryFacts | None, chains: Mapping[str, Updates]) -> list[FollowUp]:
+    """Return the manual work after the run, for each host on which it can be done."""
     remaining = remaining_preparation(directory, chains)
     if remaining is None or not remaining.domains:
         return []
     domains = " and ".join(remaining.domains)
     return [
-        f"{host}: {VULNERABILITY} stays unfixed in {domains} until somebody has run {remaining.instructions}."
+        task_for(host, f"{VULNERABILITY} stays unfixed in {domains} until somebody has run {remaining.instructions}.")
         for host in remaining.hosts
     ]
 

@@ -10,8 +10,10 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Any
 
 from ..formats.host import DirectoryServer, Exchange, HostFacts
+from ..formats.results import FollowUp
 from ..formats.update import FinalLevel, Update
 from ..wording.advice import APPLY, Command, advise
+from ..wording.follow_up_tasks import task_for
 from . import levels, security, versions
 from .catalogue_age import age_warning, missed_patch_tuesday
 from .harmful import describe_harm
@@ -46,7 +48,7 @@ def follow_up_tasks(exchange: Exchange, keys: Sequence[str], catalogue: Entries)
     return tasks
 
 
-def restart_tasks(hosts: Mapping[str, HostFacts], planned: Collection[str], catalogue: Entries) -> list[str]:
+def restart_tasks(hosts: Mapping[str, HostFacts], planned: Collection[str], catalogue: Entries) -> list[FollowUp]:
     """Return a task for each server that has an update of the run, and awaits a restart that the plan does not make.
 
     Somebody may have run Setup there between two runs. ``planned``: the servers that the plan updates or restarts.
@@ -64,15 +66,18 @@ def restart_tasks(hosts: Mapping[str, HostFacts], planned: Collection[str], cata
         packaged = [update for update in updates if kind_of(update).has_package and levels.applies(update, exchange)]
         if any(levels.has_update(update, levels.Level.of(exchange)) for update in packaged):
             tasks.append(
-                f"{host}: It has its update, but a restart is pending, which this run does not make. If somebody has "
-                "run Setup there, check its log, and restart the server."
+                task_for(
+                    host,
+                    "It has its update, but a restart is pending, which this run does not make. If somebody has "
+                    "run Setup there, check its log, and restart the server.",
+                )
             )
     return tasks
 
 
 def directory_tasks(
     hosts: Mapping[str, HostFacts], planned: Collection[str], listed: Mapping[str, DirectoryServer]
-) -> list[str]:
+) -> list[FollowUp]:
     """Return a task for each standalone server whose version is later than Active Directory shows.
 
     ``planned``: the servers whose entries the run checks at its end. That of an Edge Transport server keeps the version
@@ -88,8 +93,11 @@ def directory_tasks(
         entry = listed.get(str(exchange["computer_name"]).upper())
         if entry and _shows_older_version(entry, exchange):
             tasks.append(
-                f"{host}: Active Directory still shows an older version than the server has. Check the log of its last "
-                "Setup, and the replication between the domain controllers."
+                task_for(
+                    host,
+                    "Active Directory still shows an older version than the server has. Check the log of its last "
+                    "Setup, and the replication between the domain controllers.",
+                )
             )
     return tasks
 
@@ -149,7 +157,7 @@ def missing_after_plan(
     return missing_by_host, notices
 
 
-def supplied_update_tasks(final: Mapping[str, FinalLevel], catalogue: Entries) -> list[str]:
+def supplied_update_tasks(final: Mapping[str, FinalLevel], catalogue: Entries) -> list[FollowUp]:
     """Return a task for each package that servers without paid updates can still get after a plan.
 
     A run installs it only on request, because such a server may be about to be retired.
@@ -165,7 +173,8 @@ def supplied_update_tasks(final: Mapping[str, FinalLevel], catalogue: Entries) -
         for_all_servers = Command(APPLY, [], {setting: f"{security.NEWEST_SECURITY_UPDATE},{key}"})
         lead = "To install it,"
         advice = advise(lead, Command(APPLY, hosts, {setting: key}), otherwise=advise(lead, for_all_servers))
-        tasks += [f"{host}: lacks {release_name(catalogue[key])}, whose package you have. {advice}" for host in hosts]
+        text = f"lacks {release_name(catalogue[key])}, whose package you have. {advice}"
+        tasks += [task_for(host, text) for host in hosts]
     return tasks
 
 
@@ -213,15 +222,15 @@ def _catalogue_doubts(exchange: Exchange, baseline: PatchBaseline) -> list[str]:
     return doubts
 
 
-def unapproved_articles(approved: Mapping[str, Any], plan: Mapping[str, Any]) -> list[str]:
+def unapproved_articles(approved: Mapping[str, Any], plan: Mapping[str, Any]) -> list[FollowUp]:
     """Return, for each server, the KB articles of a plan that the approved one has not listed."""
     approved_articles = _articles_by_step(approved)
-    sentences = []
+    tasks = []
     for (host, key), articles in _articles_by_step(plan).items():
         new = [article for article in articles if article not in approved_articles.get((host, key), ())]
         if new:
-            sentences.append(f"{host}: {key} now includes {', '.join(new)}, which the approved plan did not list.")
-    return sentences
+            tasks.append(task_for(host, f"{key} now includes {', '.join(new)}, which the approved plan did not list."))
+    return tasks
 
 
 def _articles_by_step(plan: Mapping[str, Any]) -> dict[tuple[str, str], list[str]]:

@@ -10,6 +10,8 @@ from typing import Final
 
 from ..formats.articles import Offer
 from ..formats.host import HostFacts
+from ..formats.results import FollowUp
+from ..wording.follow_up_tasks import as_tasks, task_for
 from .task_updates import KEY, WINDOWS_UPDATES, full_title, left_out_offers, task_update_facts
 from .windows_offers import ACCEPT_SETTING, CATEGORIES_SETTING, DOUBTFUL_REASONS, REJECT_SETTING, why_left_out
 
@@ -64,9 +66,9 @@ def notices(hosts: Hosts, planned: Collection[tuple[str, str]] = ()) -> list[str
     return [f"{', '.join(names)}: {text}" for text, names in hosts_by_text.items()]
 
 
-def follow_up_tasks(hosts: Hosts) -> Iterator[str]:
+def follow_up_tasks(hosts: Hosts) -> Iterator[FollowUp]:
     """Yield what an operator has to look into, whatever the run installs."""
-    yield from _unmatched_entries(hosts)
+    yield from as_tasks(_unmatched_entries(hosts))
     for name, facts in sorted(hosts.items()):
         texts = declined_packages(facts)
         if doubt := doubtful_offers_problem(left_out_offers(task_update_facts(facts, WINDOWS_UPDATES))):
@@ -79,7 +81,7 @@ def follow_up_tasks(hosts: Hosts) -> Iterator[str]:
             for key, row in (facts.get(KEY) or {}).items()
             if row.get("not_checked")
         ]
-        yield from (f"{name}: {text}" for text in texts)
+        yield from (task_for(name, text) for text in texts)
 
 
 def _unmatched_entries(hosts: Hosts) -> Iterator[str]:

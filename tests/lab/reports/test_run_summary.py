@@ -13,7 +13,7 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.custom_tasks.unreachable_tasks import WATCH
-from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.follow_up import merge_equal_tasks
+from ansible_collections.mailops.exchange.plugins.plugin_utils.wording.follow_up_tasks import merge_equal_tasks
 from ansible_collections.mailops.exchange.tests.support.estates.for_guards import PAIR, SERVER
 from ansible_collections.mailops.exchange.tests.support.estates.topologies import ESTATES, QUICK, extra
 from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, Ended, calm_bench
@@ -47,7 +47,7 @@ def run(monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]) -> 
 
 
 def assert_tasks_of_record(ended: Ended, summary: str) -> None:
-    tasks = merge_equal_tasks(ended.record["due"])
+    tasks = merge_equal_tasks(ended.record["follow_ups"])
     assert f"Follow-up tasks: - {' - '.join(tasks)} Next" in summary
 
 

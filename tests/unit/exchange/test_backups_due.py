@@ -215,7 +215,7 @@ def test_a_log_that_cannot_be_read_proves_nothing(world: Any, session: LabSessio
     assert found is not None
     assert found["due"] is True
     assert found["problem"] == "no such log"
-    assert "no such log" in backups_due.describe_due_backup("mbx1", found, "SP2")
+    assert "no such log" in backups_due.describe_due_backup("mbx1", found, "SP2")["text"]
 
 
 @pytest.mark.parametrize(

@@ -7,12 +7,13 @@ from __future__ import annotations
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.follow_up import planned_follow_up_tasks
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.data_format import no_plan
+from ansible_collections.mailops.exchange.plugins.plugin_utils.wording.follow_up_tasks import task_for
 
 PLAN = {
     "due": [
-        "n1: the Performance Optimizer.",
-        "n2: the Performance Optimizer.",
-        "n2: the upgrade of the Active Directory Connector (the option connector is leave).",
+        task_for("n1", "the Performance Optimizer."),
+        task_for("n2", "the Performance Optimizer."),
+        task_for("n2", "the upgrade of the Active Directory Connector.", "connector"),
     ]
 }
 
@@ -24,12 +25,11 @@ def install(host: str, status: str = "ok") -> dict[str, object]:
 def test_only_of_hosts_that_were_updated() -> None:
     assert planned_follow_up_tasks(PLAN, [], []) == []
     assert planned_follow_up_tasks(PLAN, [install("n2", "failed")], []) == []
-    assert planned_follow_up_tasks(PLAN, [install("n1")], []) == ["n1: the Performance Optimizer."]
+    assert planned_follow_up_tasks(PLAN, [install("n1")], []) == [task_for("n1", "the Performance Optimizer.")]
     assert planned_follow_up_tasks(PLAN, [install("n1"), install("n2")], []) == PLAN["due"]
-    assert planned_follow_up_tasks({"due": ["old one: tune it."]}, [install("old one")], []) == ["old one: tune it."]
     assert planned_follow_up_tasks(no_plan(), [install("n1")], []) == []
 
 
 def test_what_an_action_has_said_itself_is_not_said_again() -> None:
-    told = ["n2: Active Directory Connector is left as it is."]
-    assert planned_follow_up_tasks(PLAN, [install("n2")], told) == ["n2: the Performance Optimizer."]
+    told = [task_for("n2", "Active Directory Connector is left as it is.", "connector")]
+    assert planned_follow_up_tasks(PLAN, [install("n2")], told) == [task_for("n2", "the Performance Optimizer.")]

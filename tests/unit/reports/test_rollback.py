@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.results import recorded_step
-from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.follow_up import backups_due, merge_equal_tasks
+from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.follow_up import backups_due
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.durations import (
     estimate_seconds,
     median_durations,
@@ -18,6 +18,12 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.dura
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.record import Record
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.report import render
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.rollback import describe_rollback
+from ansible_collections.mailops.exchange.plugins.plugin_utils.wording.follow_up_tasks import (
+    as_tasks,
+    describe_task,
+    merge_equal_tasks,
+    task_for,
+)
 from ansible_collections.mailops.exchange.tests.support.data.defaults import make_plan
 from ansible_collections.mailops.exchange.tests.support.data.planner_world import SP2 as POOL_SP2
 from ansible_collections.mailops.exchange.tests.support.data.planner_world import SP3_2000, two_nodes
@@ -127,25 +133,22 @@ def test_every_updated_server_has_a_backup_due() -> None:
             step("upgrade_virtual_server", "n2", "EVS1", "mail"),
         ],
     )
-    assert [text.partition(":")[0] for text in found] == ["mbx1", "mbx4", "mail/EVS1 (on n1, n2)"]
-    assert all("full backup due" in text and SP2["title"] in text for text in found)
+    assert [describe_task(task).partition(":")[0] for task in found] == ["mbx1", "mbx4", "mail/EVS1 (on n1, n2)"]
+    assert all("full backup due" in task["text"] and SP2["title"] in task["text"] for task in found)
 
 
 def test_a_front_end_without_a_store_needs_no_backup() -> None:
     plan = {**PLAN, "turns": {"fe1": {"without_store": True}, "fe2": {}}}
     (task,) = backups_due(plan, [step("install_update", host, SP2["id"]) for host in plan["turns"]])
-    assert task.startswith("fe2: ")
+    assert task["servers"] == ["fe2"]
 
 
 def test_a_follow_up_task_of_several_servers_is_listed_once() -> None:
     backup = "full backup due of all Exchange databases. It was installed: backups are old."
-    due = [
-        f"mbx1: {backup}",
-        "old1: run it",
-        f"mail/EVS1 (on n1, n2): {backup}",
-        "Mail flow is not tested: mbx1. Send.",
-    ]
-    assert merge_equal_tasks(due) == [f"mbx1, mail/EVS1 (on n1, n2): {backup}", *due[1:2], due[3]]
+    untested = "Mail flow is not tested: mbx1. Send."
+    on_nodes = task_for("mail/EVS1", backup) | {"nodes": "n1, n2"}
+    due = as_tasks([task_for("mbx1", backup), task_for("old1", "run it"), on_nodes, untested])
+    assert merge_equal_tasks(due) == [f"mbx1, mail/EVS1 (on n1, n2): {backup}", "old1: run it", untested]
 
 
 def test_an_upgrade_for_a_hotfix_leaves_nothing_due() -> None:

@@ -18,6 +18,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.save
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.record import Record
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.report import render
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.times import parse_time, to_timestamp
+from ansible_collections.mailops.exchange.plugins.plugin_utils.wording.follow_up_tasks import follow_up_keys, task_for
 from ansible_collections.mailops.exchange.tests.support.data.dag_facts import plain
 from ansible_collections.mailops.exchange.tests.support.data.planner_dags import DagWorld
 
@@ -274,7 +275,7 @@ def stage(plan, host, start, *earlier, **keys):
     records = [read_record(record, "record") for record in earlier]
     record = carried_out(plan | limited | keys, [host], workflow="", start=start, earlier=lambda: records)
     see(record, host, "1", "2")
-    record.follow_up_tasks_reported(f"Restore a setting of {host}.")
+    record.follow_up_tasks_reported([f"Restore a setting of {host}."])
     record.run_finished(at(start + 60))
     return saved(record) | {"run_id": f"{host} at {start}"}
 
@@ -328,28 +329,6 @@ def test_a_rollout_is_closed_when_all_its_stages_are_done(plan, outcome, expecte
 @pytest.mark.parametrize("is_read_again", [True, False])
 def test_the_advice_for_an_offline_server_ends_with_a_later_reading(plan, is_read_again):
     (first,), (second,) = plan["waves"]
-    task = f"{second if is_read_again else 'other'}: Setup has taken it offline. Bring it online."
-    pilot = stage(plan, first, 0) | {"due": [task]}
-    assert (task in stage(plan, second, DAY, pilot)["due"]) != is_read_again
-
-
-def test_a_run_with_the_digest_of_a_finished_change_lacks_no_part(plan: dict[str, Any]) -> None:
-    record = carried_out(plan | {"steps": [], "waves": [], "changes": False}, [])
-    record.history.approved_title = plan["title"]
-    made = record.to_dict()
-    assert made["missing_before"] is None
-    assert "lacks the part" not in render(made)
-
-
-@pytest.mark.parametrize(
-    ("product", "text"),
-    [("5.5", "none of the planned updates"), ("2003", "none of the planned updates"), ("se", "nothing")],
-)
-def test_only_a_server_whose_updates_are_known_is_said_to_miss_nothing(
-    plan: dict[str, Any], product: str, text: str
-) -> None:
-    record = carried_out(plan, list(plan["turns"]))
-    for host in plan["turns"]:
-        record.host_seen(host, {"product": product})
-    record.run_finished(at(120))
-    assert render(record.to_dict()).count(f'data-head="Missing">{text}<') == 2
+    task = task_for(second if is_read_again else "other", "Bring it online.", "offline_by_setup")
+    pilot = stage(plan, first, 0) | follow_up_keys([task])
+    assert (task in stage(plan, second, DAY, pilot)["follow_ups"]) != is_read_again

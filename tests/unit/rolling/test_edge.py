@@ -9,6 +9,7 @@ from typing import Any
 
 import pytest
 
+from ansible_collections.mailops.exchange.plugins.plugin_utils.wording.follow_up_tasks import describe_task
 from ansible_collections.mailops.exchange.tests.support.data.defaults import make_plan
 from ansible_collections.mailops.exchange.tests.support.data.single_servers import KNOWN, plan, server
 
@@ -104,7 +105,7 @@ def test_a_cumulative_update_asks_for_a_new_subscription() -> None:
     older["exchange"] |= {"build": "15.2.1544.25", "cumulative_update": "CU14"}
     choices = {"diagnostic_data": False, "extended_protection": False}
     cu = [{**KNOWN["exchange2019-cu15"], "id": "exchange2019-cu15", "choices": choices}]
-    (text,) = make_plan({"hosts": {"edge1": older}, "directory": None}, cu)["due"]
+    (text,) = map(describe_task, make_plan({"hosts": {"edge1": older}, "directory": None}, cu)["due"])
     assert text.startswith("edge1: renew the Edge subscription")
     assert plan({"edge1": server("edge1")})["due"] == []
 

@@ -322,7 +322,7 @@ def test_the_connector_may_be_left() -> None:
     world.server("mbx1")["connector"] = dict(CONNECTOR)
     plan = make_plan(world.estate(), [SP2], {"connector": "leave"})
     assert not {"export_schema_maps", "upgrade_connector"} & set(words(plan["steps"]))
-    assert [text.split(":")[0] for text in plan["due"]] == ["mbx1"]
+    assert [task["servers"] for task in plan["due"]] == [["mbx1"]]
     assert "Follow-up tasks" in runbook(plan)
 
 

@@ -17,6 +17,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.domain_ha
     preparation_reminders,
     remaining_preparation,
 )
+from ansible_collections.mailops.exchange.plugins.plugin_utils.wording.follow_up_tasks import describe_task
 
 HOME = "contoso.example"
 CHILD = "child.contoso.example"
@@ -85,9 +86,10 @@ def test_the_newest_exchange_of_the_organisation_does_it() -> None:
 
 def test_domain_preparation_is_listed_for_each_server_that_can_do_it() -> None:
     given = directory(domain(HOME, False), domain(CHILD, False))
-    texts = preparation_reminders(
+    tasks = preparation_reminders(
         read_as(DirectoryFacts, given, "directory"), {"ex1": OF_2019, "ex2": OF_2019, "done": []}
     )
+    texts = [describe_task(task) for task in tasks]
     assert [text.partition(": ")[0] for text in texts] == ["ex1", "ex2"]
     (same,) = {text.partition(": ")[2] for text in texts}
     for words in ("CVE-2022-21978", HOME, CHILD, "Enterprise Admins", f"{SETUP} /PrepareAllDomains {CHOSEN}"):

@@ -25,6 +25,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.security 
     is_newer_than_updates,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.updates import with_required
+from ansible_collections.mailops.exchange.plugins.plugin_utils.wording.follow_up_tasks import describe_task
 from ansible_collections.mailops.exchange.tests.support.data.defaults import make_plan
 from ansible_collections.mailops.exchange.tests.support.data.installed_builds import server
 
@@ -62,7 +63,7 @@ SU_2019 = "exchange2019-cu15-kb5128896"
 def test_without_a_contract_the_others_are_updated() -> None:
     made = plan(site(SE_SU), "exchange-2026-10-su", ex1="15.2.2562.17", ex2="15.2.1748.10", ex3="15.1.2507.6")
     assert brought(made) == {"ex1": SE_SU}
-    two, three = made["staying"]
+    two, three = map(describe_task, made["staying"])
     assert two.startswith("ex2: gets no update. Support for Exchange 2019 ended on 2025-10-14")
     assert "contract, which has also ended" in two
     assert "exchangese-rtm" in two
@@ -89,7 +90,7 @@ def test_a_server_without_a_way_in_place_does_not_keep_the_others_from_theirs() 
     known["exchangese-rtm"]["choices"] = dict.fromkeys(known["exchangese-rtm"]["choices"], False)
     made = plan(known, "exchangese-rtm", ex1="15.2.1748.10", ex2="15.1.2507.6", ex3="15.2.1544.25")
     assert brought(made) == dict.fromkeys(("ex1", "ex3"), "exchangese-rtm")
-    assert [text.partition(".")[0] for text in made["staying"]] == ["ex2: stays on Exchange 2016"]
+    assert [text.partition(".")[0] for text in map(describe_task, made["staying"])] == ["ex2: stays on Exchange 2016"]
 
 
 def test_the_reachable_one_of_several_updates_is_reported() -> None:

@@ -15,6 +15,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.runb
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan import NoPlan
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.update_keys import update_keys
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.updates import with_required
+from ansible_collections.mailops.exchange.plugins.plugin_utils.wording.follow_up_tasks import describe_task
 from ansible_collections.mailops.exchange.tests.support.data.defaults import make_plan
 from ansible_collections.mailops.exchange.tests.support.data.installed_builds import server
 
@@ -46,15 +47,16 @@ def test_a_server_that_stays_on_an_older_exchange_is_reported_with_a_remedy(
     other = server("2019", "15.2.1748.10")
     other["exchange"]["computer_name"] = "EX2"
     made, stays = plan(found, *names, ex2=other), f"stays on Exchange {found['exchange']['product']}."
-    (text,) = made["staying"]
+    (task,) = made["staying"]
+    text = describe_task(task)
     assert text.startswith(f"ex1: {stays}")
     assert "Subscription Edition RTM" in text
     assert instead in text
-    assert text in made["due"]
+    assert task in made["due"]
     assert stays in runbook(made)
     done = [{"host": "ex1", "step": "install_update", "status": "ok"}]
-    assert text in planned_follow_up_tasks(made, done, [])
-    assert text not in planned_follow_up_tasks(made, done, [text])
+    assert task in planned_follow_up_tasks(made, done, [])
+    assert task not in planned_follow_up_tasks(made, done, [task])
 
 
 def test_a_run_that_can_update_no_server_is_refused() -> None:

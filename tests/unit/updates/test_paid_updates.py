@@ -39,9 +39,9 @@ def test_the_doctor_fails_only_for_a_public_package(keys, result):
 
 def test_the_newest_supplied_update_is_named_with_its_command():
     (task,) = tasks(CU15, OLDEST, LAST_PUBLIC)
-    assert f"mailops.exchange.apply --limit ex1 -e mailops_exchange_update={LAST_PUBLIC}" in task
+    assert f"mailops.exchange.apply --limit ex1 -e mailops_exchange_update={LAST_PUBLIC}" in task["text"]
     with advising(in_awx=True):
-        assert f'"Update" with "exchange-newest-su,{LAST_PUBLIC}"' in tasks(CU15, LAST_PUBLIC)[0]
+        assert f'"Update" with "exchange-newest-su,{LAST_PUBLIC}"' in tasks(CU15, LAST_PUBLIC)[0]["text"]
 
 
 @pytest.mark.parametrize(

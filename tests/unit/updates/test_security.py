@@ -18,6 +18,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.security 
     last_update_by_cu,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.updates import with_required
+from ansible_collections.mailops.exchange.plugins.plugin_utils.wording.follow_up_tasks import describe_task
 from ansible_collections.mailops.exchange.tests.support.data.defaults import make_plan
 from ansible_collections.mailops.exchange.tests.support.data.security_levels import server
 
@@ -47,7 +48,7 @@ def test_a_server_on_an_older_cumulative_update_does_not_hold_up_the_others() ->
     hosts = {"ex1": server("15.2.1748.24"), "ex2": server("15.2.1258.12", "EX2"), "ex3": server("15.2.1118.7", "EX3")}
     made = make_plan({"hosts": hosts, "directory": None}, updates)
     assert [step["host"] for step in made["steps"] if step["step"] == "install_update"] == ["ex1"]
-    two, three = made["staying"]
+    two, three = map(describe_task, made["staying"])
     assert two.startswith("ex2: ")
     assert "the server has CU13" in two
     assert "Install a newer cumulative update on the server first, or also specify" in two

@@ -17,6 +17,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.windows_o
     REASON_TEXTS,
     REJECT_SETTING,
 )
+from ansible_collections.mailops.exchange.plugins.plugin_utils.wording.follow_up_tasks import describe_task
 
 
 def searched(**answer: Any) -> dict[str, Any]:
@@ -32,7 +33,7 @@ def left_out(reason: str) -> dict[str, Any]:
 def test_each_reason_is_either_a_notice_or_a_follow_up_task(reason: str) -> None:
     hosts = read_hosts({"ex2": left_out(reason), "ex1": left_out(reason), "ex3": {}}, "hosts")
     sentence = f"First (KB5000001) is left out: {REASON_TEXTS[reason].format('Tools, Windows')}."
-    tasks = [text.partition(f" Write {CATEGORIES_SETTING} ")[:2] for text in follow_up_tasks(hosts)]
+    tasks = [text.partition(f" Write {CATEGORIES_SETTING} ")[:2] for text in map(describe_task, follow_up_tasks(hosts))]
     if reason in ("unknown_category", "mistyped_category"):
         expected = [(f"{host}: {sentence}", f" Write {CATEGORIES_SETTING} ") for host in ("ex1", "ex2")]
         assert notices(hosts) == []
@@ -73,5 +74,5 @@ CASES: dict[str, tuple[Any, Any, str]] = {
 @pytest.mark.parametrize("case", CASES)
 def test_the_follow_up_tasks(case: str) -> None:
     ex1, ex2, part = CASES[case]
-    tasks = follow_up_tasks(read_hosts({"ex1": ex1, "ex2": ex2}, "hosts"))
+    tasks = map(describe_task, follow_up_tasks(read_hosts({"ex1": ex1, "ex2": ex2}, "hosts")))
     assert [part in each for each in tasks] == [True] * bool(part)

@@ -24,6 +24,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.windows_o
     pattern_for,
     read_offers,
 )
+from ansible_collections.mailops.exchange.plugins.plugin_utils.wording.follow_up_tasks import describe_task
 
 USUAL = ["CriticalUpdates", "SecurityUpdates", "UpdateRollups"]
 TITLE = "2026-10 Cumulative Update for .NET Framework 3.5, 4.8 for Windows Server 2022 (KB5126655)"
@@ -157,7 +158,7 @@ def test_entries_that_match_nothing_on_any_server_are_reported() -> None:
     }
     told = [
         re.findall(r"(mailops\w+): '(.*)'", text)[0]
-        for text in windows_notices.follow_up_tasks(read_hosts(hosts, "hosts"))
+        for text in map(describe_task, windows_notices.follow_up_tasks(read_hosts(hosts, "hosts")))
     ]
     assert told == [(ACCEPT_SETTING, "KB5000001"), (CATEGORIES_SETTING, "Security"), (REJECT_SETTING, "Preview")]
 

@@ -20,6 +20,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.update_k
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates import follow_up
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.task_updates import read_articles
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.updates import with_required
+from ansible_collections.mailops.exchange.plugins.plugin_utils.wording.follow_up_tasks import describe_task
 from ansible_collections.mailops.exchange.tests.support.data.defaults import make_plan
 from ansible_collections.mailops.exchange.tests.support.data.planner_world import World
 from ansible_collections.mailops.exchange.tests.support.data.reported_servers import report
@@ -144,7 +145,7 @@ def test_a_digest_approves_the_choice_of_windows_updates_and_not_their_articles(
     afternoon = plan([WINDOWS], {WINDOWS: offered("KB9900101")})
     night = plan([WINDOWS], {WINDOWS: offered("KB9900101", "KB9900102")})
     assert afternoon["digest"] == night["digest"]
-    assert follow_up.unapproved_articles(afternoon, night) == [
+    assert list(map(describe_task, follow_up.unapproved_articles(afternoon, night))) == [
         "ex1: windows-updates now includes KB9900102, which the approved plan did not list."
     ]
     other = plan([WINDOWS], {WINDOWS: offered("KB9900101")}, {"windows_categories": ["*"]})

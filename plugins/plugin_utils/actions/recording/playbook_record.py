@@ -287,8 +287,8 @@ class PlaybookRecord:
             self._forget_last_failure(result_attribute(result, "host").get_name())
         if status == "failed" and (cause := task_variable(result, "stop_cause")) in list(Cause):
             self.record.invocation.stop_cause = Cause(cause)
-        if status == "ok" and is_follow_up_task(result):
-            self.record.follow_up_tasks_reported(data.get("msg") or [])
+        if status == "ok" and is_follow_up_task(result) and data.get("msg"):
+            self.record.follow_up_tasks_reported([str(data["msg"])])
 
     def _record_failure(self, result: Any, data: Mapping[str, Any], status: TaskStatus) -> None:
         """Record the problems of any task that has failed, or whose host is unreachable."""

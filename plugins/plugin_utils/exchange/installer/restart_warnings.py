@@ -7,9 +7,11 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
+from ...formats.results import FollowUp
 from ...formats.update import Update
 from ...hosts.session import Session
 from ...updates.kinds import kind_of
+from ...wording.follow_up_tasks import task_for
 from ..servers.exchange_info import read_exchange
 from ..servers.hotfix_keys import hotfixes_showing
 from .install import InstallOutcome, observe
@@ -33,12 +35,15 @@ def warn_of_earlier_restart(session: Session, update: Update, known: Iterable[Up
             )
 
 
-def describe_omitted_restart(host: str, update: Update, outcome: InstallOutcome) -> list[str]:
+def describe_omitted_restart(host: str, update: Update, outcome: InstallOutcome) -> list[FollowUp]:
     """Return a follow-up task if Setup may lack its restart, or asks for one that its procedure lacks, as in 5.5."""
     if outcome["may_lack_restart"]:
         return [
-            f"{host}: Somebody has restarted the server while no run was watching. If that was before Setup of "
-            f"{update['title']}, restart it again in a maintenance window."
+            task_for(
+                host,
+                "Somebody has restarted the server while no run was watching. If that was before Setup of "
+                f"{update['title']}, restart it again in a maintenance window.",
+            )
         ]
     if update["restart"] != "never" or not outcome["success"]:
         return []
@@ -47,6 +52,9 @@ def describe_omitted_restart(host: str, update: Update, outcome: InstallOutcome)
     if not (has_become_pending or (meaning and meaning["restart"])):
         return []
     return [
-        f"{host}: Setup of {update['title']} has asked for a restart, which is no part of its procedure. Restart the "
-        "server in a maintenance window, unless that has happened since."
+        task_for(
+            host,
+            f"Setup of {update['title']} has asked for a restart, which is no part of its procedure. Restart the "
+            "server in a maintenance window, unless that has happened since.",
+        )
     ]

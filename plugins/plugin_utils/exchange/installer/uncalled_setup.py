@@ -10,8 +10,10 @@ judged, and the server is not marked. It gets its restart, and a follow-up task.
 from __future__ import annotations
 
 from ...formats.host import Exchange, HostFacts
+from ...formats.results import FollowUp
 from ...formats.update import Update
 from ...hosts.boot_times import boot_stamp, has_restarted_since, read_boot_stamp
+from ...wording.follow_up_tasks import task_for
 from ..servers.exchange_info import read_exchange
 from ..servers.service_startup import read_after_startup
 from ..state_files import attempts
@@ -53,9 +55,10 @@ def finish(task: InstallTask, since: str) -> tuple[Exchange, Outcome]:
     return after, Outcome(success=True, restart_required=needs_restart)
 
 
-def describe_follow_up(host: str, update: Update, log: str) -> str:
+def describe_follow_up(host: str, update: Update, log: str) -> FollowUp:
     """Return the follow-up task. ``log``: where Setup has its log."""
-    return (
-        f"{host}: {update['title']} was installed after the plan, but not by this run, so nobody has checked that "
-        f"Setup. Look for errors in {log}."
+    return task_for(
+        host,
+        f"{update['title']} was installed after the plan, but not by this run, so nobody has checked that "
+        f"Setup. Look for errors in {log}.",
     )

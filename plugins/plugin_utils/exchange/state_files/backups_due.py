@@ -20,6 +20,7 @@ from datetime import UTC, datetime
 from typing import Any, TypeGuard
 
 from ...formats.host import BackupDue
+from ...formats.results import FollowUp
 from ...formats.state_files import SavedBackupDue
 from ...hosts.errors import HostError, Unreachable, Unreadable
 from ...hosts.models import Event
@@ -172,19 +173,19 @@ def forget(session: Session) -> None:
     remove_json(session, STATE_FILE)
 
 
-def describe_due_backup(host: str, backup: BackupDue, title: str, *, is_exchange_55: bool = False) -> str:
-    """Return a sentence on the due backup. ``title``: of the service pack."""
+def describe_due_backup(host: str, backup: BackupDue, title: str, *, is_exchange_55: bool = False) -> FollowUp:
+    """Return the task for the due backup. ``title``: of the service pack."""
     # The article is less sure of 5.5 (G5).
     consequence = "may no longer be usable" if is_exchange_55 else "can no longer be restored to this server"
     when = datetime.fromisoformat(str(backup["installed_at"])).strftime("%d %B %Y, %H:%M UTC").lstrip("0")
-    text = backup_task(host, f"{title} was installed on {when}; earlier backups {consequence}.")
+    text = f"{title} was installed on {when}; earlier backups {consequence}."
     if is_exchange_55:
-        return f"{text} No event proves that backup, so confirm it afterwards (backup_databases)."
+        return backup_task(host, f"{text} No event proves that backup, so confirm it afterwards (backup_databases).")
     if backup["missing"]:
         text += f" Not backed up since then: {', '.join(backup['missing'])}."
     if backup["problem"]:
         text += f" It is unknown whether one was made: {backup['problem']}."
-    return text
+    return backup_task(host, text)
 
 
 def iso(epoch: float) -> str:

@@ -22,12 +22,12 @@ from ...rolling.digest import same_steps
 from ...rolling.late_copies import copies_at
 from ...updates.kinds import NO_UNINSTALL
 from ...wording.durations import format_duration, format_expected_outage
+from ...wording.follow_up_tasks import merge_equal_tasks
 from ...wording.lists import summarise_names
 from ..data_format import Activity, Availability, CheckSummary, PlanOrigin, RecordedStep, Schedule
 from ..databases import dags_of, describe_membership
 from ..environment import create_environment
 from ..expected_outages import expected_outages, manual_steps
-from ..follow_up import merge_equal_tasks
 from ..gate_summary import describe_checks, merge_hosts, summarise_gates
 from ..recorded_steps import short_turns
 from ..rollback import headline_updates, planned_hosts_by_update

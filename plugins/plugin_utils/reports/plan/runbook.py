@@ -18,12 +18,12 @@ from ...updates.kinds import kind_of
 from ...updates.rollback import rollback_plans
 from ...wording.counts import format_count
 from ...wording.durations import format_estimate
+from ...wording.follow_up_tasks import merge_equal_tasks
 from ...wording.lists import summarise_names
 from ...wording.wrapping import DEFAULT_WIDTH, wrap_text
 from ..data_format import Period, Schedule
 from ..databases import describe_membership
 from ..expected_outages import expected_outages, manual_steps, outage_events
-from ..follow_up import merge_equal_tasks
 from ..rollback import headline_updates, planned_hosts_by_update
 from ..service_gaps import tools_only_hosts
 from .group_completion import groups_finished_after, period_of_steps

@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Mapping, Sequence
 
 from ...formats.host import HostFacts, no_exchange
+from ...formats.results import FollowUp
 from ...formats.states import AUTOMATIC_BUT_STOPPED
 from ...rolling.data_format import Plan, Step
 from ...rolling.steps import DATABASE_MOVES, MOVES
@@ -69,7 +70,7 @@ class Observer:
         gaps: Mapping[str, Sequence[Gap]],
         service_steps: Sequence[RecordedStep],
         until: str,
-        lasting_tasks: list[str],
+        lasting_tasks: list[FollowUp],
     ) -> Observed:
         """Return the observations of a run.
 

@@ -11,10 +11,12 @@ from typing import Any
 
 from ...formats.cluster import ClusterFacts
 from ...formats.cluster_resources import serves_users
+from ...formats.results import FollowUp
 from ...formats.states import StepPhase
 from ...rolling.data_format import Plan
 from ...rolling.steps import MOVES
 from ...updates.serving import is_without_mail
+from ...wording.follow_up_tasks import task_for
 from ..data_format import Availability, RecordedOutage, RecordedStep
 from ..times import format_time_of_day, timestamp_or_default
 from .change_outages import BEGIN_NOT_SEEN
@@ -82,12 +84,15 @@ class VirtualServerOutages:
             if self._is_offline(name) and not is_without_mail(group, cluster, None):
                 self._end_outage(name, at)
 
-    def follow_up_tasks(self) -> list[str]:
+    def follow_up_tasks(self) -> list[FollowUp]:
         """Return a task for each unexplained outage."""
         return [
-            f"{name}: It was found without mail at {format_time_of_day(at)}, and no step of this run had taken it"
-            " offline. Find the cause in the Application and System logs of its nodes (sources MSExchangeCluster,"
-            " ClusSvc)."
+            task_for(
+                name,
+                f"It was found without mail at {format_time_of_day(at)}, and no step of this run had taken it"
+                " offline. Find the cause in the Application and System logs of its nodes (sources MSExchangeCluster,"
+                " ClusSvc).",
+            )
             for name, at in self._unexplained
         ]
 

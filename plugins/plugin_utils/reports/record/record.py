@@ -20,6 +20,7 @@ from ...formats.clients import ClientOutage
 from ...formats.cluster import ClusterFacts
 from ...formats.host import DirectoryServer, Exchange, HostFacts, no_exchange
 from ...formats.incoming import read_as
+from ...formats.results import FollowUp
 from ...formats.state_files import SavedMaintenance
 from ...formats.states import RunOutcome, TaskStatus
 from ...formats.verdict import Verdict
@@ -28,7 +29,7 @@ from ...rolling.data_format import Plan, no_plan, read_plan
 from ...rolling.steps import MOVES
 from ...updates.saved_progress import saved_progress
 from ...updates.server_state import ServerState
-from ...wording.follow_up_tasks import servers_to_back_up
+from ...wording.follow_up_tasks import as_tasks, follow_up_keys
 from ...wording.servers import Server
 from ..data_format import (
     Availability,
@@ -47,7 +48,7 @@ from ..data_format import (
     WindowFit,
 )
 from ..expected_outages import planned_seconds
-from ..follow_up import backups_due, planned_follow_up_tasks, without_repeated_backups
+from ..follow_up import backups_due, planned_follow_up_tasks, servers_to_back_up, without_repeated_backups
 from ..mail import mail_results, missing_mail_tests
 from ..next_step import Situation
 from ..recorded_steps import (
@@ -170,7 +171,7 @@ class Record:
         self._draining_since: dict[str, str] = {}
         self._has_unplanned_change = False
         self._problems = RunProblems()
-        self._reported_tasks: list[str] = []
+        self._reported_tasks: list[FollowUp] = []
 
         self.servers = ServerStates(out_of_service_since or {}, earlier_states or {})
         self._windows_starts = WindowsStarts()
@@ -458,11 +459,10 @@ class Record:
         """Remove problems that a rescue has solved."""
         self._problems.remove(problems)
 
-    def follow_up_tasks_reported(self, texts: Any) -> None:
-        """Record the follow-up tasks that a module reports: one text, or a list."""
-        for text in texts if isinstance(texts, list) else [texts]:
-            task = scrub(str(text))
-            if task and task not in self._reported_tasks:
+    def follow_up_tasks_reported(self, tasks: Iterable[FollowUp | str]) -> None:
+        """Record the follow-up tasks that a module or a role reports."""
+        for task in scrub(as_tasks(tasks)):
+            if task not in self._reported_tasks:
                 self._reported_tasks.append(task)
 
     def mail_tested(self, rows: Any, at: str) -> None:
@@ -549,7 +549,9 @@ class Record:
             {} if self.check_mode else upgraded_virtual_servers(self._plan, self._steps_of_plan, self._recovered_on)
         )
         restarts = self._unplanned_restarts()
-        follow_up_tasks = without_repeated_backups(self._follow_up_tasks(upgraded), self.servers.units.cluster_of)
+        follow_up_tasks = without_repeated_backups(
+            [*describe_restarts(restarts), *self._follow_up_tasks(upgraded)], self.servers.units.cluster_of
+        )
 
         status = self._estate_status()
         outages = self._outages.to_dict(self._run_so_far())
@@ -599,7 +601,7 @@ class Record:
             "mail": self._mail_tests,
             "restarts": restarts,
             "restarted": self._own_restarts,
-            "due": follow_up_tasks,
+            **follow_up_keys(follow_up_tasks),
             "rollback": self._rollback(outcome, upgraded),
             "problems": problems,
             "standing": status,
@@ -614,7 +616,7 @@ class Record:
         record["updated_together"] = units_of(record, self.servers, self.invocation, self._earlier)
         record["next_step"] = describe_next_step(record, self.situation(record))
         if restarts:
-            record = {**mark_unmeasured(record, self._plan), "due": [*describe_restarts(restarts), *follow_up_tasks]}
+            record = mark_unmeasured(record, self._plan)
 
         if self.check_mode:
             return record
@@ -642,8 +644,8 @@ class Record:
         }
         return observed
 
-    def _tasks_for_found_outages(self) -> list[str]:
-        return [*self._virtual_server_outages.follow_up_tasks(), *self._remounted_stores.follow_up_tasks]
+    def _tasks_for_found_outages(self) -> list[FollowUp]:
+        return as_tasks([*self._virtual_server_outages.follow_up_tasks(), *self._remounted_stores.follow_up_tasks])
 
     def _run_so_far(self) -> RunSoFar:
         return RunSoFar(
@@ -730,7 +732,7 @@ class Record:
         tools_hosts = tools_only_hosts(self._plan)
         return describe_rollback(self._plan["entries"], hosts, self._preflight_results, not_upgraded, tools_hosts)
 
-    def _follow_up_tasks(self, upgraded: Mapping[str, bool | None]) -> list[str]:
+    def _follow_up_tasks(self, upgraded: Mapping[str, bool | None]) -> list[FollowUp]:
         """Return the tasks that modules have reported, those of the plan, the backups, and the mail tests."""
         tasks = [*self.servers.follow_up_tasks(), *self._reported_tasks]
         if self.check_mode:
@@ -740,12 +742,12 @@ class Record:
         tasks += scrub(list(self.servers.stranded_groups.follow_up_tasks.values()))
         tasks += planned_follow_up_tasks(self._plan, self._steps, self._reported_tasks)
         # The texts of modules are more precise, because these have read the host itself.
-        with_reported_backup = {name for task in self._reported_tasks for name in servers_to_back_up(task)}
+        with_reported_backup = set(servers_to_back_up(self._reported_tasks))
         backups = backups_due(self._plan, self._steps, upgraded)
-        tasks += [task for task in backups if with_reported_backup.isdisjoint(servers_to_back_up(task))]
+        tasks += [task for task in backups if with_reported_backup.isdisjoint(task["servers"])]
         tools_hosts = tools_only_hosts(self._plan)
         server_steps = [step for step in self._steps if step["host"] not in tools_hosts]
-        tasks += missing_mail_tests(server_steps, self._mail_tests, has_survey=bool(self._origin["job"]))
+        tasks += as_tasks(missing_mail_tests(server_steps, self._mail_tests, has_survey=bool(self._origin["job"])))
         return tasks
 
 

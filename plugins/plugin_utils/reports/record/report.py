@@ -16,10 +16,10 @@ from ...rolling.steps import title
 from ...updates.verdict import MISSING, NOT_KNOWN, PATCHED, VERDICT_NAMES
 from ...updates.windows_notices import describe_left_out
 from ...wording.durations import format_duration
+from ...wording.follow_up_tasks import describe_task, merge_equal_tasks
 from ..data_format import ChangeRecord, RecordedHost, RecordedOutage, RecordedStep, RecordedTurn, ServerLevel
 from ..databases import dags_of, describe_membership, merge_databases
 from ..environment import create_environment
-from ..follow_up import merge_equal_tasks
 from ..gate_summary import has_only_passed_checks
 from ..mail import mail_lines
 from ..plan.window_fit import describe_window
@@ -209,7 +209,7 @@ def _run_row(run: ChangeRecord, record: ChangeRecord) -> _RunRow:
             row["remarks"].append(f"{gate['title']} ({gate['host'] or 'all'}), overridden: {gate['overridden']}")
         elif gate["shown"] == "confirmed":
             row["remarks"].append(f"{gate['title']} ({gate['host'] or 'all'}): {gate['observed']}")
-    tasks = merge_equal_tasks([task for task in run["due"] if task not in record["due"]])
+    tasks = merge_equal_tasks([task for task in run["follow_ups"] if describe_task(task) not in record["due"]])
     row["remarks"] += [f"Follow-up task at that time: {task}" for task in tasks]
     return row
 

@@ -5,8 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import UTC, datetime
 
+from ...formats.results import FollowUp
 from ...formats.windows_start import WindowsStart, is_restart
 from ...rolling.data_format import Plan
+from ...wording.follow_up_tasks import task_for
 from ..data_format import ChangeRecord
 from ..service_gaps import OUTAGE_KINDS, Gap
 from ..times import format_time_of_day, to_timestamp
@@ -76,11 +78,12 @@ def mark_unmeasured(record: ChangeRecord, plan: Plan) -> ChangeRecord:
     return marked
 
 
-def describe_restarts(restarts: Sequence[Mapping[str, str]]) -> Iterator[str]:
+def describe_restarts(restarts: Sequence[Mapping[str, str]]) -> Iterator[FollowUp]:
     """Yield a follow-up task for each restart."""
     for restart in restarts:
-        yield (
-            f"{restart['host']}: Windows restarted at {format_time_of_day(restart['at'])} while the server was in"
+        yield task_for(
+            restart["host"],
+            f"Windows restarted at {format_time_of_day(restart['at'])} while the server was in"
             " service, and no step of this run did that. Find the cause in the System log (event 1074 or 6008), such as"
-            " automatic updates."
+            " automatic updates.",
         )

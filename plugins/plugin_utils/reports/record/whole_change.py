@@ -13,8 +13,9 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from ...formats.checks import CheckResult
+from ...formats.results import FollowUp
 from ...updates.task_updates import article_names
-from ...wording.follow_up_tasks import server_offline_by_setup, servers_to_back_up
+from ...wording.follow_up_tasks import as_tasks, describe_task, follow_up_keys
 from ..data_format import Availability, ChangeRecord, FinalServer, FinalState, MailTest, RecordedHost, RecordedStep
 from ..follow_up import without_repeated_backups
 from ..mail import missing_mail_tests
@@ -64,7 +65,7 @@ def join_runs(
         whole["restarts"] = [restart for run in runs for restart in run["restarts"]]
         whole["restarted"] = [restart for run in runs for restart in run["restarted"]]
         whole["mail"] = _join_mail_tests(runs)
-        whole["due"] = _join_follow_up_tasks(runs, whole["mail"])
+        whole = {**whole, **follow_up_keys(_join_follow_up_tasks(runs, whole["mail"]))}
         whole["rollback"] = _join_rollback(runs)
     whole["title"] = title or whole["title"]
 
@@ -237,14 +238,14 @@ def _join_mail_tests(runs: Sequence[ChangeRecord]) -> dict[str, MailTest]:
     return tests
 
 
-def _join_follow_up_tasks(runs: Sequence[ChangeRecord], mail: Mapping[str, MailTest]) -> list[str]:
+def _join_follow_up_tasks(runs: Sequence[ChangeRecord], mail: Mapping[str, MailTest]) -> list[FollowUp]:
     """Return the tasks of the last run, and those of earlier ones that no rerun does away with."""
     last_run = runs[-1]
-    tasks: list[str] = []
+    tasks: list[FollowUp] = []
     for run in runs[:-1]:
         tasks = _without_outdated_advice(tasks, run)
         tasks += describe_restarts(run["restarts"])
-        tasks += [task for task in run["due"] if servers_to_back_up(task)]
+        tasks += [task for task in run["follow_ups"] if task.get("topic") == "backup"]
         if run["observed"]:
             tasks += run["observed"]["lasting_tasks"]
         if run["digest"] and run["outcome"] == "done":
@@ -253,19 +254,21 @@ def _join_follow_up_tasks(runs: Sequence[ChangeRecord], mail: Mapping[str, MailT
     tasks = _without_outdated_advice(tasks, last_run)
     tasks += _tasks_without_mail_tests(last_run)
     outdated = mail.keys() - last_run["mail"].keys() if last_run["outcome"] == "done" else ()
-    tasks += missing_mail_tests(_server_steps(runs), mail, has_survey=bool(last_run.get("job")), outdated=outdated)
+    has_survey = bool(last_run.get("job"))
+    tasks += as_tasks(missing_mail_tests(_server_steps(runs), mail, has_survey=has_survey, outdated=outdated))
     cluster_of = {turn["host"]: turn["cluster"] for run in runs for turn in run["turns"] if turn["cluster"]}
     return without_repeated_backups(tasks, cluster_of)
 
 
-def _without_outdated_advice(tasks: list[str], later_run: ChangeRecord) -> list[str]:
+def _without_outdated_advice(tasks: list[FollowUp], later_run: ChangeRecord) -> list[FollowUp]:
     """Drop the advice for offline servers that a later run has read again."""
-    return [task for task in tasks if server_offline_by_setup(task) not in later_run["server_states"]]
+    read_again = later_run["server_states"].keys()
+    return [task for task in tasks if task.get("topic") != "offline_by_setup" or read_again.isdisjoint(task["servers"])]
 
 
-def _tasks_without_mail_tests(run: ChangeRecord) -> list[str]:
+def _tasks_without_mail_tests(run: ChangeRecord) -> list[FollowUp]:
     mail_tests = missing_mail_tests(_server_steps([run]), run["mail"], has_survey=bool(run.get("job")))
-    return [task for task in run["due"] if task not in mail_tests]
+    return [task for task in run["follow_ups"] if describe_task(task) not in mail_tests]
 
 
 def _tools_hosts(runs: Sequence[ChangeRecord]) -> set[str]:

@@ -17,6 +17,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors impo
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.registry_fields import Key
 from ansible_collections.mailops.exchange.plugins.plugin_utils.legacy_loader import legacy_for_setting
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.exchange55 import optimizer_by_hand
+from ansible_collections.mailops.exchange.plugins.plugin_utils.wording.follow_up_tasks import task_for
 
 SP4 = "exchange55-sp4"
 LOG = r"C:\WINNT\System32\perfopt.log"
@@ -94,7 +95,7 @@ def test_the_optimizer_is_listed_beside_the_backup(
     monkeypatch.setattr(legacy_for_setting(), "forget_manual_optimizer", forgotten.append)
     monkeypatch.setattr(backup_due, "read_exchange", lambda session, hotfixes: {"clustered": True})
     action = backup_due.ActionModule.__new__(backup_due.ActionModule)
-    backup = {"backup": None, "due": ["n1: full backup due."], "msg": "n1: full backup due."}
+    backup = {"backup": None, "due": [task_for("n1", "full backup due.")], "msg": "n1: full backup due."}
     known = {SP4: {"title": "Exchange 5.5 Service Pack 4"}}
     for name, value in {
         "_handle_backup": lambda session, options: dict(backup),
@@ -105,6 +106,6 @@ def test_the_optimizer_is_listed_beside_the_backup(
     options = {"state": state, "optimizer_ran": elsewhere, "reach_timeout": 1}
     result = action.perform(cast("Any", SimpleNamespace(host="n1", is_legacy=True)), options)
     assert ("Q278464" in str(result["due"])) is not (ran or elsewhere)
-    assert result["due"][0] == "n1: full backup due."
+    assert result["due"][0] == backup["due"][0]
     assert result["msg"].startswith("n1: full backup due.")
     assert bool(forgotten) is bool(result.get("changed")) is (state == "seen" and (ran or elsewhere))

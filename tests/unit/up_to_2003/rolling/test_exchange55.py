@@ -16,6 +16,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.runb
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.schedule import make_schedule, turn_steps
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.rollback import describe_rollback
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan import NoPlan
+from ansible_collections.mailops.exchange.plugins.plugin_utils.wording.follow_up_tasks import describe_task
 from ansible_collections.mailops.exchange.tests.support.data.defaults import make_plan
 from ansible_collections.mailops.exchange.tests.support.data.planner_exchange55 import (
     FIX,
@@ -171,7 +172,7 @@ def test_no_stop_step_is_planned_if_no_service_runs() -> None:
 def test_add_ons_are_left_when_the_site_says_so() -> None:
     plan = plan_of(one_server(), addons="leave")
     assert objects(plan["steps"], "update_addon") == []
-    assert plan["due"] == [
+    assert list(map(describe_task, plan["due"])) == [
         "mbx1: the upgrade of the InterOrg Replication utility (5.5.2650.0) to Exchange 5.5 Service Pack 4 (the option "
         "addons is leave).",
         "mbx1: the upgrade of the Mailbox Manager (5.5.2650.0) to Exchange 5.5 Service Pack 4 (the option addons is "
@@ -212,7 +213,7 @@ def test_a_node_of_a_cluster_gets_neither_optimizer_nor_add_ons() -> None:
         world.hosts[name]["exchange55"].update(running={"MSExchangeSA": {}}, optimizer="due")
     plan = plan_of(world)
     assert not {"optimize", "update_addon", "save_tuning", "stop_exchange"} & set(words(plan["steps"]))
-    assert [text.split(".")[0] for text in plan["due"]] == [
+    assert [text.split(".")[0] for text in map(describe_task, plan["due"])] == [
         f"{host}: {what}"
         for host in ("n1", "n2")
         for what in (
@@ -220,7 +221,7 @@ def test_a_node_of_a_cluster_gets_neither_optimizer_nor_add_ons() -> None:
             "the upgrade of the Mailbox Manager to Exchange 5",
         )
     ]
-    assert all("registry checkpoints" in text and "Q278464" in text for text in plan["due"])
+    assert all("registry checkpoints" in text and "Q278464" in text for text in map(describe_task, plan["due"]))
     # A hotfix requires neither.
     assert plan_of(cluster55([FIX], service_pack=4))["due"] == []
 
@@ -391,7 +392,11 @@ def test_the_runbook_describes_the_outages_and_the_steps() -> None:
     assert "Active Directory" not in words_back
     assert "may be unusable on a server that has it" in words_back
     done = [{**step, "status": "ok"} for step in plan["steps"]]
-    assert [text for text in backups_due(plan, done) if "may no longer be usable" in text and "mbx1" in text]
+    assert [
+        text
+        for text in map(describe_task, backups_due(plan, done))
+        if "may no longer be usable" in text and "mbx1" in text
+    ]
 
 
 def test_the_rollback_of_a_hotfix_is_described() -> None:

@@ -24,7 +24,7 @@ from ....exchange.catalogue.load import fill_command_line, fill_folder, load
 from ....exchange.installer.install_checks import CONFLICTING_PROGRAMS, expected_package
 from ....exchange.installer.operator_call import Call, OperatorOptions, ServerLost, stop_if_call_only, wait_for_operator
 from ....exchange.installer.setup_job import DEFAULT_REMEDY, SetupJob, check_account
-from ....formats.results import SetupOutcome
+from ....formats.results import FollowUp, SetupOutcome
 from ....formats.states import ENDED_PHASES, UNSTARTED_PHASES
 from ....formats.update import Update
 from ....hosts.caller import Expected
@@ -37,6 +37,7 @@ from ....hosts.session import Session
 from ....updates.kinds import kind_of
 from ....updates.procedures import procedure_for
 from ....wording.advice import RESTART_IF_ASKED
+from ....wording.follow_up_tasks import task_for
 from . import services as services55
 from .server import Addon, addon_programs, exchange55_data, is_due, read_addons
 
@@ -63,12 +64,13 @@ def has_own_extract(update: Update) -> bool:
     return bool(update["extract"]) and (built_in is None or update["extract"] != built_in["extract"])
 
 
-def task_without_files(host: str, name: str, update: Update) -> str:
+def task_without_files(host: str, name: str, update: Update) -> FollowUp:
     """Return the follow-up task for an add-on whose new files the site has not supplied."""
     addon = exchange55_data()["addons"][name]
-    return (
-        f"{host}: upgrade {addon['title']} to {update['title']}, from {addon['folder']} of its CD or its support files."
-        " Or set mailops_exchange_addon_source to the folder that contains ENG."
+    return task_for(
+        host,
+        f"upgrade {addon['title']} to {update['title']}, from {addon['folder']} of its CD or its support files."
+        " Or set mailops_exchange_addon_source to the folder that contains ENG.",
     )
 
 

@@ -13,9 +13,11 @@ from typing import Any
 
 from ....exchange.servers.exchange_info import WINDOWS_KEY
 from ....exchange.state_files.json_files import path_of, read_json, remove_json, write_json
+from ....formats.results import FollowUp
 from ....formats.state_files import SavedOptimizerLog
 from ....hosts.errors import Unreadable
 from ....hosts.session import Session
+from ....wording.follow_up_tasks import task_for
 from .server import exchange55_data
 
 STATE_FILE = "optimizer-by-hand.json"
@@ -45,12 +47,13 @@ def is_due(session: Session) -> bool:
     return observed is not None and not observed["ran"]
 
 
-def task_without_answers(host: str) -> str:
+def task_without_answers(host: str) -> FollowUp:
     """Return the operator's task on a server outside a cluster."""
-    return (
-        f"{host}: run the Performance Optimizer (perfwiz.exe), which is due after the service pack. It stops Exchange,"
+    return task_for(
+        host,
+        "run the Performance Optimizer (perfwiz.exe), which is due after the service pack. It stops Exchange,"
         " and overwrites manual tuning. It runs unattended only with users and server_type in"
-        " mailops_exchange_optimizer."
+        " mailops_exchange_optimizer.",
     )
 
 

@@ -14,12 +14,14 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from ....formats.results import FollowUp
 from ....rolling.data_format import Step, StepDetails
 from ....rolling.draft import Draft
 from ....rolling.host_turns import is_installed_manually
 from ....rolling.model import Host
 from ....updates.kinds import kind_of
 from ....updates.procedures import ADDONS
+from ....wording.follow_up_tasks import task_for
 from .state import ADDONS_WITH_SETUP, BEGUN, PRODUCT, State55, state55_of
 
 
@@ -128,9 +130,9 @@ def leftover_steps(draft: Draft, host_name: str) -> list[Step]:
     return steps + start_exchange(draft, host_name) + optimize_and_upgrade_addons(draft, host_name)
 
 
-def follow_up_tasks(draft: Draft, host: Host, clusters_with_work: Sequence[str]) -> list[str]:
-    """Return the follow-up tasks as sentences. ``host``: its initial state."""
-    tasks: list[str] = []
+def follow_up_tasks(draft: Draft, host: Host, clusters_with_work: Sequence[str]) -> list[FollowUp]:
+    """Return the follow-up tasks. ``host``: its initial state."""
+    tasks: list[FollowUp] = []
     state = state55_of(host)
     service_pack = draft.updates.service_pack(PRODUCT)
     if service_pack is None:
@@ -146,23 +148,27 @@ def follow_up_tasks(draft: Draft, host: Host, clusters_with_work: Sequence[str])
 
     for addon in state.addons:
         version = (state.versions or {}).get(addon)
-        task = f"{host.name}: the upgrade of {ADDONS.get(addon, addon)}{f' ({version})' if version else ''} to {title}"
+        task = f"the upgrade of {ADDONS.get(addon, addon)}{f' ({version})' if version else ''} to {title}"
         if host.cluster:
             tasks.append(
-                f"{task}. It is not done on a cluster node: its service is a resource of the cluster, whose "
-                "registry checkpoints overwrite what a setup changes (Q278464)."
+                task_for(
+                    host.name,
+                    f"{task}. It is not done on a cluster node: its service is a resource of the cluster, whose "
+                    "registry checkpoints overwrite what a setup changes (Q278464).",
+                )
             )
         elif draft.options.addons == "leave":
-            tasks.append(f"{task} (the option addons is leave).")
+            tasks.append(task_for(host.name, f"{task} (the option addons is leave)."))
     return tasks
 
 
-def manual_optimizer_task(host: str, title: str) -> str:
+def manual_optimizer_task(host: str, title: str) -> FollowUp:
     """Return the operator's task on a cluster node after a service pack."""
-    return (
-        f"{host}: the Performance Optimizer after {title}. It is not run on a cluster node: the cluster's registry "
+    return task_for(
+        host,
+        f"the Performance Optimizer after {title}. It is not run on a cluster node: the cluster's registry "
         "checkpoints overwrite its changes. Microsoft's procedure (Q278464: Cluster service started with -fixquorum) "
-        "is manual, with the group offline."
+        "is manual, with the group offline.",
     )
 
 
