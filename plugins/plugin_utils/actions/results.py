@@ -17,7 +17,7 @@ from ..formats.results import Result
 from ..hosts import redaction
 from ..hosts.caller import Expected
 from ..hosts.clock import Clock, RehearsalClock
-from ..hosts.errors import LOGON_REFUSED, HostError, NotTried, Unreachable, sentence
+from ..hosts.errors import LOGON_REFUSED, DoesNotSign, HostError, NotTried, Unreachable, sentence
 from ..reports.times import to_timestamp
 from ..rolling.data_format import Step, read_step
 from ..updates.problems import NoPlan
@@ -183,6 +183,8 @@ def unreachable(error: HostError, hints: Callable[[], list[str]]) -> dict[str, A
     }
     if isinstance(error, Unreachable) and error.why == LOGON_REFUSED:
         result["details"] = ErrorDetails(logon_refused=True, not_tried=isinstance(error, NotTried))
+    if isinstance(error, DoesNotSign):
+        result["details"] = ErrorDetails(does_not_sign=True)
     return result
 
 

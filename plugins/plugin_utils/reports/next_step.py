@@ -116,6 +116,10 @@ class Situation:
     variables_to_resume: Mapping[str, str] = field(default_factory=dict)
     """With these, a rerun that was refused for lost settings finishes the interrupted update."""
     logon_refused: Collection[str] = ()
+    unsigned: Sequence[str] = ()
+    """The hosts that were refused because they do not sign SMB 1."""
+    has_interrupted_update: bool = False
+    """True if a run has left a server out of service, or a cluster half updated, as far as the records show."""
     to_upgrade: Sequence[str] = ()
     """The updated nodes with a virtual server that stays offline until the plan has upgraded it."""
     update_first: Sequence[str] = ()
@@ -307,12 +311,22 @@ def _choose_step(situation: Situation) -> NextStep | None:
         return NextStep(BY_CAUSE[cause].lead, SAME, variables=situation.variables_to_resume, needs_new_window=True)
     if cause is Cause.MUST_FINISH:
         return NextStep(*BY_CAUSE[cause], variables=ENDED_WINDOW, needs_new_window=True)
+    if situation.unsigned and situation.has_interrupted_update:
+        return _step_without_signing(situation)
     if cause is Cause.BEFORE_READING or situation.playbook in _WITHOUT_STATES:
         return _step_for_cause(situation)
     for state in BY_STATE:
         if state not in _MAY_BE_INTENDED and (servers := _servers_in(state, situation)):
             return _step_for_state(state, servers, situation)
     return _with_stopped_servers(_step_without_urgent_state(situation), situation)
+
+
+def _step_without_signing(situation: Situation) -> NextStep:
+    """Return the rerun that reaches an interrupted update. Enabling signing would take a restart."""
+    lead = "To continue the interrupted update without signing,"
+    if situation.in_awx:
+        return NextStep(f"{lead} set mailops_exchange_signing: when_possible in the inventory. Then")
+    return NextStep(lead, variables={"mailops_exchange_signing": "when_possible"})
 
 
 def _state_for_advice(host: str, situation: Situation) -> ServerState:
@@ -331,8 +345,10 @@ def _servers_in(state: ServerState, situation: Situation) -> list[str]:
     if state is ServerState.OUT_OF_POOL and (situation.failing_web or situation.to_reinstall):
         # It stays out until its web pages work.
         return []
-    if state is ServerState.UNREACHABLE and situation.cause is Cause.LOGON_REFUSED:
-        return [host for host in servers if host not in situation.logon_refused]
+    if state is ServerState.UNREACHABLE:
+        # These have responded.
+        refused = situation.logon_refused if situation.cause is Cause.LOGON_REFUSED else ()
+        return [host for host in servers if host not in (*refused, *situation.unsigned)]
     if state in (ServerState.DISABLED, ServerState.STOPPED):
         return [host for host in servers if situation.commands.get(host) and host not in situation.to_upgrade]
     return servers

@@ -70,6 +70,8 @@ class ServerStates:
         self.locked_for: set[Server] = set()
         """The servers for whose maintenance an administrator holds locks."""
 
+        self.unsigned: set[str] = set()
+        """The hosts that were refused because they do not sign SMB 1."""
         self.tried_to_return: set[str] = set()
         """The servers that this run has tried to return to service outside of a plan."""
         self.commands: dict[str, list[str]] = {}

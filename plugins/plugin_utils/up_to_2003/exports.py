@@ -9,7 +9,7 @@ from typing import Any
 
 from ..hosts.session import Session
 from .actions import lost_node, mail_flow, overtaken_plan
-from .cluster import joint_restart, state_reader
+from .cluster import cluster_keys, joint_restart, state_reader
 from .exchange.exchange55 import addons, optimizer, optimizer_by_hand
 from .exchange.exchange55 import server as exchange55_server
 from .exchange.installer import cluster55, node_install, virtual_server
@@ -27,6 +27,7 @@ class LegacyCode:
 
     # Facts of a legacy server, read from the host
     read_cluster = staticmethod(state_reader.read_cluster)
+    read_resource_services = staticmethod(cluster_keys.read_resource_services)
     has_failed_mail = staticmethod(overtaken_plan.has_failed_mail)
     read_settled_cluster = staticmethod(databases.read_settled_cluster)
     read_stores = staticmethod(store_mounts.read_stores)

@@ -22,7 +22,7 @@ from ...exchange.directory.forest import Forest
 from ...exchange.installer.answer_file import answer_files_on_control_node
 from ...exchange.installer.outcome import shows_whole_update
 from ...exchange.installer.package import MISSING_PACKAGE_REMEDY, missing_package_problem
-from ...exchange.installer.shares import why_share_is_unreadable
+from ...exchange.installer.shares import WITHOUT_SHARE_ACCOUNT, why_share_is_unreadable
 from ...exchange.servers.cmdlet_rights import missing_cmdlets
 from ...formats.host import AccountTrial, Drive, Exchange, OtherRun
 from ...formats.states import DoctorVerdict
@@ -288,7 +288,7 @@ def check_package_share(session: Session, share: str | None, user: str | None, p
     except ReadOnlyViolation:
         return Finding("share", title, "skipped", "check mode does not connect to the share")
     if problem:
-        remedy = "Check the path, the share account, and its share and NTFS permissions."
+        remedy = f"Check the path, the share account, and its share and NTFS permissions. Or {WITHOUT_SHARE_ACCOUNT}."
         return Finding("share", title, "failed", problem, remedy)
     return Finding("share", title, "ok", f"{share} can be read{f' as {user}' if user else ''}")
 

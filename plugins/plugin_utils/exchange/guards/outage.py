@@ -25,6 +25,7 @@ from ...hosts.caller import Expected
 from ...hosts.computer import COMPUTER_NAME_KEY, computer_name
 from ...hosts.errors import HostError, Refused, Unreadable, WaitTimeout
 from ...hosts.failover import PAUSED, UP, FailoverCluster
+from ...hosts.models import Service
 from ...hosts.session import Session
 from ..catalogue.modern_exchange import CLIENT_ACCESS, MAILBOX, REPLICATION_SERVICE
 from ..catalogue.request_values import OFFLINE_KEY
@@ -62,9 +63,13 @@ class OutageGuard:
     @cached_property
     def is_active_member(self) -> bool:
         """True for a DAG member whose Cluster service runs. Without that, it has neither a vote nor a database."""
-        services = self.session.services(SERVICES)
+        services = self._services
         runs = CLUSTER_SERVICE in services and services[CLUSTER_SERVICE].state != "stopped"
         return runs and (REPLICATION_SERVICE in services or bool(self.cluster_node))
+
+    @cached_property
+    def _services(self) -> dict[str, Service]:
+        return self.session.services(SERVICES)
 
     def check_offline(self) -> None:
         """Raise Refused if the server accepts the connections of users."""
@@ -124,6 +129,8 @@ class OutageGuard:
         if objections := _find_objections(dag, voters, [self.name, *others], accepts_single_copies=accepted):
             surely_down = [self.name] if is_conditional else [self.name, *others]
             caller.refuse(self._refusal(objections, others), self._find_expectation(dag, voters, surely_down))
+        elif dag is None and not accepted and REPLICATION_SERVICE in self._services:
+            caller.refuse(self._copies_are_unknown(), self._find_expectation(dag, voters, [self.name]))
 
         if dag is None:
             caller.warnings.append(
@@ -149,6 +156,14 @@ class OutageGuard:
             f"{self.session.host} needs {self.need}, but serves users: {proof}",
             remedy="In a maintenance window, the next run drains the server first",
             rule="in-service",
+        )
+
+    def _copies_are_unknown(self) -> Refused:
+        return Refused(
+            f"{self.session.host} cannot go down for {self.need} now. It is not drained, and the copies of its "
+            f"databases cannot be read: {self._cmdlet_problem.rstrip('.')}",
+            remedy="Check mailops_exchange_shell, or accept an outage with mailops_exchange_copies_left: 0.",
+            rule="last-copy",
         )
 
     def _refusal(self, objections: list[Objection], others: list[str]) -> Refused:

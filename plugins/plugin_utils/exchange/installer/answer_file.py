@@ -3,8 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The answer file of a service pack: read on the control node, copied to a server, and removed there.
 
-It has a key for a password, so nothing of its content is shown, not even its plain hash. Its bytes are copied as they
-are, whatever their encoding.
+SMB 1 does not encrypt, so a file with a password is refused. Another key may still hold a secret, so nothing of the
+content is shown, not even its plain hash. Its bytes are copied as they are, whatever their encoding.
 """
 
 from __future__ import annotations
@@ -49,11 +49,21 @@ def read(update: Update) -> bytes:
 
 
 def _inspect(update: Update) -> SourceFile:
-    """Return whether Setup could use the answer file. Raises Refused like ``read``."""
+    """Return whether Setup could use the answer file. Raises Refused like ``read``, and for a password."""
     text = decode(read(update))
+    path = str(update.get("answer_file"))
+    # Setup writes the key "gfn_pid core password" even without a value [V, a published answer file of SP2].
+    for number, line in enumerate(text.splitlines(), 1):
+        key, _equals, value = line.partition("=")
+        if key.rstrip().casefold().endswith("password") and value.strip(' \t"'):
+            raise Refused(
+                f"line {number} of the answer file {path} has a password, which SMB 1 would send unencrypted",
+                remedy=f"Delete the value behind the =. If Setup needs it, remove {update['id']}.answer_file from the "
+                "catalogue file, so that an operator runs Setup.",
+            )
+
     if not text.lstrip().startswith("$ANSIBLE_VAULT"):
         return {"has_sections": bool(_SECTION.search(text))}
-    path = str(update.get("answer_file"))
     return {
         "unusable": f"the answer file {path} is encrypted with ansible-vault, which Setup cannot read",
         "remedy": f"Decrypt it before you make the plan: ansible-vault decrypt {shlex.quote(path)}",

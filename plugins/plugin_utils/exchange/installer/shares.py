@@ -29,6 +29,7 @@ from ...hosts.session import Session, explain
 T = TypeVar("T")
 
 SHARE_PATH_PATTERN = re.compile(r"^(\\\\[^\\]+\\[^\\]+)(?:\\.*)?$")
+WITHOUT_SHARE_ACCOUNT = "put the package on the control node, or let the server's computer account read the share"
 _NET_USE_TIMEOUT = 120.0
 _REPETITIONS = 2
 """How often a reading is repeated because the share was lost meanwhile."""
@@ -119,8 +120,7 @@ def open_share(session: Session, share: str, user: str, password: str | None) ->
     if not session.uses_console_programs:
         raise Refused(
             f"{share} was not opened on {session.host} as {user}: the password would be stored in a file there",
-            remedy="Put the package on the control node, or give the server's computer account read access to "
-            "the share.",
+            remedy=f"To do without a share account, {WITHOUT_SHARE_ACCOUNT}.",
         )
     try:
         # Each host that opens the share queries Active Directory.
@@ -133,7 +133,7 @@ def open_share(session: Session, share: str, user: str, password: str | None) ->
 def _open_error(share: str, user: str, exit_code: int | None, output: str, *error_codes: int) -> CommandFailed:
     """Return the error. ``error_codes``: numbers of which one may be the error code of Windows."""
     error_class = AccountRefused if any(map(refuses_password, error_codes)) else CommandFailed
-    remedy = "Check the account, its password, and its read access to the share."
+    remedy = f"Check the account, its password, and its read access to the share. Or {WITHOUT_SHARE_ACCOUNT}."
     return error_class(
         f"the share {share} cannot be opened as {user}", exit_code=exit_code, output=output, remedy=remedy
     )
@@ -147,6 +147,7 @@ def _connect(session: Session, share: str, user: str, password: str | None) -> N
         code = error.exit_code
         raise _open_error(share, user, code, error.message, code or 0) from None
 
+    # Only Server 2003 gets here.
     line = command("net", "use", quote(share), secret(password or ""), Raw("/user:" + quote(user)))
     for attempt in (1, 2):
         output = session.retry_if_lost(

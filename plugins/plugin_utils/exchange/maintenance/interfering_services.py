@@ -12,7 +12,8 @@ While they are stopped, their start type is "disabled", so that neither a restar
 
 Modern antivirus programs protect themselves, and no administrator can stop them. That is no reason to leave a server
 out of service, because their vendors ask for exclusions, not for a stop. Such a service is reported once, and the
-update is installed while it runs.
+update is installed while it runs. So is the service of a cluster resource: the cluster would take its stop for a
+failure, and move its group.
 """
 
 from __future__ import annotations
@@ -21,13 +22,14 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 from contextlib import suppress
 from typing import TypeGuard
 
-from ...formats.host import Interfering, InterferingService, ServiceFacts
+from ...formats.host import CLUSTER_SERVICE, Interfering, InterferingService, ServiceFacts
 from ...formats.results import RestoredServices, ServiceChanges
 from ...formats.state_files import SavedService
 from ...formats.states import ACTIVE_STATES, SAVED_STATES, START_TYPES, ServiceState
 from ...hosts.errors import CommandFailed, HostError, WaitTimeout
 from ...hosts.models import Service
 from ...hosts.session import Session
+from ...legacy_loader import legacy_for_host
 from ...wording.names import is_among
 from ..state_files.server_record import OTHER_SERVICES, entry_path, invalid_entry, read_entry, write_entries
 from .restore_services import SERVICE_ERRORS, restore_each
@@ -306,6 +308,8 @@ def _find_services_to_stop(
     unstoppable: dict[str, str] = {}
     if is_among(_SERVICE_SINCE_2012, services):
         unstoppable = dict.fromkeys(_launch_protected(session, list(interfering)), _REFUSAL_REASONS[_ACCESS_DENIED])
+    if interfering:
+        unstoppable |= dict.fromkeys(_run_by_cluster(session, services), "it is a cluster resource")
 
     def stop_order(name: str, entry: InterferingService, ancestors: tuple[str, ...]) -> dict[str, InterferingService]:
         """Return a service after its dependents, or {} if it must keep running. Then ``unstoppable`` has the reason.
@@ -354,6 +358,14 @@ def _launch_protected(session: Session, names: Sequence[str]) -> list[str]:
     """Return the services that Windows protects, so that no administrator can stop or change them."""
     keys = session.registry_keys([f"{SERVICES_KEY}\\{name}" for name in names]) if names else []
     return [name for name, key in zip(names, keys, strict=True) if key.value("LaunchProtected", 0)]
+
+
+def _run_by_cluster(session: Session, services: Mapping[str, Service]) -> list[str]:
+    """Return the services of cluster resources. A DAG's cluster serves Exchange alone, whose services are none."""
+    has_cluster = any(is_among(name, [CLUSTER_SERVICE]) and services[name].state in ACTIVE_STATES for name in services)
+    legacy = legacy_for_host(session) if has_cluster else None
+    of_resources = legacy.read_resource_services(session) if legacy else []
+    return [name for name in services if is_among(name, of_resources)]
 
 
 def _dependent_entry(service: Service, needed: str) -> InterferingService:

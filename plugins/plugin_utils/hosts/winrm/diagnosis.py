@@ -9,6 +9,7 @@ import contextlib
 import re
 import warnings
 from collections.abc import Iterator
+from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from ...wording.repeated_parts import LIBRARY
@@ -17,7 +18,7 @@ from ..diagnosis import Finding
 from ..errors import HostError
 from ..kerberos_packages import kerberos_install_remedy, missing_library
 from .transport import IDENTIFY, Endpoint, prepare, require
-from .winrm_errors import Redirected, translate
+from .winrm_errors import Redirected, translate, with_way_to_ntlm
 
 with contextlib.suppress(ImportError):  # require() reports it
     import requests
@@ -43,7 +44,8 @@ def check_channel(session: WinrmSession) -> Iterator[Finding]:
         "channel", "Channel", "ok", f"winrm: {endpoint.url}, logon by {endpoint.auth} as {endpoint.user or '-'}"
     )
     if endpoint.auth == "kerberos":
-        yield kerberos()
+        libraries = kerberos()
+        yield replace(libraries, remedy=libraries.remedy and with_way_to_ntlm(libraries.remedy, endpoint))
 
     name, addresses = diagnosis.resolve(endpoint.address)
     yield name

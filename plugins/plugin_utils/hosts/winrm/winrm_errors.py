@@ -162,7 +162,7 @@ def translate(error: Exception, endpoint: Endpoint, host: str, *, may_have_run: 
     if isinstance(error, WSManFaultError):
         return _fault_error(error, where, endpoint, host, may_have_run)
     if isinstance(error, AuthenticationError):
-        return _logon_error(error, endpoint, where)
+        return _naming_ntlm(_logon_error(error, endpoint, where), endpoint)
     if isinstance(error, WinRMTransportError) and error.code == 400 and _TOO_LONG.search(error.response_text or ""):
         return Unreachable(
             f"{where} refuses the logon as too long: the account's Kerberos ticket lists too many groups",
@@ -191,7 +191,7 @@ def translate(error: Exception, endpoint: Endpoint, host: str, *, may_have_run: 
 
     # The Kerberos library raises its own errors for a wrong password and for an unknown realm.
     if isinstance(error, (SpnegoError, ImportError)) or type(error).__module__.partition(".")[0] == "krb5":
-        return _logon_impossible_error(error, endpoint, where)
+        return _naming_ntlm(_logon_impossible_error(error, endpoint, where), endpoint)
     if isinstance(error, ValueError) and "incompatible with the specified auth_provider" in str(error):
         return _logon_not_offered_error(endpoint, where)
     if isinstance(error, (WinRMError, ValueError, SyntaxError, LookupError, AttributeError, TypeError)):
@@ -266,6 +266,18 @@ def _fault_error(error: Any, where: str, endpoint: Endpoint, host: str, may_have
     elif code in NOT_EXECUTED:
         remedy = "shells from earlier runs may still be open; they time out after a few minutes"
     return Unreachable(text, remedy=remedy, fault=code)
+
+
+def with_way_to_ntlm(remedy: str, endpoint: Endpoint) -> str:
+    """Return the remedy of a logon. It names NTLM, too, if Kerberos only follows from the user's name."""
+    if endpoint.auth != "kerberos" or endpoint.is_auth_chosen:
+        return remedy
+    return f"{remedy.rstrip('.')}; to do without Kerberos, set mailops_exchange_transport: ntlm"
+
+
+def _naming_ntlm(error: HostError, endpoint: Endpoint) -> HostError:
+    error.remedy = with_way_to_ntlm(error.remedy, endpoint)
+    return error
 
 
 def _logon_error(error: Exception, endpoint: Endpoint, where: str) -> HostError:

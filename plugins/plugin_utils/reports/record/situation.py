@@ -111,6 +111,8 @@ def situation_of(
         waits_for_window=invocation.waits_for_window,
         variables_to_resume=invocation.variables_to_resume,
         logon_refused=record.get("logon_refused", ()),
+        unsigned=sorted(servers.unsigned),
+        has_interrupted_update=bool(record["out_of_service"] or record.get("half_updated")),
         to_upgrade=[host for host in servers.owners_of_offline(_upgrades(plan)) if host not in due],
         update_first=_partners_to_update_first(record, invocation, due),
         has_remedies=any(problem["remedy"] for problem in record["problems"]),

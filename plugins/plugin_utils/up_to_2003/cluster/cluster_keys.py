@@ -64,6 +64,16 @@ def read_keys(session: Session) -> dict[str, Key] | None:
     return keys | _read_existing(session, parameters)
 
 
+def read_resource_services(session: Session) -> list[str]:
+    """Return the services that resources of the cluster run, as each Generic Service does."""
+    if session.uses_console_programs:
+        keys = session.registry_read(trees=[CLUSTER_KEY]).tree(CLUSTER_KEY)
+    else:
+        keys = read_keys(session)
+    parameters = [key for path, key in (keys or {}).items() if path.casefold().endswith("\\parameters")]
+    return [name for key in parameters if (name := key.value("ServiceName", ""))]
+
+
 def _read_existing(session: Session, paths: Sequence[str]) -> dict[str, Key]:
     keys = session.registry_keys([f"{CLUSTER_KEY}\\{path}".rstrip("\\") for path in paths])
     return {path: key for path, key in zip(paths, keys, strict=True) if key.exists}

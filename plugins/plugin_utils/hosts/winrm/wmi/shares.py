@@ -15,7 +15,7 @@ from contextlib import suppress
 from typing import TYPE_CHECKING
 
 from ...console.commands import Raw, command, quote
-from ...errors import CommandFailed, ConnectionLost, HostError, ReadOnlyViolation
+from ...errors import CommandFailed, ConnectionLost
 
 if TYPE_CHECKING:
     from .session import WindowsSession
@@ -23,37 +23,19 @@ if TYPE_CHECKING:
 _NAMESPACE = "root/Microsoft/Windows/Smb"
 _CLASS = "MSFT_SmbMapping"
 _ATTEMPTS = 3
-_ACCOUNT_REFUSED = frozenset({86, 1326, 1327, 1328, 1329, 1330, 1331, 1793, 1907, 1909})
-"""Windows' errors for an account that is refused [V, system error codes]. A second attempt could lock it."""
 
 
-def open_share(session: WindowsSession, share: str, user: str, password: str) -> bool:
-    """Connect the shell of a session to a share. Return False if WMI cannot do it. Raises CommandFailed."""
-    not_visible = f"a shell of {session.host} does not see {share}, which WMI has opened"
-    reason = not_visible
+def open_share(session: WindowsSession, share: str, user: str, password: str) -> None:
+    """Connect the shell of a session to a share. Raises CommandFailed, also if WMI cannot do it."""
     mapping: dict[str, str | bool] = {"RemotePath": share, "UserName": user, "Password": password, "Persistent": False}
     listing = command("dir", Raw("/b"), quote(share)) + " >nul"
 
     # The host may have closed the connection between the two.
-    attempts = 0 if session.run_facts.knows(not_visible) else _ATTEMPTS
-    for _attempt in range(attempts):
+    for _attempt in range(_ATTEMPTS):
         session.reconnect()
-        try:
-            # A lost or late response does not mean that WMI cannot do it: the file server may be slow.
-            with suppress(ConnectionLost):
-                session.change_by_wmi(f"opening {share}", _CLASS, "Create", mapping, namespace=_NAMESPACE, secret=True)
-            if session.run(listing, changes=False).exit_code == 0:
-                return True
-        except ReadOnlyViolation:
-            raise
-        except HostError as error:
-            # WMI may be stopped.
-            if isinstance(error, CommandFailed) and (error.exit_code or 0) & 0xFFFF in _ACCOUNT_REFUSED:
-                raise
-            reason = error.message
-            break
-    else:
-        session.run_facts.remember(not_visible)
-
-    session.progress(f"the password of {user} is on a command line there for a moment, to open {share}: {reason}")
-    return False
+        # A lost or late response does not mean that WMI cannot do it: the file server may be slow.
+        with suppress(ConnectionLost):
+            session.change_by_wmi(f"opening {share}", _CLASS, "Create", mapping, namespace=_NAMESPACE, secret=True)
+        if session.run(listing, changes=False).exit_code == 0:
+            return
+    raise CommandFailed(f"a shell of {session.host} does not see the connection that WMI has made")
