@@ -81,6 +81,22 @@ def test_a_run_waits_for_a_domain_controller_that_shuts_down(tmp_path):
         assert domain.count_wrong_passwords() == 0
 
 
+def leave_the_logon_to_the_name(lab):
+    del lab._inventory["all"]["children"]["exchange_servers"]["vars"]["mailops_exchange_transport"]
+
+
+def test_name_at_realm_means_kerberos(tmp_path):
+    with lab_in(tmp_path) as lab, domain_of(lab, tmp_path) as domain:
+        leave_the_logon_to_the_name(lab)
+        domain.cut_network(0, is_kdc_known=False)
+        refused = lab.run("plan")
+        assert "mailops_exchange_transport: ntlm" in str(refused.record["problems"])
+        assert not any(call["host"] == "ex1" for call in refused.calls)
+
+        domain.let_pass(0)
+        assert_updated(lab, lab.run())
+
+
 def test_a_mistyped_user_is_not_waited_for(tmp_path):
     with lab_in(tmp_path) as lab, domain_of(lab, tmp_path) as domain:
         domain.forget_user(30)

@@ -117,7 +117,9 @@ def test_without_cmdlets_the_quorum_is_still_checked(tmp_path: Path) -> None:
         for name in ("ex1", "ex2"):
             disable(here.bench, name, "W3SVC")
         assert refusals(here.run("ex1,ex2", [RESTART])) == ["quorum", "quorum"]
-        assert "were not checked" in warnings(here.run("ex2", [RESTART]).succeeded())
+        assert refusals(here.run("ex2", [RESTART])) == ["last-copy"]
+        accepted = {**RESTART, "vars": {"mailops_exchange_copies_left": 0}}
+        assert "were not checked" in warnings(here.run("ex2", [accepted]).succeeded())
 
 
 def test_an_ad_hoc_command_does_not_restart_two_members_that_the_inventory_knows_by_aliases(tmp_path: Path) -> None:

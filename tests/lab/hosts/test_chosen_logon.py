@@ -120,3 +120,26 @@ def test_a_server_that_contradicts_the_inventory_is_refused(
             session.read_text(session.run_path(r"roll\services.json"))
             session.processes()
     assert smb.connections == 0
+
+
+LOGONS = {
+    "a modern update": ("exadmin@CONTOSO.EXAMPLE", {"mailops_exchange_update": ["exchange-newest-su"]}, "kerberos"),
+    "a modern group": ("exadmin@contoso.example", {"group_names": ["exchange_se"]}, "kerberos"),
+    "an old update": ("exadmin@CONTOSO.EXAMPLE", {"mailops_exchange_update": ["exchange2003-sp2"]}, "ntlm"),
+    "an unknown version": ("exadmin@CONTOSO.EXAMPLE", {}, "ntlm"),
+    "DOMAIN\\name": ("CONTOSO\\exadmin", {"group_names": ["exchange_se"]}, "ntlm"),
+    "on request": (
+        "exadmin@CONTOSO.EXAMPLE",
+        {"group_names": ["exchange_se"], "mailops_exchange_transport": "ntlm"},
+        "ntlm",
+    ),
+}
+
+
+@pytest.mark.parametrize(("user", "variables", "logon"), LOGONS.values(), ids=LOGONS)
+def test_the_logon_that_follows_from_the_name(user: str, variables: dict[str, Any], logon: str) -> None:
+    found = connection_loader.get("mailops.exchange.winrm", PlayContext(), os.devnull)
+    found.set_options(
+        var_options={"inventory_hostname": "ex1", **variables}, direct={"remote_user": user, "password": "secret"}
+    )
+    assert found.open_session(read_only=True).endpoint.auth == logon

@@ -13,6 +13,7 @@ from typing import Any
 
 import pytest
 
+from ansible_collections.mailops.exchange.lab.protocols import wmi_shares
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.lab.windows import identities, rights
 from ansible_collections.mailops.exchange.lab.windows.clock import Course
@@ -335,10 +336,11 @@ def test_a_share_is_opened_without_a_password_on_a_command_line(tmp_path: Path) 
         # Exchange's setup leaves WMI in this state.
         host.service_manager.set_at_once("winmgmt", "stopped", "command")
         host.services["winmgmt"].start_type = "disabled"
-        with OpenedShare(session, seen, user, password):
-            assert why_share_is_unreadable(session, share, None, None) == ""
+        with pytest.raises(CommandFailed, match="cannot be opened as") as without_wmi:
+            open_share(session, share, user, password)
 
-        assert sum("/user:" in call for call in calls(lab)) == 1
+        assert "put the package on the control node" in without_wmi.value.remedy
+        assert not any("/user:" in call for call in calls(lab))
         assert not host._connections
         host.services["winmgmt"].start_type = "auto"
         open_share(session, share, user, password)
@@ -352,6 +354,17 @@ def test_a_share_is_opened_without_a_password_on_a_command_line(tmp_path: Path) 
     with opened(lab, WindowsSession, read_only=True) as session, pytest.raises(ReadOnlyViolation):
         open_share(session, share, user, password)
     lab.stop()
+
+
+def test_a_shell_that_does_not_see_the_share_gets_no_password(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """No source says that WMI and a shell share their logon."""
+    monkeypatch.setattr(wmi_shares, "LOGON", "RemotePath")
+    lab = begin(tmp_path, system=TODAY)
+    with opened(lab, WindowsSession) as session, pytest.raises(CommandFailed) as refused:
+        open_share(session, r"\\dc1\updates", f"{lab.world.prefix}\\updshare", lab.password("updshare"))
+    lab.stop()
+    assert "does not see" in refused.value.output
+    assert not any("/user:" in call for call in calls(lab))
 
 
 @pytest.mark.parametrize("fault", ["drop", "timeout"])

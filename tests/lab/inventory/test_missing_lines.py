@@ -44,7 +44,7 @@ LINES: dict[str, tuple[dict[str, Any], str]] = {
         },
         "connector_command connector_shipped_maps connector_maps",
     ),
-    "5.5": (ESTATES["5.5 server"], FOR_EVERY_VERSION),
+    "5.5": (ESTATES["5.5 server"], f"{FOR_EVERY_VERSION} signing"),
     "2019": ({**ESTATES["today's server"], **MODERN}, f"{FOR_EVERY_VERSION} mail_test"),
     "balancer of 2019": (
         {**MODERN, "hosts": {name: {"product": "2019", **BALANCED} for name in ("ex1", "ex2")}},

@@ -179,22 +179,18 @@ def test_the_cmdlets_use_kerberos_although_the_connection_uses_ntlm(
         assert [each for each in run.calls if each["channel"] == "shell"] == []
 
 
-def test_a_password_on_the_command_line_of_net_use_is_reported(tmp_path: Path) -> None:
-    lab, said = begin(tmp_path, system=TODAY), list[str]()
+def test_without_wmi_the_password_of_a_share_is_on_no_command_line(tmp_path: Path) -> None:
+    lab = begin(tmp_path, system=TODAY)
     host, account = lab.world.hosts["n1"], (r"CONTOSO\updshare", lab.password("updshare"))
     try:
-        with opened(lab, WindowsSession, progress=said.append) as session:
+        with opened(lab, WindowsSession) as session:
             assert why_share_is_unreadable(session, r"\\dc1\updates", *account) == ""
-            assert said == []
             host.service_manager.set_at_once("winmgmt", "stopped", "command")
             host.services["winmgmt"].start_type = "disabled"
-            assert why_share_is_unreadable(session, r"\\dc1\updates", *account) == ""
+            assert "cannot be opened" in why_share_is_unreadable(session, r"\\dc1\updates", *account)
     finally:
         lab.stop()
-    assert sum("/user:" in entry["call"] for entry in lab.world.journal.entries) == 1
-    (warning,) = said
-    assert rf"password of {account[0]} is on a command line" in warning
-    assert account[1] not in warning
+    assert not any("/user:" in entry["call"] for entry in lab.world.journal.entries)
 
 
 def test_the_page_has_the_limits_of_responses() -> None:

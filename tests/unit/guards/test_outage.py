@@ -243,11 +243,17 @@ UNPLANNED = {
     "two of three": (Estate(), "12", "quorum"),
     "two of three, by the cluster alone": (Estate(has_cmdlets=False), "12", "quorum"),
     "two of three, by the cmdlets alone": (Estate(lists_nodes=False), "12", "quorum"),
-    "nothing can be read": (Estate(lists_nodes=False, has_cmdlets=False), "12", None),
+    "nothing can be read": (Estate(lists_nodes=False, has_cmdlets=False), "12", "last-copy"),
     "two of four": (Estate(**FOUR), "12", None),
     "two of four, by the cmdlets alone": (Estate(**FOUR, lists_nodes=False), "12", None),
     "two of four with a dead witness": (Estate(**FOUR, witness=DEAD_WITNESS), "12", "quorum"),
-    "two of four with an unread witness": (Estate(**FOUR, has_cmdlets=False), "12", None),
+    "two of four with an unread witness": (Estate(**FOUR, paused="12", has_cmdlets=False), "12", None),
+    "its copies cannot be read": (Estate(has_cmdlets=False), "1", "last-copy"),
+    "a node without Exchange": (
+        Estate(has_cmdlets=False, services={"ClusSvc": "running"}, cluster_node="EX1"),
+        "1",
+        None,
+    ),
     "two of four, and a third has no vote": (Estate(**FOUR, without_vote="4"), "12", "quorum"),
     "only this one is drained": (Estate(in_maintenance="1"), "123", None),
     "only this one is paused": (Estate(paused="1", has_cmdlets=False), "123", None),
@@ -266,8 +272,12 @@ def test_a_task_without_a_plan(estate, batch, rule):
     assert broken_rule(unplanned, Member(estate), batch) == rule
 
 
-def test_the_operator_can_accept_the_outage_of_single_copies():
-    assert broken_rule(unplanned, Member(Estate(copies="1")), "1", accepts_single_copies=True) is None
+@pytest.mark.parametrize("estate", [Estate(copies="1"), Estate(has_cmdlets=False)], ids=["single", "unread"])
+def test_the_operator_can_accept_an_outage_of_databases(estate):
+    with pytest.raises(Refused) as caught:
+        unplanned(Member(estate), "1")
+    assert "copies_left: 0" in caught.value.remedy
+    assert broken_rule(unplanned, Member(estate), "1", accepts_single_copies=True) is None
 
 
 @pytest.mark.parametrize(("batch", "remedy"), [("1", "copies_left: 0"), ("12", "serial: 1")])

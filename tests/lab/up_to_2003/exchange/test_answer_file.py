@@ -24,7 +24,7 @@ from ansible_collections.mailops.exchange.tests.support.sessions.rpc_sessions im
 SP2 = "exchange2003-sp2"
 SHIPPED = {"lacks": ["KB938397"], "hotfixes": ["KB831464"]}
 POOL = {name: {**SHIPPED, "role": "front_end", "load_balanced": "web"} for name in ("fe1", "fe2")}
-ANSWERS = b"[Version]\r\npassword=secret-of-setup\r\n"
+ANSWERS = b"[Version]\r\nother=secret-of-setup\r\n"
 WITH_ANSWERS = {"answer_file": "sp2.ini"}
 
 
@@ -69,6 +69,16 @@ def test_a_rerun_tries_the_unpacking_again_and_ends_without_an_operator(tmp_path
         shown = f"{run.record} {run.plan} {run.said} {run.calls}"
         assert "secret-of-setup" not in shown
         assert hashlib.sha256(ANSWERS).hexdigest() not in shown
+
+
+def test_an_answer_file_with_a_password_is_refused_before_any_change(tmp_path: Path) -> None:
+    with site(tmp_path, SP2, WITH_ANSWERS, hosts={"mbx1": SHIPPED}) as lab:
+        (tmp_path / "sp2.ini").write_bytes(ANSWERS + b"gfn_pid core password=Autumn-2005\r\n")
+        run = lab.run()
+        assert run.outcome == "refused"
+        assert "line 3" in str(run.record["problems"])
+        assert "Autumn" not in f"{run.record} {run.said}"
+        assert not run.record["steps"]
 
 
 def test_the_plan_leaves_nodes_to_the_operator_and_covers_the_answers(tmp_path: Path) -> None:

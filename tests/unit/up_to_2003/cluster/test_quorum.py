@@ -51,13 +51,13 @@ def test_the_witness_is_read(node):
 @pytest.mark.parametrize(
     ("kind", "facts", "result"),
     [
-        ("Majority Node Set", {}, "warning"),
+        ("Majority Node Set", {}, "failed"),
         ("Majority Node Set", {"witness_share": SHARE}, "passed"),
         ("Majority Node Set", {"nodes": {name: {"state": "up"} for name in ("N1", "N2", "N3")}}, "passed"),
         ("Physical Disk", {}, "passed"),
     ],
 )
-def test_two_votes_get_a_warning(kind, facts, result):
+def test_two_votes_fail_the_check(kind, facts, result):
     given = estate()
     for state in both(given):
         state["resources"]["Disk Q:"]["type"] = kind

@@ -36,7 +36,7 @@ pytestmark = pytest.mark.ci
 SP2 = "exchange2003-sp2"
 FOLDER = rf"C:\WINDOWS\mailops\{SP2}"
 COPY = rf"{FOLDER}\answers.txt"
-ANSWERS = "[Version]\r\n[Global Properties]\r\npassword=sécret-of-setup\r\n"
+ANSWERS = "[Version]\r\n[Global Properties]\r\ngfn_pid core password=\r\nother=sécret-of-setup\r\n"
 
 
 class Site:
@@ -89,6 +89,27 @@ def test_setup_runs_with_the_answer_file_which_is_then_removed(site: Site, unpac
     assert not site.copy()["changed"]
     assert not site.host.files.exists(COPY)
     assert "of-setup" not in f"{result} {site.lab.world.journal.entries}"
+
+
+@pytest.mark.parametrize("encoding", ["cp1252", "utf-16"])
+@pytest.mark.parametrize("line", ["gfn_pid core password=Autumn", 'PASSWORD = "Autumn"', "; old password=Autumn"])
+@pytest.mark.parametrize("is_trial", [False, True])
+def test_an_answer_file_with_a_password_is_never_copied(site: Site, encoding: str, line: str, is_trial: bool) -> None:
+    site.answers.write_bytes(f"{ANSWERS}{line}\r\n".encode(encoding))
+    session = site.session()
+    installer = Installer(load([str(site.catalogue)])[SP2], session.run_folder)
+    with pytest.raises(Refused, match="line 5 of the answer file") as refused:
+        answer_file.copy(session, installer, is_trial=is_trial)
+    assert "Autumn" not in f"{refused.value.message} {refused.value.remedy}"
+    assert not site.host.files.exists(COPY)
+
+
+@pytest.mark.parametrize("line", ['password=""', "password = ", "password hint=none", "text=no password=here"])
+def test_an_answer_file_without_a_password_is_usable(tmp_path: Path, line: str) -> None:
+    path = tmp_path / "sp2.ini"
+    path.write_text(f"[Global Properties]\n{line}\n")
+    update = {**load()[SP2], "answer_file": str(path)}
+    assert list(answer_file.answer_files_on_control_node([update]).values()) == [{"has_sections": True}]
 
 
 def test_a_package_that_was_copied_without_the_key_is_prepared_later(site: Site) -> None:
