@@ -167,6 +167,8 @@ class Turn(TypedDict):
     """Keys of all updates for its Exchange, including required ones."""
     beside: NotRequired[list[str]]
     """Nodes that are read again right before an installation, because their work could interfere with it."""
+    confirms: NotRequired[list[str]]
+    """The servers whose Setups have to be proved or confirmed before this turn is complete."""
     hand_to: NotRequired[list[str]]
     """Since Exchange 2013: full names of up to two servers. The first one that can takes over the queued messages."""
     shells: NotRequired[list[str]]
