@@ -27,6 +27,8 @@ Answers = dict[str, Any]
 """By keys such as ``verify: exit``. The values are plain JSON."""
 WAITS = "waits"
 """In place of the exit code of a run that has begun to wait for its window."""
+NEW_DIGESTS_SINCE = "1.14.0"
+"""The last release whose digests all differ on purpose: they were made in ways that kept older approvals valid."""
 
 
 @dataclass(frozen=True)
@@ -142,7 +144,8 @@ def unlisted_differences(old: Answers, new: Answers, intended: Sequence[Intended
     for key in sorted(old.keys() | new.keys() | listed.keys()):
         change = f"{key} was {old.get(key)!r} in {version}, and is {new.get(key)!r}"
         if key not in listed:
-            if old.get(key) != new.get(key):
+            is_new_digest = version == NEW_DIGESTS_SINCE and key.endswith(": digest") and old.get(key) and new.get(key)
+            if old.get(key) != new.get(key) and not is_new_digest:
                 lines.append(change)
         elif new.get(key) != listed[key] or old.get(key) == listed[key]:
             lines.append(f"{change}, but a change to {listed[key]!r} is listed")

@@ -7,6 +7,8 @@ from __future__ import annotations
 
 import json
 import os
+import zlib
+from base64 import b64encode
 from collections.abc import Callable, Sequence
 from itertools import count
 from pathlib import Path
@@ -90,13 +92,27 @@ class ControlNode:
         """Return a JSON file of the record."""
         return json.loads((self.folder / name).read_text(encoding="utf-8"))
 
+    def renew_approval(self, *arguments: str) -> list[str]:
+        """Let this checkout run with the approval of the last release. Return the arguments with a new one."""
+        old_digest = self.read("plan.json")["digest"]
+        self.apply_with_outdated_approval(*arguments, *approval(old_digest))
+        self.apply(THIS_TREE, "--check", *arguments, *approval(""))
+        return [*arguments, *approval(self.read("plan.json")["digest"])]
+
+    def apply_with_outdated_approval(self, *arguments: str) -> None:
+        """Run this checkout, which has to name the cause, and to leave every server in service."""
+        assert not self.apply(THIS_TREE, *arguments)
+        record = self.read("record.json")
+        assert "is from an earlier release" in " ".join(self.output.split()), record["problems"]
+        assert record["outcome"] != "done"
+        assert record["out_of_service"] == {}, record["problems"]
+
     def finish(self, found: dict[str, Any], *arguments: str, not_back: Sequence[str] = ()) -> None:
-        """Let this checkout finish the saved plan under its approval.
+        """Let this checkout finish the update.
 
         ``found``: the servers before the first run. ``not_back``: what the referee is expected to miss afterwards.
         """
-        approval = json.dumps({"approved_plan": self.read("plan.json")["digest"]})
-        assert not self.apply(THIS_TREE, *arguments, "-e", approval)
+        assert not self.apply(THIS_TREE, *arguments)
         record = self.read("record.json")
         assert record["outcome"] == "done", record["problems"]
         assert record["out_of_service"] == {}
@@ -106,6 +122,11 @@ class ControlNode:
         assert judgement["violations"] == []
         assert judgement["not_back"] == list(not_back)
         assert self.lab.trouble == []
+
+
+def approval(digest: str) -> list[str]:
+    """Return the arguments that approve a plan."""
+    return ["-e", json.dumps({"approved_plan": digest})]
 
 
 def kill_after(lab: Lab, event: str, condition: Callable[[], bool] = lambda: True, *, calls: int = 1) -> None:
@@ -130,7 +151,7 @@ def has_prompt(lab: Lab, name: str, kind: str) -> bool:
 
 
 @pytest.mark.parametrize("topology", INSTALLATIONS)
-def test_the_update_is_finished_under_its_old_approval(tmp_path: Path, released_tree: Path, topology: str) -> None:
+def test_the_update_is_finished_under_a_new_approval(tmp_path: Path, released_tree: Path, topology: str) -> None:
     scanner = {"services": {"SMSMSE": "running"}} if topology in SCANNED else {}
     hosts = {name: host | scanner for name, host in ESTATES[topology]["hosts"].items()}
     with Lab(complete({"speed": 0, **ESTATES[topology], "hosts": hosts})) as lab:
@@ -138,28 +159,56 @@ def test_the_update_is_finished_under_its_old_approval(tmp_path: Path, released_
         found = lab.world.referee.report()["final"]
         settings = ["-e", json.dumps(extra(topology))]
         node.apply(released_tree, "--check", *settings)
-        digest = node.read("plan.json")["digest"]
-        settings += ["-e", json.dumps({"approved_plan": digest})]
+        settings += approval(node.read("plan.json")["digest"])
 
         kill_after(lab, "installer_started")
         assert node.apply(released_tree, *settings), node.output[-4000:]
         largest_wave = max(map(len, node.read("plan.json")["waves"]))
         assert 1 <= sum(lab.world.referee.report()["installations"].values()) <= largest_wave
 
-        # 1.3.0 has paused the failback without -SkipDagValidation. Only the calls of this commit count.
-        for organization in lab.organizations.values():
-            for dag in organization.dags.values():
-                dag.validations = 0
-        assert not node.apply(THIS_TREE, *settings)
-        record = node.read("record.json")
-        assert record["outcome"] == "done", record["problems"]
-        assert record["out_of_service"] == {}, record["problems"]
-        settle(lab.world)
-        judgement = write_judgement(lab, tmp_path, found)
-        assert judgement["violations"] == judgement["not_back"] == lab.trouble == []
-        assert judgement["installations"] == INSTALLATIONS[topology]
-        if scanner:
-            assert {step["host"] for step in record["steps"] if step["step"] == "start_services"} == set(hosts)
+        node.finish(found, *node.renew_approval(*settings))
+        assert lab.world.referee.report()["installations"] == INSTALLATIONS[topology]
+        for name in hosts if scanner else ():
+            assert lab.world.hosts[name].services["SMSMSE"].state == "running"
+
+
+@pytest.mark.parametrize("in_awx", [False, True], ids=["plan.json", "packed plan"])
+def test_an_outdated_approval_upgrades_the_offline_virtual_server_and_begins_nothing(
+    tmp_path: Path, released_tree: Path, *, in_awx: bool
+) -> None:
+    """The last release is killed between the offline step and the upgrade of the virtual server."""
+    settings = ["-e", json.dumps(extra("2003 cluster"))]
+    with Lab(complete({"speed": 0, **ESTATES["2003 cluster"]})) as lab:
+        node = ControlNode(lab, tmp_path)
+        referee = lab.world.referee
+        found = referee.report()["final"]
+        group = lab.world.clusters["mail"].groups["EVS1"]
+        upgrades = []
+        lab.world.observers.append(lambda kind, facts: kind == "upgraded" and upgrades.append(facts["group"]))
+        node.apply(released_tree, "--check", *settings)
+        old_plan = node.read("plan.json")
+        old_approval = approval(old_plan["digest"])
+        if in_awx:
+            packed = b64encode(zlib.compress(json.dumps(old_plan).encode())).decode()
+            old_approval += ["-e", json.dumps({"awx_job_id": 7, "approved_plan_packed": packed})]
+
+        kill_after(lab, "call", lambda: group.owner == "N2" and group.state != "online")
+        assert node.apply(released_tree, *settings, *old_approval), node.output[-4000:]
+        assert group.state != "online"
+        assert upgrades == []
+        if in_awx:
+            # The next job has another container.
+            for file in (*tmp_path.glob("plan*.json"), *tmp_path.glob("record*.json")):
+                file.unlink()
+
+        node.apply_with_outdated_approval(*settings, *old_approval)
+        assert upgrades == [group]
+        assert group.state == "online"
+        assert referee.report()["installations"] == {"n2": 1}
+
+        node.apply(THIS_TREE, "--check", *settings)
+        node.finish(found, *settings, *approval(node.read("plan.json")["digest"]))
+        assert referee.report()["installations"] == {"n1": 1, "n2": 1}
 
 
 @pytest.mark.parametrize(
@@ -181,11 +230,11 @@ def test_a_cluster_over_rpc_is_finished(
         found = lab.world.referee.report()["final"]
         settings = ["-e", json.dumps(extra(topology))]
         node.apply(released_tree, "--check", *settings)
-        settings += ["-e", json.dumps({"approved_plan": node.read("plan.json")["digest"]})]
+        settings += approval(node.read("plan.json")["digest"])
         kill_after(lab, "call", lambda: any(lab.world.hosts[name].installing for name in hosts))
         assert node.apply(released_tree, *settings), node.output[-4000:]
 
-        node.finish(found, *settings)
+        node.finish(found, *node.renew_approval(*settings))
         assert lab.world.referee.report()["installations"] == {"n1": 1, "n2": 1}
 
 
@@ -197,11 +246,11 @@ def test_a_repeated_service_pack_on_a_cluster_is_finished(tmp_path: Path, releas
         settings = ["-e", json.dumps(extra("2003 cluster"))]
         assert not node.apply(released_tree, *settings)
         assert node.read("record.json")["outcome"] == "stopped"
-        settings += ["-e", json.dumps({"approved_plan": node.read("plan.json")["digest"]})]
+        settings += approval(node.read("plan.json")["digest"])
 
         kill_after(lab, "installer_started")
         assert node.apply(released_tree, *settings), node.output[-4000:]
-        assert not node.apply(THIS_TREE, *settings)
+        assert not node.apply(THIS_TREE, *node.renew_approval(*settings))
         record = node.read("record.json")
         assert record["outcome"] == "done", record["problems"]
         assert record["out_of_service"] == {}, record["problems"]
@@ -299,11 +348,9 @@ def test_a_cluster_with_a_group_of_one_node_is_finished(
         started = count(1)
         kill_after(lab, "installer_started", lambda: next(started) == setup)
         assert node.apply(released_tree, *settings), node.output[-4000:]
-        digest = node.read("plan.json")["digest"]
 
         node.finish(found, *settings, not_back=not_back)
         record = node.read("record.json")
-        assert record["approved_digest"] == digest
         assert ('cluster group "Backup" /moveto:"N1"' in " ".join(record["due"])) is bool(not_back)
         assert lab.world.referee.report()["installations"] == {"n1": 1, "n2": 1}
 

@@ -28,6 +28,7 @@ from ..run.places import Place
 from ..settings.check import GivenVariable
 from ..settings.scopes import value_of
 from ..settings.spec import PREFIX
+from ..updates.hotfix_log import effective_log_path
 from ..updates.kinds import kind_of
 from .custom_tasks import inspection as custom_tasks
 from .custom_tasks.inspection import CustomTasks, Use, uses_of
@@ -51,16 +52,12 @@ class Covered(NamedTuple):
     kind: str
     name: str
     sha256: str
-    sha256_in_v1_2: str
-    """The hash that version 1.2.0 has made of it, which may cover less."""
 
 
 class Content(NamedTuple):
     """The packages, command lines and custom tasks of a plan."""
 
     rows: list[ContentRow]
-    rows_in_v1_2: list[ContentRow]
-    """The same with the hashes of version 1.2.0."""
     uses: list[Use]
     sources: dict[str, dict[str, str]]
     """Key of an update -> path of its package on the control node -> the hash that a copy has to have."""
@@ -99,17 +96,7 @@ def read_content(
         items[host] = [*packaged, *_cover_settings(given), *_cover_tasks(host_uses, tasks)]
         uses += host_uses
 
-    return Content(
-        content_rows(
-            {host: [(item.kind, item.name, item.sha256) for item in covered] for host, covered in items.items()}
-        ),
-        content_rows(
-            {host: [(item.kind, item.name, item.sha256_in_v1_2) for item in covered] for host, covered in items.items()}
-        ),
-        uses,
-        sources,
-        updates_by_host,
-    )
+    return Content(content_rows(items), uses, sources, updates_by_host)
 
 
 def _package_sources(updates: Iterable[Update], covered: Iterable[Covered]) -> Iterator[tuple[str, str, str]]:
@@ -131,10 +118,8 @@ def _cover_updates(updates: Iterable[Update]) -> Iterator[Covered]:
         if update.get("answer_file"):
             yield _cover_answer_file(update)
         if digest := _hash_package(update):
-            yield Covered(PACKAGES, _package_name(update), _hash_media(update, digest) or digest, digest)
-        as_approved: Update = {**update, "command": update.get("digest_command", update["command"])}
-        log_path = update.get("digest_log_path", update["log"]["path"])
-        lines = [*(as_approved[key] for key in _COMMAND_KEYS), log_path]
+            yield Covered(PACKAGES, _package_name(update), _hash_media(update, digest) or digest)
+        lines = [*(update[key] for key in _COMMAND_KEYS), effective_log_path(update)]
         yield _cover_command(row_name(COMMANDS, update["id"]), lines)
 
 
@@ -144,7 +129,7 @@ def _cover_answer_file(update: Update) -> Covered:
     except Refused:
         # The preflight checks report it. The plan is still made, because it may have to restore a server.
         digest = sha256("unreadable")
-    return Covered(COMMANDS, _answer_file_name(update), digest, digest)
+    return Covered(COMMANDS, _answer_file_name(update), digest)
 
 
 def _answer_file_name(update: Update) -> str:
@@ -156,8 +141,8 @@ def _cover_command(name: str, lines: Any) -> Covered:
     public = scrub_strictly(lines)
     public_hash = sha256(public)
     if HIDDEN not in canonical(public):
-        return Covered(COMMANDS, name, public_hash, public_hash)
-    return Covered(COMMANDS, name, _slow_hash(json.dumps(lines, sort_keys=True, default=str), public_hash), public_hash)
+        return Covered(COMMANDS, name, public_hash)
+    return Covered(COMMANDS, name, _slow_hash(json.dumps(lines, sort_keys=True, default=str), public_hash))
 
 
 @cache
@@ -225,13 +210,13 @@ def _cover_tasks(uses: Iterable[Use], tasks: CustomTasks) -> Iterator[Covered]:
         yield from of_task_file(tasks.read(use.file), use.place)
     for place, names in files.items():
         if len(names) > 1:
-            yield Covered(TASKS, list_name(place), sha256(names), sha256(names))
+            yield Covered(TASKS, list_name(place), sha256(names))
 
 
 def of_task_file(reading: Reading, place: Place) -> Iterator[Covered]:
     """Yield a task file, and the files and roles that it includes."""
     for name, digest in reading.hashes:
-        yield Covered(TASKS, item_row_name(name, place), digest, reading.hashes_in_v1_2.get(digest, digest))
+        yield Covered(TASKS, item_row_name(name, place), digest)
 
 
 def missing_packages(plan: Plan, updates: Updates) -> list[str]:

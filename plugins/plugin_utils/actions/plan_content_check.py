@@ -12,7 +12,7 @@ from typing import Any
 from ..exchange.catalogue.hotfixes import describe_own_hotfix
 from ..formats.host import HostFacts
 from ..formats.update import Update
-from ..rolling.content import compare_content
+from ..rolling.content import content_differences
 from ..rolling.data_format import Plan
 from ..rolling.digest import cover_content
 from ..run.places import strategy_of
@@ -53,8 +53,7 @@ def check_content(
     ``read_updates``: returns the updates of the run. It takes the options in which a server differs from the task.
     """
     content = plan_content.read_content(settings_by_host, read_updates, custom_tasks)
-    comparison = compare_content(approved_digest, approved, plan, content.rows, content.rows_in_v1_2)
-    cover_content(plan, comparison.content)
+    cover_content(plan, content.rows)
     keep_copies(content.uses, custom_tasks)
     verdict = custom_tasks.evaluate(content.uses, lambda use: strategy_of(use.place, use.host, plan))
     commands = planned_commands.find_command_faults(plan, hosts, settings_by_host, content.updates_by_host)
@@ -70,7 +69,7 @@ def check_content(
         *verdict.warnings(),
         *(f"{what} {remedy}" for what, remedy in commands.doubtful.items()),
         *plan_content.not_covered(content.uses, custom_tasks),
-        *comparison.notices,
         *plan_content.missing_packages(plan, updates),
     ]
-    return ContentCheck(verdict.sentences(), comparison.differences, content.sources, commands.certain)
+    differences = content_differences(approved_digest, approved, plan)
+    return ContentCheck(verdict.sentences(), differences, content.sources, commands.certain)

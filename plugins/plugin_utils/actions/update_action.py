@@ -210,7 +210,7 @@ class UpdateAction(ControlAction):
         errors: list[CatalogueError] = []
         files = [self._site_catalogue(path) for path in setting]
         try:
-            return catalogue.load(files, folders(), unusable=errors, for_digests=True)
+            return catalogue.load(files, folders(), unusable=errors)
         finally:
             for error in errors:
                 self._defer(error)

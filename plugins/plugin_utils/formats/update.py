@@ -183,16 +183,16 @@ class Update(_From):  # pylint: disable=inherit-non-class
     """The release that replaces a withdrawn one, for the reason in ``why``."""
     why: NotRequired[str]
 
-    # Only a security or cumulative update with a site's ``log`` has this.
-    digest_log_path: NotRequired[str | None]
-    """The ``log.path`` that the entry had in earlier releases. Digests have it, so approvals last."""
+    # Only an update with a site's ``log`` has this.
     log_path_source: NotRequired[str]
     """File and line of a ``log.path`` that has a problem, which only a run with this update reports."""
 
     # Only a hotfix for Exchange 2003 and earlier has these.
     own_hotfix: NotRequired[OwnHotfix]
-    digest_command: NotRequired[str | None]
-    """The default ``command`` of earlier releases, or None if they had none. Digests have it, so approvals last."""
+    operator_fallback: NotRequired[bool]
+    """True if ``command`` only follows from the name of the file, so an operator installs it if its job cannot run."""
+    ignores_log_path: NotRequired[bool]
+    """True if the built-in ``command`` writes the log of update.exe, also if a site has set ``log.path``."""
 
     # Only an update without a package has these task files.
     check: NotRequired[str | None]

@@ -11,13 +11,12 @@ server. Units with which a run has begun may be planned again. Everything else h
 
 from __future__ import annotations
 
-from collections import Counter
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterator, Mapping
 from itertools import combinations
 
 from ..formats.states import StepName
 from .data_format import Plan, Step
-from .digest import describe_differences, in_approved_order, same_steps
+from .digest import describe_differences, same_steps
 from .model import Model
 from .steps import DATABASE_MOVES
 
@@ -64,9 +63,6 @@ def plan_differences(approved: Plan, current: Plan) -> list[str]:
 
     clusters_and_dags = {str(step["cluster"]) for step in [*approved["steps"], *current["steps"]] if step["cluster"]}
     relocations = _describe_relocations(approved, current)
-    if approved.get("planner", 1) != current.get("planner", 1):
-        unmoved_units = [unit for unit in approved_units if unit in current_units and not relocations.get(unit)]
-        approved_units, current_units = _without_database_moves(approved_units, current_units, unmoved_units)
 
     causes: list[str] = []
     step_changes: list[str] = []
@@ -136,34 +132,10 @@ def _differ_in(one: Plan, other: Plan, *keys: str) -> bool:
 def _steps_by_unit(plan: Plan) -> _StepsByUnit:
     """Return cluster, DAG or single server -> its steps that have an effect for users."""
     units: dict[str, dict[StepKey, Step]] = {}
-    for step in in_approved_order(plan["steps"]):
+    for step in plan["steps"]:
         if step["step"] not in _STEPS_WITHOUT_USER_IMPACT:
             units.setdefault(str(step["cluster"] or step["host"]), {})[_step_key(step)] = step
     return units
-
-
-def _without_database_moves(
-    approved: _StepsByUnit, current: _StepsByUnit, dags: Iterable[str]
-) -> tuple[_StepsByUnit, _StepsByUnit]:
-    """Return the steps of two plans, without the switchovers in DAGs where no database moves more often now.
-
-    So a run that was begun with an earlier release can be continued with this one, which chooses other switchovers.
-    """
-    approved = dict(approved)
-    current = dict(current)
-    for dag in dags:
-        current_counts = _count_switchovers(current[dag])
-        if current_counts and current_counts <= _count_switchovers(approved[dag]):
-            for units in (approved, current):
-                # The order of the members may differ, too.
-                steps = sorted(units[dag].items())
-                units[dag] = {key: step for key, step in steps if step["step"] not in DATABASE_MOVES}
-    return approved, current
-
-
-def _count_switchovers(steps: Mapping[StepKey, Step]) -> Counter[str]:
-    """Return how often each database moves."""
-    return Counter(str(step["object"]) for step in steps.values() if step["step"] in DATABASE_MOVES)
 
 
 def _step_key(step: Step) -> StepKey:

@@ -10,32 +10,13 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from typing import NamedTuple
 
 from .data_format import ContentRow, Plan
-from .digest import COMMANDS, HALF_DIGEST, PACKAGES, changed_kinds, digests_of_steps, same_steps, seal
+from .digest import COMMANDS, HALF_DIGEST, PACKAGES, changed_kinds, same_steps, seal
 
 Item = tuple[str, str, str]
 """One of ``digest.KINDS``, a name, and a SHA-256."""
 _ROW_NAME_PREFIXES = {PACKAGES: "The package of ", COMMANDS: "The command line of "}
-NOT_COVERED_NOTICE = (
-    "The approved digest covers only the steps, like all digests before version 1.2.0. Packages, command lines and"
-    " custom tasks may have changed since the approval. The digest of a new plan covers them."
-)
-PARTLY_COVERED_NOTICE = (
-    "The approved digest is one of version 1.2.0. Of a role it covers only the folders that Ansible loads, of"
-    " installation media only Setup.exe, and of a command line nothing that looks like a password. The digest of a new"
-    " plan covers all of them."
-)
-
-
-class Comparison(NamedTuple):
-    """The content of a plan, compared with the approval."""
-
-    content: list[ContentRow]
-    """In the form that the approval has, so that the plan keeps the approved digest."""
-    differences: list[str]
-    notices: list[str]
 
 
 def content_rows(items_by_host: Mapping[str, Iterable[Item]]) -> list[ContentRow]:
@@ -76,42 +57,19 @@ def used_content(plan: Plan) -> list[ContentRow]:
     return used
 
 
-def compare_content(
-    digest: str, approved: Plan | None, plan: Plan, content: list[ContentRow], earlier: list[ContentRow]
-) -> Comparison:
-    """Compare the content of a signed plan with the approved digest and plan, which are empty and None if unknown.
-
-    ``earlier``: the same content as version 1.2.0 has hashed it. A hash that covers more today always differs from that
-    one, so no approval of a later version matches it.
-    """
-    differences = _differences(digest, approved, {**plan, "content": content})
-    if not differences:
-        return Comparison(content, [], [NOT_COVERED_NOTICE] if differences is None else [])
-    differences_in_old_form = _differences(digest, approved, {**plan, "content": earlier})
-    if differences_in_old_form == []:
-        return Comparison(earlier, [], [PARTLY_COVERED_NOTICE])
-    # The comparison in the wrong form also lists what has not changed.
-    shorter_list = min(differences, differences_in_old_form or differences, key=lambda lines: len("".join(lines)))
-    return Comparison(content, shorter_list, [])
-
-
-def _differences(digest: str, approved: Plan | None, current: Plan) -> list[str] | None:
-    """Return what has changed in the content since the approval, in words. None if the approval does not cover it.
+def content_differences(digest: str, approved: Plan | None, current: Plan) -> list[str]:
+    """Return what has changed in the content since the approval, in words. Empty if the digest is of an unknown plan.
 
     ``digest``: the approved one. ``approved``: its plan. They are empty and None if unknown.
     """
-    step_digests = digests_of_steps(current)
-    if approved:
-        step_digests |= digests_of_steps(approved)
-    if digest in step_digests:
-        return None
-    if digest[HALF_DIGEST:] == seal(current["content"]):
+    approved_seal = digest[HALF_DIGEST:]
+    if approved_seal == seal(current["content"]):
         return []
-    if approved and "content" in approved and digest[HALF_DIGEST:] in ("", seal(approved["content"])):
+    if approved and "content" in approved and approved_seal == seal(approved["content"]):
         return _compare_rows(approved, current)
-    if any(same_steps(digest, step_digest) for step_digest in step_digests):
+    if approved or same_steps(digest, current["digest"]) or same_steps(digest, current["scope_digest"]):
         return [f"The {' and the '.join(changed_kinds(digest, current['content']))} are not the approved ones"]
-    return None if approved else []
+    return []
 
 
 def _compare_rows(approved: Plan, current: Plan) -> list[str]:

@@ -5,13 +5,10 @@
 """The digests of a plan, which operators approve, and which show that a plan has changed.
 
 The planner signs the steps. ``cover_content`` then replaces the second half of each digest by the seal, a hash of what
-the steps run. So a digest alone shows which of the two has changed. Releases before 1.2.0 had no seal.
+the steps run. So a digest alone shows which of the two has changed.
 
-When a release lets the hash cover more, its result must always differ from the old one, even if there is nothing more
-to cover. Otherwise a new approval would look like an old one, and a file that is added later would pass as "not
-covered". A run that is approved by an old digest keeps the old hashes in its plan, so that its reruns find that plan
-(``rolling/content.py``). A corrected built-in command is hashed in its old form (``digest_command``). So is the
-``log.path`` that a site's ``log`` erased in earlier releases (``digest_log_path``).
+There is one way to compute a digest. If it changes, raise ``PLANNER_VERSION``: all approvals are then outdated, and a
+run with such an approval only finishes the servers that have begun (``run/plan_objections.py``).
 """
 
 from __future__ import annotations
@@ -25,6 +22,8 @@ from .dags.database_summary import dag_scopes
 from .data_format import ContentRow, FinalEstate, Plan, Scope, Step
 from .model import Model
 
+PLANNER_VERSION = 3
+"""Version of the way in which plans and their digests are made. Both digests cover it."""
 STEP_KEYS = ("host", "cluster", "step", "object", "phase", "node", "nodes", "unpredictable")
 """Keys of a step that are approved. Reasons are only text, and it does not matter whether a package is already
 copied."""
@@ -38,8 +37,6 @@ KINDS = (PACKAGES, COMMANDS, TASKS)
 _HINT_DIGITS = 2
 """Digits at the end of a seal for each of ``KINDS``. They only tell what has changed; the others prove it."""
 _FAILBACK_PHASE = "finish"
-_UNNAMED_PLANNER = 2
-"""The version of the planner that digests leave out, because its first plans were approved without it."""
 
 
 def canonical(value: Any) -> str:
@@ -62,7 +59,7 @@ def sign(initial: Model, plan: Plan) -> None:
         "scope": _make_scope(initial, plan),
         "levels": {name: host.level.as_step_state for name, host in initial.hosts.items()},
     }
-    plan["scope_digest"] = sha256(plan["proof"]["scope"])
+    plan["scope_digest"] = _scope_digest(plan)
     plan["digest"] = _plan_digest(plan)
 
 
@@ -98,19 +95,15 @@ def same_steps(one: Any, other: Any) -> bool:
     return len(str(one)) == len(str(other)) and str(one)[:HALF_DIGEST] == str(other)[:HALF_DIGEST]
 
 
-def digests_of_steps(plan: Plan) -> set[str]:
-    """Return the digests that a plan has without its content. Empty if it lacks something to calculate them from."""
-    try:
-        return {sha256(plan["proof"]["scope"]), _plan_digest(plan)}
-    except (KeyError, TypeError, AttributeError, IndexError):
-        return set()
+def is_outdated(plan: Plan) -> bool:
+    """Return whether a saved plan is from a release that has made its digests in another way. It approves nothing."""
+    return plan.get("planner", 1) < PLANNER_VERSION
 
 
 def verified_digests(plan: Plan) -> set[str]:
     """Return the digests of a plan, calculated from its content. Empty if the plan states others.
 
-    So a user who can write a file cannot give it the digest of an approved plan. Plans of earlier versions do not have
-    all the content of their digests, so theirs cannot be verified.
+    So a user who can write a file cannot give it the digest of an approved plan.
     """
     try:
         signed_scope = plan["proof"]["scope"]
@@ -119,16 +112,15 @@ def verified_digests(plan: Plan) -> set[str]:
         # The digest covers the failbacks in ``finish``, but plans are compared by their ``steps``. Both have to agree.
         shown_values.append(_approved_parts_by_unit(step for step in plan["steps"] if step["phase"] == _FAILBACK_PHASE))
         signed_values.append(_approved_parts_by_unit(_failback_steps(plan)))
-        step_digests = digests_of_steps(plan)
-        calculated = step_digests
+        calculated = {_scope_digest(plan), _plan_digest(plan)}
         if "content" in plan:
-            calculated = {digest[:HALF_DIGEST] + seal(plan["content"]) for digest in step_digests}
+            calculated = {digest[:HALF_DIGEST] + seal(plan["content"]) for digest in calculated}
         stated = {plan["scope_digest"], plan["digest"]}
     except (KeyError, TypeError, AttributeError, IndexError):
         return set()
     if calculated != stated or canonical(shown_values) != canonical(signed_values):
         return set()
-    return calculated | step_digests
+    return calculated
 
 
 def _final_places(final: FinalEstate) -> list[Any]:
@@ -148,45 +140,26 @@ def _final_places_in_scope(signed_scope: Scope) -> list[Any]:
     return [clusters, {name: dag["databases"] for name, dag in signed_scope.get("dags", {}).items()}]
 
 
+def _scope_digest(plan: Plan) -> str:
+    return sha256([plan["planner"], plan["proof"]["scope"]])
+
+
 def _plan_digest(plan: Plan) -> str:
-    # The planner's version decides how strictly two plans are compared.
-    planner = {} if plan["planner"] == _UNNAMED_PLANNER else {"planner": plan["planner"]}
     return sha256(
         {
-            **planner,
-            "scope": sha256(plan["proof"]["scope"]),
+            "scope": _scope_digest(plan),
             "waves": plan["waves"],
-            "steps": approved_steps(plan),
+            "steps": _approved_steps(plan),
             "levels": plan["proof"]["levels"],
             "predicted": plan["predicted"],
         }
     )
 
 
-def approved_steps(plan: Plan) -> list[dict[str, object]]:
-    """Return the approved part of the steps.
-
-    The failbacks come last, because their place among the steps follows from the waves. In plans of earlier
-    versions they are always last, so the digests of these stay valid.
-    """
+def _approved_steps(plan: Plan) -> list[dict[str, object]]:
+    """Return the approved part of the steps. The failbacks come last, because their place follows from the waves."""
     steps = [step for step in plan["steps"] if step["step"] != "stage_package" and step["phase"] != _FAILBACK_PHASE]
-    return [_approved_part(step) for step in in_approved_order(steps) + _failback_steps(plan)]
-
-
-def in_approved_order(steps: Iterable[Step]) -> list[Step]:
-    """Return steps in the order that digests and approvals compare.
-
-    Earlier releases started a server's stopped services after its mail, and not before. Both orders count as that one,
-    so that the approvals of these releases stay valid.
-    """
-    ordered = list(steps)
-    for index in range(len(ordered) - 1):
-        step, next_step = ordered[index : index + 2]
-        resumes_mail = next_step["step"] in ("verify_host", "end_maintenance") or next_step["phase"] == "bring_over"
-        if step["step"] == "start_services" and resumes_mail and step["host"] == next_step["host"]:
-            ordered[index] = next_step
-            ordered[index + 1] = step
-    return ordered
+    return [_approved_part(step) for step in steps + _failback_steps(plan)]
 
 
 def _approved_part(step: Step) -> dict[str, object]:
@@ -256,7 +229,7 @@ def _step_texts(plan: Plan) -> dict[str, str]:
 
 
 def _describe_approved_part(step: Step) -> str:
-    """Return the approved part of a step in words, for plans of earlier versions, which have no others."""
+    """Return the approved part of a step as one text."""
     target_nodes = step.get("node") or ", ".join(step.get("nodes") or [])
     target = f" to {target_nodes}" if target_nodes else ""
     return f"{step['step']} {step['object']}{target} on {step['host']} ({step['phase']})"

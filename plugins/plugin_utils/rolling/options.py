@@ -48,7 +48,7 @@ _SHOWN_WITH_DEFAULT = frozenset(
         *WINDOWS_UPDATE_OPTIONS,
     }
 )
-"""Options whose default is part of digests that operators have approved. This list never changes."""
+"""Options that a plan also shows while they have their default. Adding one would change every digest."""
 
 
 def shown_options(updates: Mapping[str, Update], dags: Collection[str], options: Options) -> dict[str, Any]:

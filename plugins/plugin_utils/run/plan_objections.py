@@ -87,7 +87,7 @@ def refuse_unapproved_steps(
     if reinstallations := unapproved_reinstallations(approved, plan):
         return _not_approved(plan, reinstallations, "A second installation needs an approval of its own.")
 
-    approved_hosts = approved["proof"]["scope"]["hosts"] if "proof" in approved else {}
+    approved_hosts = _hosts_of(approved)
     if missing_hosts := [host for host in launch.excluded_hosts if host in approved_hosts]:
         return _excluded_by_limit(missing_hosts, "are in the approved plan")
     if step_differences := plan_differences(approved, plan):
@@ -95,12 +95,34 @@ def refuse_unapproved_steps(
     return {}
 
 
+def refuse_outdated_approval(plan: Plan) -> Objection:
+    """Object to the approval of a plan that an earlier release has made, unless nothing is left to do."""
+    if not plan["changes"]:
+        return {}
+    reason = " The approved plan is from an earlier release of mailops.exchange, whose digests are no longer valid."
+    return _not_approved(plan, [], "Make a new plan with this release, and have it approved.", reason)
+
+
+def may_finish_begun_servers(plan: Plan, approved: Plan | None, launch: Launch) -> bool:
+    """Return whether a run whose steps are not approved finishes what has begun. ``approved``: None if it is unknown.
+
+    It does not if the operator has asked for something else than the approved plan: other updates, or fewer servers.
+    """
+    if not approved:
+        return True
+    return approved["updates"] == plan["updates"] and _hosts_of(approved).isdisjoint(launch.excluded_hosts)
+
+
+def _hosts_of(approved: Plan) -> set[str]:
+    return set(approved["proof"]["scope"]["hosts"]) if "proof" in approved else set()
+
+
 def other_limit_of(approved: Plan | None, launch: Launch) -> list[str] | None:
     """Return the servers of the approved plan if it was made with another limit, and an empty list if with none."""
     if not approved or "proof" not in approved:
         return None
     left_out = set(approved.get("left_out", ()))
-    hosts = sorted(approved["proof"]["scope"]["hosts"])
+    hosts = sorted(_hosts_of(approved))
     if left_out <= set(launch.excluded_hosts) and set(hosts).isdisjoint(launch.excluded_hosts):
         return None
     return hosts if left_out else []

@@ -1,7 +1,7 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Decide what a run still does if it refuses the content of its plan while servers are out of service."""
+"""Decide what a run still does if it refuses its plan while servers are out of service."""
 
 from __future__ import annotations
 

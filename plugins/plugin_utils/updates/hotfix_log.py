@@ -22,15 +22,14 @@ _WORDS_THAT_NAME_A_LOG = ("/log", "{log}", "update.log")
 def effective_log_path(update: Update) -> str | None:
     """Return ``log.path``, or the log that update.exe writes if its command names none [V, KB 888791].
 
-    That is not decided in the catalogue, because a task can give another command, and digests cover ``log.path``.
+    That is not decided in the catalogue, because a task can give another command.
     The folder of Windows is returned as ``SYSTEM_ROOT``, however the site has spelled it.
     """
     log = update["log"]
     path = log["path"] and _WINDOWS_FOLDER.sub(SYSTEM_ROOT, log["path"])
     has_update_exe = kind_of(update).shown_by == "hotfix" and not procedure_for(update).has_sms_installer
     has_phrases = bool(log["in_use"] or log["failure"])
-    # Up to version 1.7.0 a built-in command that has lost /log since wrote to the site's path.
-    is_only_for_switch = log["path"] in (None, _PATH_FOR_SWITCH) or "digest_command" in update
+    is_only_for_switch = log["path"] in (None, _PATH_FOR_SWITCH) or update.get("ignores_log_path")
     if not (has_update_exe and has_phrases and is_only_for_switch):
         return path
     command = (update["command"] or "").lower()

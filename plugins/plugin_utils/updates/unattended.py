@@ -35,8 +35,8 @@ def needs_preparation(update: Update, *, clustered: bool) -> bool:
 
 
 def has_gained_command(update: Update) -> bool:
-    """Return whether earlier releases have called an operator for an entry that now has a default command."""
-    return update.get("digest_command", "") is None
+    """Return whether an operator installs an update if the job with its default command cannot run."""
+    return update.get("operator_fallback", False)
 
 
 def is_left_to_operator(update: Update, checks: Iterable[CheckResult]) -> bool:

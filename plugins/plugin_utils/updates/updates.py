@@ -120,21 +120,11 @@ class Updates:
         """The hotfixes of Exchange in this run."""
         return frozenset(levels.hotfix_number(entry) for entry in self.entries if kind_of(entry).is_exchange_patch)
 
-    @cached_property
-    def _relevant_hotfixes(self) -> frozenset[str]:
-        """The hotfixes that the updates bring or start from."""
-        brought = [entry["result"].get("hotfix") or entry["kb"] for entry in self.entries]
-        needed = [start_level.get("hotfix") for entry in self.entries for start_level in entry["from"]]
-        return frozenset(str(hotfix).upper() for hotfix in (*brought, *needed) if hotfix)
-
     def level_of(self, exchange: Exchange) -> Level:
         """Return the level of a server, including the suite if one of the updates is for it."""
         entries = self.for_product(str(exchange["product"]))
         has_suite_update = any(levels.is_suite(entry) and levels.is_for_edition(entry, exchange) for entry in entries)
         level = Level.of(exchange, suite=has_suite_update)
-        # Digests cover the level, and up to 1.12.0 it lacked these hotfixes. So they count only where they matter.
-        later_releases = {hotfix.upper() for hotfix in exchange.get("later_releases", ())}
-        level = replace(level, hotfixes=level.hotfixes - (later_releases - self._relevant_hotfixes))
         return level if all(kind_of(entry).has_package for entry in entries) else self.with_named_hotfixes(level)
 
     def with_named_hotfixes(self, level: Level) -> Level:

@@ -67,7 +67,7 @@ def test_an_operators_second_release_of_a_hotfix_is_noticed_by_short_polls(
     assert max(polls) < 200
 
 
-def test_a_second_release_changes_a_digest_only_if_the_plan_needs_that_hotfix(tmp_path: Path) -> None:
+def test_a_second_release_of_a_hotfix_counts_as_that_hotfix(tmp_path: Path) -> None:
     updates = r"HKLM\SOFTWARE\Microsoft\Updates\Windows Server 2003\SP1"
     host = {"os_service_pack": 0, "service_pack": 0}
     estate = {"update": "exchange2003-sp1", "prerequisites": ["windows2003-kb831464"], "hosts": {"n1": host}}
@@ -75,10 +75,6 @@ def test_a_second_release_changes_a_digest_only_if_the_plan_needs_that_hotfix(tm
         registry = lab.world.hosts["n1"].registry
         plan = lab.run("plan").plan
         assert "windows2003-kb831464" in installed_by(plan)
-
-        # Release 1.12.0 has not seen such a key, so its digest is the one without it.
-        registry.create(rf"{updates}\KB925902-v2")
-        assert lab.run("plan").plan["digest"] == plan["digest"]
 
         registry.create(rf"{updates}\KB831464-v2")
         assert installed_by(lab.run("plan").plan) == ["exchange2003-sp1"]

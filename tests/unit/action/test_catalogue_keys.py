@@ -16,7 +16,7 @@ from ansible_collections.mailops.exchange.plugins.action.update_package import A
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
 from ansible_collections.mailops.exchange.tests.support.data.planner_dags import DagWorld
 from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import make
-from ansible_collections.mailops.exchange.tests.unit.action.site import Site, servers
+from ansible_collections.mailops.exchange.tests.unit.action.site import Site
 
 SERVICE_PACK = "exchange2003-sp2"
 SECURITY_UPDATE = "exchange2019-cu15-kb5128896"
@@ -74,7 +74,6 @@ def test_a_key_changes_only_itself(tmp_path: Path, path: tuple[str | int, ...]) 
     built_in = copy.deepcopy(read_catalogue(tmp_path, {}))
     changed = read_catalogue(tmp_path, {key: with_key({}, path, KEYS[path]) for key in ONE_OF_EACH_KIND})
     for key, update in changed.items():
-        update.pop("digest_log_path", None)
         assert update == (with_key(built_in[key], path, KEYS[path]) if key in ONE_OF_EACH_KIND else built_in[key])
 
 
@@ -138,83 +137,18 @@ def test_verify_size_counts_for_an_entry_without_a_hash(
 
 
 MSP = {"path": r"\\files\updates\su.msp", "sha256": HASH}
-EXE = {"path": r"\\files\updates\su.exe", "sha256": HASH}
-MEDIUM = {
-    "package": {"path": r"\\files\cu\Setup.exe"},
-    "choices": {"diagnostic_data": False, "extended_protection": True},
-}
-BY_SIZE = {"path": r"D:\updates\sp2.exe", "size": 4711, "verify": "size"}
 FAILURE = {"failure": ["gave up"]}
-ENTRIES: dict[str, tuple[str, dict[str, Any]]] = {
-    "su": (SECURITY_UPDATE, {"package": MSP}),
-    "su, exit code": (SECURITY_UPDATE, {"package": MSP, "exit_codes": {1619: UNKNOWN_CODE}}),
-    "su, log.failure": (SECURITY_UPDATE, {"package": MSP, "log": FAILURE}),
-    "su, no phrases": (SECURITY_UPDATE, {"package": MSP, "log": {"failure": []}}),
-    "su, usual log.path": (SECURITY_UPDATE, {"package": MSP, "log": {**FAILURE, "path": r"{folder}\update.log"}}),
-    "su as exe, log.success": (SECURITY_UPDATE, {"package": EXE, "log": {"success": ["all is well"]}}),
-    "su, own command": (SECURITY_UPDATE, {"package": EXE, "command": '"{package}" /quiet', "log": FAILURE}),
-    "cu, log.failure": (CUMULATIVE_UPDATE, {**MEDIUM, "log": FAILURE}),
-    "cu, licence": (CUMULATIVE_UPDATE, {**MEDIUM, "licence": "/IAcceptExchangeServerLicenseTerms_DiagnosticDataON"}),
-    "sp, log.failure": (SERVICE_PACK, {"package": EXE, "log": FAILURE}),
-    "sp, size": (SERVICE_PACK, {"package": BY_SIZE}),
-    "sp, size and hash": (SERVICE_PACK, {"package": {**BY_SIZE, "sha256": HASH}}),
-    "sp, size on the control node": (SERVICE_PACK, {"package": {"path": "sp2.exe", "verify": "size"}}),
-    "sp, empty log": (SERVICE_PACK, {"package": EXE, "log": None}),
-    "su, empty log": (SECURITY_UPDATE, {"package": MSP, "log": None}),
-    "cu, empty log": (CUMULATIVE_UPDATE, {**MEDIUM, "log": None}),
-    "sp, windir": (SERVICE_PACK, {"package": EXE, "log": {"path": r"%windir%\sp2.log"}}),
-}
-DIGESTS_OF_1_9_0 = {
-    "su": "dbfa7d46eccc33fa8d9c0c5387764e731d4d6ec7e94999eb5c130d03da53614f",
-    "su, exit code": "dbfa7d46eccc33fa8d9c0c5387764e731d4d6ec7e94999eb5c130d03da53614f",
-    "su, log.failure": "dbfa7d46eccc33fa8d9c0c5387764e7367fb0184eda9364d902c8f2676537e4f",
-    "su, no phrases": "dbfa7d46eccc33fa8d9c0c5387764e7367fb0184eda9364d902c8f2676537e4f",
-    "su, usual log.path": "dbfa7d46eccc33fa8d9c0c5387764e731d4d6ec7e94999eb5c130d03da53614f",
-    "su as exe, log.success": "dbfa7d46eccc33fa8d9c0c5387764e7372adaae369343832718639a52153fd4f",
-    "su, own command": "dbfa7d46eccc33fa8d9c0c5387764e73d5494b03ecab00b5efde57ddb553fc4f",
-    "cu, log.failure": "6c7f972c4255296816e59494c36eea12109dede04c446043d9c8100e1e79604f",
-    "cu, licence": "6c7f972c4255296816e59494c36eea12f25f303fcd2158411864571544790b4f",
-    "sp, log.failure": "ae9b776634015971db0a355b1c5e53a9766893e4d332ddfce4776a1eecd9544f",
-    "sp, size": "ae9b776634015971db0a355b1c5e53a93ff7a981d803e79fc825f7f21f62544f",
-    "sp, size and hash": "ae9b776634015971db0a355b1c5e53a9766893e4d332ddfce4776a1eecd9544f",
-    "sp, size on the control node": "ae9b776634015971db0a355b1c5e53a9e6e0cae2b55386f4e6766aeef4db544f",
-}
-"""What that release has made of each entry."""
-DIGESTS_OF_1_10_0 = {
-    **DIGESTS_OF_1_9_0,
-    "sp, empty log": "ae9b776634015971db0a355b1c5e53a984f36b7ba1be863a62620e8fd2d9d94f",
-    "su, empty log": "dbfa7d46eccc33fa8d9c0c5387764e7367fb0184eda9364d902c8f2676537e4f",
-    "cu, empty log": "6c7f972c4255296816e59494c36eea12109dede04c446043d9c8100e1e79604f",
-    "sp, windir": "ae9b776634015971db0a355b1c5e53a9fe4dbc36c8a967285e5ce87954d9dc4f",
-}
-
-
-def make_site(folder: Path, name: str) -> Site:
-    key, entry = ENTRIES[name]
-    world: Any = servers("mbx1")
-    if key != SERVICE_PACK:
-        world = DagWorld()
-        world.server("ex1")
-    if key == CUMULATIVE_UPDATE:
-        world.hosts["ex1"]["exchange"]["build"] = "15.2.1544.25"
-    site = Site(folder, world, {"update": key})
-    site.write("sp2.exe", "a package")
-    site.settings["catalogue"] = [site.write("catalogue.yml", {key: entry})]
-    return site
 
 
 @pytest.mark.ci
-@pytest.mark.parametrize("name", ENTRIES)
-def test_a_plan_that_an_earlier_release_has_approved_stays_approved(tmp_path: Path, name: str) -> None:
-    result = make_site(tmp_path, name).plan(approved_digest=DIGESTS_OF_1_10_0[name])
-    assert not result["failed"], result["msg"]
-    assert result["digest"] == DIGESTS_OF_1_10_0[name]
-    assert result["plan"]["changes"]
+def test_only_another_log_path_ends_the_approval(tmp_path: Path) -> None:
+    world = DagWorld()
+    world.server("ex1")
+    site = Site(tmp_path, world, {"update": SECURITY_UPDATE})
+    site.settings["catalogue"] = [site.write("catalogue.yml", {SECURITY_UPDATE: {"package": MSP}})]
+    digest = site.plan()["digest"]
 
-
-@pytest.mark.ci
-def test_another_log_path_ends_the_approval(tmp_path: Path) -> None:
-    site = make_site(tmp_path, "su, log.failure")
+    site.write("catalogue.yml", {SECURITY_UPDATE: {"package": MSP, "log": FAILURE}})
+    assert not site.plan(approved_digest=digest)["failed"]
     site.write("catalogue.yml", {SECURITY_UPDATE: {"package": MSP, "log": {**FAILURE, "path": r"C:\own.log"}}})
-    result = site.plan(approved_digest=DIGESTS_OF_1_9_0["su, log.failure"])
-    assert result["differences"] == ["The command lines are not the approved ones"]
+    assert site.plan(approved_digest=digest)["differences"] == ["The command lines are not the approved ones"]

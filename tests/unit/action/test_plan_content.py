@@ -1,7 +1,7 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""An approval covers packages, command lines and custom tasks, and digests of earlier releases stay valid."""
+"""An approval covers packages, command lines and custom tasks. That of an earlier release is outdated."""
 
 from __future__ import annotations
 
@@ -14,23 +14,16 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.custom_tasks import task_files
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.documents import render_plan_files
-from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.content import (
-    NOT_COVERED_NOTICE,
-    PARTLY_COVERED_NOTICE,
-)
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.digest import verified_digests
 from ansible_collections.mailops.exchange.plugins.plugin_utils.run.plan_text import pack
-from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.updates import with_required
-from ansible_collections.mailops.exchange.tests.support.data.defaults import make_plan
 from ansible_collections.mailops.exchange.tests.unit.action.site import UPDATE, Site, servers
 
 pytestmark = pytest.mark.ci
 
 SAY = [{"ansible.builtin.debug": {"msg": "a"}}]
 OTHER = [{"ansible.builtin.debug": {"msg": "b"}}]
-DIGEST_OF_1_2_0 = "a3a454f7c40394eb89067c1680b68cc47752e75bf9cae4a51381de60bb01cf4a"
+PLAN_OF_1_14_0 = Path(__file__).with_name("plan_of_1.14.0.json")
 """What that release has made of ``make_site``."""
 
 
@@ -123,7 +116,6 @@ def test_the_digest_depends_on_no_path_or_line_end_and_shows_no_password(site: S
     again = other.plan(approved_digest=first["digest"])
     assert again["failed"] is False
     assert again["digest"] == first["digest"]
-    assert NOT_COVERED_NOTICE not in again["plan"]["notices"]
 
 
 def test_a_package_without_a_checked_hash_is_hashed(site: Site) -> None:
@@ -141,7 +133,6 @@ def test_the_rest_of_a_plan_is_approved_with_the_same_content_only(site: Site) -
     rest = site.plan(approved_digest=first["digest"])
     assert not rest["failed"]
     assert rest["digest"] != first["digest"]
-    assert NOT_COVERED_NOTICE not in rest["plan"]["notices"]
     site.write("hooks/inner.yml", OTHER)
     changed = site.plan(approved_digest=first["digest"])
     assert changed["differences"] == ["The file inner.yml in the hook after_turn has changed"]
@@ -163,33 +154,34 @@ def test_an_edited_plan_approves_no_other_content(site: Site) -> None:
         ]
 
 
-def test_a_digest_of_an_earlier_release_stays_valid_with_a_note(site: Site) -> None:
-    old = make_plan(site.world.estate(), with_required(load(site.settings["catalogue"]), [UPDATE]))
-    first = site.plan(approved_digest=old["digest"])
-    assert first["failed"] is False
-    assert first["plan"]["steps_digest"] == old["digest"]
-    assert NOT_COVERED_NOTICE in first["plan"]["notices"]
-    site.write("hooks/inner.yml", OTHER)
-    site.world.server("mbx1", 2)
-    for plan in (old, first["plan"]):
-        rest = site.plan(approved_digest=old["digest"], approved_packed=[pack(plan)])
-        assert not rest["failed"]
-        assert NOT_COVERED_NOTICE in rest["plan"]["notices"]
-    saved(site, rest, old)
-    assert not site.plan(approved_digest=old["digest"])["failed"]
-
-
-def test_a_digest_of_version_1_2_0_stays_valid_for_what_it_has_covered(site: Site) -> None:
-    site.write("roles/patching/scripts/install.ps1", "Get-Date")
-    first = site.plan(approved_digest=DIGEST_OF_1_2_0)
-    assert first["failed"] is False
-    assert first["digest"] == DIGEST_OF_1_2_0
-    assert PARTLY_COVERED_NOTICE in first["plan"]["notices"]
+def test_the_digest_of_the_steps_alone_approves_nothing(site: Site) -> None:
+    first = site.plan()
     saved(site, first)
+    assert site.plan(approved_digest=first["plan"]["steps_digest"])["failed"]
+
+
+@pytest.mark.parametrize("key", ["digest", "scope_digest"])
+@pytest.mark.parametrize("source", ["own file", "shared file", "packed"])
+def test_an_approval_of_an_earlier_release_is_refused_with_that_cause(site: Site, key: str, source: str) -> None:
+    text = PLAN_OF_1_14_0.read_text(encoding="utf-8")
+    old = json.loads(text)
+    if source != "packed":
+        Path(site.write("../record/plan.json", text)).chmod(0o666 if source == "shared file" else 0o644)
+    approval = {"approved_digest": old[key], "approved_packed": [pack(old)] if source == "packed" else []}
+
+    refused = site.plan(**approval)
+    assert refused["unapproved"]
+    assert "The approved plan is from an earlier release" in refused["msg"]
+    assert refused["remedy"] == "Make a new plan with this release, and have it approved."
+    assert not site.plan(**{**approval, "approved_digest": refused["digest"]})["failed"]
+    assert (
+        json.loads(render_plan_files(refused["plan"], refused["schedule"], [], old)["plan.json"])["earlier_digests"]
+        == []
+    )
+
     site.world.server("mbx1", 2)
-    assert not site.plan(approved_digest=DIGEST_OF_1_2_0)["failed"]
-    site.write("roles/patching/files/patch.ps1", "Stop-Computer")
-    assert site.plan(approved_digest=DIGEST_OF_1_2_0)["differences"] == [ROLE_CHANGED]
+    site.world.server("mbx2", 2)
+    assert not site.plan(**approval)["failed"]
 
 
 def test_a_role_with_too_many_files_is_covered_in_part(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -21,7 +21,7 @@ def loaded(folder, *entries, key=SP2):
     files = [folder / f"site{number}.yml" for number in range(len(entries))]
     for file, entry in zip(files, entries, strict=True):
         file.write_text(yaml.safe_dump({key: entry}))
-    return load([str(file) for file in files], for_digests=True)[key]
+    return load([str(file) for file in files])[key]
 
 
 @pytest.mark.parametrize(
@@ -30,22 +30,19 @@ def loaded(folder, *entries, key=SP2):
 def test_an_empty_log_keeps_the_built_in_checks(tmp_path, key):
     update = loaded(tmp_path, {"log": None}, key=key)
     assert update["log"] == load()[key]["log"]
-    assert update["digest_log_path"] is None
 
 
 @pytest.mark.parametrize(("written", "is_kept"), [("", True), ("# own.log", True), ("null", False)])
 def test_only_a_written_null_removes_the_built_in_path(tmp_path, written, is_kept):
     file = tmp_path / "site.yml"
     file.write_text(f"{SP2}:\n  log:\n    path: {written}\n")
-    update = load([str(file)], for_digests=True)[SP2]
+    update = load([str(file)])[SP2]
     assert bool(update["log"]["path"]) == is_kept
-    assert update.get("digest_log_path", update["log"]["path"]) is None
 
 
 def test_an_empty_log_keeps_the_keys_of_other_files(tmp_path):
     update = loaded(tmp_path, {"log": {"path": r"C:\own.log"}}, {"log": None}, {"log": {"failure": ["gave up"]}})
     assert update["log"]["path"] == r"C:\own.log"
-    assert update["digest_log_path"] is None
 
 
 @pytest.mark.parametrize("variable", ["%SystemRoot%", "%systemroot%", "%SYSTEMROOT%", "%windir%", "%WinDir%"])

@@ -200,17 +200,19 @@ def test_a_changed_built_in_entry_is_judged_by_the_log_that_is_written(entry, ke
 @pytest.mark.parametrize(
     "file", ["Q326322enui386.exe", "q326322.EXE", "Exchange5.5-KB326322.exe", "Exchange5.5-KB326322a-x86-enu.exe"]
 )
-def test_a_hotfix_of_5_5_runs_unattended_with_the_digest_that_it_had_with_an_operator(entry, file):
+def test_a_hotfix_of_5_5_runs_unattended_and_the_digest_covers_that_command(entry, file):
     derived = entry("exchange55-kb326322", file)
     by_operator = entry("exchange55-kb326322", file, command=None)
     written = entry("exchange55-kb326322", file, command=derived["command"])
     assert derived["command"] == '"{package}" /s'
     assert by_operator["command"] is None
-    assert list(_cover_updates([derived])) == list(_cover_updates([by_operator])) != list(_cover_updates([written]))
+    assert list(_cover_updates([derived])) == list(_cover_updates([written])) != list(_cover_updates([by_operator]))
+    assert derived["operator_fallback"]
+    assert "operator_fallback" not in written
 
 
-def test_a_hotfix_of_5_5_that_had_its_command_keeps_it_in_the_digest(entry):
-    assert "digest_command" not in entry("exchange55-kb326322", "Exchange5.5-KB326322-x86-ENU.exe")
+def test_a_hotfix_of_5_5_with_the_usual_name_does_not_fall_back_to_an_operator(entry):
+    assert "operator_fallback" not in entry("exchange55-kb326322", "Exchange5.5-KB326322-x86-ENU.exe")
 
 
 @pytest.mark.parametrize(

@@ -63,7 +63,7 @@ def test_only_a_command_that_the_site_has_not_asked_for_yields_to_an_operator() 
     given = estate() | {"setup_account": "CONTOSO\\other", "setup_account_complete": False}
     given["updates"][0]["command"] = '"{package}" /s'
     assert row(judged(given), "setup_account", "n1")["result"] == "failed"
-    given["updates"][0]["digest_command"] = None
+    given["updates"][0]["operator_fallback"] = True
     finding = row(judged(given), "setup_account", "n1")
     assert finding["result"] == "warning"
     assert finding["by_operator"] == [given["updates"][0]["id"]]
@@ -80,5 +80,5 @@ def test_a_resumed_server_tries_its_account_only_if_an_operator_could_take_over(
         return view.trial_needs("mbx1")
 
     assert needs() is None
-    given["updates"][0]["digest_command"] = None
+    given["updates"][0]["operator_fallback"] = True
     assert needs() == TrialNeeds(updates=[], account=True, answer_file=False)

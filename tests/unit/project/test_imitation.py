@@ -204,7 +204,6 @@ def test_only_sweeps_use_it() -> None:
         "test_dress_rehearsal",
         "test_procedures",
         "test_growth",
-        "test_earlier_approvals",
         "test_run_summary",
         "test_server_files",
         # The imitation itself

@@ -7,7 +7,11 @@ from __future__ import annotations
 
 import pytest
 
-from ansible_collections.mailops.exchange.tests.release.comparison import Intended, unlisted_differences
+from ansible_collections.mailops.exchange.tests.release.comparison import (
+    NEW_DIGESTS_SINCE,
+    Intended,
+    unlisted_differences,
+)
 
 KEY = "verify: exit"
 
@@ -27,3 +31,10 @@ KEY = "verify: exit"
 def test_only_a_listed_difference_passes(new: int, listed_for: str | None, count: int) -> None:
     intended = [Intended(listed_for, "A reason.", {KEY: 2})] if listed_for else []
     assert len(unlisted_differences({KEY: 0}, {KEY: new}, intended, "1.4.0")) == count
+
+
+@pytest.mark.parametrize(
+    ("new", "version", "count"), [("b", NEW_DIGESTS_SINCE, 0), (None, NEW_DIGESTS_SINCE, 1), ("b", "1.4.0", 1)]
+)
+def test_a_new_digest_is_listed_once_but_a_missing_plan_is_not(new: str | None, version: str, count: int) -> None:
+    assert len(unlisted_differences({"ready: digest": "a"}, {"ready: digest": new}, [], version)) == count

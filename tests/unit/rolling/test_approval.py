@@ -160,23 +160,6 @@ def test_a_group_that_no_run_has_begun_with_has_to_be_as_approved_also_when_the_
     assert any("DB01" in line for line in plan_differences(approved, world.plan()))
 
 
-def test_a_run_begun_by_a_release_with_other_switchovers_continues() -> None:
-    """The remaining group follows the new release, unless that moves a database more often than approved."""
-    world = two_groups()
-    plan = world.plan()
-    for step in plan["steps"]:
-        if step["cluster"] == "DAG1":
-            world.do(step)
-    now, earlier = world.plan(), kept(plan)
-    ways = [step for step in earlier["steps"] if step["step"] == "move_database" and step["cluster"] == "DAG2"]
-    ways[0]["node"] = "EX6"
-    assert any("not approved: Switch over DB01" in line for line in plan_differences(earlier, now))
-    del earlier["planner"]
-    assert plan_differences(earlier, now) == []
-    earlier["steps"].remove(ways[0])
-    assert any("not approved: Switch over DB01" in line for line in plan_differences(earlier, now))
-
-
 def test_a_database_of_a_complete_group_is_no_business_of_the_run_any_more() -> None:
     """The group may move the database by itself while the other group is still to be updated."""
     world = two_groups()
@@ -232,6 +215,3 @@ def test_write_access_to_the_folder_cannot_approve_a_plan(tmp_path: Path, world:
     ]
     for each in forged:
         assert find_approved([written(plan, each, 0o666)], digest) is None
-
-    # The file of an earlier release does not contain the data from which its digest was made.
-    assert find_approved([written(plan, forged[-1])], digest) == forged[-1]

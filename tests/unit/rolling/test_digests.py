@@ -13,7 +13,6 @@ import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.specification import specification
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling import options
-from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.approval import plan_differences
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.digest import verified_digests
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.draft import Options
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.problems import Problems
@@ -39,36 +38,32 @@ PLANS: dict[str, Callable[[], dict[str, Any]]] = {
     "windows": lambda: make_plan({"hosts": SINGLE}, WINDOWS, {"windows_reject": ["KB1"]}),
 }
 RELEASED = {
-    "cluster": "883148f09a5802e2",
-    "single": "6940fe7258a6b79e",
-    "single, with options that do not matter": "6940fe7258a6b79e",
-    "single, with a mail scanner": "7bf42cb811b67011",
-    "dag": "5992e878248988ec",
-    "dag, several at once": "18478f0f9bc608a0",
-    "cumulative update": "07ade65179507f69",
-    "windows": "655336effcefeb57",
+    "cluster": "3ef1c9e0cf2c578e",
+    "single": "ae71f24eeb625cab",
+    "single, with options that do not matter": "ae71f24eeb625cab",
+    "single, with a mail scanner": "ce77f56e7a51eb3a",
+    "dag": "02a0d54aad60a169",
+    "dag, several at once": "3381d6f21cdee55a",
+    "cumulative update": "b01f742dcd94c6af",
+    "windows": "7e55b913b1861073",
 }
-"""Beginnings of the digests that earlier releases have made of these plans."""
+"""Beginnings of the digests of these plans. After a release, another one voids the approvals of sites."""
 
 
 def digests() -> dict[str, str]:
     return {name: make()["digest"][:16] for name, make in PLANS.items()}
 
 
-def test_the_digests_of_earlier_releases_stay() -> None:
+def test_the_digests_stay() -> None:
     assert digests() == RELEASED
 
 
-def test_a_plan_that_starts_the_scanner_after_maintenance_mode_still_approves() -> None:
-    now = PLANS["single, with a mail scanner"]()
-    *before, scanner, end = now["steps"]
+def test_a_digest_covers_the_order_in_which_the_steps_run() -> None:
+    plan = PLANS["single, with a mail scanner"]()
+    *before, scanner, end = plan["steps"]
     assert scanner["step"] == "start_services"
-    assert end["step"] == "end_maintenance"
-    then = {**now, "steps": [*before, end, scanner]}
-    assert now["digest"] in verified_digests(then)
-    # A DAG's steps are compared one by one if something else has changed the digest.
-    in_dag = [{**plan, "steps": [{**step, "cluster": "DAG1"} for step in plan["steps"]]} for plan in (then, now)]
-    assert plan_differences({**in_dag[0], "digest": "0"}, in_dag[1]) == []
+    assert plan["digest"] in verified_digests(plan)
+    assert not verified_digests({**plan, "steps": [*before, end, scanner]})
 
 
 def test_a_new_option_changes_a_digest_only_if_it_is_used(monkeypatch: pytest.MonkeyPatch) -> None:

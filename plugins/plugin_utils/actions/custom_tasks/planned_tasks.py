@@ -27,12 +27,7 @@ def changed_tasks(rows: Sequence[ContentRow], place: Place, files: Sequence[str]
 
     A file that the plan lacks is no change: an earlier task may have written it, and the plan has a notice about that.
     """
-    present = {
-        (covered.name, digest)
-        for file in files
-        for covered in of_task_file(tasks.read(file), place)
-        for digest in (covered.sha256, covered.sha256_in_v1_2)
-    }
+    present = {(covered.name, covered.sha256) for file in files for covered in of_task_file(tasks.read(file), place)}
     planned_rows = (row for row in rows if is_item_of(row["name"], place))
     return [row["name"] for row in planned_rows if (row["name"], row["sha256"]) not in present]
 

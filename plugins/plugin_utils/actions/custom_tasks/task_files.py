@@ -89,8 +89,6 @@ class Reading:
     findings: list[Finding] = field(default_factory=list)
     hashes: list[tuple[str, str]] = field(default_factory=list)
     """Files and roles, each with its hash. Their names do not depend on where they are."""
-    hashes_in_v1_2: dict[str, str] = field(default_factory=dict)
-    """Hash of a role -> the one that version 1.2.0 has made of a part of its files."""
     files: list[Path] = field(default_factory=list)
     """The files that have a hash of their own."""
     handlers: set[str] = field(default_factory=set)
@@ -367,16 +365,12 @@ class _Walk:
 
     def _cover_role(self, role: Path, where: str, scope: _Scope) -> None:
         """Add the hash of a role. Raises OSError."""
-        loaded = _hash_role(role, lambda path: _is_loaded(path.relative_to(role).parts, path.is_dir()))
-        whole = ""
         try:
-            whole = _hash_role(role, lambda path: path.name not in _TOOL_FILES and not _is_circular_link(path))
+            digest = _hash_role(role, lambda path: path.name not in _TOOL_FILES and not _is_circular_link(path))
         except OSError as error:
+            digest = _hash_role(role, lambda path: _is_loaded(path.relative_to(role).parts, path.is_dir()))
             reason = f"only the folders that Ansible loads can be read of the role {role.name}: {first_line(error)}"
             self._add(Kind.UNREAD, reason, where, scope)
-        # It never equals the earlier hash, or a file that is added later would pass as not covered by the approval.
-        digest = hashlib.sha256(f"{loaded} {whole}".encode()).hexdigest()
-        self.found.hashes_in_v1_2[digest] = loaded
         self._add_hash(role_item(role.name), digest)
 
     def _add_hash(self, name: str, digest: str) -> None:

@@ -38,8 +38,8 @@ _SAFEGUARDS = {
 def builtin_defaults(key: str, entry: Mapping[str, Any]) -> dict[str, Any]:
     """Return the defaults of a built-in entry, or nothing if it is no such hotfix."""
     defaults = dict(_table("windows").get(key) or _of_short_entry(key, entry))
-    if digest_command := _table("digest_commands").get(key):
-        defaults["digest_command"] = digest_command
+    if key in _table("older_than_log_switch"):
+        defaults["ignores_log_path"] = True
     return defaults
 
 
@@ -105,8 +105,7 @@ def _of_short_entry(key: str, entry: Mapping[str, Any]) -> dict[str, Any]:
     file = _file_name(entry)
     if not _has_usual_name(product, number, file):
         if _has_name_of_55(product, number, file) and _can_be_proved(entry["package"]):
-            # Up to version 1.8.0 it had no command.
-            defaults["digest_command"] = None
+            defaults["operator_fallback"] = True
         else:
             defaults["command"] = None
 

@@ -10,7 +10,7 @@ import copy
 from collections.abc import Collection, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
-from functools import cache, partial, reduce
+from functools import cache, partial
 from pathlib import Path
 from typing import Any
 
@@ -18,7 +18,7 @@ from ...files.paths import Folders
 from ...files.yaml_text import Content
 from ...formats.update import Update
 from ...hosts.errors import Refused
-from ...updates.kinds import has_four_part_build, kind_of
+from ...updates.kinds import has_four_part_build
 from ...updates.log_path_problems import find_log_path_problem
 from ...wording.repeated_parts import with_line
 from . import hotfixes
@@ -72,8 +72,6 @@ def load(
     folders: Folders | None = None,
     needed: Collection[str] = (),
     unusable: list[CatalogueError] | None = None,
-    *,
-    for_digests: bool = False,
 ) -> dict[str, Update]:
     """Return all updates by id, with every field and their ``id``. Raises CatalogueError.
 
@@ -81,7 +79,6 @@ def load(
     everything else as a whole. A folder among them contains packages. ``folders``: base folders of relative paths.
     ``needed``: updates of the run, whose packages have to exist if they are given by a relative path.
     ``unusable``: collects the error of each package that cannot be used, instead of raising it.
-    ``for_digests``: add ``digest_log_path`` where earlier releases have hashed another path.
     """
     folders = folders or Folders()
     sources = [_builtin_file()]
@@ -111,7 +108,9 @@ def load(
         if key not in _builtin_file().entries and not is_msu(entry):
             entry = merge(hotfixes.site_defaults(key, entry), entry)
         if any("command" in file.entries.get(key, {}) for file in custom_files):
-            entry.pop("digest_command", None)
+            # These describe the default command.
+            entry.pop("operator_fallback", None)
+            entry.pop("ignores_log_path", None)
 
         try:
             update = _complete(key, apply_site_choices(complete_new_entry(key, entry), choices), known_keys)
@@ -120,8 +119,6 @@ def load(
 
         if not any("final" in _log_in(file.entries.get(key, {})) for file in custom_files):
             update["log"]["final"] = _inherited_final_phrases(update)
-        if for_digests:
-            _keep_approved_log_path(update, [source.entries[key] for source in sources_of_key])
         if find_log_path_problem(update):
             update["log_path_source"] = _locate_key(f"{key}.log.path", sources_of_key)
 
@@ -212,24 +209,6 @@ def _without_empty_log(source: CatalogueFile, key: str) -> Mapping[str, Any]:
 def _locate_key(key_path: str, sources: Sequence[CatalogueFile]) -> str:
     source = next((file for file in reversed(sources) if file.has(key_path)), sources[-1])
     return with_line(source.path, source.content.line(key_path))
-
-
-def _keep_approved_log_path(update: Update, entries: Sequence[Mapping[str, Any]]) -> None:
-    """Add ``digest_log_path`` if a site's ``log`` has erased ``log.path`` in earlier releases.
-
-    An empty one did that up to version 1.10.0. For Exchange 2013 and later, any without a path did up to 1.9.0.
-    """
-    entry = reduce(merge, entries)
-    if "log" not in entry or _log_in(entry).get("path") or not update["log"]["path"]:
-        return
-    kind = kind_of(update)
-    is_modern = kind.is_security_update or kind.is_cumulative_update
-    if is_modern or entry["log"] is None or "path" in entry["log"]:
-        update["digest_log_path"] = None
-    elif any(earlier.get("log", {}) is None for earlier in entries):
-        # The defaults of a site's own hotfix were added afterwards.
-        defaults = {} if update["id"] in _builtin_file().entries else hotfixes.site_defaults(update["id"], entry)
-        update["digest_log_path"] = _log_in(defaults).get("path")
 
 
 def _inherited_final_phrases(update: Update) -> list[str]:

@@ -76,7 +76,5 @@ windows:
 rollups:
   "2000": {update: exchange2000-kb870540, title: KB870540 of August 2004, from: {service_pack: 3}}
 
-# The built-in lines up to version 1.7.0, with a switch that these packages do not have. Digests still have them.
-digest_commands:
-  exchange2000-kb870540: &with_log '"{package}" /quiet /norestart /log:"{log}"'
-  windows2003-kb831464: *with_log
+# Built-in packages that write %SystemRoot%\KBnnnnnn.log, whatever a site's log.path says: /log came later (KB 832475).
+older_than_log_switch: [exchange2000-kb870540, windows2003-kb831464]

@@ -16,7 +16,7 @@ from ...files import limits
 from ...formats import run_clock
 from ...formats.incoming import read_as
 from ...rolling.data_format import Plan, read_plan
-from ...rolling.digest import verified_digests
+from ...rolling.digest import is_outdated, verified_digests
 from ...wording.durations import format_estimate
 from ..data_format import Schedule
 from ..folder import PLAN, WRONG_FORM, load_plan, read_with_trust
@@ -51,13 +51,17 @@ def approving_digests(plan: Plan, *, is_trusted: bool) -> set[str]:
     """Return the digests by which a plan is approved.
 
     They are calculated from its content, because write access to the folder must not be enough to approve a plan.
-    is_trusted: no other user can have written the file. Then the digests in it count, too: those of the plans that it
-    continues, and those of earlier releases, which cannot be calculated.
+    is_trusted: no other user can have written the file. Then the digests that it states count, too.
     """
-    stored_digests = (
-        (plan.get("digest"), plan.get("scope_digest"), *plan.get("earlier_digests", [])) if is_trusted else ()
-    )
-    return verified_digests(plan) | {str(digest) for digest in stored_digests if digest}
+    if is_outdated(plan):
+        return set()
+    return verified_digests(plan) | (stated_digests(plan) if is_trusted else set())
+
+
+def stated_digests(plan: Plan) -> set[str]:
+    """Return the digests that are written in a plan: its own, and those of the plans that it continues."""
+    digests = (plan.get("digest"), plan.get("scope_digest"), *plan.get("earlier_digests", []))
+    return {digest for digest in digests if digest}
 
 
 def find_approved(files: Iterable[Path], digest: str, *, shared: bool = False) -> Plan | None:
