@@ -115,6 +115,14 @@ def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
         )
 
 
+@pytest.fixture(autouse=True, scope="session")
+def only_loopback() -> None:
+    """Refuse each connection and each lookup that would leave this machine, as a rehearsal does."""
+    from ansible_collections.mailops.exchange.lab.rehearsal.callback.lab_loopback import watch
+
+    sys.addaudithook(watch)
+
+
 HOMES = count()
 
 

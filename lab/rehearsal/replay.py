@@ -133,6 +133,8 @@ class Replay:
             "mailops_exchange_setup_password": self.password,
             # Nothing can be created on these servers, not even temporarily.
             "mailops_exchange_setup_trial": False,
+            # A virtual server would be dialled at the address that the capture has for it.
+            "mailops_exchange_mail_port": 0,
             # A capture does not show whether a server signs.
             "mailops_exchange_signing": "when_possible",
             "mailops_exchange_smb_port": SMB_PORT + self.offset,
@@ -146,7 +148,8 @@ class Replay:
                 "ca_file": authority,
             }
 
-        if self.book.cmdlets:
+        if self.book.has_remote_shell:
+            # Without this setting, a run would look up the names that the capture has for the servers.
             servers = [self.addresses[name] for name in groups["exchange_servers"]]
             way = {"servers": servers, "port": EXCHANGE_PORT + self.offset, "transport": "negotiate"}
             variables["mailops_exchange_shell"] = {**way, **account}

@@ -34,3 +34,8 @@ def pytest_configure(config: pytest.Config) -> None:
     if AnsibleCollectionConfig.collection_finder is None:
         init_plugin_loader()
     config.pluginmanager.import_plugin("ansible_collections.mailops.exchange.tests.conformance.harness")
+
+
+@pytest.fixture(autouse=True, scope="session")
+def only_loopback() -> None:
+    """Replace the fixture of all other tests, because these may reach a Windows machine."""

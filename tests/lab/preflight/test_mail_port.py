@@ -33,7 +33,7 @@ Output = pytest.CaptureFixture[str]
 
 
 def estate(servers: dict[str, Any], **keys: Any) -> dict[str, Any]:
-    """Return a completed estate. Its servers listen for SMTP only if it has the key mail_test."""
+    """Return a completed estate."""
     return complete({"speed": 0, "weather": "calm", **servers, **keys})
 
 
@@ -54,7 +54,7 @@ def reports(lab: Bench, capsys: Output, **settings: Any) -> tuple[str, str]:
 
 def test_a_closed_port_is_one_warning_for_all_servers_with_mail(tmp_path: Path, capsys: Output) -> None:
     with bench(estate(MODERN), tmp_path) as lab:
-        port = lab.lab.smtp_port
+        port = lab.lab.smtp_port + 1
         doctor, ready = reports(lab, capsys, mail_test=RECIPIENT, mail_port=port)
     assert f"warning Mail test (ex1, ex2): the server {REFUSAL}: it does not respond on port {port}" in doctor
     assert "3 of 3 servers ready" in doctor
@@ -101,7 +101,7 @@ def test_ready_does_not_ask_a_server_that_it_could_not_read(tmp_path: Path) -> N
     hosts = {"ex1": {"product": "se"}, "ex2": {"product": "se", "switched_off": True}}
     with bench(estate(MODERN, hosts=hosts), tmp_path) as lab:
         without_address = lab.run("ready")
-        extra = {"mailops_exchange_mail_test": RECIPIENT, "mailops_exchange_mail_port": lab.lab.smtp_port}
+        extra = {"mailops_exchange_mail_test": RECIPIENT, "mailops_exchange_mail_port": lab.lab.smtp_port + 1}
         with_address = lab.run("ready", extra=extra)
     assert with_address.status == without_address.status == 2
     assert with_address.record["problems"] == without_address.record["problems"]

@@ -21,6 +21,8 @@ from typing import Any
 import pytest
 import yaml
 
+from ansible_collections.mailops.exchange.lab.rehearsal.playbook import CALLBACKS
+
 from ...support.playbooks.rehearsal import LIMIT, ROOT, Run, Serving, serving
 
 CAPTURES = sorted(ROOT.glob("tests/lab/captures/*.capture"))
@@ -131,3 +133,32 @@ def test_a_capture_says_what_the_servers_said_and_not_who_they_are(tmp_path: Pat
         assert gates(checked) == gates(judged) | {("failed", "backup_databases")}
         backups = [row for row in checked.record["gates"] if row["id"] == "backup_databases"]
         assert ["5.5" in row["observed"] for row in backups if row["result"] == "failed"] == [True]
+
+
+def test_a_replay_dials_no_address_or_name_that_it_reads_in_the_capture(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """The capture has the address of a virtual server, and the name of a server whose remote shell did not answer."""
+    estate = {
+        "speed": 0,
+        "update": ["exchange2003-sp2", "exchange-2026-10-su"],
+        "mail_test": "mailtest@contoso.example",
+        "hosts": {"n1": {"cluster": "mail"}, "n2": {"cluster": "mail"}, "ex1": {"product": "se"}},
+        "clusters": {"mail": {"virtual_servers": {"EVS1": {"owner": "n1"}}}},
+        "organizations": {"contoso": ["n1", "n2"], "tailspin": ["ex1"]},
+    }
+    capture = tmp_path / "home.capture"
+    with serving(tmp_path, estate) as lab:
+        lab.play("doctor", "-e", f"capture={capture}")
+    content = yaml.safe_load(capture.read_text(encoding="utf-8"))
+    content["answers"] = [answer for answer in content["answers"] if "cmdlet" not in answer]
+    capture.write_text(yaml.safe_dump(content), encoding="utf-8")
+
+    # One of these callbacks refuses such a connection, and the output then has its words.
+    monkeypatch.setenv("ANSIBLE_CALLBACK_PLUGINS", str(CALLBACKS))
+    with replaying(tmp_path, capture) as replayed:
+        options = ("-e", "mail_test=mailtest@contoso.example")
+        outputs = [replayed.play(playbook, *options).output for playbook in ("doctor", "preflight")]
+
+    assert "DOCTOR" in outputs[0]
+    assert not re.search(r"outside\s+this\s+machine|does\s+not\s+resolve|server\d+\.\S+/PowerShell", " ".join(outputs))

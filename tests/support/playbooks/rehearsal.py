@@ -193,7 +193,7 @@ def serving(folder: Path, estate: dict[str, Any], faults: list[dict[str, Any]] |
 
 
 #: Settings that lead to the lab instead of real servers: its ports, its clock, and a logon without Kerberos.
-PLUMBING = ("time_scale", "poll_interval", "web_port", "shell")
+PLUMBING = ("time_scale", "poll_interval", "web_port", "mail_port", "shell")
 
 
 def lead_to_lab(folder: Path, lab: dict[str, Any]) -> None:

@@ -41,4 +41,4 @@ def _address_of(state: ClusterState, group: str) -> str:
         for name in candidates
         if name in members and members[name].type == _IP_ADDRESS
     ]
-    return next(filter(None, addresses), state.groups[group].network_name or "")
+    return next(filter(None, addresses), "")
