@@ -105,7 +105,11 @@ def resolve_variable(
         is_list = isinstance(value, Sequence) and not isinstance(value, str | bytes)
         items = tuple(place_of(item) for item in value) if is_list else ()
         return GivenVariable(
-            str(name), restore_original_text(setting, resolved) if setting else resolved, place, items=items
+            str(name),
+            restore_original_text(setting, resolved) if setting else resolved,
+            place,
+            items=items,
+            file=_file_and_line(value)[0] or _file_and_line(name)[0],
         )
     except AnsibleUndefinedVariable:
         # The value is only the name of another variable, such as a secret in a vault that is loaded only where it is
@@ -165,9 +169,13 @@ def _resolve_templates(value: Any) -> Any:
 
 def place_of(value: Any) -> str:
     """Return where a value was written, if Ansible knows it."""
+    return with_line(*_file_and_line(value))
+
+
+def _file_and_line(value: Any) -> tuple[str, int | None]:
     # ansible-core 2.18
     path, line = (getattr(value, "ansible_pos", None) or ("", 0))[:2]
     if origin := origin_of(value):
         path = origin.path or origin.description or ""
         line = origin.line_num
-    return with_line(path, line) if path and line else str(path)
+    return str(path), line if path else None

@@ -26,7 +26,6 @@ from ansible.parsing.vault import is_encrypted_file
 from ..ansible_internals import with_delegated_host
 from ..reports.scrub import names_secret
 from ..settings.spec import PREFIX
-from ..wording.repeated_parts import file_of
 from .ansible_config import temporary_folder
 from .custom_tasks.unreachable_tasks import WATCH
 from .results import hide
@@ -90,7 +89,7 @@ def load_unmasked_result(data: Mapping[str, Any], *, last: bool = False) -> Mapp
 def masking_notice(variables: Iterable[Any]) -> str:
     """Return a notice if digests cannot be read on the terminal, or else an empty text.
 
-    variables: the settings of the hosts, each with ``name``, ``value`` and ``place``.
+    variables: the settings of the hosts, each with ``name``, ``value`` and ``file``.
     """
     sizes = range(1, _IN_DIGESTS + 1)
     digest_parts = " ".join("".join(digits) for size in sizes for digits in product("0123456789abcdef", repeat=size))
@@ -101,9 +100,7 @@ def masking_notice(variables: Iterable[Any]) -> str:
         for variable in variables
         if 0 < len(str(variable.value)) <= _IN_DIGESTS and not names_secret(variable.name)
     )
-    encrypted_names = dict.fromkeys(
-        variable.name for variable in short_variables if _is_encrypted(file_of(variable.place))
-    )
+    encrypted_names = dict.fromkeys(variable.name for variable in short_variables if _is_encrypted(variable.file))
     elsewhere = ": see plan.html in the folder of the change record" if WATCH.active else ""
     return (
         "Ansible hides every value of an encrypted file wherever it occurs, so the plan's digest cannot be read here"

@@ -94,19 +94,24 @@ def mail_state(
     return MailState.STORE_ONLY
 
 
-def is_stranded(cluster: ClusterFacts, name: str) -> bool:
+def is_stranded(state: str, owner: str, possible_owners: Collection[str]) -> bool:
     """Return whether a group has settled without its service on a node that is none of its possible owners.
 
     The cluster puts it there while no possible owner is up [V, MS-CMRP 3.1.4.1.25], and somebody has to move it back
     [V, KB 313882]. By the first source it is partially online there, and by the second one offline.
+
+    ``state``: that of the group, but ``online`` as long as its store runs.
     """
+    nodes = [node.upper() for node in possible_owners]
+    return bool(nodes) and owner.upper() not in nodes and state in ("offline", *_PARTLY_DOWN)
+
+
+def shows_stranded(cluster: ClusterFacts, name: str, stores: Collection[str] = ()) -> bool:
+    """Return whether the facts of a cluster show a group as stranded. ``stores``: as for ``mail_state``."""
     group = cluster["groups"][name]
-    possible_owners = [node.upper() for node in group["possible_owners"]]
-    if not possible_owners or group["owner"].upper() in possible_owners:
-        return False
     resources = resources_of(cluster, name)
-    has_running_store = any(resources[store]["state"] == "online" for store in stores_of(resources))
-    return group["state"] in ("offline", *_PARTLY_DOWN) and not has_running_store
+    has_running_store = any(resources[store]["state"] == "online" for store in stores or stores_of(resources))
+    return is_stranded("online" if has_running_store else group["state"], group["owner"], group["possible_owners"])
 
 
 def failed_resources(resources: Resources) -> list[str]:

@@ -14,7 +14,7 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field, replace
 
 from ..formats.cluster import GroupStatus
-from ..formats.cluster_resources import serves_users
+from ..formats.cluster_resources import is_stranded, serves_users
 from ..formats.host import DirectoryServer, HostFacts
 from ..formats.states import LEVEL_STEPS
 from ..rolling.data_format import Plan, Step
@@ -54,9 +54,7 @@ class _Group:
     @property
     def is_stranded(self) -> bool:
         """True if it has no mail, because the cluster has put it on a node that is none of its possible owners."""
-        possible_owners = self.nodes - self.removed
-        is_on_excluded_node = bool(possible_owners) and self.owner not in possible_owners
-        return is_on_excluded_node and self.state in ("offline", "partially_online")
+        return is_stranded(self.state, self.owner, self.nodes - self.removed)
 
     @property
     def needs_node(self) -> bool:

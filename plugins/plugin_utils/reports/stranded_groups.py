@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from ..formats.cluster import ClusterFacts
-from ..formats.cluster_resources import is_stranded
+from ..formats.cluster_resources import shows_stranded
 from ..formats.results import FollowUp
 from ..wording.failed_groups import advise_move_back, describe_stranded
 from ..wording.follow_up_tasks import task_for
@@ -27,7 +27,7 @@ class StrandedGroups:
             self.follow_up_tasks.pop(key, None)
             if group["state"] == "online" and not group.get("virtual_server"):
                 self._seen_online.add(key)
-            elif key in self._seen_online and is_stranded(cluster, name):
+            elif key in self._seen_online and shows_stranded(cluster, name):
                 place = describe_stranded(name, group["state"], group["owner"])
                 advice = advise_move_back(name, group["possible_owners"])
                 self.follow_up_tasks[key] = task_for(str(cluster["name"]), f"{place}. {advice}")

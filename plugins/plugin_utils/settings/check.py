@@ -51,6 +51,8 @@ class GivenVariable:
     """The place at which each item of a list was written."""
     is_undefined: bool = False
     """True if it is blank because it is a template without a value."""
+    file: str = ""
+    """The file in which its value was written, if known."""
 
     @property
     def unreadable_mistake(self) -> Mistake:

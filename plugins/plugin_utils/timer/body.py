@@ -12,7 +12,7 @@ from __future__ import annotations
 from ..formats.checks import CheckResult
 from ..reports.data_format import ChangeRecord
 from ..reports.gate_summary import merge_hosts, summarise_gates
-from ..reports.last_lines.failure import problem_lines
+from ..reports.last_lines.failure import REMEDY_LABEL, problem_lines
 from ..reports.last_lines.summary import summary
 from ..reports.next_step import BY_CAUSE, Cause, NextStep, step_to_confirm
 from ..reports.record import out_of_service
@@ -20,7 +20,6 @@ from ..reports.times import format_date, local_time
 from ..settings.statement_text import EXPIRING_CHECKS
 from ..wording.advice import CONFIRM, Command
 from ..wording.lists import summarise_names
-from ..wording.repeated_parts import REMEDY_LABEL
 from .commands import Service
 from .ended_run import End, EndedRun
 from .schedule import format_moment

@@ -8,7 +8,6 @@ from __future__ import annotations
 
 from ..formats.host import HostFacts
 from ..formats.rules import Name
-from ..wording.repeated_parts import with_first_problem
 
 
 def why_not_read(facts: HostFacts | None) -> tuple[str, str]:
@@ -38,14 +37,18 @@ class NoPlan(Exception):
     """No plan can be made from the data. Nothing has been changed.
 
     ``message``: one sentence. ``remedy``: what to do. ``problems``: each with ``host``, ``what`` and ``remedy``.
+    ``heading``: what replaces the message where all problems are listed.
     """
 
-    def __init__(self, message: str, remedy: str = "", problems: list[dict[str, str]] | None = None) -> None:
+    def __init__(
+        self, message: str, remedy: str = "", problems: list[dict[str, str]] | None = None, *, heading: str = ""
+    ) -> None:
         """Keep the sentences and the problems."""
         super().__init__(message)
         self.message = message
         self.remedy = remedy
         self.problems = problems or []
+        self.heading = heading
 
 
 class Problems:
@@ -70,10 +73,6 @@ class Problems:
         host_prefix = f"{first['host']}: " if first["host"] else ""
         if len(problems) == 1:
             raise NoPlan(f"No plan can be made. {host_prefix}{first['what']}", first["remedy"], problems)
-        raise NoPlan(
-            with_first_problem(
-                f"No plan can be made: {len(problems)} problems were found.", host_prefix + first["what"]
-            ),
-            "See `problems` for what to do about each.",
-            problems,
-        )
+        heading = f"No plan can be made: {len(problems)} problems were found."
+        message = f"{heading} The first: {host_prefix}{first['what']}"
+        raise NoPlan(message, "See `problems` for what to do about each.", problems, heading=heading)

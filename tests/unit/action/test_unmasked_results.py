@@ -80,9 +80,9 @@ def test_the_notice_names_what_need_not_be_encrypted(folder: Path, monkeypatch: 
     vault.write_text("$ANSIBLE_VAULT;1.1;AES256\n00\n", encoding="utf-8")
     open_file.write_text("a: 1\n", encoding="utf-8")
     settings = [
-        GivenVariable("mailops_exchange_mail_port", 25, f"{vault}, line 1"),
-        GivenVariable("mailops_exchange_lanes", 1, f"{open_file}, line 1"),
-        GivenVariable("mailops_exchange_share_password", "1", f"{vault}, line 2"),
+        GivenVariable("mailops_exchange_mail_port", 25, file=str(vault)),
+        GivenVariable("mailops_exchange_lanes", 1, file=str(open_file)),
+        GivenVariable("mailops_exchange_share_password", "1", file=str(vault)),
     ]
     assert unmasked_results.masking_notice(settings).endswith("encrypted files, and not mailops_exchange_mail_port.")
     monkeypatch.setattr(unmasked_results, "mask_secrets", str)

@@ -11,7 +11,6 @@ import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.setting_meaning import find_mistake_in_stated
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.last_lines.command_line import repeats_mistake
-from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.last_lines.failure import problem_lines
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.next_step import NextStep
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings import slips
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.check import GivenVariable, check
@@ -50,13 +49,3 @@ COMMANDS = {
 def test_a_mistake_in_the_command_is_recognized(options, problem, changes, is_repeated):
     typed = shlex.split(f"ansible-playbook mailops.exchange.apply {options}")
     assert repeats_mistake(NextStep("Then", **changes), typed, [problem]) is is_repeated
-
-
-def test_fix_the_cause_is_said_once():
-    remedies = ["Wait.", "Fix the cause. The log is L.", "Fix the cause.", "Read it, and fix the cause. Then go on."]
-    lines = problem_lines([{"what": "it failed", "remedy": remedy} for remedy in remedies])
-    assert [line.strip() for line in lines if "it failed" not in line] == [
-        "What to do: Wait.",
-        "What to do: Fix the cause. The log is L.",
-        "What to do: Read it. Then go on.",
-    ]

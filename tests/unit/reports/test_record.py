@@ -307,7 +307,11 @@ def test_the_rule_that_holds_a_server_is_named() -> None:
 
 def test_a_shared_remedy_is_printed_once_below_its_problems() -> None:
     problems = [{"host": f"ex{number}", "what": "It is silent.", "remedy": "Look."} for number in (1, 2)]
-    said = {"msg": "No plan: 3 problems. The first: ex1: It is silent.", "problems": [*problems, {"what": "No disk."}]}
+    said = {
+        "msg": "No plan: 3 problems. The first: ex1: It is silent.",
+        "heading": "No plan: 3 problems.",
+        "problems": [*problems, {"what": "No disk."}],
+    }
     assert failure_lines("", "Make the plan", said) == [
         "FAILED: Make the plan",
         "  No plan: 3 problems.",

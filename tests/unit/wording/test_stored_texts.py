@@ -9,7 +9,6 @@ import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.custom_tasks import row_names
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers import health_pages
-from ansible_collections.mailops.exchange.plugins.plugin_utils.wording import repeated_parts
 
 
 @pytest.mark.parametrize(
@@ -35,27 +34,3 @@ def test_a_health_page_without_an_answer(monkeypatch):
     assert pages == {"owa": "no answer (timed out)"}
     assert health_pages.are_silent(pages)
     assert not health_pages.are_silent({**pages, "ecp": "503 Service Unavailable"})
-
-
-def test_the_parts_that_a_shorter_output_leaves_out():
-    unreachable = repeated_parts.not_reachable("timed out")
-    assert unreachable == "The host is not reachable: timed out"
-    assert repeated_parts.only_cause(unreachable) == "timed out"
-    several = repeated_parts.with_first_problem("2 failed.", "clock")
-    assert several == "2 failed. The first: clock"
-    assert repeated_parts.without_first_problem(several) == "2 failed."
-
-
-def test_an_expected_value_continues_the_sentence_of_its_problem():
-    assert repeated_parts.with_remedy("x is 1", repeated_parts.must_be("a list")) == "x is 1; it must be a list."
-    assert repeated_parts.with_remedy("x is 1", "Remove it.") == "x is 1. Remove it."
-
-
-def test_a_check_an_endpoint_and_a_line_are_removed_again():
-    problem = repeated_parts.with_check("channel", "no answer")
-    assert repeated_parts.without_check("channel", problem) == "no answer"
-    assert repeated_parts.without_check("clock", problem) == "channel: no answer"
-    refusal = repeated_parts.with_endpoint("ex1", "https://ex1:5986/wsman", "refused it")
-    assert repeated_parts.without_endpoint(refusal) == "refused it"
-    assert repeated_parts.file_of(repeated_parts.with_line("group_vars/vault.yml", 3)) == "group_vars/vault.yml"
-    assert repeated_parts.file_of("<CLI option '-e'>") == ""

@@ -17,15 +17,9 @@ from typing import Any
 from ...ansible_internals import delegated_host, is_internal_key
 from ...files import atomic_files
 from ...formats.rules import with_meaning
-from ...wording.repeated_parts import (
-    REMEDY_LABEL,
-    says_to_fix_the_cause,
-    without_check,
-    without_first_problem,
-    without_fix_the_cause,
-)
 from ..scrub import scrub_strictly
 
+REMEDY_LABEL = "What to do:"
 _PREFIXES = re.compile(r"^(?:Task failed: |Action failed: )+")
 """Prefixes that ansible-core adds to the message of an action."""
 _ROUTINE_KEYS = frozenset(
@@ -38,6 +32,8 @@ _ROUTINE_KEYS = frozenset(
         "msg",
         "remedy",
         "rule",
+        "cause",
+        "heading",
         "problems",
         "step",
         "started",
@@ -114,8 +110,7 @@ def failure_lines(host: str, task: str, result: Mapping[str, Any]) -> list[str]:
     lines = [heading]
     only_repeats_problems = all(_normalise(problem["what"]) in _normalise(text) for problem in problems)
     if not only_repeats_problems:
-        # All problems follow, including the first one.
-        lines += [without_first_problem(line) for line in _indent(text)]
+        lines += _indent(_as_text(result.get("heading")) or text)
     return [*lines, *problem_lines(problems, host)]
 
 
@@ -125,18 +120,16 @@ def problem_lines(problems: Sequence[Mapping[str, str]], named_host: str = "") -
     named_host: the host that is already named above them.
     """
     lines = []
-    has_said_to_fix = False
     for remedy, with_this_remedy in groupby(problems, key=lambda problem: _as_text(problem.get("remedy"))):
         lines += [f"  - {_describe_problem(problem, named_host)}" for problem in with_this_remedy]
-        lines += [f"  {line}" for line in _remedy_lines(without_fix_the_cause(remedy) if has_said_to_fix else remedy)]
-        has_said_to_fix = has_said_to_fix or says_to_fix_the_cause(remedy)
+        lines += [f"  {line}" for line in _remedy_lines(remedy)]
     return lines
 
 
 def _describe_problem(problem: Mapping[str, str], named_host: str) -> str:
     if problem.get("rule") == "seen":
         # A server was not read. The sentence says why, and the ids of the rule and of its check would only obscure it.
-        problem = {**problem, "rule": "", "what": without_check("channel", problem["what"])}
+        problem = {**problem, "rule": "", "what": problem.get("cause") or problem["what"]}
     return with_meaning(f"{problem_prefix(problem, named_host)}{problem['what']}", problem.get("rule") or "")
 
 

@@ -6,15 +6,13 @@
 
 from __future__ import annotations
 
-import re
 from typing import NamedTuple
 
 from ...rolling.data_format import Plan
 from ...wording.lists import summarise_names
-from ...wording.repeated_parts import AVAILABILITY_GROUP
 from ..data_format import Schedule
 from ..expected_outages import expected_outages, manual_steps
-from .schedule import make_schedule
+from .schedule import DAG, PART_OF_DAG, make_schedule
 from .window_fit import Clock
 
 
@@ -86,6 +84,8 @@ def describe_later_step_in_outage(plan: Plan, index: int) -> str:
 
 def completion_times(schedule: Schedule) -> list[tuple[float, str]]:
     """Return when each DAG, cluster and site is done, in words and in the order of time."""
-    completions = [(completion["at"], f"{completion['what']} {completion['name']}") for completion in schedule["done"]]
     # The name of a DAG says what it is.
-    return sorted((at, re.sub(f"(the )?{AVAILABILITY_GROUP} ", "", name)) for at, name in completions)
+    words = {DAG: "", PART_OF_DAG: "part of"}
+    return sorted(
+        (done["at"], f"{words.get(done['what'], done['what'])} {done['name']}".lstrip()) for done in schedule["done"]
+    )

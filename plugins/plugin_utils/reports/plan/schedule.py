@@ -19,7 +19,6 @@ from ...formats.states import StepName
 from ...rolling.data_format import Plan, Step, Turn
 from ...rolling.late_copies import copies_at, waits_for_copies
 from ...rolling.steps import MOVES
-from ...wording.repeated_parts import AVAILABILITY_GROUP
 from ..data_format import Completion, OperatorTime, Period, Schedule, ScheduledOutage
 from ..databases import dags_of, database_outages
 from ..service_gaps import Gap, Span, server_and_pool_gaps
@@ -31,6 +30,9 @@ _BY_HAND_KEYS = {"upgrade_connector": "setup", "upgrade_virtual_server": "upgrad
 
 _STEPS_WITH_BY_HAND: tuple[StepName, ...] = ("update_addon", "prepare_directory", "stop_exchange")
 """Steps that say themselves whether an operator does them."""
+DAG = "availability group"
+PART_OF_DAG = "part of the availability group"
+"""Two values of ``what`` in the key ``done`` of a schedule."""
 
 
 def make_schedule(
@@ -187,7 +189,7 @@ def _kind_of_group(plan: Plan, name: str, dags: Collection[str]) -> str:
     if name not in dags:
         return "cluster"
     has_excluded_members = name in plan["finish"] and plan["finish"][name].get("outside")
-    return f"part of the {AVAILABILITY_GROUP}" if has_excluded_members else AVAILABILITY_GROUP
+    return PART_OF_DAG if has_excluded_members else DAG
 
 
 def _manual_step_times(plan: Plan, steps: list[Step], times: Mapping[int, Period]) -> list[OperatorTime]:

@@ -11,7 +11,8 @@ from typing import Any
 from ..scrub import scrub
 
 Problem = dict[str, str]
-"""``host``, ``what`` and ``remedy``, and the ``rule`` if one holds the host back."""
+"""``host``, ``what`` and ``remedy``. Some have the ``rule`` that holds the host back, or the ``cause`` of a failed
+connection, which is ``what`` without its introduction."""
 
 
 class RunProblems:
@@ -49,9 +50,7 @@ class RunProblems:
 
 
 def _with_known_keys(problem: Mapping[str, Any]) -> Problem:
-    keys = ["host", "what", "remedy"]
-    if problem.get("rule"):
-        keys.append("rule")
+    keys = ["host", "what", "remedy", *(key for key in ("rule", "cause") if problem.get(key))]
     entry: Problem = scrub({key: str(problem.get(key) or "") for key in keys})
     return entry
 

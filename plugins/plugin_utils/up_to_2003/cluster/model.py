@@ -11,7 +11,7 @@ from dataclasses import asdict, dataclass, field, replace
 from typing import NotRequired, TypedDict
 
 from ...formats.cluster import ClusterFacts, GroupFacts, Hold, NodeFacts, ResourceFacts, ServerEvent
-from ...formats.cluster_resources import MailState, is_stranded, mail_state, resources_of
+from ...formats.cluster_resources import MailState, mail_state, resources_of, shows_stranded
 from ...formats.incoming import read_as
 from ...formats.states import ClusterServiceState, GroupState, NodeState, ResourceState
 from ...wording.servers import same_server
@@ -212,7 +212,7 @@ class ClusterState:
 
     def is_stranded(self, group: str) -> bool:
         """Return whether a group is out of service on a node that is none of its possible owners."""
-        return is_stranded(self.to_dict(), group) and not self.is_in_service(group)
+        return shows_stranded(self.to_dict(), group, self._stores_of(group))
 
     def mail_state(self, group: str, left_offline: Collection[str] | None = None) -> MailState:
         """Return whether a virtual server has mail. ``left_offline``: its unused resources, if they are known."""

@@ -15,7 +15,7 @@ from ansible_collections.mailops.exchange.plugins.action import (
     cluster_owners,
     cluster_resource,
 )
-from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.cluster_resources import is_stranded
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.cluster_resources import shows_stranded
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.stranded_groups import StrandedGroups
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.actions.overtaken_plan import needs_rescue
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.cluster.state_reader import read_cluster
@@ -49,7 +49,7 @@ GROUPS = {
 
 @pytest.mark.parametrize(("cluster", "expected"), GROUPS.values(), ids=GROUPS)
 def test_whether_a_group_is_stranded(cluster, expected):
-    assert is_stranded(cluster, "G") is expected
+    assert shows_stranded(cluster, "G") is expected
 
 
 AT_HOME = facts("online", "N2", ["N2"])
