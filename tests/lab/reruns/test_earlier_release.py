@@ -105,10 +105,10 @@ def test_somebody_without_rights_changes_no_night(tmp_path: Path) -> None:
 
 
 def test_a_night_of_the_first_format_is_ended(tmp_path: Path) -> None:
-    """The old plan counts as approved, the old record provides the durations of steps, and the old notes are used."""
+    """The old plan explains its refusal, the old record provides the durations of steps, and the old notes are used."""
     notes, plan = (json.loads((FIRST / f"{name}.json").read_text(encoding="utf-8")) for name in ("notes", "plan"))
     shutil.copy(FIRST / "plan.json", tmp_path)
-    said = {"approved_plan": plan["digest"], "mailops_exchange_records": [str(FIRST / "record.json")]}
+    said = {"mailops_exchange_records": [str(FIRST / "record.json")]}
     with bench(complete(CLUSTER), tmp_path, extra=said) as lab:
         hosts = lab.world.hosts
         for name, files in notes.items():
@@ -117,6 +117,9 @@ def test_a_night_of_the_first_format_is_ended(tmp_path: Path) -> None:
                 hosts[name].files.write(rf"{ROOT}\roll\{file}", json.dumps(note).encode())
         hosts["n2"].service_manager.set_at_once("SNMP", "stopped", "command")
         hosts["n2"].services["SNMP"].start_type = "disabled"
+        refused = lab.run(extra={"approved_plan": plan["digest"]})
+        assert "The approved plan is from an earlier release" in refused.record["problems"][0]["what"]
+
         done = lab.run()
         assert done.outcome == "done", done.record["problems"]
         assert lab.world.referee.report()["violations"] == []

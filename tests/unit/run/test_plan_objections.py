@@ -9,6 +9,7 @@ import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.run.plan_objections import (
     Launch,
+    may_finish_begun_servers,
     refuse_unapproved_steps,
     refuse_unrehearsed,
 )
@@ -45,6 +46,21 @@ def test_the_approval_of_a_rerun(plan, digest, approved, launch, remedy):
         assert remedy in objection["remedy"]
     else:
         assert objection == {}
+
+
+@pytest.mark.parametrize(
+    ("plan", "approved", "excluded", "finishes"),
+    [
+        pytest.param(BEGUN, None, [], True, id="the approved plan is lost"),
+        pytest.param(BEGUN, APPROVED, [], True, id="other steps"),
+        pytest.param(BEGUN, APPROVED, ["ex3"], True, id="the approved limit"),
+        pytest.param(BEGUN, APPROVED, ["ex2"], False, id="fewer servers"),
+        pytest.param({**BEGUN, "updates": ["cu"]}, APPROVED, [], False, id="another update"),
+    ],
+)
+def test_begun_servers_are_finished_unless_something_else_was_asked_for(plan, approved, excluded, finishes):
+    launch = Launch(excluded, is_awx_job=False, is_relaunch=False)
+    assert may_finish_begun_servers(plan, approved, launch) is finishes
 
 
 @pytest.mark.parametrize(
