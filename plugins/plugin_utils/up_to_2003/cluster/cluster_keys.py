@@ -16,7 +16,7 @@ from ...hosts.console import registry
 from ...hosts.errors import Unreadable
 from ...hosts.registry_fields import Key
 from ...hosts.session import Output, Session
-from .configuration import CLUSTER_KEY
+from .configuration import CLUSTER_KEY, read_configuration
 
 _WINDOWS_KEY = r"HKLM\SOFTWARE\Microsoft\Windows NT\CurrentVersion"
 _SERVER_2003 = "5.2"
@@ -70,8 +70,8 @@ def read_resource_services(session: Session) -> list[str]:
         keys = session.registry_read(trees=[CLUSTER_KEY]).tree(CLUSTER_KEY)
     else:
         keys = read_keys(session)
-    parameters = [key for path, key in (keys or {}).items() if path.casefold().endswith("\\parameters")]
-    return [name for key in parameters if (name := key.value("ServiceName", ""))]
+    resources = read_configuration(keys or {}).resources.values()
+    return [resource.private["servicename"] for resource in resources if "servicename" in resource.private]
 
 
 def _read_existing(session: Session, paths: Sequence[str]) -> dict[str, Key]:
