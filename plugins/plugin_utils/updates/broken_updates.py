@@ -19,6 +19,12 @@ def half_installed_updates(facts: HostFacts) -> list[BrokenUpdate]:
 def describe_broken_update(broken: BrokenUpdate) -> tuple[str, str]:
     """Return what has happened, and how to finish the installation."""
     problem = f"The installation of {broken['update']} has broken off"
+    if not broken["folder"]:
+        return (
+            f"{problem}: Windows Installer has logged its failure, and no success.",
+            "Install that security update again, with the playbook reinstall or from an elevated command prompt. Its "
+            "success ends this alarm, also if an earlier success has only dropped out of the Application log.",
+        )
     if not broken["half_installed"]:
         return (
             f"{problem}, and may have replaced some files.",

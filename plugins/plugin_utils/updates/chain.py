@@ -126,7 +126,10 @@ def _needs_of_reinstallation(host: str, facts: HostFacts, updates: Updates, prob
     """Return the security update that a server has, and nothing else but a pending restart before it."""
     level = updates.level_of(facts["exchange"])
     phases = _installation_phases(host, facts, updates, problems)
-    _check_half_installed(host, facts, [], problems)
+    # A failure that only the event log shows is what the second installation repairs.
+    for broken in half_installed_updates(facts):
+        if broken["folder"]:
+            problems.add(host, *describe_broken_update(broken))
     if unfinished_setup := facts["exchange"].get("unfinished_setup"):
         problems.add(host, *cumulative.interrupted_setup_problem(str(unfinished_setup)))
     update = reinstall.find_update(host, facts, updates, problems)

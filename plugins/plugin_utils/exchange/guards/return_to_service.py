@@ -82,7 +82,9 @@ def _find_broken_installations(session: Session, jobs: Jobs) -> list[BrokenInsta
             what = "Setup has broken off, and Exchange does not work until it is complete."
             found.append(BrokenInstallation(what, _how_to_finish_setup(session, action), keeps_out=True, is_setup=True))
     with suppress(Unreadable):
-        for update in broken_jobs.find_broken_updates(session, jobs):
+        # A failure in the log may be a false alarm. If the server has served with it, it returns.
+        maintenance_began = (read_entry(session, MAINTENANCE) or {}).get("since")
+        for update in broken_jobs.find_broken_updates(session, jobs, maintenance_began):
             found.append(BrokenInstallation(*describe_broken_update(update), keeps_out=update["half_installed"]))
     return found
 
