@@ -108,7 +108,8 @@ def _row(night: Night, folder: Path) -> dict[str, Any]:
         "name": night.name,
         "mishap": night.mishap,
         "faults": night.faults,
-        "outcome": record.get("outcome"),
+        # A server that lacks an update must not keep the others from theirs, at a site that requires a rehearsal.
+        "outcome": "done" if record.get("lacking") else record.get("outcome"),
         "not_back": judgement.get("not_back", []),
         "without_mail": judgement.get("without_mail", []),
         "problems": [{key: each.get(key) for key in ("host", "what", "remedy")} for each in record.get("problems", [])],

@@ -26,6 +26,7 @@ from ..plugin_utils.readiness.answer import Findings, assess, describe_readiness
 from ..plugin_utils.reports.data_format import Schedule
 from ..plugin_utils.reports.record.report_results import ReadinessResult
 from ..plugin_utils.timer.schedule import format_moment
+from ..plugin_utils.updates.lacking import announce_lacking
 from ..plugin_utils.updates.updates import with_required
 
 
@@ -51,8 +52,9 @@ class ActionModule(UpdateAction):
 
         readiness, problems = assess(findings)
         result: ReadinessResult = {"readiness": readiness, "msg": describe_readiness(readiness)}
-        if mail_warnings := _mail_warnings(options["mail"]):
-            result["due"] = mail_warnings
+        lacking = announce_lacking(planned["plan"].get("lacking", {})) if has_plan else []
+        if tasks := [*lacking, *_mail_warnings(options["mail"])]:
+            result["due"] = tasks
         if readiness["ready"]:
             if not WATCH.active:
                 self._show(f"RESULT  {result['msg']}")

@@ -274,11 +274,16 @@ exchange:
       type: str
       returned: always
     later_releases:
-      description: Those of the hotfixes that are registered only with an ending, such as C(KB925902-v2).
+      description: Those of the hotfixes that are registered with an ending, such as C(KB925902-v2).
       type: list
       elements: str
       returned: if there are any
       version_added: 1.13.0
+    release_numbers:
+      description: Each of these with the number in its ending, such as 2.
+      type: dict
+      returned: if there are any
+      version_added: 2.0.0
     earlier_hotfixes:
       description: Hotfixes for an earlier service pack, which do not apply to this one.
       type: list

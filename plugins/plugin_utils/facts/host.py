@@ -276,7 +276,7 @@ def _read_remaining_facts(
     is_modern = versions.is_modern(exchange)
     legacy = legacy_for_host(session)
     _ask_ahead(session, so_far, request)
-    verdict_keys = [] if request.with_preflight else _registry_keys_of_verdict(exchange, request)
+    verdict_keys = _registry_keys_of_verdict(exchange, request)
     registry = _read_or_none(lambda: session.registry_read(verdict_keys)) if verdict_keys else None
     services = session.all_services()
     procedure = procedure_of(exchange["product"])
@@ -318,9 +318,9 @@ def _read_remaining_facts(
         _add_preflight_facts(session, facts, request, services, processes)
     elif registry is not None:
         facts["against_harm"] = read_workarounds(registry.key(RPC_KEY))
-        if request.wants_newest:
-            policy = registry.key(AUTOMATIC_UPDATES_KEY)
-            facts["microsoft_update"] = uses_microsoft_update(policy, registry.key(UPDATE_SOURCES_KEY))
+    if registry is not None and request.wants_newest:
+        policy = registry.key(AUTOMATIC_UPDATES_KEY)
+        facts["microsoft_update"] = uses_microsoft_update(policy, registry.key(UPDATE_SOURCES_KEY))
     return facts, lock, jobs
 
 
@@ -335,7 +335,7 @@ def _ask_ahead(session: Session, facts: HostFacts, request: HostRequest) -> None
 
     legacy = legacy_for_host(session)
     connector = legacy.connector_queries() if legacy else {"values": [], "services": []}
-    keys = list(connector["values"])
+    keys = [*connector["values"], *_registry_keys_of_verdict(exchange, request)]
     trees: list[str] = []
 
     if request.with_preflight:
@@ -352,8 +352,6 @@ def _ask_ahead(session: Session, facts: HostFacts, request: HostRequest) -> None
             keys.append(running_installers.IN_PROGRESS_KEY)
         if exchange["role"] == EDGE:
             trees.append(certificates.STORE_KEY)
-    else:
-        keys += _registry_keys_of_verdict(exchange, request)
 
     if _has_components(exchange):
         trees.append(STATES_KEY)
@@ -405,10 +403,11 @@ def _has_paused_node(facts: HostFacts) -> bool:
 
 
 def _registry_keys_of_verdict(exchange: Exchange, request: HostRequest) -> list[str]:
-    """Return the registry keys that the verdict on a server needs, if no preflight checks are run."""
+    """Return the registry keys that the verdict on a server needs. The preflight checks read ``RPC_KEY`` themselves."""
     if not versions.is_modern(exchange):
         return []
-    return [RPC_KEY, AUTOMATIC_UPDATES_KEY, UPDATE_SOURCES_KEY] if request.wants_newest else [RPC_KEY]
+    keys = [] if request.with_preflight else [RPC_KEY]
+    return [*keys, AUTOMATIC_UPDATES_KEY, UPDATE_SOURCES_KEY] if request.wants_newest else keys
 
 
 def _read_or_none(read: Callable[[], T]) -> T | None:

@@ -70,7 +70,7 @@ def missing_newest_packages(view: View) -> Iterator[MissingPackage]:
 
 
 def security_fixes(view: View) -> Iterator[Finding]:
-    """Check that a cumulative update takes no security fixes away. A server whose update has begun is finished."""
+    """Check that a cumulative update is known to keep all security fixes. One that has begun is finished."""
     if view.patch_baseline is None:
         return
     for host in view.hosts_to_update:
@@ -80,11 +80,9 @@ def security_fixes(view: View) -> Iterator[Finding]:
         loss = find_lost_fixes(installed_build, _final_build(view, host), view.patch_baseline)
         if loss is None:
             yield Finding(host, PASSED, "no security fix is known to be lost")
-        elif loss.is_expected:
+        else:
             override = "To go without these fixes, override this check with a reason (mailops_exchange_overrides)."
             yield Finding(host, FAILED, loss.what, f"{loss.remedy} {override}")
-        else:
-            yield Finding(host, WARNING, loss.what, loss.remedy)
 
 
 def _final_build(view: View, host: str) -> str:

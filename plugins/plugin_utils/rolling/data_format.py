@@ -427,6 +427,8 @@ class OptionalPlanKeys(TypedDict, total=False):
     """Host -> releases that it still lacks afterwards."""
     unproven: list[str]
     """Hosts that are not known to be patched afterwards. The notices say why."""
+    lacking: dict[str, str]
+    """Those of them for which the run fails at its end -> why, and what to do."""
     content: list[ContentRow]
     """Both digests cover it. Without it, they cover only the steps."""
     steps_digest: str

@@ -116,7 +116,11 @@ def due_at_end(
 
     is_refused = bool(hosts.run.refusal) or "refusal" in plan
     has_stopped = bool(run_progress["with_open_work"] or run_progress["dropped_out"] or all_problems or is_refused)
-    problems_for_hook = all_problems
+    # Such a server holds up nothing: it fails only a run that has done and cleaned up all the rest.
+    lacking = {} if has_stopped or rehearsal else _describe_lacking(plan)
+    if name in lacking:
+        own_problems.append(lacking[name])
+    problems_for_hook = all_problems or list(lacking.values())
     if has_stopped and not all_problems:
         problems_for_hook = ["The run is not complete: see its output and its change record."]
 
@@ -149,7 +153,7 @@ def due_at_end(
         "in_directory": {server["name"]: server["version"] for server in plan["in_directory"].values() if is_complete},
         "hooks": due_hooks,
         "saved_on": {place: unique(_hosts_that_save(place, plan), servers) for place, servers in pending.items()},
-        "outcome": "stopped" if has_stopped else "done",
+        "outcome": "stopped" if has_stopped or lacking else "done",
         "all_problems": problems_for_hook,
         "clears": removes_progress,
         "jobs": _finished_jobs(hosts) if removes_progress else [],
@@ -162,6 +166,11 @@ def due_at_end(
         "still_open": refusal
         or _still_open(hosts, run_progress, not_done, window_has_ended=closed, explained=bool(all_problems)),
     }
+
+
+def _describe_lacking(plan: Plan) -> dict[str, str]:
+    """Return a problem for each server that lacks what was specified, although all steps have succeeded."""
+    return {host: f"{host}: {why}" for host, why in plan.get("lacking", {}).items()}
 
 
 def _hosts_that_save(place: str, plan: Plan) -> list[str]:

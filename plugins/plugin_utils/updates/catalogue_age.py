@@ -60,7 +60,7 @@ def _catalogue_is_older(checked: object, tuesday: str) -> str:
     return f"the catalogue is of {checked}, before the Patch Tuesday of {tuesday}"
 
 
-def age_warning(product: str, checked: object, tuesday: str) -> str:
+def _age_warning(product: str, checked: object, tuesday: str) -> str:
     """Return a warning that the catalogue is outdated, with its remedy. It begins in lower case."""
     return (
         f"{_catalogue_is_older(checked, tuesday)}. {REFRESH_CATALOGUE} Or look for a newer security update: "
@@ -73,7 +73,7 @@ def describe_age(rows: Sequence[Mapping[str, Any]]) -> str:
     for row in rows:
         # "silence_is_proof": Microsoft Update would have offered a newer security update.
         if row["patch_tuesday"] and not row["silence_is_proof"]:
-            return f"WARNING: {age_warning(row['product'], row['catalogue_date'], row['patch_tuesday'])}"
+            return f"WARNING: {_age_warning(row['product'], row['catalogue_date'], row['patch_tuesday'])}"
     for row in rows:
         if row["catalogue_date"]:
             return f"The catalogue is of {row['catalogue_date']}."

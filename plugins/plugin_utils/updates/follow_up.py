@@ -15,7 +15,6 @@ from ..formats.update import FinalLevel, Update
 from ..wording.advice import APPLY, Command, advise
 from ..wording.follow_up_tasks import task_for
 from . import levels, security, versions
-from .catalogue_age import age_warning, missed_patch_tuesday
 from .harmful import describe_harm
 from .kinds import kind_of
 from .lost_fixes import find_lost_fixes
@@ -25,7 +24,6 @@ from .patch_baseline import PatchBaseline
 from .procedures import procedure_of
 from .serviced import describe_left_out_cu
 from .task_updates import article_names
-from .unclear_rows import describe_unclear_exchange
 from .verdict import windows_doubts
 from .waiting_restart import UPDATE_RESTART_REASONS
 from .windows_notices import SURVIVED_RESTART
@@ -198,27 +196,16 @@ def unproven_servers(
 
 
 def exchange_doubts(exchange: Exchange, final: FinalLevel, baseline: PatchBaseline) -> list[str]:
-    """Return why a server may lack security fixes of Exchange after a plan. ``exchange``: its data before it."""
+    """Return why a server may lack security fixes of Exchange after a plan that does not fail for it.
+
+    ``exchange``: its data before the plan.
+    """
     exchange_after: Exchange = {**exchange, "product": final["product"], "build": final["build"]}
-    doubts = _catalogue_doubts(exchange_after, baseline)
+    left_out = describe_left_out_cu(exchange_after, baseline) if baseline.asks_for_newest else None
+    doubts = [left_out] if left_out else []
     changes_cu = versions.build_numbers(exchange["build"])[:3] != versions.build_numbers(exchange_after["build"])[:3]
     if changes_cu and (loss := find_lost_fixes(str(exchange["build"]), str(exchange_after["build"]), baseline)):
         doubts.insert(0, f"{loss.what}. {loss.remedy}")
-    return doubts
-
-
-def _catalogue_doubts(exchange: Exchange, baseline: PatchBaseline) -> list[str]:
-    """Return why the newest update in the catalogue may not be enough for a server, if a run asks for the newest."""
-    if not baseline.asks_for_newest:
-        return []
-    doubts = []
-    product = str(exchange["product"])
-    if tuesday := missed_patch_tuesday(product, baseline.catalogue_date, baseline.today):
-        doubts.append(age_warning(product, baseline.catalogue_date, tuesday))
-    if left_out := describe_left_out_cu(exchange, baseline):
-        doubts.append(left_out)
-    if unclear := describe_unclear_exchange(exchange, baseline):
-        doubts.append(unclear)
     return doubts
 
 

@@ -27,12 +27,10 @@ _MonthByBuild = dict[tuple[int, ...], str]
 
 
 class LostFixes(NamedTuple):
-    """The fixes that a server loses, and how to keep them."""
+    """The fixes that a server loses or may lose, and how to keep them."""
 
     what: str
     remedy: str
-    is_expected: bool
-    """False if the two builds just cannot be compared."""
 
 
 def find_lost_fixes(before: str, after: str, baseline: PatchBaseline) -> LostFixes | None:
@@ -47,19 +45,19 @@ def find_lost_fixes(before: str, after: str, baseline: PatchBaseline) -> LostFix
         remedy = (
             _SPECIFY_NEWEST if has_package_path(missing[-1]) else f"{download_advice(missing[-1:])} {_SPECIFY_NEWEST}"
         )
-        return LostFixes(problem, remedy, is_expected=True)
+        return LostFixes(problem, remedy)
 
     if not has_unknown_fixes:
         return None
     problem = f"build {before} has a hotfix or security update that is newer than the catalogue"
     if baseline.guide and baseline.guide.checked >= last_patch_tuesday(baseline.today):
         # Most hotfix updates are not in the Security Update Guide.
-        return LostFixes(f"{problem}, and build {after} may lack its fixes", _DOWNLOAD_NEWEST, is_expected=False)
+        return LostFixes(f"{problem}, and build {after} may lack its fixes", _DOWNLOAD_NEWEST)
 
     remedy = f"{_DOWNLOAD_NEWEST} {REFRESH_CATALOGUE}"
     if _is_newer_than_known(after, months):
-        return LostFixes(f"{problem}, and build {after} may lack its fixes", remedy, is_expected=False)
-    return LostFixes(f"{problem}, and this run ends with the older fixes of build {after}", remedy, is_expected=True)
+        return LostFixes(f"{problem}, and build {after} may lack its fixes", remedy)
+    return LostFixes(f"{problem}, and this run ends with the older fixes of build {after}", remedy)
 
 
 def _release_months(baseline: PatchBaseline) -> _MonthByBuild:

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping, Sequence
 
 from ..formats.host import Exchange
@@ -13,6 +14,9 @@ from . import levels, security, versions
 from .downloads import download_advice, where_to_find
 from .kinds import kind_of
 from .paid_updates import needs_contract, no_more_updates_message
+
+_LATER_RELEASE = re.compile(r"(?:KB|Q)\d+-v(\d+)[^\\/]*$", re.IGNORECASE)
+"""In the name of a package, such as Exchange2000-KB926666-v2-x86-ENU.exe."""
 
 
 def release_name(entry: Update) -> str:
@@ -41,6 +45,34 @@ def missing_releases(catalogue: Mapping[str, Update], exchange: Exchange) -> lis
     service_packs = [entry for entry in of_product if kind_of(entry).is_service_pack and not levels.is_suite(entry)]
     missing = [entry for entry in service_packs if not levels.has_update(entry, level)]
     return sorted(missing, key=lambda entry: int(entry["result"]["service_pack"]))
+
+
+def has_fixes_of(update: Update, build: object, catalogue: Mapping[str, Update]) -> bool:
+    """Return whether a server has the fixes of a security update that is for another cumulative update (CU)."""
+    month = security.release_month(update)
+    of_its_cu = [entry for entry in security_updates(catalogue) if security.is_for_same_cu(entry, build)]
+    if month and any(
+        security.has_update(entry, build) and security.release_month(entry) >= month for entry in of_its_cu
+    ):
+        return True
+    # A later CU contains them, unless it was out by then, and got a package of its own.
+    has_later_cu = versions.build_numbers(build) > versions.build_numbers(update["result"]["build"])
+    return has_later_cu and not (month and month in map(security.release_month, of_its_cu))
+
+
+def describe_earlier_release(update: Update, exchange: Exchange) -> str | None:
+    """Return a text if a server up to Exchange 2003 has a hotfix, but not the later release that its package is."""
+    package = update["package"]
+    ending = _LATER_RELEASE.search(str(package["file"] or package["path"] or ""))
+    if not ending or versions.is_modern(exchange) or kind_of(update).shown_by != "hotfix":
+        return None
+    number = levels.hotfix_number(update)
+    if number not in exchange["hotfixes"] or exchange.get("release_numbers", {}).get(number, 1) >= int(ending[1]):
+        return None
+    return (
+        f"It has {number}, but does not list the specified release {number}-v{ending[1]}. No run installs a hotfix over"
+        " an earlier release, so run that package on the server. If you have, remove the ending from its file name."
+    )
 
 
 def newer_updates(catalogue: Mapping[str, Update], product: str, build: object) -> tuple[list[str], str]:

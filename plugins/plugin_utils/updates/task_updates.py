@@ -76,6 +76,11 @@ def task_update_facts(facts: HostFacts, key: str) -> TaskUpdate:
     return row
 
 
+def without_search(facts: HostFacts) -> HostFacts:
+    """Return the data of a server without the answer of Windows Update."""
+    return {**facts, KEY: {key: row for key, row in (facts.get(KEY) or {}).items() if key != WINDOWS_UPDATES}}
+
+
 def articles_of(row: TaskUpdate) -> list[Article]:
     """Return the articles that a server gets: those that its check has found now, or else those of an earlier run."""
     return read_articles((row.get("answer") or row).get("articles"))

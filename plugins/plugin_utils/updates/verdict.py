@@ -11,7 +11,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import Final, NamedTuple
 
-from ..formats.host import HostFacts
+from ..formats.host import Exchange, HostFacts
 from ..formats.update import Update
 from ..formats.verdict import Reason, Verdict
 from . import levels, security, windows_notices
@@ -21,7 +21,13 @@ from .chain import find_needs
 from .empty_offer import empty_offer, has_searched
 from .harmful import describe_harm
 from .kinds import kind_of
-from .missing_releases import missing_releases, outdated_cumulative_update, release_name
+from .missing_releases import (
+    describe_earlier_release,
+    has_fixes_of,
+    missing_releases,
+    outdated_cumulative_update,
+    release_name,
+)
 from .offered import download_of, exchange_offers
 from .paid_updates import no_contract_reason
 from .patch_baseline import PatchBaseline
@@ -55,18 +61,22 @@ REASONS: Final = {
     "offered": Effect(MISSING, fails=True),
     "newer": Effect(MISSING, fails=True),
     "category": Effect(MISSING, fails=True),
-    "unavailable": Effect(MISSING, fails=False),
+    "unavailable": Effect(MISSING, fails=True),
     "unread": Effect(NOT_KNOWN, fails=True),
     "unchecked": Effect(NOT_KNOWN, fails=True),
-    "no_check": Effect(NOT_KNOWN, fails=False),
+    "no_check": Effect(NOT_KNOWN, fails=True),
     "empty_offer": Effect(NOT_KNOWN, fails=False),
     "old_windows": Effect(NOT_KNOWN, fails=False),
     "harmful": Effect(NOT_KNOWN, fails=False),
-    "old_catalogue": Effect(NOT_KNOWN, fails=False),
+    "old_catalogue": Effect(NOT_KNOWN, fails=True),
     "old_cu": Effect(NOT_KNOWN, fails=False),
-    "unclear_row": Effect(NOT_KNOWN, fails=False),
+    "unclear_row": Effect(NOT_KNOWN, fails=True),
 }
-"""Code of a reason -> its effect. docs/reference/verdicts.md explains each."""
+"""Code of a reason -> its effect. docs/reference/verdicts.md explains each.
+
+A reason fails if it concerns what was specified. ``windows-updates`` means what the site's update source offers, so a
+doubt about that source only warns.
+"""
 _Reasons = Iterator[tuple[str, str]]
 
 
@@ -77,8 +87,7 @@ def judge(facts: HostFacts | None, baseline: PatchBaseline, failures: Sequence[R
             *_earlier_run_reasons(facts),
             *_disabled_reasons(facts),
             *_specified_update_reasons(facts, baseline),
-            *_exchange_reasons(facts, baseline),
-            *_windows_reasons(facts, baseline),
+            *beyond_plan_reasons(facts, baseline),
         ]
     else:
         findings = [("unread", _why_unread(facts))]
@@ -87,6 +96,11 @@ def judge(facts: HostFacts | None, baseline: PatchBaseline, failures: Sequence[R
     verdicts = {effect.verdict for effect in effects}
     worst_verdict = next((verdict for verdict in VERDICT_NAMES if verdict in verdicts), PATCHED)
     return {"verdict": worst_verdict, "fails": any(effect.fails for effect in effects), "reasons": reasons}
+
+
+def beyond_plan_reasons(facts: HostFacts, baseline: PatchBaseline) -> list[tuple[str, str]]:
+    """Return code and text of the reasons that no step of a plan would remove."""
+    return [*_exchange_reasons(facts, baseline), *_windows_reasons(facts, baseline)]
 
 
 def is_read(facts: HostFacts) -> bool:
@@ -128,7 +142,7 @@ def windows_doubts(facts: HostFacts, baseline: PatchBaseline) -> _Reasons:
         and asks_for_windows
         and not any(kind_of(entry).installs_by_tasks for entry in needed_updates(facts, baseline))
     ):
-        yield ("old_windows", old_windows) if old_windows else ("unclear_row", str(unclear))
+        yield "old_windows", old_windows or str(unclear)
 
 
 def _asks_windows_update(baseline: PatchBaseline) -> bool:
@@ -203,13 +217,12 @@ def _exchange_reasons(facts: HostFacts, baseline: PatchBaseline) -> _Reasons:
     """Yield the updates of Exchange that were asked for, but that no run would install."""
     exchange = facts["exchange"]
     product = str(exchange["product"])
-    outdated_cu = outdated_cumulative_update(baseline.catalogue, exchange)
+    for entry in baseline.updates.for_product(product):
+        if text := describe_earlier_release(entry, exchange):
+            yield "unavailable", text
     if not baseline.asks_for_newest:
-        releases = [entry for entry in baseline.updates.for_product(product) if kind_of(entry).is_security_update]
-        if outdated_cu and releases and not security.newest_for_build(releases, exchange["build"]):
-            yield "unavailable", outdated_cu
-        elif no_contract_reason(releases, product, exchange["build"]):
-            yield "unavailable", "The specified update needs a paid contract, and its package is missing."
+        if text := _why_unavailable(exchange, baseline):
+            yield "unavailable", text
         return
 
     needed = needed_updates(facts, baseline)
@@ -219,6 +232,7 @@ def _exchange_reasons(facts: HostFacts, baseline: PatchBaseline) -> _Reasons:
             yield "offered", f"Windows Update offers {full_title(offer)}: {download_of(offer, facts)}"
 
     missing = missing_releases(baseline.catalogue, exchange)
+    outdated_cu = outdated_cumulative_update(baseline.catalogue, exchange)
     if outdated_cu:
         yield "newer", outdated_cu
     elif missing and missing[-1]["id"] not in [entry["id"] for entry in needed]:
@@ -234,10 +248,28 @@ def _exchange_reasons(facts: HostFacts, baseline: PatchBaseline) -> _Reasons:
         yield "unclear_row", unclear
     tuesday = missed_patch_tuesday(product, baseline.catalogue_date, baseline.today)
     if tuesday and not silence_is_proof(facts, baseline):
-        why = "Microsoft Update was not asked for updates of Exchange"
+        why = "Microsoft Update was not asked for updates of this build of Exchange"
         if asked_microsoft(facts):
             why = "Microsoft Update is no proof: the server's cumulative update may no longer get security updates"
         yield "old_catalogue", f"The catalogue does not know the Patch Tuesday of {tuesday}, and {why}."
+
+
+def _why_unavailable(exchange: Exchange, baseline: PatchBaseline) -> str | None:
+    """Return why a server cannot get the specified security update of its product, which it lacks."""
+    product = str(exchange["product"])
+    build = exchange["build"]
+    specified = [entry for entry in baseline.updates.for_product(product) if kind_of(entry).is_security_update]
+    if no_contract_reason(specified, product, build):
+        return "The specified update needs a paid contract, and its package is missing."
+    if security.newest_for_build(specified, build):
+        return None
+    lacking = [entry for entry in specified if not has_fixes_of(entry, build, baseline.catalogue)]
+    if not lacking:
+        return None
+    outdated_cu = outdated_cumulative_update(baseline.catalogue, exchange)
+    return (
+        outdated_cu or f"It lacks {release_name(lacking[-1])}, and no package for its cumulative update is specified."
+    )
 
 
 def _windows_reasons(facts: HostFacts, baseline: PatchBaseline) -> _Reasons:

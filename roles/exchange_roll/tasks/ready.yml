@@ -18,7 +18,7 @@
     - exchange_roll_facts.exchange.installed | default(false) # The server was read, and has Exchange.
     - not exchange_roll_tools_only # A host with only the management tools carries no mail.
 
-- name: Make the plan, and look for missing updates
+- name: Make the plan, and read the locks
   block:
     - name: Make the plan
       ansible.builtin.include_tasks: plan.yml
@@ -40,15 +40,6 @@
       delegate_to: "{{ item }}"
       register: exchange_roll_lock
       run_once: true
-
-    - name: Ask Windows Update whether the newest update of Exchange is missing
-      ansible.builtin.include_role:
-        name: mailops.exchange.update_tasks
-        tasks_from: exchange_search
-        rolespec_validate: false
-      when:
-        - exchange_roll_asks_windows_update
-        - not exchange_roll_interrupted # This surveys all servers, so it is an item of its own.
 
   always:
     - name: Tell whether everything is ready

@@ -2,8 +2,8 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Asks Windows Update whether it offers updates of Exchange, and installs nothing. The playbooks ready and verify run
-# this file unless the built-in update windows-updates is specified, whose check makes the same search.
+# Asks Windows Update whether it offers updates of Exchange, and installs nothing. The playbooks ready, apply and
+# verify run this file unless the built-in update windows-updates is specified, whose check makes the same search.
 # If the search fails, the run knows only the updates in the collection's catalogue.
 
 # check_one.yml looks up its task files in exchange_roll_facts.update_tasks. `exchange_search` has their paths, from

@@ -216,9 +216,10 @@ def test_without_exchange_windows_hotfixes_are_found() -> None:
     assert find_hotfixes(UPDATES, [], None, None) == (["KB831464"], [])
 
 
-def test_a_later_release_is_one_that_no_other_key_shows() -> None:
+def test_the_highest_release_of_a_hotfix_counts() -> None:
     updates = ["Windows Server 2003\\SP3\\KB925902-v2\\Filelist\\0", "Windows Server 2003\\SP3\\KB924667-v2"]
-    assert find_later_releases(updates, ["KB924667", "KB915800-V9"], "2003", 2) == ["KB915800", "KB925902"]
+    flat = ["KB924667", "KB915800-V9", "KB915800-v3", "KB831464"]
+    assert find_later_releases(updates, flat, "2003", 2) == {"KB915800": 9, "KB924667": 2, "KB925902": 2}
 
 
 def test_wmi_lists_a_later_release_under_its_number() -> None:

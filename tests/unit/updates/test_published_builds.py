@@ -68,7 +68,7 @@ CASES = {
     "the last update is only for the next CU": ({"guide": guide_of(half_year(Jun=JUNE[1:]))}, "old_cu"),
     "an unclear row for its CU": ({"guide": UNCLEAR_RTM, "build": "15.2.2562.60"}, "unclear_row"),
     "an unclear row for another CU": ({"guide": UNCLEAR_RTM, "build": "15.2.2956.12", "cumulative_update": "CU1"}, ""),
-    "an unclear row for its Windows": ({"guide": UNCLEAR_WINDOWS, "windows_build": "20348.6500"}, "unclear_row"),
+    "an unclear row for its Windows": ({"guide": UNCLEAR_WINDOWS, "windows_build": "20348.6500"}, "old_windows"),
     "the KB number of that row": ({"guide": UNCLEAR_WINDOWS, "hotfixes": ["KB9900106"]}, ""),
 }
 
@@ -93,7 +93,7 @@ def test_a_published_kb_number_fills_the_catalogues_gap():
 
 
 @pytest.mark.parametrize(
-    ("before", "after", "guide", "is_expected"),
+    ("before", "after", "guide", "is_certain"),
     [
         ("1544.4", "1748.10", None, None),
         ("1544.25", "1748.10", None, None),
@@ -111,9 +111,9 @@ def test_a_published_kb_number_fills_the_catalogues_gap():
         ("2562.65", "2956.12", GUIDE, False),
     ],
 )
-def test_the_fixes_that_a_cumulative_update_takes_away(before, after, guide, is_expected):
+def test_the_fixes_that_a_cumulative_update_takes_away(before, after, guide, is_certain):
     loss = find_lost_fixes(f"15.2.{before}", f"15.2.{after}", baseline(guide))
-    assert (loss and loss.is_expected) == is_expected
+    assert (loss and "may lack" not in loss.what) == is_certain
 
 
 @pytest.mark.parametrize(

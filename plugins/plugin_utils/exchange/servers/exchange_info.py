@@ -252,6 +252,7 @@ def _describe(session: Session, answers: Answers, hotfixes: Collection[str] | No
     }
     if "later_releases" in version_facts:
         exchange["later_releases"] = version_facts["later_releases"]
+        exchange["release_numbers"] = version_facts["release_numbers"]
     return exchange
 
 
@@ -335,5 +336,6 @@ def _version_facts(
         "earlier_hotfixes": earlier,
     }
     if later_releases := find_later_releases(updates, flat, product, service_pack):
-        facts["later_releases"] = later_releases
+        facts["later_releases"] = sorted(later_releases)
+        facts["release_numbers"] = later_releases
     return facts

@@ -28,7 +28,7 @@ _FILE_LIST = "Filelist"
 """The key with the files of an update [V, KB 282784]."""
 _ENDINGS = ("", *(f"-v{release}" for release in range(2, 10)))
 """The highest one in a published list of Server 2003 is that of KB915800-v9 [V, an output of systeminfo]."""
-_LATER_RELEASE = re.compile(r"-v\d+(?:\\|$)", re.IGNORECASE)
+_LATER_RELEASE = re.compile(r"-v(\d+)(?:\\|$)", re.IGNORECASE)
 
 
 class _UpdatesKey(TypedDict):
@@ -161,10 +161,17 @@ def find_hotfixes(
 
 def find_later_releases(
     updates: Collection[str], flat: list[str], product: str | None, service_pack: int | None
-) -> list[str]:
-    """Return the installed hotfixes that only a key with an ending such as -v2 shows."""
-    plain_updates = [key for key in updates if not _LATER_RELEASE.search(key)]
-    plain_flat = [name for name in flat if not _LATER_RELEASE.search(name)]
-    installed, _earlier = find_hotfixes(updates, flat, product, service_pack)
-    first_releases, _earlier = find_hotfixes(plain_updates, plain_flat, product, service_pack)
-    return sorted(set(installed) - set(first_releases))
+) -> dict[str, int]:
+    """Return hotfix -> the highest number in an ending such as -v2, for the installed hotfixes that have one."""
+    releases: dict[str, int] = {}
+    for number in sorted(set(map(_release_number, (*updates, *flat))) - {1}):
+        of_updates = [key for key in updates if _release_number(key) == number]
+        of_flat = [name for name in flat if _release_number(name) == number]
+        installed, _earlier = find_hotfixes(of_updates, of_flat, product, service_pack)
+        releases |= dict.fromkeys(installed, number)
+    return releases
+
+
+def _release_number(key: str) -> int:
+    ending = _LATER_RELEASE.search(key)
+    return int(ending[1]) if ending else 1

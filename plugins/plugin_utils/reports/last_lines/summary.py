@@ -168,7 +168,10 @@ def _describe_outcome(record: ChangeRecord) -> str:
     if record["verdicts"] and record["check_mode"]:
         return count_verdicts(record["verdicts"].values())
     if "readiness" in record:
-        return "ready" if record["readiness"]["ready"] else "NOT READY"
+        return f"ready{announce_failure(record)}" if record["readiness"]["ready"] else "NOT READY"
+    if record["lacking"]:
+        work = "all steps done" if record["plan"].get("changes") else "nothing to install"
+        return f"{work}, but {may_lack_updates(record['lacking'])}"
     if has_only_passed_checks(record):
         return "preflight checks passed"
     has_empty_plan = record["outcome"] == "planned" and record["plan"].get("changes") is False
@@ -182,11 +185,17 @@ def _describe_outcome(record: ChangeRecord) -> str:
     return str(record["outcome"])
 
 
+def announce_failure(record: ChangeRecord) -> str:
+    """Return what follows the word "ready" if ``apply`` is going to fail at its end, or an empty text."""
+    lacking = list(record["plan"].get("lacking") or ())
+    return f", but apply will fail for {summarise_names(lacking)}" if lacking else ""
+
+
 def _progress_lines(record: ChangeRecord) -> list[str]:
     """Return how far the plan was carried out, and the steps at which it has stopped."""
     numbered = [step for step in record["steps"] if isinstance(step.get("of"), int)]
     failed = [step for step in numbered if step["status"] in ("failed", "unreachable")]
-    if not numbered or record["outcome"] == "done":
+    if not numbered or record["outcome"] == "done" or record["lacking"]:
         return []
     taken = {step["index"] for step in numbered if step["status"] in ("ok", "ignored")}
     return [

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from typing import Literal
 
+from ...updates.lacking import ways_past
 from ...updates.patches import Row
 
 Launch = Literal["terminal", "awx", "awx_without_plan"]
@@ -20,7 +21,7 @@ def advise_on_server(row: Row, launch: Launch, *, has_steps: bool) -> str:
 
     It names no playbook, because the next step depends on the other servers, too.
     """
-    reason_codes = {reason["code"] for reason in row["reasons"]}
+    reason_codes = [reason["code"] for reason in row["reasons"]]
     if not row["fails"] or row["out_of_service"]:
         return ""
     if has_steps and launch == "awx_without_plan":
@@ -32,7 +33,7 @@ def advise_on_server(row: Row, launch: Launch, *, has_steps: bool) -> str:
     is_offered = "offered" in reason_codes
     has_newer_update = "newer" in reason_codes and row["supported"]
     if not row["to_get"] or not (is_offered or has_newer_update):
-        return ""
+        return ways_past(code for code in reason_codes if code != "offered")
     share = "" if launch == "terminal" else " (or on your share, with an entry in a catalogue file)"
     text = f"Put the update into your package folder{share}."
     return f"{text} {_HOW_TO_REJECT}" if is_offered else text

@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 
 from ...formats.states import RunOutcome, TaskStatus
 from ...rolling.data_format import Plan, Step
@@ -30,7 +30,8 @@ def decide_outcome(
 
     * refused_only: each failure was a refusal, such as a failed preflight check or a plan that cannot be made.
     * missing: the planned steps without a result.
-    * touched: something was changed outside of any plan, as by the playbook ``maintenance``.
+    * touched: something was changed outside of any plan, as by the playbook ``maintenance``, or the run has
+      failed only at its end.
     """
     if failed and check_mode:
         return "refused"
@@ -48,6 +49,12 @@ def decide_outcome(
     if check_mode or (plan["changes"] and not steps):
         return "planned"
     return "stopped" if missing else "done"
+
+
+def failed_as_lacking(plan: Plan, problems: Sequence[Mapping[str, str]]) -> list[str]:
+    """Return the servers for which a run has failed after all its steps, because they lack what was specified."""
+    lacking = plan.get("lacking", {})
+    return sorted(host for host, why in lacking.items() if any(f"{host}: {why}" in each["what"] for each in problems))
 
 
 def missing_steps(plan: Plan, taken: Sequence[RecordedStep]) -> list[str]:

@@ -73,7 +73,7 @@ from .lost_mail import HealthCheck, RemountedStores, add_missing_entries, date_l
 from .measured_outages import MeasuredOutages, RunSoFar
 from .observations import Observer
 from .outages import VirtualServerOutages
-from .outcome import decide_outcome, missing_steps
+from .outcome import decide_outcome, failed_as_lacking, missing_steps
 from .record_clock import RecordClock
 from .run_problems import Problem, RunProblems, problem_of_unexplained_stop
 from .situation import Invocation, describe_next_step, situation_of, units_of
@@ -95,6 +95,7 @@ PLAN_KEYS: Final = (
     "notices",
     "not_back",
     "unproven",
+    "lacking",
     "setup_at_work",
     "options",
     "virtual_servers",
@@ -528,6 +529,7 @@ class Record:
     def to_dict(self) -> ChangeRecord:
         """Return the current record as plain JSON."""
         steps_without_result = missing_steps(self._plan, self._steps_of_plan)
+        lacking = failed_as_lacking(self._plan, self._problems.problems)
         outcome = decide_outcome(
             ended=self.ended is not None,
             check_mode=self.check_mode,
@@ -536,7 +538,7 @@ class Record:
             plan=self._plan,
             steps=self._steps,
             missing=steps_without_result,
-            touched=self._has_unplanned_change or self.continues_earlier_run,
+            touched=self._has_unplanned_change or self.continues_earlier_run or bool(lacking),
         )
 
         changed = not self.check_mode and (self._has_unplanned_change or any(step["changed"] for step in self._steps))
@@ -604,6 +606,7 @@ class Record:
             **follow_up_keys(follow_up_tasks),
             "rollback": self._rollback(outcome, upgraded),
             "problems": problems,
+            "lacking": lacking,
             "standing": status,
             "owners": self._last_owners,
             **states,

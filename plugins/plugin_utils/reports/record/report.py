@@ -50,6 +50,7 @@ SENTENCES = {
     "stopped": "The update was started, but is not complete.",
     "refused": "The update was not started.",
     "refused_rerun": "The update was started earlier, and is not complete. This run was refused.",
+    "lacking": "All planned steps are done, but not every server is known to have the update.",
     "partly_done": "This run is complete, but other servers of this change still lack updates.",
 }
 _WITHOUT_PLAN = {"done": "The playbook has ended.", "stopped": "The playbook has stopped before its end."}
@@ -228,6 +229,8 @@ def _badge_and_sentence(record: ChangeRecord) -> dict[str, str]:
         return {"badge": "refused", "colour": "refused", "sentence": SENTENCES["refused_rerun"]}
     if record["outcome"] == "done" and has_servers_left(record):
         return {"badge": "partly done", "colour": "refused", "sentence": SENTENCES["partly_done"]}
+    if record["lacking"]:
+        return {"badge": "not patched", "colour": "stopped", "sentence": SENTENCES["lacking"]}
     if lacks_plan(record) and (ending := _WITHOUT_PLAN.get(record["outcome"])):
         return {"badge": record["outcome"], "colour": record["outcome"], "sentence": f"{ending} {NOT_MEASURED}"}
     verdicts = record["verdicts"].values()

@@ -248,7 +248,7 @@ def _join_follow_up_tasks(runs: Sequence[ChangeRecord], mail: Mapping[str, MailT
         tasks += [task for task in run["follow_ups"] if task.get("topic") == "backup"]
         if run["observed"]:
             tasks += run["observed"]["lasting_tasks"]
-        if run["digest"] and run["outcome"] == "done":
+        if run["digest"] and (run["outcome"] == "done" or run["lacking"]):
             # No rerun follows a stage that is done.
             tasks += _tasks_without_mail_tests(run)
     tasks = _without_outdated_advice(tasks, last_run)
