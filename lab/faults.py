@@ -34,6 +34,7 @@ KNOWN: dict[str, dict[str, set[str]]] = {
         "call": {"drop", "refuse", "crash", "timeout", "gateway", "disconnect", "disk_full"},
         "method": {"timeout", "gateway"},
         "copy": {"cut"},
+        "file": {"hold"},
         "shell": {"drop", "refuse"},
         "restart": {"stay_down", "suspend_copy", "again", "late", "quarantine"},
         "start_cluster_service": {"fail"},

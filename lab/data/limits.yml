@@ -52,6 +52,7 @@ faults:
     call: [drop, refuse, crash, timeout, gateway, disconnect, disk_full]
     method: [timeout, gateway]
     copy: [cut]
+    file: [hold]
     shell: [drop, refuse]
     start: [fail, late]
     mount: [fail]

@@ -32,6 +32,7 @@ _NEEDS = {
     "quarantine": "minutes",
     "suspend_copy": "copy",
     "step": "seconds",
+    "hold": "seconds",
 }
 
 

@@ -167,6 +167,8 @@ def move(call: Call) -> Answer:
             if not same and not _may_overwrite(call, arguments, path):
                 continue
             if not same:
+                # A move that fails leaves its target as it was.
+                call.disk.check_scanner(parent + name)
                 call.disk.delete(path)
         call.disk.rename(parent + name, call.disk.resolve(path))
         folders += is_dir

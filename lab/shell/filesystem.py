@@ -123,6 +123,10 @@ class Disk:
         """Delete a file."""
         self._files.delete(path, self.context)
 
+    def check_scanner(self, path: str) -> None:
+        """Raise Win32Error 32 while a virus scanner holds the file."""
+        self._files.check_scanner(path, self.context)
+
     def remove_dir(self, path: str, *, tree: bool) -> None:
         """Remove a directory."""
         self._files.remove_dir(path, tree, self.context)

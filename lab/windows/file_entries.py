@@ -42,6 +42,8 @@ class Entry:
     link: str = ""
     #: Hidden and system file, which is listed only on request.
     hidden: bool = False
+    #: When the virus scanner closes the file, or None if it has not opened it since the file was written.
+    scanned_until: float | None = None
     children: dict[str, Entry] = field(default_factory=dict)
 
     @property

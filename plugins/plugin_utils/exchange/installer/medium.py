@@ -24,6 +24,7 @@ from ...files.paths import normalise_path
 from ...formats.host import StagedPackage
 from ...formats.update import Update
 from ...hosts.console.commands import Raw, command, quote
+from ...hosts.console.files import change as change_files
 from ...hosts.errors import CommandFailed, Refused
 from ...hosts.session import Session
 from ...updates.versions import build_numbers
@@ -273,7 +274,7 @@ def _remove_copy(session: Session, copy: str) -> None:
     """Remove a copy, whoever made it, because existing files would seem to belong to the medium."""
     name = quote(copy)
     line = f"(if exist {name} rd /s /q {name}) & (if exist {name} (exit 1) else (exit 0))"
-    session.change(line, f"removing {copy}")
+    change_files(session, line, f"removing {copy}")
 
 
 def forget(session: Session, folder: str) -> None:

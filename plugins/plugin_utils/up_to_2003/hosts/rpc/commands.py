@@ -34,6 +34,7 @@ from typing import TYPE_CHECKING
 
 from ....hosts.console import output as console
 from ....hosts.errors import CommandFailed, ConnectionLost, HostError, Unreachable, WaitTimeout
+from ....hosts.held_files import rename_in_script
 from ....hosts.models import Output
 from ....hosts.timeouts import how_to_raise
 from ....wording.durations import format_wait
@@ -163,10 +164,10 @@ class Run:
         redirection = template.format(out=self._path("out.txt"), err=self._path("err.txt"))
         return [
             "@echo off",
-            f"ren {self._path('go.txt')} started.txt || exit",
+            f"{rename_in_script(self._path('go.txt'), 'started.txt')} || exit",
             f'%COMSPEC% /c "{self._path("line.cmd")} <nul {redirection}"',
             f">{self._path('exit.tmp')} echo %ERRORLEVEL%",
-            f"ren {self._path('exit.tmp')} exit.txt",
+            rename_in_script(self._path("exit.tmp"), "exit.txt"),
         ]
 
     def _line_cmd_lines(self) -> list[str]:
@@ -306,16 +307,10 @@ class Run:
     def _clean_up(self) -> None:
         """Delete service and folder of the run. If that fails, a later run does it."""
         session = self._session
-        for is_last_try in (False, True):
-            try:
-                session.attempt(lambda link: remove(link, self._root, self.token))
-                return
-            except (HostError, Broken) as error:
-                session.trace(f"{self.folder} is left behind for now: {error}")
-                # A file that was open just now may still be open.
-                if is_last_try or not isinstance(error, SmbFailed):
-                    return
-                session.clock.sleep(2)
+        try:
+            session.attempt(lambda link: remove(link, self._root, self.token))
+        except (HostError, Broken) as error:
+            session.trace(f"{self.folder} is left behind for now: {error}")
 
 
 def _cannot_run(host: str, message: str, code: int | None) -> Unreachable:

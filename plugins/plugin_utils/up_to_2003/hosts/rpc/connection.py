@@ -89,6 +89,7 @@ class ConnectedSession(Session):
         has_signed = f"{self.host} has signed SMB 1"
         try:
             link = self.new_link()
+            link.files.sleep = self.clock.sleep
         except DoesNotSign:
             if not self.run_facts.knows(has_signed):
                 raise

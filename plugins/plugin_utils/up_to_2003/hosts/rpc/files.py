@@ -7,14 +7,17 @@ from __future__ import annotations
 
 import re
 import struct
-from collections.abc import Iterator, Sequence
+import time
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 
-from ....hosts.errors import Refused, Unreadable
+from ....hosts.errors import HostError, Refused, Unreadable
+from ....hosts.held_files import repeat_while_held
 from .smb import Broken, Reply, Wire
 from .smb_errors import (
     ACCESS_DENIED,
+    DELETE_PENDING,
     END_OF_FILE,
     EXISTS,
     IS_DIRECTORY,
@@ -139,12 +142,18 @@ def _epoch_seconds(value: int) -> float:
     return value / 1e7 - _SECONDS_1601_TO_1970 if value > 0 else 0.0
 
 
+def _is_held(error: HostError) -> bool:
+    return isinstance(error, SmbFailed) and error.status in (SHARING_VIOLATION, DELETE_PENDING)
+
+
 class Files:
     """File operations over one connection. They raise SmbFailed, and Broken after a lost connection."""
 
     def __init__(self, wire: Wire) -> None:
         """Store ``wire``, a connection after its logon."""
         self.wire = wire
+        # Pauses while another program holds a file.
+        self.sleep: Callable[[float], None] = time.sleep
 
     # ---- open files ------------------------------------------------------------------------------------
 
@@ -311,9 +320,13 @@ class Files:
 
     def write_bytes(self, path: str, data: bytes, disposition: int = OVERWRITE_IF) -> None:
         """Write a file with exactly these bytes, and wait until they are on the disk."""
-        with self.open_file(path, WRITE, disposition, sharing=1) as handle:
-            self.write(handle, 0, data)
-            self.flush(handle)
+
+        def write() -> None:
+            with self.open_file(path, WRITE, disposition, sharing=1) as handle:
+                self.write(handle, 0, data)
+                self.flush(handle)
+
+        repeat_while_held(write, _is_held, self.sleep)
 
     def is_in_use(self, path: str) -> bool | None:
         """Return whether a program has the file open, as a command has its output, or None if it does not exist."""
@@ -425,12 +438,7 @@ class Files:
         if share != target_share:
             raise Refused(f"{path} cannot be renamed to {to}: another drive")
         data = b"\x04" + _encode_name(old) + b"\x04\0" + _encode_name(new)
-        reply = self.wire.request(_RENAME, struct.pack("<H", 0x16), data, self.wire.tree(share))
-        if reply.status in NOT_FOUND:
-            return False
-        if reply.status:
-            raise smb_failed(self.wire.host, f"renaming {path} to {to}", reply.status)
-        return True
+        return self._change(_RENAME, struct.pack("<H", 0x16), data, share, f"renaming {path} to {to}")
 
     def free_space(self, drive: str) -> int | None:
         """Return the bytes that are free for this account, or None if the drive does not exist."""
@@ -536,11 +544,20 @@ class Files:
 
     def _change_path(self, command: int, words: bytes, path: str, what: str, *, may_be_missing: bool = True) -> bool:
         share, path_on_share = split_share_path(path)
-        reply = self.wire.request(command, words, b"\x04" + _encode_name(path_on_share), self.wire.tree(share))
-        if may_be_missing and reply.status in NOT_FOUND:
-            return False
-        if reply.status:
-            raise smb_failed(self.wire.host, what, reply.status)
+        data = b"\x04" + _encode_name(path_on_share)
+        return self._change(command, words, data, share, what, may_be_missing=may_be_missing)
+
+    def _change(
+        self, command: int, words: bytes, data: bytes, share: str, what: str, *, may_be_missing: bool = True
+    ) -> bool:
+        """Make, rename or delete a name. Return False if it ``may_be_missing``, and does not exist."""
+        tree = self.wire.tree(share)
+        try:
+            repeat_while_held(lambda: self._checked_request(command, words, data, tree, what), _is_held, self.sleep)
+        except SmbFailed as error:
+            if may_be_missing and error.status in NOT_FOUND:
+                return False
+            raise
         return True
 
     def _trans2(self, function: int, parameters: bytes, tree: int, what: str) -> tuple[bytes, bytes]:
