@@ -23,6 +23,10 @@ def run(program: Program, call: Call) -> int:
         return program.run(call)
 
     faults.strike(fault)
+    if fault.do == "refused" and program.name == "reg":
+        # The policy "Prevent access to registry editing tools" [V, issue 56 of node-winreg]
+        call.complain("ERROR: Registry editing has been disabled by your administrator.")
+        return 1
     if fault.do == "refused":
         call.complain(call.win32(ACCESS_DENIED))
         return ACCESS_DENIED
