@@ -28,6 +28,7 @@ from typing import Any, Protocol
 from jinja2.exceptions import TemplateError
 
 from ansible.errors import AnsibleConnectionFailure, AnsibleError
+from ansible_collections.mailops.exchange.tests.support.playbooks.control_clock import CLOCK
 from ansible_collections.mailops.exchange.tests.support.playbooks.roles import (
     ROOT,
     Node,
@@ -146,9 +147,10 @@ class Conductor:
 
     def run(self, playbook: str) -> None:
         """Run a playbook of the collection to its end."""
-        for play in plays(playbook):
-            if not self._run_play(play):
-                return
+        with CLOCK.for_run():
+            for play in plays(playbook):
+                if not self._run_play(play):
+                    return
 
     def _run_play(self, play: Node) -> bool:
         """Run a play. Return False if all hosts of a batch have failed, which ends Ansible's run."""
@@ -390,6 +392,8 @@ class Conductor:
             self.said.append(f"{scope.host}: {given['msg']}")
             return {"changed": False, "msg": given["msg"]}
 
+        if word == "wait_for":
+            CLOCK.wait(given["timeout"])
         if word in ("wait_for", "set_stats"):
             return {"changed": False}
         check = bool(evaluate(node.get("check_mode", self.play_check), scope))

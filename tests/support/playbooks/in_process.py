@@ -8,7 +8,7 @@ Plays, strategies, variables, templates, handlers, callbacks and the exit code a
 * A worker is no fork, so only one task runs at a time. With strategy free, a host completes its tasks before the next
   one starts. With ``side_by_side`` they alternate after each task, and a long one delays the others by its whole time.
 * The collection's connections reach the lab without a network (``real_actions.py``).
-* ``wait_for`` does not wait.
+* ``wait_for`` does not wait, but advances the clock of templates (``control_clock.py``).
 
 This and ``worker_internals.py`` use private names of Ansible.
 tests/lab/rehearsals/test_executors.py compares the result with ansible-playbook.
@@ -25,14 +25,17 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import ExitStack, contextmanager
 from copy import copy
 from dataclasses import dataclass, field
+from datetime import timezone
 from functools import cache, partial
 from pathlib import Path
 from tempfile import TemporaryDirectory
+from types import SimpleNamespace
 from typing import Any, Protocol
 from unittest.mock import patch
 
 from ansible import context
 from ansible._internal._errors._alarm_timeout import AnsibleTimeoutError
+from ansible._internal._templating import _jinja_plugins
 from ansible.errors import AnsibleError, AnsibleUndefinedVariable
 from ansible.executor import task_queue_manager
 from ansible.executor.playbook_executor import PlaybookExecutor
@@ -47,6 +50,7 @@ from ansible.utils import vars as variables
 from ansible.utils.collection_loader import AnsibleCollectionConfig
 from ansible.utils.context_objects import CLIArgs
 from ansible.vars.manager import VariableManager
+from ansible_collections.mailops.exchange.tests.support.playbooks.control_clock import CLOCK
 from ansible_collections.mailops.exchange.tests.support.playbooks.roles import ROOT
 from ansible_collections.mailops.exchange.tests.support.playbooks.worker_internals import execute, own_run
 
@@ -182,6 +186,7 @@ class _Waiting:
 
 def _execute_module(action: ActionBase, *arguments: Any, **options: Any) -> dict[str, Any]:
     if action._task.action.endswith("wait_for"):
+        CLOCK.wait(action._task.args["timeout"])
         return {"changed": False}
     return _EXECUTE_MODULE(action, *arguments, **options)
 
@@ -279,6 +284,7 @@ class InProcess:
 
         with ExitStack() as stack:
             stack.enter_context(own_run(_raise_if_crashed))
+            stack.enter_context(CLOCK.for_run())
             for owner, name, value in (
                 (strategy, "WorkerProcess", partial(_Worker, self)),
                 (strategy.StrategyBase, "_process_pending_results", process_results),
@@ -286,6 +292,7 @@ class InProcess:
                 (task_queue_manager, "FinalQueue", _Results),
                 (TaskExecutor, "_get_connection", get_connection),
                 (ActionBase, "_execute_module", _execute_module),
+                (_jinja_plugins, "datetime", SimpleNamespace(datetime=CLOCK, timezone=timezone)),
                 # Ansible keeps these for its whole process, and a test may start a run within another one.
                 (context, "CLIARGS", CLIArgs(self._options(playbook))),
                 (variables.load_extra_vars, "extra_vars", None),

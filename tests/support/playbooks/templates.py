@@ -28,6 +28,7 @@ from ansible.plugins.test.core import TestModule as CoreTests
 from ansible.plugins.test.files import TestModule as FileTests
 from ansible.plugins.test.mathstuff import TestModule as MathTests
 from ansible_collections.mailops.exchange.plugins import filter as filter_plugins
+from ansible_collections.mailops.exchange.tests.support.playbooks.control_clock import CLOCK
 
 
 class Names(Protocol):
@@ -133,7 +134,7 @@ def _lookup(context: _Lazy, plugin: str, name: str) -> Any:
 
 
 def _now(utc: bool = False) -> datetime:
-    return datetime.now(UTC) if utc else datetime.now()
+    return CLOCK.now(UTC if utc else None)
 
 
 ENVIRONMENT = _environment()

@@ -86,7 +86,7 @@ def test_the_wait_and_the_awx_export_work_with_them(tmp_path: Path) -> None:
     wait = load(ROOT / "roles/exchange_roll/tasks/wave_wait.yml")[0] | {"when": True}
     plays = [{"hosts": "ex1", "gather_facts": False, "tasks": [wait]}, {"import_playbook": "mailops.exchange.awx"}]
     (tmp_path / "site.yml").write_text(json.dumps(plays), encoding="utf-8")
-    given = {"exchange_roll_wave_interval": 0, "awx_setup_export_file": str(tmp_path / "objects.yml")}
+    given = {"exchange_roll_wave_rounds": -1, "awx_setup_export_file": str(tmp_path / "objects.yml")}
     given |= {"awx_setup_update": ["exchange-newest-su", "windows-updates"], "awx_setup_credentials": "Windows"}
     if not ansible_version.startswith("2.18."):
         # The export only refers to the accounts, so their vault need not be there.

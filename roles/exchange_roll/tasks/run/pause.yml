@@ -17,7 +17,7 @@
 - name: Wait on the control node
   ansible.builtin.wait_for:
     timeout: "{{ [[exchange_roll_pause_left | int + 1, 1] | max, 180] | min }}" # What is left, from 1 to 180 seconds
-  loop: "{{ range(0, exchange_roll_pause | int, 180) | list }}"
+  loop: "{{ range(0, exchange_roll_pause | int + 86400, 180) | list }}" # A day to spare, if the clock is set back
   loop_control:
     break_when: now().timestamp() >= exchange_roll_pause_end | float
   delegate_to: localhost

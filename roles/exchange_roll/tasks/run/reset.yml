@@ -50,6 +50,7 @@
     exchange_roll_saved_plan: {}
     exchange_roll_shell_servers: []
     exchange_roll_gates: []
+    exchange_roll_wave_rounds: 0
     exchange_roll_lock: {}
     exchange_roll_play: {}
     exchange_roll_mail_asked: {}
