@@ -30,6 +30,7 @@ from ..formats.plugin_names import RECORD_CALLBACK
 from ..hosts import rehearsal
 from ..hosts.certificates import as_pem
 from ..hosts.errors import Refused
+from ..reports.inventory_folder import folder_of_inventory
 from .ansible_config import temporary_folder
 from .awx import awx_variable
 
@@ -109,14 +110,17 @@ def site_settings(settings: dict[str, Any]) -> dict[str, Any]:
 def folders() -> Folders:
     """Return the folders from which relative paths are looked up in this run."""
     inventory: list[Path] = []
-    for source in map(Path, context.CLIARGS.get("inventory") or ()):
-        # A list of hosts (-i mbx1,) and a missing default inventory have no folder.
-        if source.exists():
-            # Ansible reads every file in a folder of inventories as one of them, so other files are often next to that
-            # folder.
-            inventory += [source, source.absolute().parent] if source.is_dir() else [source.absolute().parent]
+    for source in inventory_sources():
+        # Ansible reads every file in a folder of inventories as one of them, so other files are often next to that
+        # folder.
+        inventory += [source, source.absolute().parent] if source.is_dir() else [source.absolute().parent]
     inventory_folders = tuple(dict.fromkeys(str(folder.absolute()) for folder in inventory))
     return Folders(inventory_folders, _working_folders(), cache_folder=str(own_folder() / "packages"))
+
+
+def inventory_sources() -> list[Path]:
+    """Return the files and folders of this run's inventory. A list of hosts (-i mbx1,) is neither."""
+    return [source for source in map(Path, context.CLIARGS.get("inventory") or ()) if source.exists()]
 
 
 def own_folder() -> Path:
@@ -144,7 +148,9 @@ def record_folder() -> Path:
     Raises Refused if that configuration cannot be read.
     """
     configured = _named_record_folder()
-    return Path(configured).expanduser().absolute() if configured else _default_record_folder(folders())
+    if configured:
+        return Path(configured).expanduser().absolute()
+    return folder_of_inventory(_default_record_folder(folders()), inventory_sources())
 
 
 def _named_record_folder() -> str:

@@ -52,8 +52,9 @@ class RecordFolder:
     """Writes the files of a run. If a file cannot be written, this is tried again with the next one.
 
     ``record.*`` belongs to the last run that has changed something. A run that has changed nothing yet, or only checks,
-    leaves it alone and writes ``checked.*``. Of two runs at the same time, the later one takes the name. The other one
-    continues under the name that its record was given then.
+    leaves it alone and writes ``checked.*``. Of two runs at the same time, the later one takes the name, and the other
+    one continues under the name that its record was given then. It takes the name back with its first change, and
+    after ``reclaim_name``.
     """
 
     def __init__(self, path: str) -> None:
@@ -64,6 +65,8 @@ class RecordFolder:
         """The name of this run's record, without a suffix. Empty until it is first written."""
         self._record_identity: tuple[int, int] | None = None
         """The identity of the file that this run has written last. It shows whether another run has replaced it."""
+        self._wants_name = True
+        """Whether the record becomes ``record.*`` when it is next written with a change."""
         self._must_rename_plan = False
         self._error = ""
         self._lock_timeout = LOCK_TIMEOUT
@@ -94,6 +97,10 @@ class RecordFolder:
     def complete(self) -> bool:
         """True if every file has been written."""
         return not self._unwritten
+
+    def reclaim_name(self) -> None:
+        """Make this run's record ``record.*`` again with the next file, if the run has changed something."""
+        self._wants_name = True
 
     def write(
         self, files: Mapping[str, str], *, another_plan: bool = False, changed: bool = True, complete: bool = False
@@ -140,7 +147,8 @@ class RecordFolder:
     def _choose_stem(self, folder: Path, changed: bool, *, may_replace_record: bool) -> None:
         """Find the name for the record of this run, and rename the files that an earlier run has left under it."""
         self._follow_renaming(folder)
-        if not self._stem or (self._stem.startswith(_CHECKED_STEM) and changed):
+        takes_name = changed and self._wants_name
+        if not self._stem or (takes_name and self._stem != _RECORD_STEM):
             old_stem = self._stem
             self._stem = _RECORD_STEM if may_replace_record else _CHECKED_STEM
             _rename_earlier_files(folder, self._stem, ("json", "html"), "started")
@@ -150,6 +158,8 @@ class RecordFolder:
                 to_write_again = {name: text for name, text in self._written.items() if _is_record_file(name)}
                 self._unwritten = to_write_again | self._unwritten
             self._record_identity = None
+        if takes_name:
+            self._wants_name = False
 
     def _follow_renaming(self, folder: Path) -> None:
         """Take the new name of this record, if another run has begun in the folder and has renamed it."""

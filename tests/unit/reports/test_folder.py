@@ -186,6 +186,29 @@ def test_a_run_that_finds_everything_done_completes_one_that_was_stopped(tmp_pat
     assert written(tmp_path) == {"record-T.json": "killed", "record.json": "again"}
 
 
+def test_an_update_takes_the_name_back_with_its_first_change(tmp_path: Path) -> None:
+    """Somebody runs plan while the folder's first apply waits for its answer."""
+    apply = RecordFolder(str(tmp_path))
+    apply.write(one("apply", changed=False), changed=False)
+    RecordFolder(str(tmp_path)).write(one("plan", changed=False), changed=False)
+    apply.write({"record.json": one("apply", changed=True)["record.json"]}, changed=True)
+    assert sorted(written(tmp_path).values()) == ["apply", "plan"]
+    assert written(tmp_path)["record.json"] == "apply"
+    assert apply.describe_location() == str(tmp_path / "record.html")
+    assert len(list(tmp_path.glob("*.html"))) == 2
+
+
+@pytest.mark.parametrize(("changed", "owner"), [(True, "apply"), (False, "maintenance")])
+def test_only_a_run_with_a_change_takes_the_name_back_at_its_end(tmp_path: Path, changed: bool, owner: str) -> None:
+    apply = RecordFolder(str(tmp_path))
+    apply.write(one("apply", changed=changed), changed=changed)
+    RecordFolder(str(tmp_path)).write(one("maintenance", changed=True))
+    apply.reclaim_name()
+    apply.write(one("apply", changed=changed), changed=changed)
+    assert sorted(written(tmp_path).values()) == ["apply", "maintenance"]
+    assert written(tmp_path)["record.json"] == owner
+
+
 def test_runs_side_by_side_have_a_record_each(tmp_path: Path) -> None:
     runs = {name: RecordFolder(str(tmp_path)) for name in ("one", "two", "three")}
     for number in range(3):

@@ -13,6 +13,7 @@ from ...formats.checks import CheckResult
 from ...reports.data_format import ChangeRecord, PlanOrigin
 from ...reports.folder import PAGE, PLAN, PLAN_PAGE, RECORD, RecordFolder, read_json
 from ...reports.gate_summary import lets_plan_start, outlook_lines, summarise_gates
+from ...reports.inventory_folder import inventory_file
 from ...reports.next_step import next_step
 from ...reports.plan.documents import render_plan_files
 from ...reports.plan.saved_plans import is_same_plan
@@ -22,7 +23,7 @@ from ...reports.record.report_results import PlanResult
 from ...reports.rollback import rollback_of_plan
 from ...reports.scrub import scrub
 from ...timer.run_folder import RunFolder, RunStatus, Stage
-from ..folders import is_record_kept
+from ..folders import inventory_sources, is_record_kept
 from .playbook_record import PlaybookRecord, now
 
 
@@ -71,6 +72,8 @@ class RecordFiles:
             self._record_pace.request_write()
             self._page_pace.request_write()
             return
+        # Another command may have run in this folder meanwhile.
+        self.folder.reclaim_name()
         self._record_pace.now()
         self._page_pace.now()
 
@@ -165,6 +168,8 @@ class RecordFiles:
         folder = self.folder
         complete = record is not None and record["outcome"] == "done" and not record["check_mode"]
         changed = bool(record and (record["changed"] or (complete and record["earlier_runs"])))
+        if not self._has_written_files and not self._is_configured:
+            files = {**inventory_file(folder.path, inventory_sources()), **files}
         folder.write(files, another_plan=another_plan, changed=changed, complete=complete)
         if not self._has_written_files and not self._is_configured and folder.owner:
             # The folder was not configured. It existed where the run looks first.
