@@ -4,8 +4,9 @@
 """Database availability groups and databases in an estate: their defaults, and what Exchange allows [V, its manual].
 
 `complete_dags` gives each group members, witness, core, core_seconds, index_minutes, moves_home_every,
-moves_home_read_at_start and databases (copies, active, states, activation_suspended, failed_indexes, burst_seconds,
-lag_hours, recovery, mounted), and each host its `dag`. `databases`: host, recovery, mounted.
+moves_home_read_at_start, failover_retry_seconds, loses_open_log and databases (copies, active, states,
+activation_suspended, failed_indexes, burst_seconds, lag_hours, recovery, mounted), and each host its `dag`.
+`databases`: host, recovery, mounted.
 """
 
 from __future__ import annotations
@@ -49,6 +50,8 @@ def complete_databases(estate: Estate) -> None:
         dag.setdefault("core", (up or dag["members"])[0])
         dag.setdefault("core_seconds", 0)
         dag.setdefault("index_minutes", 0)
+        dag.setdefault("failover_retry_seconds", 30)
+        dag.setdefault("loses_open_log", False)
         dag.setdefault("moves_home_read_at_start", False)
         dag.setdefault("moves_home_every", None if any(host.get("product") == "2013" for host in members) else 60)
         databases: dict[str, dict[str, Any]] = {

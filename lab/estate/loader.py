@@ -13,7 +13,7 @@
   max_active, max_preferred,
   dag (the database availability group that it is a member of, or None), components, certificate_ends,
   queue_minutes (None except for an Edge Transport server), filtered_token, poison_messages, command_processor,
-  denied_pages, switched_off,
+  outgoing_messages, idle_queues, denied_pages, switched_off,
   slow_wmi, protocols, health_sets, event_errors, files {path: {owner, lines, link}}, start_types, hotfixes, role,
   load_balanced (or None), balancer, drain_minutes, setup {exit_code, minutes}, cluster (or None), node_state (None
   without cluster and dag), pending_restart, lost_certificate, remote_shell, lacks, setup_rights,
@@ -94,6 +94,7 @@ def complete(written: Estate) -> Estate:
     estate.setdefault("content_filter", True)
     estate.setdefault("mail_test", None)
     estate.setdefault("hub_sites", [])
+    estate.setdefault("site_link_minutes", 0)
     estate.setdefault("send_connectors", {})
     estate.setdefault("logon", "variables")
     estate.setdefault("neighbour", "working")
@@ -220,6 +221,8 @@ def _complete_host(host: dict[str, Any]) -> None:
     host.setdefault("queue_minutes", 2 if host["role"] == "edge" else None)
     host.setdefault("filtered_token", False)
     host.setdefault("poison_messages", 0)
+    host.setdefault("outgoing_messages", 0)
+    host.setdefault("idle_queues", False)
     host.setdefault("certificate_ends", 8760 if today else None)
     host.setdefault("load_balanced", None)
     host.setdefault("balancer", "hardware" if today else "nlb")

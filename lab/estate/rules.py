@@ -219,6 +219,8 @@ def _check_today(rules: Rules, name: str) -> None:
             "installation_broken_off",
             "site_settings",
             "poison_messages",
+            "outgoing_messages",
+            "idle_queues",
             "protocols",
             "denied_pages",
             "switched_off",
@@ -242,6 +244,9 @@ def _check_today(rules: Rules, name: str) -> None:
         rules.wrong((*here, "build"), text)
     if host["poison_messages"] and host["role"] not in ("mailbox", "edge"):
         rules.wrong((*here, "poison_messages"), f"a server with the role {host['role']} has no queues; expected 0")
+    for key in ("outgoing_messages", "idle_queues"):
+        if host[key] and host["role"] != "mailbox":
+            rules.wrong((*here, key), f"found {shown(key)} with the role {host['role']}; expected a Mailbox server")
 
     for key, lacks in (
         ("protocols", "serves no web clients"),

@@ -69,6 +69,7 @@ class ActiveManager:
         dag.cluster = Nodes(world.failover[dag.name])
         dag.tell = self._tell
         dag.trouble = self._trouble
+        dag.on_unblock = self._plan_retry
         world.observers.append(self._observe)
         for member in dag.members:
             if not dag.holds(dag.server(member)):
@@ -148,12 +149,19 @@ class ActiveManager:
             if not database.moving and not database.dismounted:
                 carry_out(self._world, self._failing_over(database, server))
 
-    def _failing_over(self, database: Database, server: Server) -> Iterator[float]:
-        yield NOTICED
+    def _failing_over(self, database: Database, server: Server, seconds: float = NOTICED) -> Iterator[float]:
+        yield seconds
         self.pass_time()
         there = database.server == server.name and not database.mounted
         if there and not database.moving and not self._dag.holds(server):
             yield from self._dag.moving(database, cause="failover")
+
+    def _plan_retry(self) -> None:
+        """Once a block is cleared, Exchange activates any available copy [V, Microsoft's "Datacenter switchovers"]."""
+        for database in self._dag.databases:
+            if not database.mounted and not database.dismounted:
+                server = self._dag.server(database.server)
+                carry_out(self._world, self._failing_over(database, server, self._dag.retry_seconds))
 
     def _mounting(self, server: Server) -> Iterator[float]:
         """Mount the databases that no other member has taken over, after their server has returned."""

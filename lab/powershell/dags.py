@@ -100,11 +100,21 @@ class Dag:
     """
     index_seconds: float = 0.0
     """Seconds from the start of a server with Exchange 2013 or 2016 until its content indexes are complete [R]."""
+    retry_seconds: float = 30.0
+    """Seconds from the end of a member's block until a refused failover is tried again [U]."""
+    loses_open_log: bool = False
+    """True if a member that dies takes a log with it that no copy queue counts, so that no move from it is lossless.
+
+    No source decides that [U]: the reference of Move-ActiveMailboxDatabase asks for all logs, and Microsoft's
+    "Datacenter switchovers" uses the plain cmdlet after the loss of a site.
+    """
     validations: int = 0
     """How often Set-DatabaseAvailabilityGroup has validated the quorum model and checked the witness [V]."""
     cluster: Cluster = field(init=False)
     trouble: Callable[[str], str] = lambda database: ""
     """Callback before each move. It returns what goes wrong: ``fail``, ``suppressed`` or nothing."""
+    on_unblock: Callable[[], object] = lambda: None
+    """Callback after the activation policy of a member has ceased to be ``Blocked``."""
     tell: Callable[[str, Database, str], object] = lambda kind, database, cause: None
     """Callback for ``database_away``, ``database_moved`` and ``database_back``.
 
@@ -196,8 +206,9 @@ class Dag:
             return f"Database copy '{full}' has content index catalog files in the following state: '{found}'."
 
         dial = next((name for name in MOST_LOST if name in skip), "None")
-        if not self.server(database.server).runs(REPLICATION) and int(copy.copy_queue) > MOST_LOST[dial]:
-            return f"Database copy '{full}' lacks {int(copy.copy_queue)} logs that cannot be copied."
+        lacking = int(copy.copy_queue) + int(self.loses_open_log)
+        if not self.server(database.server).runs(REPLICATION) and lacking > MOST_LOST[dial]:
+            return f"Database copy '{full}' lacks {lacking} logs that cannot be copied."
         others = [each for each in database.copies if each is not copy and self.serves(database, each)]
         if server.move_now and others:
             return f"Activation is disabled on server '{server.name.upper()}' while another healthy copy exists."

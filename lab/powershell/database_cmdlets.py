@@ -55,7 +55,7 @@ def _get_mailbox_server(organization: Organization, here: Server, parameters: Pa
         properties = {
             "Name": server.name.upper(),
             "DatabaseAvailabilityGroup": identity(server.group, f"CN={server.group}") if server.group else None,
-            "DatabaseCopyAutoActivationPolicy": _policy(server),
+            "DatabaseCopyAutoActivationPolicy": _policy(organization.policy_in(here.site, server)),
             "DatabaseCopyActivationDisabledAndMoveNow": server.move_now,
             "MaximumActiveDatabases": server.max_active,
             "MaximumPreferredActiveDatabases": server.max_preferred,
@@ -65,8 +65,8 @@ def _get_mailbox_server(organization: Organization, here: Server, parameters: Pa
         yield Thing((f"{MANAGEMENT}.MailboxServer", *ENTRY), server.name.upper(), properties)
 
 
-def _policy(server: Server) -> Word:
-    return Word(_POLICY, server.activation_policy, POLICIES[server.activation_policy])
+def _policy(name: str) -> Word:
+    return Word(_POLICY, name, POLICIES[name])
 
 
 def _set_mailbox_server(organization: Organization, here: Server, parameters: Parameters) -> Iterator[Thing]:
@@ -77,7 +77,8 @@ def _set_mailbox_server(organization: Organization, here: Server, parameters: Pa
     wanted = one_of("DatabaseCopyAutoActivationPolicy", str(policy), tuple(POLICIES), _POLICY) if policy else ""
 
     if not parameters.get("WhatIf"):
-        server.activation_policy = wanted or server.activation_policy
+        if wanted:
+            organization.write_policy(here.site, server, wanted)
         for name, of in (
             ("MaximumActiveDatabases", "max_active"),
             ("MaximumPreferredActiveDatabases", "max_preferred"),
@@ -228,7 +229,7 @@ def _copy_status(organization: Organization, here: Server, database: Database, c
         "Status": Word(f"{_REPLAY}.CopyStatus", state, _STATUSES.index(state)),
         "ActivationPreference": _shown_preference(database, copy, server),
         "ActivationSuspended": copy.activation_suspended,
-        "AutoActivationPolicy": _policy(server),
+        "AutoActivationPolicy": _policy(organization.policy_in(server.site, server)),
         "ActivationDisabledAndMoveNow": server.move_now,
         "ReplaySuspended": copy.lasting.endswith("Suspended"),
         "IsPrimaryActiveManager": dag is not None and dag.cluster.core_owner.lower() == server.name.lower(),

@@ -121,6 +121,7 @@ def organizations(world: World) -> dict[str, Organization]:
         world.observers.append(partial(_setup_works, made))
     for organization in made.values():
         organization.hub_sites = frozenset(world.estate["hub_sites"])
+        organization.site_link_seconds = 60.0 * world.estate["site_link_minutes"]
         for name, sources in world.estate["send_connectors"].items():
             names = [world.hosts[source].computer_name for source in sources]
             if all(map(organization.find, names)):
@@ -299,6 +300,8 @@ def _dag(world: World, organization: Organization, name: str, settings: dict[str
     every = settings["moves_home_every"]
     dag = Dag(name, organization, members, settings["witness"], None if every is None else 60.0 * every)
     dag.index_seconds = 60.0 * settings["index_minutes"]
+    dag.retry_seconds = settings["failover_retry_seconds"]
+    dag.loses_open_log = settings["loses_open_log"]
     if settings["moves_home_read_at_start"]:
         dag.read_at_start = dict.fromkeys(members, dag.moves_home_every)
 

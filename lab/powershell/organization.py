@@ -12,7 +12,7 @@ from __future__ import annotations
 from collections import deque
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 from typing import TYPE_CHECKING
 
 from .certificates import Certificate
@@ -76,6 +76,9 @@ class Server:
     site: str = "Default-First-Site-Name"
     group: str = ""
     activation_policy: str = "Unrestricted"
+    """The last one that was written."""
+    outdated_policies: dict[str, tuple[str, datetime]] = field(default_factory=dict)
+    """Site -> the earlier policy that its domain controllers show, and until when."""
     move_now: bool = False
     """Value of DatabaseCopyActivationDisabledAndMoveNow."""
     max_active: int | None = None
@@ -188,6 +191,12 @@ class Organization:
     """Parameters of the settings that an administrator has overridden."""
     hub_sites: frozenset[str] = frozenset()
     """Sites through which Exchange relays mail between other sites."""
+    site_link_seconds: float = 0.0
+    """Seconds until a change of an activation policy reaches the domain controllers of another site.
+
+    Each server uses those of its own site [V, Microsoft's "Access to Active Directory by Exchange servers"]. Without
+    change notification, sites replicate at most every 15 minutes [V, MS-ADA3, replInterval].
+    """
     send_connectors: dict[str, list[str]] = field(default_factory=dict)
     """Names of the source servers of each Send connector."""
     authentication: Certificate | None = None
@@ -232,6 +241,23 @@ class Organization:
     def dag_of(self, server: Server) -> Dag | None:
         """Return the database availability group of a server, or None if it is in none."""
         return self.dags.get(server.group)
+
+    def policy_in(self, site: str, server: Server) -> str:
+        """Return the activation policy of a server as the domain controllers of a site show it."""
+        policy, until = server.outdated_policies.get(site, ("", self.now))
+        return policy if self.now < until else server.activation_policy
+
+    def write_policy(self, site: str, server: Server, policy: str) -> None:
+        """Set the activation policy of a server in a site. The value that it shows already is no change [U]."""
+        if policy == self.policy_in(site, server):
+            return
+        arrival = self.now + timedelta(seconds=self.site_link_seconds)
+        other_sites = {each.site for each in self.servers.values()} - {site}
+        server.outdated_policies = {other: (self.policy_in(other, server), arrival) for other in other_sites}
+        was_blocked = server.activation_policy == "Blocked"
+        server.activation_policy = policy
+        if was_blocked and policy != "Blocked" and (dag := self.dag_of(server)):
+            dag.on_unblock()
 
     def mount(self, database: Database) -> bool:
         """Mount a database where it is active. Return whether that succeeded."""

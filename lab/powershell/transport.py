@@ -38,9 +38,11 @@ class Transport:
         self._host = host
         self._server = server
         self._since = world.clock.time - SILENT - LEAVE
-        self._queues = [Queue("3", messages=BUSY, next_hop="mailbox databases")]
+        described = world.estate["hosts"][host.name]
+        self._busy = 0 if described["idle_queues"] else BUSY
+        self._queues = [Queue("3", messages=self._busy, next_hop="mailbox databases")]
         for number, site in enumerate(_other_sites(world, host), 4):
-            self._queues.append(Queue(str(number), "SmtpRelayToRemoteAdSite", BUSY, site.lower()))
+            self._queues.append(Queue(str(number), "SmtpRelayToRemoteAdSite", self._busy, site.lower()))
 
         server.queues += self._queues
         # Shadow copies of messages that other servers deliver stay for hours [R how many]. Those of a DAG member are
@@ -52,8 +54,10 @@ class Transport:
             next_hop = f"{mate.name}.{world.domain}".lower()
             server.queues.append(Queue(f"Shadow\\{number}", "ShadowRedundancy", SHADOWS, next_hop))
 
-        poison = world.estate["hosts"][host.name]["poison_messages"]
-        if poison:
+        if outgoing := described["outgoing_messages"]:
+            # Redirect-Message moves these, too [V, Microsoft's "Manage database availability groups"].
+            server.queues.append(Queue("19", "SmartHostConnectorDelivery", outgoing, "relay.example", "Retry"))
+        if poison := described["poison_messages"]:
             server.queues.append(Queue(POISON, "Undefined", poison, "Poison Message"))
         server.takes_mail = server.state(COMPONENT) == ACTIVE
         world.observers.append(self._observe)
@@ -62,9 +66,10 @@ class Transport:
         """Bring the queues up to the estate's time."""
         passed = self._world.clock.time - self._since
         self._server.tells_queues = passed >= SILENT
+        share_left = 1 if self._server.takes_mail else max(0, 1 - passed / LEAVE)
         for queue in self._queues:
             queue.leaving_for = ""
-            queue.messages = BUSY if self._server.takes_mail else max(0, round(BUSY * (1 - passed / LEAVE)))
+            queue.messages = round(self._busy * share_left)
 
     def _observe(self, kind: str, facts: dict[str, Any]) -> None:
         if kind != "service" or facts["host"] is not self._host or facts["service"].name != SERVICE:

@@ -31,6 +31,7 @@ UP = "up"
 DOWN = "down"
 PAUSED = "paused"
 JOINING = "joining"
+_EVENT_SOURCE = "Microsoft-Windows-FailoverClustering"
 
 
 @dataclass(eq=False)
@@ -38,7 +39,8 @@ class Member:
     """A node.
 
     ``paused`` survives a restart; ``quarantined``: true if the cluster keeps it out although its service runs;
-    ``weight``: 1 if an administrator lets it vote; ``vote``: 1 if it has a vote.
+    ``weight``: 1 if an administrator lets it vote; ``vote``: 1 if it has a vote; ``is_current``: true unless the
+    cluster has gone on without it.
     """
 
     number: int
@@ -48,6 +50,7 @@ class Member:
     quarantined: bool = False
     weight: int = 1
     vote: int = 1
+    is_current: bool = True
     told: str = DOWN
 
 
@@ -125,6 +128,9 @@ class FailoverCluster:
         ``without``: as if that node were lost now.
         """
         voters = [member for member in self.members.values() if member.joined and member.host is not without]
+        if not any(member.is_current for member in voters):
+            # Two nodes and a witness survive no second failure [V, "Understanding cluster and pool quorum"].
+            return False
         there = sum(member.vote for member in voters) + (self.witness_vote if self.witness_works else 0)
         return 2 * there > sum(member.vote for member in self.members.values()) + self.witness_vote
 
@@ -162,6 +168,17 @@ class FailoverCluster:
             return
         self.core_moves = True
         self.world.clock.after(self.core_seconds, lambda: self._moved(member))
+
+    def restart_witness(self, seconds: float) -> None:
+        """Let the witness's share be away for so long, as during a restart of its server."""
+
+        def end() -> None:
+            self.witness_fails = False
+            self._noticed()
+
+        self.witness_fails = True
+        self._noticed()
+        self.world.clock.after(seconds, end)
 
     def found(self, paused: Iterable[Host] = (), weights: dict[str, int] | None = None) -> None:
         """Set the initial state from the estate: paused nodes, and the vote weights that an administrator has set."""
@@ -217,7 +234,7 @@ class FailoverCluster:
             f" The node will be quarantined until '{until}'"
         )
         strings = [host.computer_name, "cluster nodes", until]
-        host.log_event("System", "Microsoft-Windows-FailoverClustering", 1675, "error", text, strings)
+        host.log_event("System", _EVENT_SOURCE, 1675, "error", text, strings)
 
         def end() -> None:
             member.quarantined = False
@@ -250,10 +267,19 @@ class FailoverCluster:
             # The last node keeps its vote, because no other node can form the cluster without it [V].
             return
         for member in self.members.values():
+            member.is_current = member in staying
+        if len(staying) == 1 and self.witness_vote and self.witness_works:
+            # With a witness there are never fewer than three votes, so the last node depends on it [V, Microsoft's
+            # "Behavior of Dynamic Witness on Windows Server 2012 R2 Failover Clustering"].
+            return
+        for member in self.members.values():
             member.vote = member.weight if member in staying else 0
         voters = [member for member in staying if member.vote]
         even = len(voters) % 2 == 0
-        self.witness_vote = int(even and self.witness_works)
+        # For an odd number of members, Exchange sets Node Majority, which has no witness [V, Microsoft's "Database
+        # availability groups"].
+        has_witness = len(self.members) % 2 == 0 and self.witness_works
+        self.witness_vote = int(even and has_witness)
         if voters and even and not self.witness_vote:
             voters[-1].vote = 0
 
@@ -280,6 +306,8 @@ class FailoverCluster:
         there = self.has_quorum()
         if there != self._quorum:
             self._quorum = there
+            if not there:
+                self._log_lost_quorum()
             self.world.changed()
             self.world.emit("cluster_quorum", cluster=self, there=there)
         for member in self.members.values():
@@ -288,6 +316,13 @@ class FailoverCluster:
             if member.told != before:
                 self.world.changed()
                 self.world.emit("cluster_node", cluster=self, host=member.host, state=member.told, before=before)
+
+    def _log_lost_quorum(self) -> None:
+        """Log the loss on the nodes that are left [V, Microsoft's page on that event]. The lab's service goes on."""
+        text = "The Cluster service is shutting down because quorum was lost."
+        for member in self.members.values():
+            if member.joined and member.host.up:
+                member.host.log_event("System", _EVENT_SOURCE, 1177, "error", text)
 
 
 def cluster_of(host: Host) -> FailoverCluster | None:

@@ -73,12 +73,36 @@ def test_two_at_once_are_too_many() -> None:
     world.clock.sleep(30)
     world.hosts["ex2"].crash(comes_back=False)
     assert not cluster.has_quorum(), "of two without a witness one alone has a vote"
+
+
+def test_an_odd_number_of_members_never_uses_its_witness() -> None:
     world, cluster = made(3, "fs1")
     world.hosts["ex1"].crash(comes_back=False)
     world.clock.sleep(30)
-    assert votes(cluster) == [0, 1, 1, 1]
-    world.hosts["ex2"].crash(comes_back=False)
+    assert votes(cluster) == [0, 1, 0, 0]
+
+
+def test_the_last_node_depends_on_its_witness() -> None:
+    world, cluster = made(2, "fs1")
+    world.hosts["ex2"].stop_service("ClusSvc")
+    world.clock.sleep(30)
+    assert votes(cluster) == [1, 1, 1]
     assert cluster.has_quorum()
+
+    cluster.restart_witness(300)
+    assert not cluster.has_quorum()
+    world.clock.sleep(301)
+    assert cluster.has_quorum()
+
+
+def test_a_node_that_has_left_cannot_form_the_cluster_with_the_witness() -> None:
+    world, cluster = made(2, "fs1")
+    world.hosts["ex2"].stop_service("ClusSvc")
+    world.clock.sleep(30)
+    world.hosts["ex1"].crash(comes_back=False)
+    world.hosts["ex2"].start_service("ClusSvc")
+    world.clock.sleep(30)
+    assert not cluster.has_quorum()
 
 
 def test_a_witness_that_goes() -> None:
