@@ -12,7 +12,8 @@ Every action reads the state before it acts, so nothing is done twice. The cause
    Who: every task, unless a wait for that installer has already timed out. A read-only task does not wait.
 3. Windows restarts by itself after a restart by the run (``restarts.py``).
    Wait: two hours. While that keeps mail offline or a pool waiting, what is left of ``reach_timeout``, but at least
-   five minutes. How often: 5 times for a host. Who: a ``repeatable`` action that is not read-only.
+   five minutes. How often: 5 times for a host. Who: a ``repeatable`` action that is not read-only. Once a server has
+   failed, a DAG member is waited for only in its update and its rescue.
 4. The domain controller is lost that serves as DNS server or KDC (``reachability.py``).
    Wait: ``reach_timeout``. How often: once, for 4 and 5 together.
    Who: a ``repeatable`` action on a changed host. A read-only task only in a run.
@@ -41,6 +42,7 @@ from ..hosts.restart import NODE_LOST_SECONDS
 from ..hosts.session import Session
 from ..hosts.task_memory import OwnJobs
 from ..legacy_loader import legacy_for_node
+from ..reports.record.failure_status import PUT_BACK
 from ..rolling.data_format import Plan, Step, no_step, read_plan, read_step
 from ..run.progress import INSTALLED
 from .absences import Absence, is_given_up, is_run_stopping
@@ -162,7 +164,11 @@ class Repetition:
 
     def _wait_after_restart(self, step: Step) -> bool:
         """Return whether Windows has restarted by itself, and the host is back (cause 3)."""
-        turn = self.read_plan()["turns"].get(self.session.host)
+        plan = self.read_plan()
+        if self.session.host in plan["members"] and step["phase"] != PUT_BACK and is_run_stopping(self.variables):
+            return wait_after_restart(self.session, self.address, 0)
+
+        turn = plan["turns"].get(self.session.host)
         set_failure = self.read_setting("set_failure")
         seconds_left = Absence(self.session).seconds_left(self.read_setting("reach_timeout"))
         seconds = seconds_to_come_back(step, turn, set_failure, seconds_left)

@@ -92,7 +92,7 @@ def _activation_block(dag: Dag, database: str, member: str, *, is_named_target: 
 
 
 def _status_obstacle(copy: Copy, database: str, member: str) -> Obstacle:
-    return f"its status is {copy.status}", remedies.repair_copy(database, member, copy.status)
+    return f"its status is {copy.described_status}", remedies.repair_copy(database, member, copy.status)
 
 
 def _health_obstacle(database: Database, member: str) -> Obstacle | None:

@@ -52,10 +52,23 @@ def stranded_remedy(databases: Sequence[StrandedDatabase]) -> str:
     losses = "; ".join(f"{database.name}: {_loss(database.copy_queue)}" for database in databases)
     commands = "".join(f"{database.command}; " for database in databases)
     return (
-        f"first bring {down_members} back, which loses nothing. If that is impossible, you can mount the other copy, "
-        f"and LOSE the latest changes to its mailboxes ({losses}): {commands}"
-        "Exchange then asks Safety Net to deliver the lost messages again"
+        f"first bring {down_members} back, which loses nothing. If that is impossible, and "
+        "Get-MailboxDatabaseCopyStatus still shows no mounted copy, you can mount the other one, and LOSE the latest "
+        f"changes to its mailboxes ({losses}): {commands}{_keep_disks(down_members)}"
     )
+
+
+def describe_own_failover(database: StrandedDatabase, active_member: str) -> str:
+    """Return the follow-up task for a database that was activated after the run's lossless move was refused."""
+    return (
+        f"{database.name} has failed over to {active_member} by itself, because {database.down_member} is down. It may "
+        f"lack its latest changes, as far as AutoDatabaseMountDial allows; {_keep_disks(database.down_member)}."
+    )
+
+
+def _keep_disks(members: str) -> str:
+    """Safety Net is on the server that has handled a message, and a drained one has no shadow [V, "Safety Net"]."""
+    return f"the lost messages may exist only on {members}, so keep its disks"
 
 
 def _loss(copy_queue: int | None) -> str:

@@ -37,6 +37,18 @@ class Copy:
     """Seconds by which the copy deliberately delays the replay of its logs."""
     index: str = "NotApplicable"
     """The state of its content index."""
+    error: str = ""
+    """Why it has failed, in Exchange's words."""
+
+    @property
+    def described_status(self) -> str:
+        """Its status, with Exchange's error."""
+        return describe_status(self.status, self.error)
+
+
+def describe_status(status: str, explanation: str) -> str:
+    """Return the status of a copy, with Exchange's error or an administrator's comment."""
+    return f'{status} ("{explanation}")' if explanation else status
 
 
 @dataclass(frozen=True)

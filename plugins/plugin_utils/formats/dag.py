@@ -17,6 +17,8 @@ class CopyFacts(TypedDict, total=False):
     preference: int
     """Its activation preference."""
     status: str
+    error: str
+    """Why it has failed, in Exchange's words. Other copies lack the key."""
     copy_queue: int
     replay_queue: int
     activation_suspended: bool

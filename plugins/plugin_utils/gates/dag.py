@@ -16,6 +16,7 @@ from dataclasses import dataclass, replace
 from ..dag.activation import has_no_index
 from ..dag.maintenance_checks import (
     Objection,
+    after_maintenance,
     copy_objections,
     member_removal_advice,
     missing_member_advice,
@@ -50,6 +51,13 @@ class _DagInRun:
     """Members that still need something."""
     cluster_was_read: bool
     """Only the cluster shows a paused node, and one without a vote."""
+    in_update: tuple[str, ...]
+    """Members that an earlier run has left out of service. This run returns them before any other one leaves."""
+
+    @property
+    def after_their_return(self) -> Dag:
+        """The DAG as the next member's update will find it."""
+        return after_maintenance(self.dag, self.in_update)
 
     @property
     def members(self) -> tuple[str, ...]:
@@ -73,8 +81,13 @@ def _dags_to_update(view: View) -> Iterator[_DagInRun]:
         for member in dag.members:
             dag = dag.change_member(member, node=nodes.get(member, dag.members[member].node), is_only_listed=False)
         members_to_update = tuple(member for member, host in sorted(hosts.items()) if host in view.hosts_to_update)
+        in_update = tuple(
+            member
+            for member, host in sorted(hosts.items())
+            if dag.members[member].why_unavailable and view.was_begun_earlier(host)
+        )
         if members_to_update:
-            yield _DagInRun(dag, hosts, members_to_update, cluster_was_read=bool(nodes))
+            yield _DagInRun(dag, hosts, members_to_update, cluster_was_read=bool(nodes), in_update=in_update)
 
 
 def dag_members(view: View) -> Iterator[Finding]:
@@ -85,7 +98,7 @@ def dag_members(view: View) -> Iterator[Finding]:
 
     for group in _dags_to_update(view):
         remedy_by_problem: dict[str, str] = {}
-        for name in sorted(group.dag.members):
+        for name in sorted(group.dag.members.keys() - group.in_update):
             # For servers of the run, the check `in_service` reports inactive components.
             dag = group.dag.change_member(name, held={}) if name in group.hosts else group.dag
             if group.members_to_update == (name,):
@@ -104,6 +117,10 @@ def dag_members(view: View) -> Iterator[Finding]:
         if unread:
             observed = f"it could not be read whether these members are in maintenance mode: {join_names(unread)}"
             yield Finding(group.dag.name, WARNING, observed, "Check Get-ServerComponentState for each.", group.members)
+
+        for name in group.in_update:
+            observed = f"{name} is still in its update; this run finishes it first"
+            yield Finding(group.dag.name, WARNING, observed, members=group.members)
 
         if remedy_by_problem:
             yield _failure_or_warning(
@@ -124,7 +141,7 @@ def dag_members(view: View) -> Iterator[Finding]:
         elif not group.cluster_was_read:
             observed = "its cluster could not be read, so it is unknown whether a node is paused"
             yield Finding(group.dag.name, WARNING, observed, "Check Get-ClusterNode on a member.", group.members)
-        elif not unread:
+        elif not (unread or group.in_update):
             observed = f"all {len(group.dag.members)} members are in service"
             yield Finding(group.dag.name, PASSED, observed, members=group.members)
 
@@ -136,9 +153,10 @@ def dag_majority(view: View) -> Iterator[Finding]:
     """
 
     def check(group: _DagInRun, member: str) -> list[Objection]:
-        objections = quorum_objections(group.dag, member)
+        objections = quorum_objections(group.after_their_return, member)
         # "majority": whether the cluster itself reports that it keeps quorum without this host.
-        if not objections and len(group.dag.members) > 1 and view.hosts[group.hosts[member]]["majority"] is False:
+        is_needed = view.hosts[group.hosts[member]]["majority"] is False and not group.in_update
+        if not objections and len(group.dag.members) > 1 and is_needed:
             what = f"The cluster of {group.dag.name} reports that it would lose quorum without {member}."
             objections = [Objection(what, restore_quorum(group.dag), "quorum")]
         return objections
@@ -159,7 +177,7 @@ def dag_copies(view: View) -> Iterator[Finding]:
     """
 
     def check(group: _DagInRun, member: str) -> list[Objection]:
-        return copy_objections(group.dag, member, view.limits.copies_left)
+        return copy_objections(group.after_their_return, member, view.limits.copies_left)
 
     dags_to_count = []
     for group in _dags_to_update(view):
@@ -188,7 +206,7 @@ def _tolerated_problems(group: _DagInRun) -> Iterator[Finding]:
     """Yield warnings about copies and content indexes that are unhealthy, but do not prevent the update."""
     databases = group.dag.databases_in_use
     remedy_by_problem = {
-        f"{name} on {member} is {copy.status}": repair_copy(name, member, copy.status)
+        f"{name} on {member} is {copy.described_status}": repair_copy(name, member, copy.status)
         for name, database in databases.items()
         for member, copy in database.copies.items()
         if member != database.active

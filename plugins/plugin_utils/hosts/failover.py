@@ -38,6 +38,8 @@ _QUARANTINE_EVENTS = (1672, 1675)
 Clustering system log events"]."""
 _QUARANTINE_SECONDS = 2.5 * 3600
 """Seconds for which such an event counts: the default is two hours [V]."""
+_LOST_QUORUM_EVENT = 1177
+"""Event of a node whose Cluster service shuts down for lack of quorum [V, Microsoft's page on that event]."""
 _TIME = re.compile(r"(\d{4}/\d\d/\d\d)-(\d\d:\d\d)")
 """Beginning of a time in these events [V, a public report]."""
 _NOT_PAUSED = 5058
@@ -116,6 +118,11 @@ class FailoverCluster:
         if time:
             return f"{time[1]} {time[2]}"
         return "the time that its event 1675 shows" if end else ""
+
+    def quorum_losses(self, since: float) -> list[float]:
+        """Return when this node has lost quorum since a time, oldest first. Raises Unreadable and Unreachable."""
+        events = self._session.events("System", source=_EVENT_SOURCE, ids=[_LOST_QUORUM_EVENT], since=since)
+        return sorted(event.time for event in events)
 
     def read_status(self) -> ClusterStatus:
         """Return the status of the nodes and of the core group. Raises the same errors as ``nodes``."""

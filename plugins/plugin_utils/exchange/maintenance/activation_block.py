@@ -50,8 +50,7 @@ def unblock(session: Session, shell: ExchangeShell, member: str) -> bool:
     saved = read_entry(session, DAG_LAYOUT)
     if saved is None or not saved.get("policy"):
         return False
-    if _read_policy(shell, member) == BLOCKED:
-        set_policy(shell, member, saved["policy"])
+    restore_policy(shell, member, _read_policy(shell, member), saved["policy"])
     write_entries(session, {DAG_LAYOUT: without_policy(saved)})
     return True
 
@@ -66,6 +65,19 @@ def without_policy(saved: SavedDatabases) -> SavedDatabases:
 def set_policy(shell: ExchangeShell, member: str, policy: str) -> None:
     """Set a member's policy for the automatic activation of databases."""
     shell.change("Set-MailboxServer", Identity=member, DatabaseCopyAutoActivationPolicy=policy)
+
+
+def restore_policy(shell: ExchangeShell, member: str, shown: str, original: str) -> None:
+    """Undo a run's block. ``shown``: the policy as it reads now. One that somebody else has set since stays.
+
+    The policy is in Active Directory, and a block that was written in another site may not have arrived yet [V,
+    Microsoft's "Access to Active Directory by Exchange servers"]. Only a later change of the value overrides it.
+    """
+    if original == BLOCKED or shown not in (BLOCKED, original):
+        return
+    if shown == original:
+        set_policy(shell, member, BLOCKED)
+    set_policy(shell, member, original)
 
 
 def _read_policy(shell: ExchangeShell, member: str) -> str:

@@ -46,15 +46,16 @@ from ...hosts.session import Session
 from ...wording.names import is_among
 from ...wording.servers import short
 from ..catalogue.modern_exchange import REPLICATION_SERVICE
-from . import activation_block, dags, member_view, missed_failover
+from . import activation_block, dags, member_view
 from .dag_hold import RebalancingHold
+from .missed_failover import MissedFailovers
 from .switchovers import (
     SKIP_PREFERRED_MAXIMUM,
     SWITCHOVER_SECONDS,
     Moves,
     copy_not_ready_reason,
     find_target_remedy,
-    repair_copy_command,
+    repair_copy_advice,
     repair_index_command,
     suspended_copy_message,
 )
@@ -89,8 +90,6 @@ class Membership:
     """Whether the operator allows switchovers to healthy copies that Exchange would not choose by itself."""
     own_policy: str | None = None
     """Its policy before the run has blocked it for its switchovers, or None if the run has not."""
-    _failovers: dict[str, StrandedDatabase | None] = field(default_factory=dict)
-    """Database of a member that is down -> the refusal of the one attempt to activate it, None if it worked."""
     switched_over: list[str] = field(default_factory=list)
     """Databases that ``hand_over_duties`` has found active here."""
     _members_at_check: Mapping[str, MemberFacts] = field(default_factory=dict)
@@ -108,6 +107,11 @@ class Membership:
     @cached_property
     def _cluster(self) -> FailoverCluster:
         return FailoverCluster(self.session)
+
+    @cached_property
+    def failovers(self) -> MissedFailovers:
+        """The databases of members that are down, as far as this one has a copy of them."""
+        return MissedFailovers(self.session, self.shell, self.name)
 
     # ---- before ------------------------------------------------------------------------------------------------
 
@@ -198,7 +202,10 @@ class Membership:
         }
 
     def may_leave(self, copies_left: int | None, dead: Sequence[str]) -> bool:
-        """Return whether the others can do without this member. Wait for members that are down, as during a restart."""
+        """Return whether the others can do without this member. Wait for members that are down, as during a restart.
+
+        The wait ends early if it keeps the users of a stranded database from their mail.
+        """
 
         def others_can_take_over() -> bool | None:
             _facts, _nodes, dag = self._read_status(dead)
@@ -207,7 +214,7 @@ class Membership:
             # A member in maintenance mode does not return by itself.
             others = [member for member in dag.members.values() if member.name not in (self.name, *self.at_once)]
             may_be_restarting = any(not member.up and not member.is_lost for member in others)
-            return None if may_be_restarting else False
+            return None if may_be_restarting and not self.failovers.are_overdue() else False
 
         try:
             return self.session.wait(
@@ -215,6 +222,27 @@ class Membership:
             )
         except WaitTimeout:
             return False
+
+    def check_others_are_in_cluster(self, dead: Sequence[str], seconds: float) -> None:
+        """Raise Refused if ``check`` objects to another member, unless that rejoins within ``seconds``."""
+        try:
+            self.check(None, dead)
+        except Refused as refusal:
+            if refusal.details.get("rule") == "one-away" and not self._wait_for_nodes(dead, seconds):
+                raise
+
+    def _wait_for_nodes(self, dead: Sequence[str], seconds: float) -> bool:
+        def are_back() -> bool | None:
+            states = absent_nodes(self.session, [self.name, *self.at_once, *dead]).values()
+            if not states:
+                return True
+            # A paused node does not return by itself.
+            return False if PAUSED in states or self.failovers.are_overdue() else None
+
+        with suppress(WaitTimeout):
+            what = f"the other members of {self.dag_name}"
+            return self.session.wait(are_back, what=what, timeout=seconds, interval=15)
+        return False
 
     def members_in_maintenance(self) -> list[str]:
         """Return the other members that are in maintenance mode, or entering it, although the check has passed.
@@ -286,7 +314,8 @@ class Membership:
         """Block the activation of databases on the member. Return whether that was necessary."""
         if self.policy == BLOCKED:
             return False
-        self._set_policy(BLOCKED)
+        activation_block.set_policy(self.shell, self.name, BLOCKED)
+        self.policy = BLOCKED
         return True
 
     def hand_over_duties(self, nodes: Mapping[str, str] | None = None) -> bool:
@@ -320,12 +349,14 @@ class Membership:
         (group,) = dags.read_dag_rows(self.shell, [self.dag_name]).values()
         return len(group["Servers"]) == 1
 
-    def wait_for_others(self) -> dict[str, str]:
+    def wait_for_others(self, needs_repair: Callable[[], bool]) -> dict[str, str]:
         """Wait for members that were lost while this one was drained, which takes minutes: they may just be restarting.
 
-        Returns the nodes of the cluster and their states.
+        Returns the nodes of the cluster and their states. ``needs_repair``: whether its installation has broken off.
         """
         nodes = self._cluster.nodes()
+        if DOWN in nodes.values() and not self._members_at_check:
+            self._check_has_no_stranded_copy(needs_repair)
         up_at_check = {name for name, member in self._members_at_check.items() if member["up"] and name != self.name}
         gone_down = sorted(name for name, state in nodes.items() if state == DOWN and name.upper() in up_at_check)
         if gone_down and not self.may_leave(self._copies_left, self._dead_members):
@@ -336,6 +367,19 @@ class Membership:
                 rule="one-away",
             )
         return self._cluster.nodes() if gone_down else nodes
+
+    def _check_has_no_stranded_copy(self, needs_repair: Callable[[], bool]) -> None:
+        """Raise Refused if an installer would stop a copy that users need. A broken installation may be repaired."""
+        stranded = self.failovers.find(self.failovers.read_copies())
+        if not stranded or needs_repair():
+            return
+        down_members = ", ".join(sorted({short(row["ActiveDatabaseCopy"]) for row in stranded.values()}))
+        raise Refused(
+            f"{self.name} in {self.dag_name} was needed to take over {', '.join(stranded)} from {down_members}, "
+            "which is down, so its update has not begun",
+            remedy=f"find out what is wrong with {down_members}, and bring it back",
+            rule="last-copy",
+        )
 
     def mail_targets(self, planned: Sequence[str] = ()) -> Iterator[str]:
         """Yield the full names of the servers to which mail can be redirected, the best one first.
@@ -478,8 +522,7 @@ class Membership:
 
     def restore_policy(self, saved: SavedMember) -> None:
         """Restore the previous activation policy, unless it was changed in the meantime."""
-        if saved["policy"] != BLOCKED and self.policy == BLOCKED:
-            self._set_policy(saved["policy"])
+        activation_block.restore_policy(self.shell, self.name, self.policy, saved["policy"])
 
     def wait_until_healthy(self, saved: SavedMember, seconds: float) -> None:
         """Wait until the copies have caught up and replication works. Raises CommandFailed with what is unhealthy.
@@ -487,7 +530,7 @@ class Membership:
         Copies that were suspended in the meantime are not waited for (see ``suspended_copies``). Nor are copies
         and content indexes that have failed for good, once everything else is healthy.
         """
-        # Each of these two is problem -> its repair command, or "" if none is known.
+        # Each of these two is problem -> how to repair it, or "" if none is known.
         temporary: dict[str, str] = {}
         permanent: dict[str, str] = {}
         # Of the temporary problems, only a failed content index has a repair command. That is the key here.
@@ -510,7 +553,7 @@ class Membership:
         with suppress(WaitTimeout):
             if self.session.wait(is_healthy, what=f"the database copies on {self.name}", timeout=seconds):
                 return
-        stranded = [database for database in self._failovers.values() if database and database.problem in permanent]
+        stranded = [database for database in self.failovers.refused.values() if database.problem in permanent]
         if stranded:
             # Users without mail come before the health of the other copies.
             raise CommandFailed(
@@ -518,20 +561,17 @@ class Membership:
                 remedy=stranded_remedy(stranded),
                 stranded=[database.name for database in stranded],
             )
-        repairs = "".join(f"{repair}; " for repair in [*temporary.values(), *permanent.values()] if repair)
+        repairs = "".join(f"{repair}. " for repair in [*temporary.values(), *permanent.values()] if repair)
         raise CommandFailed(
             "; ".join([*temporary, *permanent]),
             remedy=f"run Test-ReplicationHealth {quote(self.name)} and Get-MailboxDatabaseCopyStatus -Server "
-            f"{quote(self.name)}; {repairs}continue only when these copies are "
+            f"{quote(self.name)}. {repairs}Continue only when these copies are "
             "healthy, because no other member can be updated until then",
         )
 
     def make_missed_failovers(self, lagged: Collection[str] = ()) -> None:
         """Activate the databases of a member that is down, as ``wait_until_healthy`` does. Raises CommandFailed."""
-        rows: list[Answer] = []
-        with suppress(CmdletFailed, Unreadable):
-            rows = dags.copies(self.shell, server=self.name)
-        if refused := self._activate_stranded(rows, lagged):
+        if refused := self._activate_stranded(self.failovers.read_copies(), lagged):
             raise CommandFailed(
                 "; ".join(database.problem for database in refused),
                 remedy=stranded_remedy(refused),
@@ -539,16 +579,7 @@ class Membership:
             )
 
     def _activate_stranded(self, rows: list[Answer], lagged: Collection[str]) -> list[StrandedDatabase]:
-        """Try once to activate each database whose member is down. Return those that Exchange has refused."""
-        refused = []
-        not_lagged = [row for row in rows if not is_among(row["DatabaseName"], lagged)]
-        for copy in missed_failover.find_stranded(self.session, not_lagged):
-            database = str(copy["DatabaseName"])
-            if database not in self._failovers:
-                self._failovers[database] = missed_failover.activate(self.session, self.shell, copy)
-            if stranded := self._failovers[database]:
-                refused.append(stranded)
-        return refused
+        return self.failovers.make([row for row in rows if not is_among(row["DatabaseName"], lagged)])
 
     def fail_back_databases(self, saved: SavedMember) -> list[str]:
         """Activate the databases that were active here before, even if their index was incomplete then.
@@ -586,13 +617,13 @@ class Membership:
         permanent = {database.problem: "" for database in self._activate_stranded(rows, lagged)}
         for row in rows:
             name = row["DatabaseName"]
-            if self._failovers.get(name):
+            if name in self.failovers.refused:
                 continue
             reason = copy_not_ready_reason(row, lagged=is_among(name, lagged), indexed=is_among(name, indexed))
             if not reason or suspended_copy_message(row):
                 continue
             problem = f"its copy of {name} {reason}"
-            if repair := repair_copy_command(row):
+            if repair := repair_copy_advice(row):
                 permanent[problem] = repair
             elif copy_not_ready_reason(row, lagged=is_among(name, lagged), indexed=False):
                 # While the copy still lacks logs, its index is not the problem.
@@ -601,11 +632,12 @@ class Membership:
                 temporary[problem] = repair_index_command(row)
         return temporary, permanent
 
-    # ---- parts -------------------------------------------------------------------------------------------------
 
-    def _set_policy(self, policy: str) -> None:
-        activation_block.set_policy(self.shell, self.name, policy)
-        self.policy = policy
+def absent_nodes(session: Session, ignored: Collection[str]) -> dict[str, str]:
+    """Return the nodes of a member's cluster that are not up, with their states. Raises Unreadable."""
+    ignored_names = set(map(short, ignored))
+    nodes = FailoverCluster(session).nodes()
+    return {name: state for name, state in nodes.items() if state != UP and short(name) not in ignored_names}
 
 
 def _has_passed(check: Answer) -> bool:

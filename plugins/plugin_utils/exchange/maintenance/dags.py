@@ -12,6 +12,7 @@ interval of the automatic failback.
 
 from __future__ import annotations
 
+import textwrap
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from typing import Any
@@ -21,6 +22,7 @@ from ...cmdlets.cmdlet_errors import CmdletFailed
 from ...cmdlets.result_fields import Answer, NotKnown
 from ...cmdlets.shell import ExchangeShell
 from ...dag.activation import COPY_QUEUE_LIMIT, REPLAY_QUEUE_LIMIT
+from ...dag.remedies import FAILED, FAILED_AND_SUSPENDED
 from ...dag.state import HEALTHY
 from ...formats.components import (
     ACTIVE,
@@ -40,6 +42,7 @@ from .component_requests import hides_requesters, known_requesters
 # States that only an active copy has [V]. In any other, it is changing its state, or its server does not respond.
 _IS_MOUNTED_BY_STATUS = {"Mounted": True, "Dismounted": False}
 _SERVICE_DOWN = "ServiceDown"
+_MAX_ERROR_LENGTH = 400
 # Values of WitnessShareInUse [V for Primary, Microsoft's page on a witness in Azure; for InvalidConfiguration, public
 # scripts for maintenance; Alternate: R]. Any other value means that no witness has a vote.
 _WITNESS_HAS_VOTE = {"Primary": True, "Alternate": True, "InvalidConfiguration": False}
@@ -372,7 +375,7 @@ def _copy_facts(row: Answer, database: Answer | None) -> CopyFacts:
     """Return a copy with its state, and with the settings that its database has for it."""
     # Exchange 2013 and 2016 report the same preference in the state of all copies [V].
     preference = _setting_of_copy(database, "ActivationPreference", row) or row["ActivationPreference"]
-    return {
+    facts: CopyFacts = {
         "preference": int(preference or 1),
         "status": row["Status"],
         "copy_queue": row["CopyQueueLength"],
@@ -382,6 +385,14 @@ def _copy_facts(row: Answer, database: Answer | None) -> CopyFacts:
         # A shell of Exchange 2013 shows a number for 2019 [V, Test-ExchangeServerHealth.ps1, pull request 36].
         "index": row.value("ContentIndexState", "NotApplicable"),
     }
+    return {**facts, "error": error} if (error := copy_error(row)) else facts
+
+
+def copy_error(row: Answer) -> str:
+    """Return the beginning of Exchange's error for a failed copy, in one line, or "" for any other copy."""
+    if row["Status"] not in (FAILED, FAILED_AND_SUSPENDED):
+        return ""
+    return textwrap.shorten(row.get("ErrorMessage") or "", _MAX_ERROR_LENGTH)
 
 
 def _setting_of_copy(database: Answer | None, setting: str, row: Answer) -> Any:

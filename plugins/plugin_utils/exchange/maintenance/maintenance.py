@@ -277,7 +277,7 @@ class Maintenance(MaintenanceBase):
         """Take a member out of its duties in the DAG. Return whether there was anything to do."""
         if self.member is None:
             return False
-        nodes = self.member.wait_for_others()
+        nodes = self.member.wait_for_others(self.needs_repair)
         has_blocked = self.member.block()
         has_deactivated = self.components.request_state(states, HIGH_AVAILABILITY, MAINTENANCE_REQUESTER, INACTIVE)
         has_handed_over = self.member.hand_over_duties(nodes)

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from contextlib import suppress
 from dataclasses import dataclass
 from functools import cached_property
@@ -79,6 +79,8 @@ class MaintenanceBase:
     """Whether the operator allows switchovers to healthy copies that Exchange would not choose by itself."""
     transport_timeout: float | None = None
     """Seconds for transport to stop, and to start; ``timeout`` by default."""
+    needs_repair: Callable[[], bool] = lambda: False
+    """Reads whether an installation has broken off on the server."""
 
     @cached_property
     def components(self) -> Components:

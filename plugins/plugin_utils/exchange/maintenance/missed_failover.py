@@ -3,48 +3,115 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Activate the databases of a member that went down while the member with their other copy was in maintenance mode.
 
-They could not fail over then, and no source says that Exchange tries it again. Exchange chooses the copy, so it honours
-every activation block. It loses no log files unless -MountDialOverride allows that [V, the reference of
+They could not fail over then. The run asks for a move in which Exchange chooses the copy, so it honours every
+activation block. That loses no log files unless -MountDialOverride allows it [V, the reference of
 Move-ActiveMailboxDatabase], which is left to a person.
+
+But once its block is cleared, Exchange may activate a copy by itself [V, Microsoft's "Datacenter switchovers"], and
+lose as many log files as the server's AutoDatabaseMountDial allows. No source says how soon.
 """
 
 from __future__ import annotations
 
 from collections.abc import Sequence
 from contextlib import suppress
+from dataclasses import dataclass, field
 
 from ...cmdlets.cmdlet_errors import CmdletFailed
 from ...cmdlets.result_fields import Answer
 from ...cmdlets.shell import ExchangeShell
-from ...dag.dead_partner import StrandedDatabase
-from ...hosts.errors import Unreadable
+from ...dag.dead_partner import StrandedDatabase, describe_own_failover
+from ...hosts.errors import Unreadable, WaitTimeout
 from ...hosts.failover import DOWN, FailoverCluster
 from ...hosts.session import Session
 from ...wording.servers import short
-from .switchovers import MOVE_COMMENT, innermost_reason
+from . import dags
+from .switchovers import MOVE_COMMENT, SWITCHOVER_SECONDS, Moves, innermost_reason
 
 _DISCONNECTED_STATES = ("DisconnectedAndHealthy", "DisconnectedAndResynchronizing")
 """States of a copy that has lost its active copy, and can be activated [V, Microsoft's "Active Manager"]."""
+_STRANDED_SECONDS = 600.0
+"""Seconds for which users wait for a member that may be restarting. Its return loses no log, and needs no move."""
+_OWN_FAILOVER_SECONDS = 120.0
+"""Seconds to wait for Exchange's own failover after it has refused a lossless move."""
 
 
-def find_stranded(session: Session, copies: Sequence[Answer]) -> list[Answer]:
-    """Return the ``copies`` whose active copy is on a member that is down."""
-    disconnected = [row for row in copies if row["Status"] in _DISCONNECTED_STATES]
-    down_members: set[str] = set()
-    if disconnected:
-        with suppress(Unreadable):
-            down_members = {short(name) for name, state in FailoverCluster(session).nodes().items() if state == DOWN}
-    return [row for row in disconnected if short(row["ActiveDatabaseCopy"]) in down_members]
+@dataclass
+class MissedFailovers:
+    """The stranded databases that have a copy on one member. Their active copy is on a member that is down."""
 
+    session: Session
+    shell: ExchangeShell
+    member: str
+    refused: dict[str, StrandedDatabase] = field(default_factory=dict)
+    """Those that ``make`` has not got mounted."""
+    follow_up_tasks: list[str] = field(default_factory=list)
+    _tried: set[str] = field(default_factory=set)
+    _stranded_since: float | None = None
 
-def activate(session: Session, shell: ExchangeShell, copy: Answer) -> StrandedDatabase | None:
-    """Let Exchange activate the database of a stranded copy. If it refuses, return why."""
-    database = str(copy["DatabaseName"])
-    down_member = short(copy["ActiveDatabaseCopy"])
-    session.progress(f"activating {database}, because {down_member} is down")
-    try:
-        shell.change("Move-ActiveMailboxDatabase", Identity=database, MoveComment=MOVE_COMMENT)
-    except CmdletFailed as error:
-        member = short(copy["MailboxServer"])
-        return StrandedDatabase(database, down_member, member, copy["CopyQueueLength"], innermost_reason(error))
-    return None
+    def read_copies(self) -> list[Answer]:
+        """Return the member's copies, or none if Exchange does not report them."""
+        with suppress(CmdletFailed, Unreadable):
+            return dags.copies(self.shell, server=self.member)
+        return []
+
+    def find(self, copies: Sequence[Answer]) -> dict[str, Answer]:
+        """Return database -> its copy, for the stranded ones among the ``copies``."""
+        disconnected = [row for row in copies if row["Status"] in _DISCONNECTED_STATES]
+        down_members: set[str] = set()
+        if disconnected:
+            with suppress(Unreadable):
+                nodes = FailoverCluster(self.session).nodes()
+                down_members = {short(name) for name, state in nodes.items() if state == DOWN}
+        return {row["DatabaseName"]: row for row in disconnected if short(row["ActiveDatabaseCopy"]) in down_members}
+
+    def are_overdue(self) -> bool:
+        """Return whether each call has found a stranded database for longer than a restart takes."""
+        if not self.find(self.read_copies()):
+            self._stranded_since = None
+            return False
+        now = self.session.clock.now()
+        if self._stranded_since is None:
+            self._stranded_since = now
+        return now - self._stranded_since >= _STRANDED_SECONDS
+
+    def make(self, copies: Sequence[Answer]) -> list[StrandedDatabase]:
+        """Try once to activate each stranded database among the ``copies``. Return those that are still stranded."""
+        stranded = self.find(copies)
+        untried = [name for name in stranded if name not in self._tried]
+        self._tried.update(untried)
+        for name in untried:
+            self._activate(stranded[name])
+
+        if any(name in self.refused for name in untried):
+            stranded = self._wait_for_own_failovers()
+        for name in [name for name in self.refused if name not in stranded]:
+            database = self.refused.pop(name)
+            active_member = Moves(self.session, self.shell, SWITCHOVER_SECONDS).wait_for_arrival(name)
+            if active_member and active_member != database.down_member:
+                self.follow_up_tasks.append(describe_own_failover(database, active_member))
+        return list(self.refused.values())
+
+    def _activate(self, copy: Answer) -> None:
+        name = str(copy["DatabaseName"])
+        down_member = short(copy["ActiveDatabaseCopy"])
+        self.session.progress(f"activating {name}, because {down_member} is down")
+        try:
+            self.shell.change("Move-ActiveMailboxDatabase", Identity=name, MoveComment=MOVE_COMMENT)
+        except CmdletFailed as error:
+            refusal = innermost_reason(error)
+            self.refused[name] = StrandedDatabase(name, down_member, self.member, copy["CopyQueueLength"], refusal)
+
+    def _wait_for_own_failovers(self) -> dict[str, Answer]:
+        """Give Exchange some time for the databases that it has refused to move. Return those that stay stranded."""
+        stranded: dict[str, Answer] = {}
+
+        def have_failed_over() -> bool | None:
+            nonlocal stranded
+            stranded = self.find(dags.copies(self.shell, server=self.member))
+            return None if stranded.keys() & self.refused.keys() else True
+
+        with suppress(WaitTimeout):
+            what = f"Exchange's own failover of {', '.join(self.refused)}"
+            self.session.wait(have_failed_over, what=what, timeout=_OWN_FAILOVER_SECONDS, interval=10)
+        return stranded

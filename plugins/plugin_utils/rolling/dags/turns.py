@@ -10,11 +10,12 @@ The members are updated one after the other, or several at once if the operator 
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import replace
 from functools import partial
 from typing import Any
 
 from ...dag.activation import activation_obstacle_reason
-from ...dag.maintenance_checks import copies_without, objections
+from ...dag.maintenance_checks import copies_without, keeps_majority, objections
 from ...dag.names import quote
 from ...dag.remedies import USE_STANDBY, raise_database_limit
 from ...dag.standby import client_access_objections
@@ -198,9 +199,20 @@ def dag_turns(draft: Draft, name: str) -> list[Turn]:
         draft.notices.append(
             f"Dismounted in {name}, so that their users have no mail: {_join_names(dismounted)}. They stay dismounted."
         )
+    _mention_witness(draft, name)
     _mention_few_copies(draft, name, remaining_copies)
     _mention_missed_failbacks(draft, name, rules, stages, failback)
     return turns
+
+
+def _mention_witness(draft: Draft, name: str) -> None:
+    """Add a notice if the DAG has no quorum without its witness while a member is down."""
+    dag = draft.model.dags[name]
+    if dag.witness and not all(keeps_majority(replace(dag, witness_works=False), member) for member in dag.members):
+        draft.notices.append(
+            f"{dag.witness} is the witness server of {name}. It must not restart while a member is updated, or all "
+            "databases are dismounted. Exclude it from other patching during the run."
+        )
 
 
 def _failback_interval(model: Model, name: str) -> float | None:
