@@ -32,6 +32,8 @@ class Limit(StrEnum):
     NO_SWITCHOVER = "the run makes no switchover for another member's store"
     OUT_OF_REACH = "an offline group waits for a node that is out of reach"
     LATE_RETURN = "a node returns just after the rescue has given it up"
+    RESTART_GRACE = "a member that may be restarting gets ten minutes"
+    NO_QUORUM = "a member cannot rejoin a cluster without quorum"
 
 
 @dataclass(frozen=True)
@@ -170,6 +172,24 @@ _AFTER_MISHAPS = (
         0,
     ),
     Known(Limit.LATE_RETURN, _LOST_MAIL, ("2003-2+1",), ("slow/n2",), ("n1.move_group*", "n1.stop_services"), 25),
+    # The updated member dies while the other one is in maintenance mode, and has not begun its installation.
+    Known(
+        Limit.RESTART_GRACE,
+        (Clause.LONG_OUTAGE,),
+        ("dag2",),
+        ("slow15/ex2", "down/ex2", "dead/ex2"),
+        ("ex1.begin_maintenance*", "ex1.stop_services"),
+        14,
+    ),
+    # The other member has left the cluster by then. Its node stays paused until the rerun, as the last lines say.
+    Known(
+        Limit.NO_QUORUM,
+        (Clause.NOT_RETURNED,),
+        ("dag2",),
+        ("slow15/ex2",),
+        ("ex1.install_update*", "ex1.restart_host*"),
+        0,
+    ),
 )
 
 _AFTER_FAILURES = (
@@ -202,25 +222,7 @@ _AFTER_FAILURES = (
 )
 LIMITS = (*_AFTER_MISHAPS, *_AFTER_FAILURES)
 
-_UPDATED_MEMBER_DIES = "in a DAG of two, the updated member dies while the other one is in maintenance mode"
 OPEN_FAULTS = (
-    Known(
-        _UPDATED_MEMBER_DIES,
-        (Clause.LONG_OUTAGE,),
-        ("dag2",),
-        ("slow15/ex2", "down/ex2", "dead/ex2"),
-        ("ex1.begin_maintenance", "ex1.stop_services"),
-        123,
-    ),
-    # The other member cannot be restarted without quorum, and its node stays paused until the rerun.
-    Known(
-        _UPDATED_MEMBER_DIES,
-        (Clause.LONG_OUTAGE, Clause.NOT_RETURNED),
-        ("dag2",),
-        ("slow15/ex2",),
-        ("ex1.install_update*",),
-        18,
-    ),
     Known(
         "a hotfix of 5.5 waits for a node that has a full disk",
         (Clause.LONG_OUTAGE,),

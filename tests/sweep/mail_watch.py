@@ -61,9 +61,9 @@ class MailWatch:
         """Return whether a server could serve, and the run can reach it."""
         if not host.up or host.is_shutting_down or host.installing or host.reinstall_needed or is_half_installed(host):
             return False
-        # A member that has left the cluster has no vote, so it cannot form the cluster after the others have died.
+        # A member that has left the cluster cannot form it after the others have died.
         dag = cluster_of(host)
-        if dag and not any(member.vote and member.host.up for member in dag.members.values()):
+        if dag and not any(member.vote and member.is_current and member.host.up for member in dag.members.values()):
             return False
         return not self._world.mishaps.is_disconnected(host.name) and not self._is_disabled(host)
 

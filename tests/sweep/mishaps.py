@@ -135,6 +135,14 @@ class ControllerAway(NetworkDrop):
         return self.world.mishaps.is_disconnected(self.victim)
 
 
+class WitnessRestarts(Mishap):
+    """The file server with the witness of a DAG restarts, which takes five minutes."""
+
+    def strike(self) -> None:
+        (cluster,) = self.world.failover.values()
+        cluster.restart_witness(300)
+
+
 class Kill(Mishap):
     """The run is killed."""
 
@@ -296,4 +304,5 @@ MISHAPS: dict[str, Callable[[Bench, str], Mishap]] = {
     "disk": FullDisk,
     "kill": Kill,
     "dc": ControllerAway,
+    "witness": WitnessRestarts,
 }

@@ -56,6 +56,8 @@ class Run(TypedDict):
     """That of the record, or ``killed``."""
     seconds_since_mishap: float | None
     """At its end."""
+    closing_minutes: float
+    """From the end of its last step, which may be one of the rescue, to its last lines."""
     avoidable_minutes: dict[str, float]
     """The time of the run in which something had no mail although a server could serve it."""
     offline: dict[str, Offline]

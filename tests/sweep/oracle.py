@@ -11,11 +11,14 @@ from typing import NamedTuple
 
 from ansible_collections.mailops.exchange.tests.sweep.calm_minutes import calm_minutes
 from ansible_collections.mailops.exchange.tests.sweep.observations import Observations, Run
+from ansible_collections.mailops.exchange.tests.sweep.topologies import TOPOLOGIES
 
 SPARE_MINUTES = 10
 """The avoidable minutes without mail that a run may have beyond those of the calm night."""
 CALM_SPARE_MINUTES = 1
 """The same for the calm night itself."""
+CLOSING_MINUTES = 10
+"""The time from the end of a DAG's rescue to the last lines, which have the alarm."""
 
 
 class Clause(StrEnum):
@@ -27,6 +30,8 @@ class Clause(StrEnum):
     LONG_OUTAGE = "long outage"
     ENDS_OFFLINE = "ends offline"
     """A run ends while mail is offline that a server could serve."""
+    LATE_ALARM = "late alarm"
+    """The last lines come long after the last step, because the run waits for a member of a DAG."""
     UNFINISHED = "unfinished"
     """The cure, the advice and two reruns do not finish the update."""
     NOT_RETURNED = "not returned"
@@ -71,6 +76,7 @@ def find_faults(seen: Observations) -> list[Finding]:
         label = f"run {number} ({run['outcome']})"
         found += _find_long_outages(label, run, calm["avoidable"], spare_minutes)
         found += _find_at_end_of_run(label, run, lost)
+        found += _find_late_alarm(label, run, topology)
         found += _find_left_behind(label, run)
         found += _find_wrong_nodes(label, run, topology)
     found += _find_second_installers(seen)
@@ -109,6 +115,13 @@ def _find_at_end_of_run(label: str, run: Run, lost: Mapping[str, float]) -> Iter
         yield Finding(Clause.WRONG_PLACE, f"{label} names a node on which {name} is not")
     if run["raw_error"]:
         yield Finding(Clause.RAW_ERROR, f"{label} shows {run['raw_error']}")
+
+
+def _find_late_alarm(label: str, run: Run, topology: str) -> Iterator[Finding]:
+    if "dags" in TOPOLOGIES[topology].estate and run["outcome"] != "killed":
+        minutes = run["closing_minutes"]
+        if minutes > CLOSING_MINUTES:
+            yield Finding(Clause.LATE_ALARM, f"{label}: the last lines come {minutes:g} minutes after its last step")
 
 
 def _find_wrong_nodes(label: str, run: Run, topology: str) -> Iterator[Finding]:

@@ -18,7 +18,7 @@ import yaml
 
 from ansible_collections.mailops.exchange.tests.sweep.failures import FAILURES, Form
 from ansible_collections.mailops.exchange.tests.sweep.mishaps import MISHAPS, NO_VICTIM
-from ansible_collections.mailops.exchange.tests.sweep.topologies import TOPOLOGIES
+from ansible_collections.mailops.exchange.tests.sweep.topologies import TOPOLOGIES, Topology
 
 MOMENTS = Path(__file__).with_name("moments.yml")
 _LONG_STEP = 20
@@ -27,7 +27,8 @@ _ON_EACH_SERVER = ("crash", "slow", "down", "net1", "net20", "store", "store-las
 _ON_EACH_NODE = ("move", "dead")
 _SECOND_RESTART = "slow15"
 """It strikes a server only after the run has restarted it."""
-_WITHOUT_VICTIM = ("kill", "dc", "net7")
+_WITNESS = "witness"
+_WITHOUT_VICTIM = ("kill", "dc", "net7", _WITNESS)
 #: A night outside the space may have any network drop for one server or for all.
 _EITHER_WAY = ("net1", "net7", "net20")
 _MOMENT = re.compile(r"(?P<step>\w+\.\w+(?:~\d+)?)(?:\+(?P<seconds>[1-9]\d*))?")
@@ -83,7 +84,7 @@ def read_night(name: str) -> Night:
         return night
 
     topology = TOPOLOGIES[night.topology]
-    mishaps = [each for each in MISHAPS if each not in _ON_EACH_NODE or topology.can_move]
+    mishaps = [each for each in MISHAPS if _can_happen(each, topology)]
     _expect(name, night.mishap, [*(mishaps if topology.has_moments else ()), *FAILURES])
     has_victim = night.mishap not in _WITHOUT_VICTIM or night.mishap in _EITHER_WAY
     victims = list(topology.estate["hosts"]) if has_victim else []
@@ -93,6 +94,12 @@ def read_night(name: str) -> Night:
     if not night.form:
         _expect(name, night.step, steps_of(night.topology))
     return night
+
+
+def _can_happen(mishap: str, topology: Topology) -> bool:
+    if mishap == _WITNESS:
+        return topology.has_witness
+    return mishap not in _ON_EACH_NODE or topology.can_move
 
 
 def _expect(name: str, found: str, known: list[str]) -> None:
@@ -114,9 +121,9 @@ def nights_of(topology: str) -> Iterator[Night]:
     """Yield each mishap with each victim at each moment, and each failure on each server in each form."""
     known = TOPOLOGIES[topology]
     hosts = known.estate["hosts"]
-    on_a_server = [*_ON_EACH_SERVER, *(_ON_EACH_NODE if known.can_move else ())]
+    on_a_server = [mishap for mishap in (*_ON_EACH_SERVER, *_ON_EACH_NODE) if _can_happen(mishap, known)]
     mishaps = [(mishap, host) for mishap in on_a_server for host in hosts]
-    mishaps += [(mishap, NO_VICTIM) for mishap in _WITHOUT_VICTIM]
+    mishaps += [(mishap, NO_VICTIM) for mishap in _WITHOUT_VICTIM if _can_happen(mishap, known)]
     for moment in _moments().get(topology, ()):
         step, _plus, seconds = moment.partition("+")
         yield from (Night(topology, mishap, victim, step, int(seconds or 0)) for mishap, victim in mishaps)

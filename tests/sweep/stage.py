@@ -194,7 +194,9 @@ class Stage:
         avoidable_before = self._mail.avoidable_minutes.copy()
         earlier_complaints = len(self.lab._hidden_losses)
         self._is_in_first_run = not self._runs
-        with redirect_stdout(io.StringIO()), redirect_stderr(io.StringIO()):
+        began = self.world.clock.time
+        steps = StepWatch(self.world, lambda _ended_step, _step: None)
+        with steps.watching(), redirect_stdout(io.StringIO()), redirect_stderr(io.StringIO()):
             screen = self._operator.type(command)
         self._is_in_first_run = False
 
@@ -207,6 +209,7 @@ class Stage:
             command=command,
             outcome="killed" if is_killed else record["outcome"],
             seconds_since_mishap=self._since_mishap(self.world.clock.time),
+            closing_minutes=round((self.world.clock.time - (steps.last_step_ended or began)) / 60, 1),
             avoidable_minutes=_rounded(self._mail.avoidable_minutes - avoidable_before),
             unrecorded_seconds=_unrecorded_seconds(complaints),
             falsely_ended=[name for name, complaint in complaints if "recorded as ended" in complaint],

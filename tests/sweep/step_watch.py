@@ -22,6 +22,7 @@ class StepWatch:
     def __init__(self, world: World, before_action: Callable[[str, str], None]) -> None:
         self.seconds: dict[str, float] = {}
         """The duration of each step so far."""
+        self.last_step_ended = 0.0
         self._clock = world.clock
         self._before_action = before_action
         self._counts: Counter[str] = Counter()
@@ -60,6 +61,7 @@ class StepWatch:
             self._ended = step
             if step:
                 self.seconds[step] = self._clock.time - began
+                self.last_step_ended = self._clock.time
 
 
 def one_clock(world: World) -> AbstractContextManager[Any]:

@@ -45,6 +45,11 @@ class Topology(NamedTuple):
         """True if it has a virtual server or a database that more than one server can run."""
         return "clusters" in self.estate or "dags" in self.estate
 
+    @property
+    def has_witness(self) -> bool:
+        """True if it has a DAG whose witness has a vote."""
+        return any(len(dag["members"]) % 2 == 0 for dag in self.estate.get("dags", {}).values())
+
 
 _SP_2003 = Update("exchange2003-sp2", {"hotfixes": ["KB831464"]})
 _SP_2003_WITH_RESTART = Update(_SP_2003.key, {**_SP_2003.server, "setup": {"exit_code": 3010}})
@@ -103,6 +108,7 @@ def _dag(*members: str, **more: Any) -> Topology:
 
 
 #: No source says how a stranded group reads, so the clusters of Exchange 2000 and 2003 have either reading.
+#: The same goes for the DAGs, and whether a move from a dead member can be lossless.
 TOPOLOGIES = {
     "2003-sp": _cluster(_SP_2003_WITH_RESTART, stranded_group="partially_online"),
     "2003-operator": _cluster(_SP_2003_WITH_RESTART, by_operator=True),
@@ -117,7 +123,7 @@ TOPOLOGIES = {
     "55-single": _single(_SP_55),
     "2003-pool": _pool(_SP_2003_WITH_RESTART),
     "dag": _dag("ex1", "ex2", "ex3"),
-    "dag2": _dag("ex1", "ex2", witness="fs1"),
+    "dag2": _dag("ex1", "ex2", witness="fs1", loses_open_log=True),
     "se-single": _single(_SECURITY_UPDATE, has_moments=False),
     "cu-single": _single(_CUMULATIVE_UPDATE, has_moments=False, directory={"prepared_for": _CUMULATIVE_UPDATE.key}),
 }

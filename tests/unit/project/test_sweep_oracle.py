@@ -35,6 +35,7 @@ def run(outcome: str = "done", **more: Any) -> Run:
         command="apply",
         outcome=outcome,
         seconds_since_mishap=600,
+        closing_minutes=1,
         avoidable_minutes={"EVS1": 5},
         offline={},
         unrecorded_seconds={},
