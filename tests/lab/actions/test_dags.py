@@ -191,7 +191,7 @@ def test_a_content_index_that_stays_failed_is_reported_with_a_remedy(state: str)
         back = perform(lab, server_maintenance, state="left")
         assert back["failed"], back
         assert f"its copy of DB03 has a content index that is {state}" in back["msg"], back
-        assert r"; Update-MailboxDatabaseCopy DB03\EX1 -CatalogOnly; " in back["remedy"]
+        assert r"(Update-MailboxDatabaseCopy DB03\EX1 -CatalogOnly)" in back["remedy"]
         assert "DB04" not in back["msg"]
         assert 1500 < lab.world.clock.time - begun < 2400
         copies["DB03"].broken_index = ""

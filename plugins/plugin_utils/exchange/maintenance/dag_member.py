@@ -56,7 +56,7 @@ from .switchovers import (
     copy_not_ready_reason,
     find_target_remedy,
     repair_copy_advice,
-    repair_index_command,
+    repair_index_advice,
     suspended_copy_message,
 )
 
@@ -533,7 +533,7 @@ class Membership:
         # Each of these two is problem -> how to repair it, or "" if none is known.
         temporary: dict[str, str] = {}
         permanent: dict[str, str] = {}
-        # Of the temporary problems, only a failed content index has a repair command. That is the key here.
+        # Of the temporary problems, only a failed content index has a repair. That is the key here.
         index_failed_since: dict[str, float] = {}
 
         def is_healthy() -> bool | None:
@@ -601,7 +601,7 @@ class Membership:
         return tasks
 
     def _find_problems(self, saved: SavedMember) -> tuple[dict[str, str], dict[str, str]]:
-        """Return problems that may end by themselves, and permanent ones, each with its repair command if known."""
+        """Return problems that may end by themselves, and permanent ones, each with its repair if known."""
         checks = self.shell.read("Test-ReplicationHealth", Identity=self.name)
         failed_checks = [check for check in checks if check["Check"] in _OWN_CHECKS and not _has_passed(check)]
         if failed_checks:
@@ -629,7 +629,7 @@ class Membership:
                 # While the copy still lacks logs, its index is not the problem.
                 temporary[problem] = ""
             else:
-                temporary[problem] = repair_index_command(row)
+                temporary[problem] = repair_index_advice(row)
         return temporary, permanent
 
 
