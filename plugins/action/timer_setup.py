@@ -52,6 +52,10 @@ _KEY_VARIABLES = (
 """With one of these, a server needs no password."""
 _LOGON_VARIABLES = (PASSWORD, *_OTHER_PASSWORDS, *_KEY_VARIABLES)
 _NO_BUILDS_YET = "# The playbook mailops.exchange.catalogue writes Microsoft's current builds here.\n"
+_NO_BUILDS = (
+    "The timer asks for the newest update, but does not read Microsoft's current builds. Unless you refresh them"
+    " yourself, apply and verify can fail from the next Patch Tuesday on. To read them, add -e timer_catalogue=yes."
+)
 _NO_OVERRIDE = (
     "The check backup_system_state stays in force. Within the last day before each window, somebody has to run"
     " ansible-playbook mailops.exchange.confirm -e backup=system_state. To override the check instead, add"
@@ -273,6 +277,8 @@ class ActionModule(ControlAction):
         has_own_override = site_variables.is_overridden(site_variables.SYSTEM_STATE, own[OVERRIDES])
         if not answers.override_reason and not has_own_override:
             yield _NO_OVERRIDE
+        if not answers.catalogue and timer_questions.needs_builds(answers.updates or own[UPDATE].text):
+            yield _NO_BUILDS
         controllers = self._hosts_of_group("controllers")
         if without_logon := [
             host for host in controllers if not any(map(self._variable_reader(host), _LOGON_VARIABLES))
