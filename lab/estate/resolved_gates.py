@@ -47,6 +47,7 @@ def resolve_gates(estate: Estate, gates: Collection[str]) -> None:
         if "services_enabled" in gates:
             types = machine.get("start_types") or {}
             machine["start_types"] = {name: each for name, each in types.items() if each != "disabled"}
+            machine["event_logs"] = {}
         if "prerequisites" in gates:
             machine["services"] = {name: each for name, each in machine["services"].items() if _runs(each)}
 

@@ -146,6 +146,23 @@ def task_to_check_unread(host: str, what: str, why: str) -> FollowUp:
     return task_for(host, f"Check {what}, which could not be read at the end of the run ({why}).")
 
 
+def describe_unread(host: str, unread: Mapping[str, str]) -> tuple[str, str]:
+    """Return problem and remedy if aspects that stop a run can no longer be read. ``unread``: aspect -> why."""
+    unknown = "; ".join(f"{TITLES[aspect]} ({why.rstrip('.')})" for aspect, why in unread.items())
+    remedy = "Repair what keeps the run from reading that."
+    if FULL_LOG in unread.values():
+        remedy = f"Check in Exchange System Manager that the stores are mounted, because no run can. {ENLARGE_LOG}"
+    return f"{host} is updated, but this is unknown since: {unknown}.", _with_way_past(remedy, unread)
+
+
+def _with_way_past(remedy: str, stopping: Iterable[str]) -> str:
+    """Add the settings with which a run continues despite these aspects. The services have none."""
+    settings = [f"mailops_exchange_{aspect}_failure: continue" for aspect in stopping if aspect != SERVICES]
+    if not settings:
+        return remedy
+    return f"The update itself is installed. {remedy} To continue despite this failure, set {' and '.join(settings)}."
+
+
 def _bring_online(virtual_server: str) -> str:
     group = windows_name(virtual_server.removeprefix(VIRTUAL_SERVER))
     return f"check the System and Application logs of the group's node, then cluster group {group} /online"
@@ -220,9 +237,4 @@ def remedies(
     if cure:
         sentences.append(OWA_REPAIR_ADVICE)
 
-    # The services have no setting.
-    stopping = [aspect for aspect in problems if aspect in stops and aspect != SERVICES]
-    if not stopping:
-        return " ".join(sentences)
-    settings = " and ".join(f"mailops_exchange_{aspect}_failure: continue" for aspect in stopping)
-    return f"The update itself is installed. {' '.join(sentences)} To continue despite this failure, set {settings}."
+    return _with_way_past(" ".join(sentences), (aspect for aspect in problems if aspect in stops))

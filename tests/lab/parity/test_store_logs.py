@@ -11,6 +11,7 @@ from typing import Any
 import pytest
 import yaml
 
+from ansible_collections.mailops.exchange.lab.estate.aging import fill_log
 from ansible_collections.mailops.exchange.lab.windows.host import Host
 from ansible_collections.mailops.exchange.tests.support.data.parity_table import Topology
 from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Ended
@@ -29,12 +30,18 @@ SITES = {
 every_site = pytest.mark.parametrize(("topology", "channel"), SITES.values(), ids=SITES)
 
 
-def warned_of_full_log(run: Ended) -> list[str]:
-    return [row["host"] for row in run.record["gates"] if row["result"] == "warning" and "is full" in row["observed"]]
+def with_full_log(run: Ended, result: str) -> list[str]:
+    return [row["host"] for row in run.record["gates"] if row["result"] == result and "is full" in row["observed"]]
 
 
-def tasks_for_full_log(run: Ended) -> list[str]:
-    return [task.partition(":")[0] for task in run.record["due"] if "Application log is full" in task]
+def fill_log_of(stage: Stage, host: Host) -> None:
+    with stage.world.clock.lock:
+        fill_log(host, "Application", size_kb=64, retention_days=7, used_percent=100, days=5)
+
+
+def enlarge_logs(stage: Stage) -> None:
+    for host in stage.hosts.values():
+        host.registry.set(r"HKLM\SYSTEM\CurrentControlSet\Services\Eventlog\Application", "MaxSize", "REG_DWORD", 2**24)
 
 
 def forget_maintenance(stage: Stage) -> None:
@@ -44,45 +51,58 @@ def forget_maintenance(stage: Stage) -> None:
 
 @pytest.mark.explore(release=["2000-single", "2003-cluster"])
 @every_site
-def test_the_last_lines_say_that_a_full_log_hides_the_stores(tmp_path: Path, topology: Topology, channel: str) -> None:
+def test_a_log_that_fills_during_the_run_stops_it(tmp_path: Path, topology: Topology, channel: str) -> None:
     with Stage(topology, tmp_path) as stage:
-        stage.build({"channel": channel, **FULL})
-        stage.lab.may_miss("mail/EVS1" if topology.is_cluster else "ex1", because="the full log discards the failure")
-        stage.fault(stage.hosts["ex1"], "mount Mailbox Store")
+        stage.build({"channel": channel})
+        stage.on("installer_started", lambda host: fill_log_of(stage, host) if len(stage.installations) == 1 else None)
         run = stage.run()
 
-        assert run.outcome == "done"
-        assert warned_of_full_log(run) == ["ex1", "ex2"]
-        # The virtual server is back on the first node.
-        assert tasks_for_full_log(run) == (["ex1"] if topology.is_cluster else ["ex1", "ex2"])
+        assert run.outcome == "stopped"
+        assert len(stage.installations) == 1
         assert "Application log is full" in last_lines(run)
-        assert any("unknown: whether the databases are mounted" in line for line in run.said)
+        assert stage.unserved() == []
+
+        assert stage.run().outcome != "done"
+        assert len(stage.installations) == 1
+
+        enlarge_logs(stage)
+        assert stage.run().outcome == "done"
+        assert sorted(stage.installations) == ["ex1", "ex2"]
 
 
-def test_ready_warns_of_a_full_log_and_a_rerun_has_nothing_to_say(tmp_path: Path) -> None:
-    with Stage(Topology("2000", "single"), tmp_path) as stage:
-        stage.build(FULL, names=("ex1",), imitated=False)
-        ready = stage.run("ready")
-        assert ready.status == 0
-        assert warned_of_full_log(ready) == ["ex1"]
+def test_a_log_that_fills_before_the_last_check_stops_the_run_and_its_rerun(tmp_path: Path) -> None:
+    with Stage(Topology("2003", "cluster"), tmp_path) as stage:
+        stage.build()
+        stage.on("installer_started", lambda host: fill_log_of(stage, host) if len(stage.installations) == 2 else None)
+        assert [stage.run().outcome != "done" for _run in range(2)] == [True, True]
+        assert stage.unserved() == []
+
+        enlarge_logs(stage)
         assert stage.run().outcome == "done"
 
-        rerun = stage.run()
-        assert warned_of_full_log(rerun) == []
-        assert tasks_for_full_log(rerun) == []
 
-
-def test_a_log_that_is_enlarged_after_a_turn_has_still_lost_its_entries(tmp_path: Path) -> None:
+def test_a_full_log_refuses_the_run_until_it_is_enlarged(tmp_path: Path) -> None:
     with Stage(Topology("2000", "single"), tmp_path) as stage:
-        stage.build(hosts={"ex1": FULL})
+        stage.build(FULL, names=("ex1",))
+        refused = stage.run()
+        assert with_full_log(refused, "failed") == ["ex1"]
+        assert stage.installations == []
 
-        def enlarge_first_log(host: Host) -> None:
-            if host.name == "ex2":
-                key = r"HKLM\SYSTEM\CurrentControlSet\Services\Eventlog\Application"
-                stage.hosts["ex1"].registry.set(key, "MaxSize", "REG_DWORD", 2**24)
+        enlarge_logs(stage)
+        assert stage.run().outcome == "done"
 
-        stage.on("installer_started", enlarge_first_log)
-        assert tasks_for_full_log(stage.run()) == ["ex1"]
+
+def test_a_site_may_update_behind_a_full_log(tmp_path: Path) -> None:
+    accepted = {
+        "mailops_exchange_overrides": [{"gate": "services_enabled", "reason": "We check the stores ourselves."}],
+        "mailops_exchange_databases_failure": "continue",
+    }
+    with Stage(Topology("2000", "single"), tmp_path) as stage:
+        stage.build(FULL, names=("ex1",))
+        run = stage.run(extra=accepted)
+
+        assert run.outcome == "done"
+        assert [task for task in run.record["due"] if "Application log is full" in task]
 
 
 @pytest.mark.parametrize("beside", [[], ["exchange2003-sp2"]], ids=["alone", "beside one that the server has"])
@@ -107,7 +127,8 @@ def test_an_update_of_windows_without_a_restart_needs_no_log(tmp_path: Path, bes
 
         assert run.outcome == "done"
         assert stage.installations == ["ex1"]
-        assert tasks_for_full_log(run) == []
+        assert with_full_log(run, "warning") == ["ex1"]
+        assert not [task for task in run.record["due"] if "Application log is full" in task]
 
 
 @pytest.mark.explore(release=["2000-single", "2003-cluster-rpc"])

@@ -128,9 +128,15 @@ class HealthCheck:
             self.unknown[aspect] = error.message
             return None
 
-    def read_services(self) -> ServerServices:
-        """Return the services of Exchange. Raises HostError."""
-        server = service_health.read_services(self.session, front_end=self.front_end)
+    def unread_since_update(self, aspects: Collection[str]) -> dict[str, str]:
+        """Return aspect -> why, for those of these that could be read before the update, and cannot be read now."""
+        before = self.baseline.get("found", {})
+        return {name: why for name, why in self.unknown.items() if name in aspects and before.get(name) is not None}
+
+    def read_services(self, others: Iterable[str] = ()) -> ServerServices:
+        """Return the services of Exchange, those that ran before the update, and ``others``. Raises HostError."""
+        others = [*self.baseline.get("ran", ()), *others]
+        server = service_health.read_services(self.session, others, front_end=self.front_end)
         self.optional_services = server.optional()
         return server
 

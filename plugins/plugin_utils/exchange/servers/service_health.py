@@ -31,18 +31,35 @@ from ..state_files.server_record import OTHER_SERVICES, UNRECOVERED, read_entry,
 SERVICES: Final = "services"
 """The aspect of a server's health with the services that mail needs."""
 NOT_RUNNING = "not running"
+_ROOT_SERVICES = ("MSExchangeSA", "MSExchangeIS", "IISADMIN")
+"""The services that other products depend on. A server may list only the direct dependents of each."""
 _START_SECONDS = 120.0
 """Seconds after which the next service is started. The checks wait longer for those that have to run."""
 
 
-def read_services(session: Session, *, front_end: bool = False) -> ServerServices:
-    """Return the services of Exchange. Since Exchange 2013, only those that mail needs."""
-    names = [*exchange_services(), CLUSTER_SERVICE] if session.is_legacy else sorted(MAIL_SERVICES)
+def read_services(session: Session, others: Iterable[str] = (), *, front_end: bool = False) -> ServerServices:
+    """Return the services of Exchange, and ``others``. Since Exchange 2013, only those that mail needs."""
+    names = sorted(MAIL_SERVICES)
+    if session.is_legacy:
+        names = [*exchange_services(), CLUSTER_SERVICE]
+        names += [name for name in dict.fromkeys(others) if not is_among(name, names)]
     services: dict[str, ServiceFacts] = {
         name: {"state": service.state, "start_type": service.start_type}
         for name, service in session.services(names).items()
     }
     return ServerServices(services, modern=not session.is_legacy, front_end=front_end)
+
+
+def read_dependents(session: Session, server: ServerServices) -> list[str]:
+    """Return the services of third parties that Setup stops with those of Exchange, and that no installer starts again.
+
+    On a cluster node there are none: their start would start the store, which only the cluster may do.
+    """
+    if server.modern or server.is_node:
+        return []
+    roots = [name for name in _ROOT_SERVICES if server.runs(name)]
+    dependents = [name for root in roots for name in session.dependent_services(root)]
+    return [name for name in dependents if not is_among(name, exchange_services())]
 
 
 def was_checked(saved: SavedHealth) -> bool:
@@ -101,7 +118,7 @@ def start_what_ran(session: Session, *, front_end: bool) -> list[str]:
     saved = incomplete_recovery.read_current(session).before
     if not saved:
         return []
-    server = read_services(session, front_end=front_end)
+    server = read_services(session, saved.get("ran", ()), front_end=front_end)
     ran = still_wanted(saved, server)
     not_back = server.not_back(ran)
     if not not_back or _installer_is_running(session):
@@ -110,6 +127,8 @@ def start_what_ran(session: Session, *, front_end: bool) -> list[str]:
     # The state file is sorted by name, and the table begins with the System Attendant and the store.
     names = [name for name in exchange_services() if name in not_back and not is_among(name, stopped_by_run)]
     _enable(session, {name: ran[name] for name in names if name in server.turned_off(ran)})
+    # No installer turns off the service of a third party, so that is the site's choice.
+    names += [name for name in not_back if not is_among(name, (*names, *stopped_by_run, *server.turned_off(ran)))]
     started = start_each(session, names)
     has_setup_failed = saved.pop("setup_failed", False)
     if has_setup_failed or not was_checked(saved):
@@ -121,7 +140,7 @@ def forget_what_runs(session: Session, *, front_end: bool) -> None:
     """Shorten the saved list after the rescue of a failed update, unless its installer has not started or not ended."""
     saved = incomplete_recovery.IncompleteRecovery.read(read_entry(session, UNRECOVERED)).before or {}
     if "ran" in saved and incomplete_recovery.NO_INSTALLER_YET not in saved and not _installer_is_running(session):
-        server = read_services(session, front_end=front_end)
+        server = read_services(session, saved["ran"], front_end=front_end)
         incomplete_recovery.save_health_baseline(session, _with_rescued_list(session, saved, server))
 
 
@@ -142,7 +161,7 @@ def save_call(session: Session, key: str) -> None:
         return
     if incomplete_recovery.NO_INSTALLER_YET not in saved:
         # An installer has run before this one. If nobody comes, only what that has left is restored.
-        saved = {**saved, "idle": _with_rescued_list(session, saved, read_services(session))}
+        saved = {**saved, "idle": _with_rescued_list(session, saved, read_services(session, saved.get("ran", ())))}
     write_entries(session, {UNRECOVERED: replace(recovery, before={**saved, "called": key}).plain()})
 
 

@@ -13,14 +13,14 @@ from ...gates import modern_exchange
 from ...gates.model import FAILED, WARNING, Finding, View
 from ...updates.serving import STORE, command_to_enable, is_back_end_without_store, unchecked_services
 from .exchange55 import disabled_services
-from .stores import warn_of_full_logs, warn_of_stores_not_at_startup
+from .stores import check_full_logs, warn_of_stores_not_at_startup
 
 
 def services_enabled(view: View) -> Iterator[Finding]:
     """Check that no back-end has its store disabled, and warn of automatic services that are stopped."""
     yield from modern_exchange.services_enabled(view)
     yield from warn_of_stores_not_at_startup(view)
-    yield from warn_of_full_logs(view)
+    yield from check_full_logs(view)
     for host in view.hosts_to_update:
         progress = view.progress(host)
         is_stopped_by_run = progress.installing or progress.stopped_services

@@ -7,8 +7,9 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from ...gates.model import WARNING, Finding, View
+from ...gates.model import FAILED, WARNING, Finding, View
 from ...updates.backup_exemptions import is_front_end_without_store
+from ...updates.kinds import kind_of
 from ...updates.store_rules import CLEAR_THE_BOX, ENLARGE_LOG, ListedStores, name_in_log
 
 
@@ -38,8 +39,11 @@ def _warn(view: View, subject: str, hosts: Sequence[str], listed: ListedStores) 
         yield Finding(subject, WARNING, observed, f"Unless it is to stay dismounted after the update, {CLEAR_THE_BOX}.")
 
 
-def warn_of_full_logs(view: View) -> Iterator[Finding]:
-    """Warn of a full Application log on a server with stores of Exchange 2000 or 2003. A passive node will get some."""
+def check_full_logs(view: View) -> Iterator[Finding]:
+    """Check the Application log of each server with stores of Exchange 2000 or 2003. A passive node will get some.
+
+    It only warns if the update may leave the stores mounted, or has begun and has to be finished.
+    """
     for host in view.hosts_to_update:
         size = view.facts(host).get("full_log")
         if size and view.procedure(host).uses_active_directory and _has_stores(view, host):
@@ -47,9 +51,10 @@ def warn_of_full_logs(view: View) -> Iterator[Finding]:
                 f"its Application log is full ({size // 1024} KB), and discards new entries. So the run cannot see"
                 " whether the stores mount after the update"
             )
-            yield Finding(
-                host, WARNING, observed, f"{ENLARGE_LOG} Do not clear the log, because it proves the backups."
-            )
+            chain = view.chain(host)
+            stops_stores = any(kind_of(update).is_for_exchange or update["restart"] == "always" for update in chain)
+            result = FAILED if stops_stores and not view.was_begun_earlier(host) else WARNING
+            yield Finding(host, result, observed, f"{ENLARGE_LOG} Do not clear the log, because it proves the backups.")
 
 
 def _has_stores(view: View, host: str) -> bool:

@@ -93,20 +93,20 @@ def test_a_host_that_does_not_respond_is_an_error():
         read_size_if_full(session)
 
 
-def test_the_warning_says_how_to_enlarge_the_log():
+def test_the_failed_check_says_how_to_enlarge_the_log():
     given = estate()
     given["hosts"]["mbx1"]["facts"]["full_log"] = 512 * 1024
 
     result = judged(given)
 
-    warning = row(result, "services_enabled", "mbx1")
-    assert warning["result"] == "warning"
-    assert "Application log is full (512 KB)" in warning["observed"]
-    assert "raise its maximum size" in warning["remedy"]
-    assert result["verdict"] == "passed"
+    check = row(result, "services_enabled", "mbx1")
+    assert check["result"] == "failed"
+    assert "Application log is full (512 KB)" in check["observed"]
+    assert "raise its maximum size" in check["remedy"]
+    assert result["verdict"] == "failed"
 
 
-def test_a_front_end_without_a_store_gets_no_warning():
+def test_a_front_end_without_a_store_needs_no_log():
     given = estate()
     host = given["hosts"]["mbx1"]
     host["facts"]["full_log"] = SIZE
@@ -115,7 +115,7 @@ def test_a_front_end_without_a_store_gets_no_warning():
     assert "is full" not in str(judged(given)["gates"])
 
 
-def test_exchange_55_gets_no_warning():
+def test_exchange_55_needs_no_log():
     given = old_estate()
     given["hosts"]["old1"]["facts"]["full_log"] = SIZE
     assert "is full" not in str(judged(given)["gates"])
