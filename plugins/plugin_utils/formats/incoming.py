@@ -8,7 +8,21 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from functools import cache
 from types import NoneType, UnionType
-from typing import Any, NotRequired, Required, TypeVar, Union, get_args, get_origin, get_type_hints, is_typeddict
+from typing import (
+    Annotated,
+    Any,
+    NamedTuple,
+    NotRequired,
+    Required,
+    TypeVar,
+    Union,
+    get_args,
+    get_origin,
+    get_type_hints,
+    is_typeddict,
+)
+
+from .stored import Check, has_type
 
 T = TypeVar("T")
 
@@ -26,39 +40,61 @@ def read_as(kind: Callable[..., T], value: object, where: str) -> T:
 
     Raises WrongForm if a required single value is missing, or if a mapping, a list and a single value are confused.
     """
-    complete: T = _read(kind, value, where)
+    complete: T = _read(kind, value, where, is_stored=False)
     return complete
 
 
-def _read(kind: Any, value: Any, where: str) -> Any:
-    allows_none, types_by_shape = _alternatives(kind)
-    if types_by_shape is None or (value is None and allows_none):
+def check_stored(kind: Any, value: object, where: str) -> None:
+    """Raise WrongForm if what a run has stored on a server does not fit its type, with its marks (``stored.Check``).
+
+    Unlike ``read_as``, this compares single values, too. A field may be missing or null, because releases differ.
+    """
+    _read(kind, value, where, is_stored=True)
+
+
+def _read(kind: Any, value: Any, where: str, *, is_stored: bool) -> Any:
+    allows_none, types_by_shape, mark = _form_of(kind)
+    if types_by_shape is None or (value is None and allows_none) or (is_stored and mark is Check.UNCHECKED):
         return value
     shape = _shape_of(value.__class__)
     if shape not in types_by_shape:
-        if value or _SINGLE in types_by_shape:
+        if value or is_stored or _SINGLE in types_by_shape:
             raise WrongForm(f"{where} is {shape}. Expected is {' or '.join(types_by_shape)}.")
         # Templates write "nothing" in many ways: an empty text, false, an empty list.
-        return None if allows_none else _read(kind, {} if _MAPPING in types_by_shape else [], where)
-    if shape == _SINGLE:
-        return value
+        return None if allows_none else _read(kind, {} if _MAPPING in types_by_shape else [], where, is_stored=False)
+
     inner = types_by_shape[shape]
-    if shape == _MAPPING:
-        if is_typeddict(inner):
-            return _read_keys(inner, value, where)
-        return {key: _read(get_args(inner)[1], item, f"{where}.{key}") for key, item in value.items()}
-    return [_read(get_args(inner)[0], item, f"{where}[{number}]") for number, item in enumerate(value)]
+    if shape == _SINGLE:
+        if is_stored and not has_type(value, inner):
+            raise WrongForm(f"{where} has a value of another type.")
+        return value
+    if shape == _LIST:
+        (item_type,) = get_args(inner)
+        return [_read(item_type, item, f"{where}[{number}]", is_stored=is_stored) for number, item in enumerate(value)]
+    if is_stored and mark is Check.UNCHECKED_CONTENT:
+        return value
+    return _read_keys(inner, value, where, is_stored=is_stored)
 
 
-def _read_keys(kind: Any, value: Mapping[str, object], where: str) -> dict[str, object]:
-    hints, required = _keys(kind)
-    complete = {key: _read(hints.get(key, Any), item, f"{where}.{key}") for key, item in value.items()}
+def _read_keys(kind: Any, value: Mapping[str, object], where: str, *, is_stored: bool) -> dict[str, object]:
+    hints, required, type_of_others = _keys(kind)
+    complete = {
+        key: _read(hints.get(key, type_of_others), item, f"{where}.{key}", is_stored=is_stored)
+        for key, item in value.items()
+        if not (is_stored and item is None)
+    }
+    if is_stored:
+        for key, hint in hints.items():
+            if _form_of(hint).mark is Check.ESSENTIAL and not value.get(key):
+                raise WrongForm(f"{where} lacks the key {key}.")
+        return complete
+
     for key in required:
         if key not in complete:
-            allows_none, types_by_shape = _alternatives(hints[key])
+            allows_none, types_by_shape, _mark = _form_of(hints[key])
             if types_by_shape is not None and not allows_none and _SINGLE in types_by_shape:
                 raise WrongForm(f"{where} lacks the key {key}.")
-            complete[key] = _read(hints[key], None, f"{where}.{key}")
+            complete[key] = _read(hints[key], None, f"{where}.{key}", is_stored=False)
     return complete
 
 
@@ -76,12 +112,24 @@ def _shape_of(value_type: Any) -> str:
     return _SINGLE
 
 
+class _Form(NamedTuple):
+    allows_none: bool
+    types_by_shape: dict[str, Any] | None
+    """The type for each shape of value. None if all are allowed."""
+    mark: Check | None = None
+
+
 @cache
-def _alternatives(kind: Any) -> tuple[bool, dict[str, Any] | None]:
-    """Return whether a type allows None, and its type for each shape of value. The latter is None if it allows all."""
+def _form_of(kind: Any) -> _Form:
+    if get_origin(kind) in (Required, NotRequired):
+        return _form_of(get_args(kind)[0])
+    if get_origin(kind) is Annotated:
+        inner, mark = get_args(kind)
+        return _form_of(inner)._replace(mark=mark)
+
     options = get_args(kind) if get_origin(kind) in (Union, UnionType) else (kind,)
     if Any in options or object in options:
-        return True, None
+        return _Form(allows_none=True, types_by_shape=None)
     types_by_shape = {}
     for option in options:
         origin = get_origin(option)
@@ -91,19 +139,20 @@ def _alternatives(kind: Any) -> tuple[bool, dict[str, Any] | None]:
             types_by_shape[_LIST] = option
         elif option is not NoneType:
             types_by_shape[_SINGLE] = option
-    return NoneType in options, types_by_shape
+    return _Form(NoneType in options, types_by_shape)
 
 
 @cache
-def _keys(kind: Any) -> tuple[dict[str, Any], list[str]]:
-    """Return the type of each key of a TypedDict, and its required keys in their order."""
-    hints = get_type_hints(kind)
-    hints_with_marks = get_type_hints(kind, include_extras=True)
+def _keys(kind: Any) -> tuple[dict[str, Any], list[str], Any]:
+    """Return the type of each key of a TypedDict or a mapping, its required keys in order, and the type of others."""
+    if not is_typeddict(kind):
+        return {}, [], get_args(kind)[1]
+    hints = get_type_hints(kind, include_extras=True)
     # With postponed annotations, __required_keys__ only knows total=, and overlooks Required and NotRequired.
-    marks = {key: get_origin(hint) for key, hint in hints_with_marks.items()}
+    marks = {key: get_origin(hint) for key, hint in hints.items()}
     required = [
         key
         for key in hints
         if marks[key] is Required or (marks[key] is not NotRequired and key in kind.__required_keys__)
     ]
-    return hints, required
+    return hints, required, Any

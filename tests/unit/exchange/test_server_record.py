@@ -88,7 +88,7 @@ def test_a_killed_run_leaves_the_old_or_the_new_entries(*, last: bool) -> None:
 def test_a_field_without_a_safe_default_is_named_if_it_is_missing(entry: dict[str, Any]) -> None:
     session, files = begun()
     files.write(rf"{FOLDER}\server.json", json.dumps({"format": 2, **entry}).encode())
-    with pytest.raises(Unreadable, match=r"server\.json on mbx1 .* the field (dag|policy) is missing"):
+    with pytest.raises(Unreadable, match=r"server\.json on mbx1 .* lacks the key (dag|policy)"):
         read_record(session)
 
 

@@ -5,12 +5,13 @@
 
 from __future__ import annotations
 
+from contextlib import nullcontext
 from typing import Any
 
 import pytest
 
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.incoming import WrongForm, check_stored
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.state_files import ServerRecord
-from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.stored import has_type, missing_fields
 
 
 @pytest.mark.parametrize(
@@ -29,9 +30,14 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.stored im
     ],
 )
 def test_a_record_fits_its_type_unless_a_checked_field_differs(record: dict[str, Any], fits: bool) -> None:
-    assert has_type(record, ServerRecord) is fits
+    with nullcontext() if fits else pytest.raises(WrongForm):
+        check_stored(ServerRecord, record, "record")
 
 
-def test_essential_fields_must_not_be_missing_or_empty() -> None:
-    record = {"maintenance": {"member": {"group": "DAG1", "policy": ""}}, "missing": {"member": None}, "group": {}}
-    assert list(missing_fields(record, ServerRecord)) == ["policy", "dag"]
+@pytest.mark.parametrize(
+    ("record", "key"),
+    [({"maintenance": {"member": {"group": "DAG1", "policy": ""}}}, "policy"), ({"group": {}}, "dag")],
+)
+def test_essential_fields_must_not_be_missing_or_empty(record: dict[str, Any], key: str) -> None:
+    with pytest.raises(WrongForm, match=f"lacks the key {key}"):
+        check_stored(ServerRecord, record, "record")

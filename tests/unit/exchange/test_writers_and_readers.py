@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 from types import NoneType, UnionType
-from typing import Annotated, Any, NotRequired, Required, Union, get_args, get_origin, is_typeddict
+from typing import Annotated, Any, NotRequired, Required, Union, get_args, get_origin, get_type_hints, is_typeddict
 
 import pytest
 from hypothesis import given, settings
@@ -33,7 +33,6 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.state_fil
     SavedRecovery,
     ServerRecord,
 )
-from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.stored import field_types
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.boot_times import read_boot_stamp
 from ansible_collections.mailops.exchange.tests.support.estates.modern import modern_lab, session_to
 from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import CLUSTER, LabSession, world_of
@@ -68,7 +67,7 @@ def values_of(annotation: Any) -> st.SearchStrategy[Any]:
     if is_typeddict(annotation):
         fields = {
             name: _SPECIAL_FIELDS[annotation, name] if (annotation, name) in _SPECIAL_FIELDS else values_of(kind)
-            for name, kind in field_types(annotation).items()
+            for name, kind in get_type_hints(annotation).items()
         }
         required = {name: fields.pop(name) for name in list(fields) if annotation.__total__ or name in _ALWAYS_WRITTEN}
         return st.fixed_dictionaries(required, optional=fields)

@@ -15,11 +15,12 @@ up to Windows Server 2003 keep format 1.
 from __future__ import annotations
 
 from collections.abc import Container, Iterator, Mapping
-from typing import Final, Literal, TypeGuard, overload
+from typing import Final, Literal, TypeGuard, get_type_hints, overload
 
 from ...formats.components import (
     by_requester,
 )
+from ...formats.incoming import WrongForm, check_stored
 from ...formats.state_files import (
     OtherServiceEntry,
     RecordChanges,
@@ -29,7 +30,7 @@ from ...formats.state_files import (
     SavedRotation,
     ServerRecord,
 )
-from ...formats.stored import field_types, has_type, is_time, missing_fields
+from ...formats.stored import is_time
 from ...hosts.errors import Unreadable
 from ...hosts.session import Session
 from .json_files import has_legacy_file, parse_json, path_of, read_command, read_json, remove_json, write_json
@@ -50,6 +51,7 @@ ROTATION: Final = "rotation"
 """The settings of Network Load Balancing before the server left its pool."""
 TASKS: Final = "tasks"
 """The progress of the updates that are task files."""
+_ENTRY_TYPES = get_type_hints(ServerRecord)
 FORMAT_1_FILES = {
     MAINTENANCE: "maintenance.json",
     SERVICES: "exchange-services.json",
@@ -206,14 +208,13 @@ def _is_valid(record: Mapping[str, object]) -> TypeGuard[ServerRecord]:
 
 
 def _faults(record: Mapping[str, object]) -> Iterator[tuple[str, str]]:
-    """Yield each entry that is not valid, with the field that it lacks, if that is the reason."""
+    """Yield each entry that is not valid, with the reason."""
     for name, entry in record.items():
-        # An entry of a later release may have any fields.
-        entry_type = field_types(ServerRecord).get(name, dict[str, object])
-        if not has_type(entry, entry_type):
-            yield name, ""
-        elif field := next(missing_fields(entry, entry_type), None):
-            yield name, f": the field {field} is missing"
+        try:
+            # An entry of a later release may have any fields.
+            check_stored(_ENTRY_TYPES.get(name, dict[str, object]), entry, name)
+        except WrongForm as error:
+            yield name, f": {str(error).rstrip('.')}"
 
 
 def _read_first_format(session: Session, texts: Mapping[str, str | None]) -> Mapping[str, object]:
