@@ -16,6 +16,7 @@ from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 from ansible.module_utils.common.validation import check_type_path, check_type_str
 
 from ..files import printable
+from ..reports.scrub import names_secret
 from ..settings.spec import Setting
 from ..settings.suggestions import did_you_mean, nearest
 from ..settings.values import Mistake, describe_expected_value
@@ -132,7 +133,7 @@ def find_secrets(spec: Mapping[str, OptionSpec], arguments: Any) -> Iterator[str
     elif isinstance(arguments, Mapping):
         for name, value in arguments.items():
             rules = spec.get(name) or spec.get(nearest(str(name), spec) or "") or {}
-            if rules.get("no_log"):
+            if rules.get("no_log") or (name not in spec and names_secret(str(name))):
                 yield from texts_in(value)
             elif rules.get("options") or rules.get("type", "str") in _TEXT_CHECKERS:
                 # Options that are indented too deep, below a text, are mostly meant to be next to it.

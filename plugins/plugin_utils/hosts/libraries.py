@@ -5,10 +5,11 @@
 
 from __future__ import annotations
 
-import re
 import sys
 from dataclasses import dataclass
 from importlib import metadata
+
+from packaging.version import Version
 
 from ..wording.advice import is_in_awx
 
@@ -77,7 +78,8 @@ def version_of(name: str) -> str | None:
 def is_older_than_recommended(name: str) -> bool:
     """Return whether the installed release is known to fail at some sites."""
     version = version_of(name)
-    return version is not None and _version_numbers(version) < _version_numbers(LIBRARIES[name].recommended_version)
+    recommended = LIBRARIES[name].recommended_version
+    return bool(version and recommended and _version_numbers(version) < _version_numbers(recommended))
 
 
 def problem(name: str, error: ImportError | None = None) -> str:
@@ -102,4 +104,5 @@ def install_remedy(*names: str) -> str:
 
 
 def _version_numbers(version: str) -> tuple[int, ...]:
-    return tuple(int(part) for part in re.findall(r"\d+", version)[:3])
+    """Return the release, so that a distribution's build of it, such as 0.13.0.dev0, counts as that release."""
+    return Version(version).release

@@ -7,19 +7,20 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable
-from difflib import SequenceMatcher
+from difflib import get_close_matches
 
 _MIN_SIMILARITY = 0.72
-"""On the scale of ``_similarity``: 0 for nothing in common, 1 for the same name."""
+"""On difflib's scale: 0 for nothing in common, 1 for the same name."""
 
 
 def nearest(name: str, known: Iterable[str]) -> str | None:
     """Return the name among ``known`` that is most like this one, or None if none is similar enough.
 
-    Capitals, separators and the order of words count little.
+    Capitals and separators do not count.
     """
-    similarity, best = max(((_similarity(name, candidate), candidate) for candidate in known), default=(0.0, ""))
-    return best if similarity >= _MIN_SIMILARITY else None
+    by_letters = {_letters_of(candidate): candidate for candidate in known}
+    matches = get_close_matches(_letters_of(name), by_letters, 1, _MIN_SIMILARITY)
+    return by_letters[matches[0]] if matches else None
 
 
 def did_you_mean(name: str | None) -> str:
@@ -27,13 +28,5 @@ def did_you_mean(name: str | None) -> str:
     return f"Did you mean {name}? " if name else ""
 
 
-def _similarity(name: str, other_name: str) -> float:
-    words = _words_of(name)
-    other_words = _words_of(other_name)
-    as_written = SequenceMatcher(None, "".join(words), "".join(other_words)).ratio()
-    in_any_order = SequenceMatcher(None, "".join(sorted(words)), "".join(sorted(other_words))).ratio()
-    return max(as_written, in_any_order)
-
-
-def _words_of(name: str) -> list[str]:
-    return re.findall(r"[^\W_]+", name.casefold())
+def _letters_of(name: str) -> str:
+    return re.sub(r"[\W_]", "", name.casefold())

@@ -18,6 +18,7 @@ from ansible.errors import AnsibleError
 from ansible.playbook.play_context import PlayContext
 from ansible.plugins.loader import connection_loader
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.action import ControlAction
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.arguments import find_secrets
 from ansible_collections.mailops.exchange.tests.unit.action.specifications import NAMES, specification
 
 from ...support.sessions.action_runner import make, run
@@ -185,3 +186,9 @@ def test_no_action_shows_a_secret_with_a_slip(name: str) -> None:
         result = run(action, arguments)
         assert SECRET not in json.dumps(result)
         assert ".".join(place) in result["msg"], (place, result)
+
+
+@pytest.mark.parametrize("name", ["setup_pasword", "password_for_setup"])
+def test_a_secret_under_a_wrong_name_is_found(name: str) -> None:
+    spec = {"setup_password": {"type": "str", "no_log": True}, "update": {"type": "str"}}
+    assert list(find_secrets(spec, {name: SECRET, "update": "sp2"})) == [SECRET]

@@ -26,7 +26,7 @@ def test_a_name_that_there_is_not_comes_with_the_nearest_and_what_that_takes() -
     assert found["what"] == "mailops_exchange_canery is not known (inventory.yml, line 4)"
     assert found["remedy"].startswith("Did you mean mailops_exchange_canary (true or false)? ")
     assert "mailops_exchange_stop_after" in one("mailops_exchange_stopafter")["remedy"]
-    assert "mailops_exchange_group_timeout" in one("mailops_exchange_timeout_group")["remedy"]
+    assert "mailops_exchange_group_timeout" in one("mailops_exchange_Group-Time_out")["remedy"]
     assert "mailops_exchange_front_end" in one("Mailops-Exchange-FrontEnd")["remedy"]
 
 
