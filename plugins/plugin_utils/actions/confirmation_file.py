@@ -61,7 +61,7 @@ def read_confirmations(path: Path, warnings: list[str]) -> list[Statement]:
 
     text = decode(content)
     if problem := code_page_problem(path, text):
-        warnings.append(f"{problem}. Such characters are read as blanks: check the names. {SAVE_AS_UTF8}")
+        warnings.append(f"{problem}. Check the names in it. {SAVE_AS_UTF8}")
     try:
         return parse(text)
     except ValueError as error:

@@ -20,6 +20,7 @@ from typing import Any
 from ansible.plugins.inventory import expand_hostname_range
 
 from ..files import limits
+from ..files.text import decode
 from ..hosts.errors import Refused
 from ..hosts.winrm.ansible_winrm_options import USERS, short_name
 from ..wording.repeated_parts import with_line
@@ -126,9 +127,9 @@ def _describe_loss_in_ini(name: str, value: Any, variables: Mapping[str, Any], h
 def _host_lines(variables: Mapping[str, Any], host: str) -> Iterator[tuple[Path, int, str]]:
     """Yield the lines of the inventory's INI files that name the host itself."""
     for path in _ini_files(variables.get("ansible_inventory_sources") or ()):
-        with suppress(OSError, UnicodeDecodeError):
+        with suppress(OSError):
             in_host_section = True
-            for number, line in enumerate(limits.read(path).decode("utf-8-sig").splitlines(), 1):
+            for number, line in enumerate(decode(limits.read(path)).splitlines(), 1):
                 if line.lstrip().startswith("["):
                     in_host_section = ":" not in line.partition("]")[0]
                 elif in_host_section and _line_names_host(line, host):

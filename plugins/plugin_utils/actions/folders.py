@@ -11,6 +11,7 @@ the filter ``mailops.exchange.control_file`` for it.
 from __future__ import annotations
 
 import os
+import re
 from functools import cache
 from hashlib import sha256
 from pathlib import Path
@@ -25,7 +26,7 @@ from ansible.utils.vars import load_extra_vars
 from ..ansible_internals import loaded_name
 from ..files import atomic_files, limits
 from ..files.paths import Folders, find
-from ..files.text import decode, read_text
+from ..files.text import SAVE_AS_UTF8, UNDECODED_BYTE, code_page_problem, decode
 from ..formats.plugin_names import RECORD_CALLBACK
 from ..hosts import rehearsal
 from ..hosts.certificates import as_pem
@@ -72,7 +73,7 @@ def authorities(path: str, setting: str) -> str:
     except OSError as error:
         raise Refused(f"{setting} names {file}, which cannot be read: {error.strerror or error}") from None
 
-    pem = as_pem(data) or as_pem(decode(data).encode("utf-8", "replace"))
+    pem = as_pem(data) or as_pem(decode(data).encode())
     if pem is None:
         raise Refused(
             f"{setting} names {file}, which contains no certificate",
@@ -99,9 +100,12 @@ def site_settings(settings: dict[str, Any]) -> dict[str, Any]:
         return settings
     path = control_file(written, "answer_file")
     try:
-        text = read_text(path)
+        # A comment in a legacy code page is left out. In a path, a wrong letter would be another folder.
+        text = re.sub(f"(?m)^[ \t]*;.*{UNDECODED_BYTE}.*", "", decode(limits.read(path)))
     except OSError as error:
         raise Refused(f"answer_file names {path}, which cannot be read: {error.strerror or error}") from None
+    if problem := code_page_problem(path, text):
+        raise Refused(problem, remedy=SAVE_AS_UTF8)
     if not text.strip():
         raise Refused(f"answer_file names {path}, which is empty", remedy="Begin it with the line [Perfwiz].")
     return {**settings, "answer_file": text}

@@ -11,7 +11,8 @@ from dataclasses import dataclass
 from itertools import chain, count
 from pathlib import Path
 
-from ..files.text import read_text
+from ..files import limits
+from ..files.text import decode
 from ..hosts.errors import Refused
 from .generated_files import is_generated, with_header
 from .schedule import MonthlyTime, Schedule
@@ -198,7 +199,7 @@ def _runs_in(settings: str, folder: Path) -> bool:
 def _read(path: Path) -> str:
     """Return the text of a unit. Raises Refused if it may be a timer for Exchange, and is closed to this account."""
     try:
-        return read_text(path)
+        return decode(limits.read(path))
     except OSError as error:
         if isinstance(error, PermissionError) and "exchange" in path.name:
             raise Refused(

@@ -168,6 +168,11 @@ def test_an_answer_file_is_its_text_or_the_name_of_a_file(site: Path, monkeypatc
         assert control_folders.site_settings(settings) == settings
     with pytest.raises(Refused, match=r"answer_file names none\.inf"):
         control_folders.site_settings({"answer_file": "none.inf"})
+    (site / "project/perfopt.inf").write_bytes("; Jürgen\r\n[Perfwiz]\r\n".encode("cp1252"))
+    assert control_folders.site_settings({"answer_file": "perfopt.inf"}) == {"answer_file": "\n[Perfwiz]\n"}
+    (site / "project/perfopt.inf").write_bytes("; Jürgen\r\n[Perfwiz]\r\nStore=D:\\Büro\r\n".encode("cp1252"))
+    with pytest.raises(Refused, match="line 3: this is not UTF-8"):
+        control_folders.site_settings({"answer_file": "perfopt.inf"})
     (site / "project/perfopt.inf").write_text("\n")
     with pytest.raises(Refused, match="which is empty"):
         control_folders.site_settings({"answer_file": "perfopt.inf"})

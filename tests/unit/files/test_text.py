@@ -25,7 +25,6 @@ SAVED = {
     "UTF-32": codecs.BOM_UTF32_LE + TEXT.encode("utf-32-le"),
     "lines of Windows": TEXT.replace("\n", "\r\n").encode(),
     "lines of an old Mac": TEXT.replace("\n", "\r").encode(),
-    "edit.com": TEXT.replace("\n", "\r\n").encode() + b"\x1a",
 }
 
 

@@ -18,6 +18,8 @@ CLEAN = {"sp2": {"minutes": 45, "package": {"path": "D:\\a b\\x.exe"}}}
     [
         "sp2:\n  minutes: 45\n  package:\n    path: 'D:\\a b\\x.exe'\n",
         "sp2:\n\tminutes: 45\n\tpackage:\n\t\tpath: 'D:\\a b\\x.exe'\n",
+        "sp2:\n  # a comment\n\tminutes: 45\n\tpackage:\n\t\tpath: 'D:\\a b\\x.exe'\n",
+        "sp2:\n\t# a comment\n  minutes: 45\n\t\n  package: {path: 'D:\\a b\\x.exe'}\n",
         "sp2:\n  minutes:\t45\t# by hand\n  package:\t{path: 'D:\\a b\\x.exe'}\n",
         "sp2:\n\u00a0\u00a0minutes:\u00a045\n  package:\n  \u00a0 path: 'D:\\a b\\x.exe'\n",
         'sp2: {minutes: 45, package: {path: "D:\\\\a b\\\\x.exe"}}',
@@ -26,6 +28,10 @@ CLEAN = {"sp2": {"minutes": 45, "package": {"path": "D:\\a b\\x.exe"}}}
 )
 def test_unambiguous_yaml_variants_parse_to_the_same_data(text: str) -> None:
     assert parse(text).data == CLEAN
+
+
+def test_a_list_of_mappings_that_is_indented_with_tabs() -> None:
+    assert parse("a:\n\t- b: 1\n\t\tc: 'x\ty'\n").data == {"a": [{"b": 1, "c": "x\ty"}]}
 
 
 def mistake(text: str) -> YamlMistake:
@@ -77,7 +83,10 @@ def test_typographic_quotation_marks_inside_a_text_are_text() -> None:
         ("a:\n  b:\n\tc: 2\n", 3, "indented with a tab"),
         ("a: 1\nb: 2\na: 3\n", 3, "twice, first in line 1"),
         ("a: 'x\nb: 1\n", 1, "not closed"),
-        ("```yaml\na: 1\n```\n", 1, "Markdown"),
+        ("```yaml\na: 1\n```\n", 1, "character '`'"),
+        ("a:\n\tb:\n\t  c: 2\n", 2, "indented with a tab"),
+        ("a:\n  b: x\n  \t\tc: 2\n", 3, "indented with a tab"),
+        ("a: 1\n\x1a", 2, "special characters are not allowed"),
         ("a: b: c\n", 1, "single quotes"),
         ("a: D:\\new #2\\x.exe\n", 1, r"'D:\new #2\x.exe'"),
         ("a: &a [*a]\n", 1, "contains itself"),

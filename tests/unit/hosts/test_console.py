@@ -246,3 +246,13 @@ def test_count() -> None:
 )
 def test_signed(code: int, shown: int) -> None:
     assert console.signed_exit_code(code) == shown
+
+
+@pytest.mark.parametrize("encoding", ["cp850", "utf-16", "utf-16-le"])
+def test_output_is_decoded_by_its_encoding(encoding: str) -> None:
+    assert console.decode("Größe\r\n".encode(encoding), lambda: "cp850") == "Größe\n"
+
+
+def test_the_exit_code_after_output_in_utf_16_stays_readable() -> None:
+    joined = "Name=a\r\n".encode("utf-16-le") + b"token0:0:\r\n"
+    assert console.decode(joined, lambda: "cp850").endswith("token0:0:\n")

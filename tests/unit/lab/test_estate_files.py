@@ -443,7 +443,7 @@ def test_a_file_that_is_not_there_or_no_text(tmp_path: Path) -> None:
     with pytest.raises(EstateError, match=r"none\.yml: cannot be read: No such file"):
         load_estate(tmp_path / "none.yml")
     (tmp_path / "bytes.yml").write_bytes(b"hosts: \xff")
-    with pytest.raises(EstateError, match=":1: uses a legacy code page"):
+    with pytest.raises(EstateError, match=":1: hosts: uses a legacy code page"):
         load_estate(tmp_path / "bytes.yml")
     assert mistakes(tmp_path, "") == ["my.yml: is empty; expected an estate with at least one entry under hosts"]
     assert "is not valid YAML: unacceptable character #x0000" in mistakes(tmp_path, "hosts: {a: \0}")[0]
@@ -552,7 +552,7 @@ TYPED = "# Büro\nhosts:\n  mbx1:\n    free_mb: 900\n  mbx2: {processes: ['Ä ö
         TYPED.encode("utf-16-be"),
         unicodedata.normalize("NFD", TYPED).encode(),
         TYPED.replace("free_mb: ", "free_mb:\u00a0").replace("  mbx1", "\u00a0 mbx1").encode(),
-        TYPED.replace("    free", "\t\tfree").encode(),
+        TYPED.replace("  ", "\t").encode(),
         TYPED.replace("free_mb: 900", "free_mb: '900'").encode(),
         TYPED.replace("Büro", "?").encode().replace(b"?", "Büro".encode("cp1252")),
     ],
@@ -571,7 +571,7 @@ def test_a_file_is_read_as_people_and_editors_write_it(tmp_path: Path, saved: by
         ('hosts:\n  a:\n    processes: ["C:\\updates\\a.exe"]\n', "my.yml:3: .*single quotes"),
         ("hosts:\n  a:\n    processes: [\u201ca.exe\u201d]\n", "my.yml:3: .*typographic.*'a.exe'"),
         ("hosts:\n  a:\n\tb:\n", "my.yml:3: .*tab"),
-        ("```yaml\nhosts: {a: }\n```\n", "my.yml:1: .*Markdown"),
+        ("```yaml\nhosts: {a: }\n```\n", "my.yml:1: .*character '`'"),
     ],
 )
 def test_values_that_yaml_misreads_are_handled(tmp_path: Path, text: str, said: str) -> None:

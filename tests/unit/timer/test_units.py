@@ -61,7 +61,7 @@ def test_the_timers_of_an_earlier_manual_are_found(tmp_path, release, folder, pl
 
 
 def test_a_timer_of_another_name_is_found_by_its_service(tmp_path):
-    (tmp_path / "monthly.timer").write_text("[Timer]\nUnit=patch.service\n", encoding="utf-8")
+    (tmp_path / "monthly.timer").write_text("# Jürgen\n[Timer]\nUnit=patch.service\n", encoding="cp1252")
     command = "ExecStart=/bin/sh -c 'cd /opt/exchange; venv/bin/ansible-playbook mailops.exchange.apply'"
     (tmp_path / "patch.service").write_text(f"[Service]\n{command}\n", encoding="utf-8")
     assert read_installed(FOLDER, tmp_path).hand_made_services == ("patch.service",)

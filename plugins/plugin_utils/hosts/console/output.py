@@ -10,6 +10,8 @@ columns, exit codes, and names that Windows does not translate.
 from __future__ import annotations
 
 import re
+from codecs import BOM_UTF16_LE
+from collections.abc import Callable
 from dataclasses import dataclass
 
 from ...formats.states import START_TYPE_BY_NUMBER, STATE_BY_NUMBER, ServiceState, StartType
@@ -31,6 +33,20 @@ _HIVES = {
     "HKU": "HKEY_USERS",
     "HKCC": "HKEY_CURRENT_CONFIG",
 }
+
+
+def decode(data: bytes, code_page: Callable[[], str]) -> str:
+    """Return the text in the output of a program, or in a file of a host. wmic and some logs have UTF-16.
+
+    ``code_page``: returns the encoding of the console. It is only asked if it matters, because that may take a call.
+    """
+    # Joined commands may only begin with UTF-16: cmd.exe then writes their exit codes in single bytes.
+    is_unmarked_utf16 = data[1:2] == data[3:4] == b"\0" and b"\r\n" not in data
+    if is_unmarked_utf16 or data.startswith(BOM_UTF16_LE):
+        text = data.removeprefix(BOM_UTF16_LE).decode("utf-16-le", "replace")
+    else:
+        text = data.decode("ascii" if data.isascii() else code_page(), "replace")
+    return normalise_newlines(text)
 
 
 def normalise_newlines(text: str) -> str:

@@ -240,14 +240,11 @@ class ConnectedSession(Session):
 
     def decode(self, data: bytes) -> str:
         """Return the text in the output of a program or in a file of the host."""
-        if data[:2] == b"\xff\xfe":
-            return console.normalise_newlines(data.decode("utf-16", "replace"))
-        if data[1:2] == data[3:4] == b"\0":
-            # UTF-16 without a byte order mark.
-            return console.normalise_newlines(data.decode("utf-16-le", "replace"))
-        if not data.isascii():
-            self.read_code_page()
-        return console.normalise_newlines(data.decode(self.encoding, "replace"))
+        return console.decode(data, self._read_encoding)
+
+    def _read_encoding(self) -> str:
+        self.read_code_page()
+        return self.encoding
 
 
 def _connection_lost(host: str, what: str, cause: str) -> ConnectionLost:
