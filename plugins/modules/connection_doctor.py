@@ -243,6 +243,10 @@ checks:
       description: Observation.
       type: str
       returned: always
+    cause:
+      description: If WinRM has refused a request, the observation without the server's name. Otherwise empty.
+      type: str
+      returned: always
     remedy:
       description: How to fix the problem. Empty if there is no remedy.
       type: str

@@ -109,7 +109,7 @@ def resolve_variable(
             restore_original_text(setting, resolved) if setting else resolved,
             place,
             items=items,
-            file=_file_and_line(value)[0] or _file_and_line(name)[0],
+            file=file_and_line(value)[0] or file_and_line(name)[0],
         )
     except AnsibleUndefinedVariable:
         # The value is only the name of another variable, such as a secret in a vault that is loaded only where it is
@@ -169,10 +169,11 @@ def _resolve_templates(value: Any) -> Any:
 
 def place_of(value: Any) -> str:
     """Return where a value was written, if Ansible knows it."""
-    return with_line(*_file_and_line(value))
+    return with_line(*file_and_line(value))
 
 
-def _file_and_line(value: Any) -> tuple[str, int | None]:
+def file_and_line(value: Any) -> tuple[str, int | None]:
+    """Return the two parts of ``place_of``. Instead of a file, the first may be a description, or empty."""
     # ansible-core 2.18
     path, line = (getattr(value, "ansible_pos", None) or ("", 0))[:2]
     if origin := origin_of(value):

@@ -48,6 +48,8 @@ class Finding:
     """What to do, or empty if nothing is needed."""
     error: HostError | None = field(default=None, compare=False)
     """The error with which the step has failed, if any. It is not saved."""
+    cause: str = ""
+    """If ``seen`` names the server: the part that is the same for all servers with this problem."""
 
     def to_dict(self) -> dict[str, Any]:
         """Return the finding in types that JSON has."""
@@ -56,7 +58,7 @@ class Finding:
 
 def error_finding(check_id: str, title: str, error: HostError) -> Finding:
     """Return the finding for a step that failed with a known error."""
-    return Finding(check_id, title, "failed", error.message, error.remedy, error)
+    return Finding(check_id, title, "failed", error.message, error.remedy, error, error.details.get("refusal", ""))
 
 
 def resolve(address: str) -> tuple[Finding, list[str]]:

@@ -11,8 +11,8 @@ from dataclasses import dataclass
 from enum import Enum, auto
 
 from ..reports.data_format import ChangeRecord
+from ..reports.last_lines.summary import RECORD_HEADING
 from ..reports.times import timestamp_or_default
-from ..wording.repeated_parts import RECORD_HEADING
 from .run_folder import SavedRun, Stage
 
 LAST_LINES = 15

@@ -536,7 +536,7 @@ def test_the_report_lists_each_problem_once() -> None:
 def test_an_account_that_every_server_refuses_is_one_problem() -> None:
     def refusal(host: str, why: str) -> list[Finding]:
         seen = f"WinRM on {host} (http://{host}:80/PowerShell) refused the request: {why}"
-        return [Finding("remote_shell", "Remote shell", "failed", seen)]
+        return [Finding("remote_shell", "Remote shell", "failed", seen, cause=why)]
 
     found = {"ex1": refusal("ex1", "no role"), "ex2": refusal("ex2", "no role"), "ex3": refusal("ex3", "too busy")}
     heads = [line.partition(":")[0] for line in doctor_report.problems(found, width=200)]

@@ -17,7 +17,7 @@ from ansible_collections.mailops.exchange.tests.support.data.sources import pyth
 
 CODE = "plugins/plugin_utils/"
 PAGES = ("docs/when-it-stops.md", "docs/exchange-2003/when-it-stops.md")
-SOURCES = ("reports", "readiness", "actions/recording", "wording/repeated_parts.py")
+SOURCES = ("reports", "readiness", "actions/recording")
 """The code that composes the last lines. A new file in one of these folders counts."""
 OTHER_REPORTS = ("reports/plan", "reports/patches", "reports/rollback.py")
 ALARM = re.compile(r"(?<![\w$%-])(?:[A-Z]{2,}(?: [A-Z]{2,})+|[A-Z]{6,})(?![\w-])")

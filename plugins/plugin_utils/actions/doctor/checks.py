@@ -45,7 +45,6 @@ from ...updates.unattended import has_command, has_gained_command, uses_answer_f
 from ...updates.unreadable_directory import no_exchange_problem
 from ...updates.versions import is_modern
 from ...wording.counts import format_count
-from ...wording.repeated_parts import LIBRARY
 from ...wording.servers import short
 from ..cmdlets import LOCAL, exchange_shell
 from ..lockout_guard import guard_for_controllers
@@ -104,7 +103,7 @@ def _examine_libraries(channel: str, *, directory: bool) -> Iterator[tuple[str, 
         if name == _LEGACY_LIBRARY and name not in needed:
             continue
         id_ = f"library_{name.replace('-', '_')}"
-        title = f"{LIBRARY}{name}"
+        title = f"Library {name}"
         # ansible-core runs this, so it is there. Any other library may be broken, which only an import shows.
         problem = "" if name == "ansible-core" else _import_problem(library.module)
         version = version_of(name)

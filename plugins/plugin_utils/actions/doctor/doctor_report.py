@@ -15,7 +15,6 @@ from dataclasses import replace
 from ...hosts.diagnosis import Finding
 from ...wording.counts import format_count
 from ...wording.lists import summarise_names
-from ...wording.repeated_parts import LIBRARY, with_first_problem, without_endpoint
 from ...wording.wrapping import wrap_keeping_names
 
 WIDTH = 110
@@ -28,7 +27,7 @@ _ATTENTION = ("warning", "failed")
 def table(host: str, findings: Sequence[Finding], width: int = WIDTH) -> list[str]:
     """Return all findings as lines. The libraries without a problem share one row."""
     libraries = [finding for finding in findings if finding.id.startswith("library_") and finding.result == "ok"]
-    versions = ", ".join(f"{library.title.removeprefix(LIBRARY)} {library.seen}" for library in libraries)
+    versions = ", ".join(f"{_library_name(library.id)} {library.seen}" for library in libraries)
     rows = [Finding("libraries", "Libraries", "ok", versions)] if libraries else []
     rows += [finding for finding in findings if finding not in libraries]
     lines = [f"{host}:"]
@@ -39,6 +38,10 @@ def table(host: str, findings: Sequence[Finding], width: int = WIDTH) -> list[st
         lines += wrapped or [head.rstrip()]
         lines += _remedy_lines(finding, width, indent)
     return lines
+
+
+def _library_name(finding_id: str) -> str:
+    return finding_id.removeprefix("library_").replace("_", "-")
 
 
 def _with_each_remedy_once(findings: Sequence[Finding]) -> list[Finding]:
@@ -74,7 +77,7 @@ def problems(servers: Mapping[str, Sequence[Finding]], width: int = WIDTH) -> li
         for finding in findings:
             if finding.result in _ATTENTION:
                 representative = representatives.setdefault(
-                    replace(finding, seen=without_endpoint(finding.seen)), finding
+                    replace(finding, seen=finding.cause or finding.seen), finding
                 )
                 hosts_of.setdefault(representative, []).append(host)
     lines = []
@@ -110,4 +113,4 @@ def verdict(failed: Sequence[Finding]) -> str:
     """Return in a sentence or two what failed."""
     first = failed[0].seen.rstrip(".")
     ids = ", ".join(finding.id for finding in failed)
-    return with_first_problem(f"{format_count(len(failed), 'check')} failed: {ids}.", f"{first}.")
+    return f"{format_count(len(failed), 'check')} failed: {ids}. The first: {first}."

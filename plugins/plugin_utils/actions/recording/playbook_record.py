@@ -41,12 +41,12 @@ from .task_results import (
     action_of,
     collection_action_of,
     delegate_of,
-    describe_failure,
     failed_host,
     is_expected_failure,
     is_follow_up_task,
     is_recorded_action,
     keyword,
+    problem_of,
     represented_server,
     task_of_host,
     task_variable,
@@ -305,14 +305,9 @@ class PlaybookRecord:
         if repeats_problem or data.get("counted"):
             return
 
-        message, remedy = describe_failure(data, status)
+        is_refusal = action == "rolling_plan" or bool(data.get("refused"))
         problems = self.record.task_failed(
-            failed_host(result, data),
-            message,
-            remedy,
-            data.get("problems"),
-            refusal=action == "rolling_plan" or bool(data.get("refused")),
-            rule=str(data.get("rule") or ""),
+            **problem_of(result, data, status), problems=data.get("problems"), refusal=is_refusal
         )
         self._problems.setdefault(host, []).extend(problems)
         self._last_problems[host] = problems

@@ -12,7 +12,6 @@ from collections.abc import Iterator
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from ...wording.repeated_parts import LIBRARY
 from .. import diagnosis
 from ..diagnosis import Finding
 from ..errors import HostError
@@ -66,7 +65,7 @@ def check_channel(session: WinrmSession) -> Iterator[Finding]:
 
 def kerberos() -> Finding:
     """Return whether the libraries exist that only a logon by Kerberos needs."""
-    title = f"{LIBRARY}kerberos"
+    title = "Library kerberos"
     if problem := missing_library():
         return Finding("library_kerberos", title, "failed", problem, kerberos_install_remedy())
     return Finding("library_kerberos", title, "ok", "krb5 and gssapi are installed")

@@ -11,7 +11,6 @@ import socket
 from typing import TYPE_CHECKING, Any
 from urllib.parse import urljoin, urlsplit
 
-from ...wording.repeated_parts import with_endpoint
 from .. import certificates, tls_probe
 from ..accounts import is_local
 from ..addresses import format_address
@@ -233,11 +232,11 @@ def _fault_error(error: Any, where: str, endpoint: Endpoint, host: str, may_have
             fault=code,
         )
 
-    reason = _fault_reason(error)
-    text = with_endpoint(host, endpoint.url, f"refused the request: error {code or error.code}, {reason}")
+    refusal = f"error {code or error.code}, {_fault_reason(error)}"
+    text = f"WinRM on {host} ({endpoint.url}) refused the request: {refusal}"
     if code == COMMAND_GONE or (code is None and may_have_run):
         # A fault without a number may be any error within the service, at any moment.
-        return ConnectionLost(text, remedy=_MAY_BE_DONE, fault=code)
+        return ConnectionLost(text, remedy=_MAY_BE_DONE, fault=code, refusal=refusal)
     if code == _NO_SHELLS:
         return Unreachable(
             f"a policy disables WinRM remote shells on {where}",
@@ -255,7 +254,7 @@ def _fault_error(error: Any, where: str, endpoint: Endpoint, host: str, may_have
                 "; if it is one, log on as the built-in Administrator, or set LocalAccountTokenFilterPolicy to 1 "
                 "there: Windows removes administrator rights from other local accounts that log on remotely"
             )
-        return Unreachable(text, remedy=remedy, why=LOGON_REFUSED, fault=code)
+        return Unreachable(text, remedy=remedy, why=LOGON_REFUSED, fault=code, refusal=refusal)
 
     remedy = ""
     if code == SHELL_GONE:
@@ -265,7 +264,7 @@ def _fault_error(error: Any, where: str, endpoint: Endpoint, host: str, may_have
         )
     elif code in NOT_EXECUTED:
         remedy = "shells from earlier runs may still be open; they time out after a few minutes"
-    return Unreachable(text, remedy=remedy, fault=code)
+    return Unreachable(text, remedy=remedy, fault=code, refusal=refusal)
 
 
 def with_way_to_ntlm(remedy: str, endpoint: Endpoint) -> str:

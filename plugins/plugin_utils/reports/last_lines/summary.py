@@ -13,7 +13,6 @@ from ...updates.task_updates import article_names
 from ...wording.counts import format_count, inflect
 from ...wording.durations import format_duration
 from ...wording.lists import summarise_names
-from ...wording.repeated_parts import RECORD_HEADING
 from ..data_format import Availability, ChangeRecord, RecordedOutage
 from ..databases import merge_databases
 from ..gate_summary import has_only_passed_checks, merge_hosts, refusal_lines, summarise_gates
@@ -43,6 +42,16 @@ _MOST_LINES = 12
 MOST_PROBLEMS = 5
 """Further problems are counted, except after a refusal and by the playbook ``ready``, whose answer they are."""
 _USER_DOWNTIME_KEYS = frozenset({"missed_from", "missed_to"})
+RECORD_HEADING = "CHANGE RECORD"
+"""The beginning of a run's last lines."""
+
+
+def headline(record: ChangeRecord) -> str:
+    """Return the update of a run, and how the run has ended."""
+    update = record["update"]
+    update_names = ", ".join(update) if isinstance(update, list) else update
+    title = record["title"] or update_names
+    return f"{title}: {_describe_outcome(record)}" if title else _describe_outcome(record)
 
 
 def summary(record: ChangeRecord, path: str, outlook: Sequence[str] = ()) -> list[str]:
@@ -50,16 +59,7 @@ def summary(record: ChangeRecord, path: str, outlook: Sequence[str] = ()) -> lis
 
     outlook: lines on a plan that is not carried out yet: its preflight checks, and its page.
     """
-    update = record["update"]
-    update_names = ", ".join(update) if isinstance(update, list) else update
-    title = record["title"] or update_names
-    lines = [
-        "",
-        f"{RECORD_HEADING}  {title}: {_describe_outcome(record)}"
-        if title
-        else f"{RECORD_HEADING}  {_describe_outcome(record)}",
-    ]
-
+    lines = ["", f"{RECORD_HEADING}  {headline(record)}"]
     lines += [f"  {text}" for text in out_of_service_lines(record)]
     if record["earlier_runs"]:
         lines.append(f"  Outages and versions include {format_count(len(record['earlier_runs']), 'earlier run')}.")

@@ -447,13 +447,13 @@ class Record:
                 self._recovered_on[f"{cluster}/{event.get('virtual_server')}"] = str(after["owner"])
 
     def task_failed(
-        self, host: str, msg: str, remedy: str = "", problems: Any = None, *, refusal: bool = False, rule: str = ""
+        self, host: str, what: str, remedy: str = "", problems: Any = None, *, refusal: bool = False, **values: str
     ) -> list[Problem]:
         """Record a final failure, and return the problems that it has added, which ``forget`` can remove again.
 
-        refusal: the run has refused to begin (no plan, or a failed check). rule: the rule that holds the host back.
+        refusal: the run has refused to begin (no plan, or a failed check). values: ``rule`` and ``cause``.
         """
-        failure = {"host": host, "what": msg or "A task failed without a message.", "remedy": remedy, "rule": rule}
+        failure = {"host": host, "what": what or "A task failed without a message.", "remedy": remedy, **values}
         return self._problems.add_failure(failure, problems, is_refusal=refusal)
 
     def forget(self, problems: list[Problem]) -> None:
