@@ -9,17 +9,13 @@ from pathlib import Path
 
 from jinja2 import Environment, FileSystemLoader, StrictUndefined
 
-from ..hosts import rehearsal
-
 
 def create_environment(*, autoescape: bool) -> Environment:
     """Return an environment for the templates next to this file. An undefined variable is an error."""
-    environment = Environment(
+    return Environment(
         loader=FileSystemLoader(Path(__file__).parent / "templates"),
         autoescape=autoescape,
         undefined=StrictUndefined,
         trim_blocks=True,
         lstrip_blocks=True,
     )
-    environment.globals["is_rehearsal"] = rehearsal.is_running
-    return environment

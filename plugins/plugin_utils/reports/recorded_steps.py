@@ -11,9 +11,10 @@ from typing import Any
 from ..formats.action_results import details_of
 from ..formats.states import TaskStatus
 from ..rolling.data_format import Plan
+from ..wording.durations import format_duration
 from .data_format import RecordedStep, RecordedTurn
 from .scrub import scrub
-from .times import timestamp_or_default
+from .times import seconds_between, timestamp_or_default
 
 STEP_KEYS = ("index", "of", "place", "cluster", "step", "object", "words", "phase", "reason", "version")
 _FLAGS = ("unpredictable", "upgrades")
@@ -70,6 +71,14 @@ def took_effect_at(step: RecordedStep) -> str | None:
     if step["step"] == "optimize" and after.get("optimized") is False:
         return None
     return step.get("stopped_at", step["started"])
+
+
+def describe_duration(step: RecordedStep) -> str:
+    """Return how long a step took. One without a result may have gone on after the run."""
+    seconds = seconds_between(step["started"], step["ended"])
+    if step["status"] != "unfinished":
+        return format_duration(seconds)
+    return f"at least {format_duration(seconds)}" if seconds >= 1 else "unknown"
 
 
 def unplanned_cluster_step(host: str, cluster: str, result: Mapping[str, Any], at: str) -> RecordedStep:

@@ -13,6 +13,7 @@ from ..rolling.steps import step_definitions, title
 from ..wording.durations import format_duration
 from .data_format import Activity, RecordedOutage, RecordedStep
 from .databases import merge_databases
+from .recorded_steps import describe_duration
 from .times import format_zone, local_time, parse_time, seconds_between
 
 WIDTH = 1000.0
@@ -111,7 +112,7 @@ def draw_timeline(record: Activity, *, relative: bool = False) -> Timeline | Non
     Each load-balanced pool, virtual server and database has a lane with its outages. Below them, each host has a lane
     with its steps and, as thin lines, its outages.
     """
-    steps = [step for step in record["steps"] if step["status"] in ("ok", "failed", "ignored")]
+    steps = [step for step in record["steps"] if step["status"] in ("ok", "failed", "ignored", "unfinished")]
     if record["check_mode"] or not steps:
         return None
 
@@ -181,9 +182,9 @@ def _lane(name: str, y: float, bars: list[Bar]) -> Lane:
 
 def _step_bar(step: RecordedStep, scale: _Scale, y: float) -> Bar:
     failed = step["status"] != "ok"
-    details = format_duration(seconds_between(step["started"], step["ended"]))
+    details = describe_duration(step)
     if failed:
-        details += ", failed"
+        details += ", no result" if step["status"] == "unfinished" else ", failed"
     text = step.get("words") or f"{title(step['step'])}: {step['object']}"
     # The record may be of a later release, which has further steps.
     kind = step_definitions()[step["step"]]["kind"] if step["step"] in step_definitions() else "check"

@@ -45,7 +45,7 @@ def test_the_run_loses_nothing_and_the_advised_commands_mount_the_databases(tmp_
         last_lines = update_while_the_partner_dies(lab)
         assert mounted_on(lab) == [None, None, "EX3"]
         assert "What to do: First bring EX1 back" in last_lines
-        assert not [line for line in last_lines.splitlines() if "DAG1/A" in line and "never offline" in line]
+        assert not [line for line in last_lines.splitlines() if "DAG1/A" in line and "no outage seen" in line]
 
         commands = re.findall(r"Move-ActiveMailboxDatabase [^;]+", last_lines)
         for weaker_command in (

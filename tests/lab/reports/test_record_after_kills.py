@@ -123,7 +123,7 @@ def assert_whole_change(name: str, lab: Bench, record: dict[str, Any], servers: 
     for subject, seconds in excess.items():
         assert min(usual_excess[subject], 0) - SLACK <= seconds <= max(usual_excess[subject], 0) + SLACK, subject
     Draft202012Validator(json.loads(SCHEMA.read_text(encoding="utf-8"))).validate(record)
-    assert ">never<" not in render(record)
+    assert ">no outage seen</td>" not in render(record)
     return usual_excess.keys() - excess.keys()
 
 

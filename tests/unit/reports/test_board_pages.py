@@ -11,13 +11,17 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts import rehearsal
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.gate_summary import summarise_gates
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.last_lines.summary import summary
+from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.patches import patch_report
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.documents import render_plan_files
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.schedule import make_schedule
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.record import Record
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.report import render
+from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.result_readers import (
+    FinishedTask,
+    read_result,
+)
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.step_changes import describe_change
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling import content, digest
 from ansible_collections.mailops.exchange.tests.support.data.dag_facts import plain
@@ -143,20 +147,27 @@ def test_a_plan_without_steps_names_no_package_of_a_release() -> None:
         assert "another-package" not in page
 
 
-def board_files(*, check_mode: bool = False) -> dict[str, str]:
-    """Return the files of a plan and of its record, by name."""
+def board_files(*, check_mode: bool = False, simulated: bool = False) -> dict[str, str]:
+    """Return the files of a plan and of its record, and the patch report, by name."""
     plan = make_plan(two_nodes().estate(), [SP2], {})
-    record = ended(rolled(two_nodes(), check_mode=check_mode))
-    files = render_plan_files(plan, make_schedule(plan, {}), [])
+    run = rolled(two_nodes(), check_mode=check_mode)
+    task = FinishedTask("host_info", "n1", None, "ok", {}, check_mode, BEGIN)
+    read_result(run, task, {"simulated": True} if simulated else {})
+    record = ended(run)
+    files = render_plan_files(plan, make_schedule(plan, {}), [], origin=run.origin)
+    files["patches.html"] = patch_report.page([], BEGIN, simulated=simulated)
     return files | {"record.html": render(record), "record.json": json.dumps(record)}
 
 
-@pytest.mark.parametrize("name", ["plan.html", "record.html"])
-def test_a_page_of_a_rehearsal_says_so_in_its_title_and_its_head(monkeypatch: pytest.MonkeyPatch, name: str) -> None:
-    monkeypatch.setenv(rehearsal.VARIABLE, "network.json")
-    page = board_files()[name]
+@pytest.mark.parametrize("name", ["plan.html", "record.html", "patches.html"])
+def test_a_page_of_a_rehearsal_says_so_in_its_title_and_its_head(name: str) -> None:
+    page = board_files(simulated=True)[name]
     assert "<title>Rehearsal with simulated servers. " in page
     assert "Rehearsal: the servers were simulated." in page.partition("<header>")[2].partition("<h1>")[0]
+
+
+def test_the_markdown_of_a_rehearsal_says_so_below_its_heading() -> None:
+    assert "Rehearsal: the servers were simulated." in board_files(simulated=True)["plan.md"].splitlines()[2]
 
 
 @pytest.mark.parametrize("check_mode", [False, True])
@@ -165,10 +176,9 @@ def test_no_file_about_real_servers_has_that_mark(check_mode: bool) -> None:
 
 
 @pytest.mark.parametrize("name", ["plan.json", "record.json"])
-def test_a_rehearsal_stores_no_mark_and_keeps_the_digests(monkeypatch: pytest.MonkeyPatch, name: str) -> None:
-    real = board_files()[name]
-    monkeypatch.setenv(rehearsal.VARIABLE, "network.json")
-    assert board_files()[name] == real
+def test_a_rehearsal_stores_its_mark_and_keeps_the_digests(name: str) -> None:
+    real = json.loads(board_files()[name])
+    assert json.loads(board_files(simulated=True)[name]) == {**real, "simulated": True}
 
 
 def test_the_user_impact_is_between_the_problems_and_the_status() -> None:

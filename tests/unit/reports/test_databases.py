@@ -118,7 +118,7 @@ def test_a_switchover_without_the_run_is_in_no_total(plan: dict[str, Any]) -> No
     page = render(record)
     assert 'data-head="Total">at least 30 s<' in page
     assert 'data-head="Total">unknown<' in page
-    assert "always available" not in page
+    assert "no outage seen" not in page
     assert "at least" not in render(recorded(plan))
 
 

@@ -75,7 +75,7 @@ def test_nothing_is_claimed_of_a_server_that_no_longer_responds() -> None:
         record.status_read(name, {"problem": "It does not respond."}, BEGIN.isoformat())
     record.run_finished(BEGIN.isoformat())
     page = render(record.to_dict())
-    assert not any(claim in page for claim in (">all protocols work<", ">never<", ">yes<", "always available"))
+    assert not any(claim in page for claim in (">all protocols work<", ">yes<", "no outage seen"))
 
 
 def test_check_mode_closes_with_nothing() -> None:

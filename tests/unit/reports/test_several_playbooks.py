@@ -86,7 +86,7 @@ def test_only_a_running_step_is_said_to_continue(at_work: set[str] | None, conti
     record = Record("2026-12-26T20:00:00.000Z")
     record.plan_made(PLAN)
     record.step_done("n2", {"step": PLAN["turns"]["n2"]["steps"][0]}, record.start_time)
-    lines = interruption_lines(record.to_dict(), PLAN, at_work)
+    lines = interruption_lines(record.to_dict(), at_work)
     assert any("continues on the server" in line for line in lines) is continues
 
 

@@ -193,7 +193,7 @@ def test_a_missing_or_damaged_record_is_named_and_nothing_is_claimed(plan: dict[
     assert made["missing_before"] == at(60)
     for text in (render(made), "\n".join(summary(made, "record.html"))):
         assert "lacks the part of the change before 26 December 2026, 21:00" in text
-        assert not any(claim in text for claim in (">never<", ">unchanged<", "always available", "never offline"))
+        assert not any(claim in text for claim in (">unchanged<", "no outage seen"))
 
 
 def test_a_missing_part_stays_missing_in_later_runs(plan: dict[str, Any]) -> None:

@@ -209,6 +209,7 @@ class PlaybookRecord:
             self.record.task_failed("", "The run was cancelled before the update began.", "", refusal=True)
             self.record.invocation.stop_cause = Cause.DECLINED
             self.record.run_finished(now())
+        self.record.cut_off(self.record.time(now()))
         self.running.cut_off(self.record)
         if out_of_service.out_of_service_lines(self.record.to_dict()):
             self.deserves_record = True

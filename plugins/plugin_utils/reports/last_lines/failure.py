@@ -38,6 +38,7 @@ _ROUTINE_KEYS = frozenset(
         "step",
         "started",
         "ended",
+        "simulated",
         "exception",
         "invocation",
         "item",

@@ -23,6 +23,7 @@ from ..record.final_locations import list_final_locations
 from ..record.final_state import new_articles
 from ..record.out_of_service import out_of_service_lines, tasks_without_alarms
 from ..record.unknowns import (
+    NO_OUTAGE,
     NOT_MEASURED,
     describe_missing_part,
     describe_unknown_downtime,
@@ -278,7 +279,7 @@ def _measured_outage_lines(record: ChangeRecord) -> list[str]:
     lines = []
     for name, pool in record["sets"].items():
         text = _describe_outages(pool, "no member in service for", "NO MEMBER IN SERVICE")
-        lines.append(f"  Load-balanced pool {name}: {text or 'always available'}")
+        lines.append(f"  Load-balanced pool {name}: {text or NO_OUTAGE}")
 
     lines += _server_outage_lines(record["servers"])
     for name, clients in record["clients"].items():
@@ -288,10 +289,10 @@ def _measured_outage_lines(record: ChangeRecord) -> list[str]:
     for name, virtual_server in record["virtual_servers"].items():
         if virtual_server["outages"] or record["steps"]:
             text = _describe_outages(virtual_server, "offline", "STILL OFFLINE")
-            lines.append(f"  {name}: {text or 'never offline'}")
+            lines.append(f"  {name}: {text or NO_OUTAGE}")
 
     dismounted = (record["standing"] or {}).get("dismounted") or ()
-    never_offline = []
+    without_outage = []
     for name, database in record["databases"].items():
         # The status says which databases are not mounted. Since when is unknown if no step has caused it.
         if database["outages"] or (record["steps"] and name.rpartition("/")[2] not in dismounted):
@@ -299,9 +300,9 @@ def _measured_outage_lines(record: ChangeRecord) -> list[str]:
             if any(parts):
                 lines.append(f"  {name}: {'; '.join(filter(None, parts))}")
             else:
-                never_offline.append(name)
-    if never_offline:
-        lines.append(f"  {', '.join(never_offline)}: never offline")
+                without_outage.append(name)
+    if without_outage:
+        lines.append(f"  {', '.join(without_outage)}: {NO_OUTAGE}")
     return lines
 
 

@@ -133,14 +133,14 @@ def _notes_on_server(row: Row) -> list[str]:
     return list(dict.fromkeys(filter(None, [*reasons, *row["remarks"], row["source"], *offers])))
 
 
-def page(rows: Sequence[Row], at: str) -> str:
-    """Return the report as an HTML page, which loads nothing from elsewhere."""
+def page(rows: Sequence[Row], at: str, *, simulated: bool = False) -> str:
+    """Return the report as an HTML page, which loads nothing from elsewhere. simulated: the servers are the lab's."""
     page_rows = [
         {**row, "cells": server_cells(row), "below": _notes_on_server(row), "style": STYLES[row["verdict"]]}
         for row in rows
     ]
     return environment().get_template("patches.html.j2").render(
-        rows=page_rows, headings=HEADINGS, summary=summary(rows), age=describe_age(rows), at=at
+        rows=page_rows, headings=HEADINGS, summary=summary(rows), age=describe_age(rows), at=at, simulated=simulated
     )  # fmt: skip
 
 

@@ -104,6 +104,7 @@ def render_plan_files(
         "plan": plan,
         "named": ", ".join(headline_updates(plan["update"], planned_hosts_by_update(plan))),
         "head": head,
+        "simulated": head.get("simulated", False),
         "verdict": describe_checks(checks),
         "attention": _checks_needing_attention(checks),
         "schedule": schedule,

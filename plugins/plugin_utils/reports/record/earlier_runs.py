@@ -13,6 +13,7 @@ from typing import Any, cast
 
 from jinja2 import TemplateError
 
+from ...formats.checks import CheckResult
 from ...updates.catalogue_age import is_same_patch_month
 from ...updates.kinds import kind_of
 from ..data_format import ChangeRecord, FinalState, read_record
@@ -202,10 +203,12 @@ def _missing_before(record: ChangeRecord) -> str | None:
 
 def _last_run_alone(record: ChangeRecord) -> ChangeRecord:
     """Return the record of the last run of a change alone, without the long parts that every run repeats."""
-    gates = [
-        gate
-        for gate in record["gates"]
-        if gate["statement"] or gate["result"] == "failed" or gate["overridden"] or gate["id"] in BACKUPS
-    ]
+    has_begun_update = bool(record["turns"] and not record["plan"].get("resumes"))
+    gates = [gate for gate in record["gates"] if has_begun_update or _matters_later(gate)]
     parts: dict[str, Any] = {**record, **record["this_run"]}
-    return cast(ChangeRecord, parts | {"earlier_runs": [], "this_run": {}, "plan_text": "", "gates": gates})
+    parts |= {"earlier_runs": [], "this_run": {}, "plan_text": "", "gates": gates, "has_all_gates": has_begun_update}
+    return cast(ChangeRecord, parts)
+
+
+def _matters_later(gate: CheckResult) -> bool:
+    return bool(gate["statement"] or gate["result"] == "failed" or gate["overridden"] or gate["id"] in BACKUPS)

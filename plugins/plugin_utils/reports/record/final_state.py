@@ -16,6 +16,7 @@ from ...wording.durations import format_duration
 from ..data_format import ChangeRecord, EstateStatus, FinalDatabase, FinalServer, RecordedHost, RecordedStep
 from ..service_gaps import Gap
 from ..times import seconds_between
+from .unknowns import NO_OUTAGE
 
 _WEB_KEY = "web"
 _YES_OR_NO = {True: "yes", False: "NO", None: "unknown"}
@@ -150,7 +151,7 @@ def _describe_downtime(server: FinalServer, *, is_in_doubt: bool) -> str:
         return f"at least {format_duration(server['away'])}" if server["away"] else "unknown"
     if server["away"]:
         return format_duration(server["away"])
-    return "never" if server["in_service"] else "unknown"
+    return NO_OUTAGE if server["in_service"] else "unknown"
 
 
 def database_rows(record: ChangeRecord) -> list[dict[str, str]]:

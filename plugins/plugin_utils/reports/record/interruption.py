@@ -2,33 +2,63 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The last lines of a run that has not reached its end: in which step it was."""
+"""The steps in which a run was cut off, for its record and its last lines."""
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Mapping, Sequence
 
-from ...rolling.data_format import Plan
-from ..data_format import ChangeRecord
+from ...rolling.data_format import Plan, Step
+from ..data_format import ChangeRecord, RecordedStep
 from ..plan.schedule import turn_steps
+from ..recorded_steps import step_from_result
 
 
-def interruption_lines(record: ChangeRecord, plan: Plan, busy_hosts: Collection[str] | None = None) -> list[str]:
+def find_unfinished_steps(
+    plan: Plan, taken: Sequence[RecordedStep], *, installing: Mapping[str, str], failed: Collection[str], until: str
+) -> list[RecordedStep]:
+    """Return, for each server whose update is in progress, the step whose result is awaited.
+
+    installing: server -> when the installation began in which the run was cut off. failed: the servers with a problem.
+    """
+    taken_by_index = {step.get("index"): step for step in taken}
+    unfinished = []
+    for host, turn in plan["turns"].items():
+        if host in failed:
+            continue
+        steps = turn_steps(turn)
+        last = next(
+            (taken_by_index[step["index"]] for step in reversed(steps) if step["index"] in taken_by_index), None
+        )
+        awaited = _awaited_steps([step for step in steps if not last or step["index"] > last["index"]])
+        installation = next((step for step in awaited if step["step"] == "install_update"), None)
+
+        if installation and host in installing:
+            unfinished.append(_without_result(installation, installing[host], until))
+        elif last and awaited:
+            unfinished.append(_without_result(awaited[0], last["ended"], until))
+    return unfinished
+
+
+def _awaited_steps(remaining: Sequence[Step]) -> Sequence[Step]:
+    """Return the steps one of which has the next result. A step that cannot be predicted may have been skipped."""
+    certain = next((number for number, step in enumerate(remaining) if not step.get("unpredictable")), len(remaining))
+    return remaining[: certain + 1]
+
+
+def _without_result(planned: Step, started: str, until: str) -> RecordedStep:
+    result = {"step": planned, "started": started, "ended": max(started, until)}
+    return {**step_from_result(planned["host"], result, started, "ok"), "status": "unfinished"}
+
+
+def interruption_lines(record: ChangeRecord, busy_hosts: Collection[str] | None = None) -> list[str]:
     """Return the step at which the update of each server was cut off.
 
     busy_hosts: if Ansible itself has ended the run, the servers on which a step was running. None after an interrupt.
     """
     label = "Interrupted in" if busy_hosts is None else "Stopped at"
-    taken = {step.get("index") for step in record["steps"] if step["status"] in ("ok", "ignored")}
-    lines = []
-    may_still_run = False
-    for host, turn in plan["turns"].items():
-        steps = turn_steps(turn)
-        remaining = [step for step in steps if step["index"] not in taken]
-        if remaining and len(remaining) < len(steps):
-            lines.append(f"  {label} step {remaining[0]['index'] + 1}: {remaining[0]['words']}.")
-            if busy_hosts is None or host in busy_hosts:
-                may_still_run = True
-    if may_still_run:
+    steps = record["unfinished_steps"]
+    lines = [f"  {label} step {step['index'] + 1}: {step['words']}." for step in steps]
+    if any(busy_hosts is None or step["host"] in busy_hosts for step in steps):
         lines.append("  An installation or restart in progress continues on the server. The next run waits for it.")
     return lines

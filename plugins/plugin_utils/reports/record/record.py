@@ -69,6 +69,7 @@ from .earlier_runs import History
 from .excluded_servers import EarlierKnowledge
 from .failure_status import PUT_BACK, StatusCollector
 from .host_levels import HostLevels
+from .interruption import find_unfinished_steps
 from .lost_mail import HealthCheck, RemountedStores, add_missing_entries, date_loss, subjects_without_mail
 from .measured_outages import MeasuredOutages, RunSoFar
 from .observations import Observer
@@ -169,6 +170,9 @@ class Record:
         self._service_steps: list[RecordedStep] = []
         """The steps, and between them each begin and end of maintenance mode that is no step of a plan."""
         self._cut_off_steps: dict[int, Span] = {}
+        self._cut_off_at: str | None = None
+        self._cut_off_installations: dict[str, str] = {}
+        """Server -> when the installation began."""
         self._draining_since: dict[str, str] = {}
         self._has_unplanned_change = False
         self._problems = RunProblems()
@@ -267,6 +271,10 @@ class Record:
         """Record the origin of the run: user, control_node, job (of AWX)."""
         self._origin |= scrub(origin)
 
+    def simulation_seen(self) -> None:
+        """Record that the servers are those of the lab."""
+        self._origin["simulated"] = True
+
     def launched_by(self, workflow: str, schedule: str) -> None:
         """Record the workflow job of AWX to which the run belongs, and the schedule or timer that has launched it."""
         self._launch |= scrub({"workflow": workflow, "schedule": schedule})
@@ -329,6 +337,10 @@ class Record:
             if not self.check_mode:
                 self.servers.step_taken(step, for_update=bool(self._plan["steps"]))
 
+    def cut_off(self, at: str) -> None:
+        """Record that the run ends before its playbook does."""
+        self._cut_off_at = at
+
     def cut_off_while_leaving(self, host: str, at: str) -> None:
         """Record that the run ends while it puts a server into maintenance mode, so that this step has no result."""
         if not self.check_mode and self._outages.found_out_since.get(host) is None:
@@ -355,10 +367,12 @@ class Record:
 
     def cut_off_while_installing(self, host: str, at: str) -> None:
         """Record that the run ends during an installation. Up to Exchange 2003, that may be what stops a server."""
-        if not self.check_mode and host in self.servers.mail.stopped_by_setup:
+        if self.check_mode:
+            return
+        self._cut_off_installations[host] = at
+        if host in self.servers.mail.stopped_by_setup:
             self.servers.taken_out(host, at, for_update=True)
-        if not self.check_mode:
-            self.servers.clusters.cut_off_while_installing(host, self._plan["steps"])
+        self.servers.clusters.cut_off_while_installing(host, self._plan["steps"])
 
     def cluster_seen(self, cluster: Mapping[str, Any]) -> None:
         """Record the names that the virtual servers of a cluster have in the directory."""
@@ -593,6 +607,7 @@ class Record:
             "planned_seconds": self._planned_seconds,
             "gates": self._preflight_results,
             "steps": sorted(self._steps, key=step_sort_key),
+            "unfinished_steps": self._unfinished_steps(),
             "turns": short_turns(self._plan),
             "hosts": self._levels.to_dict(self._plan["predicted"]["hosts"] if self.check_mode else {}),
             "virtual_servers": virtual_servers,
@@ -628,6 +643,17 @@ class Record:
             add_missing_entries(record, self._plan, without_mail)
         record["observed"] = self._observations(record, without_mail)
         return self.history.complete(record, record["closing"] or self._final_state(), self._plan.get("left_out") or ())
+
+    def _unfinished_steps(self) -> list[RecordedStep]:
+        if self.check_mode or (self.ended and not self._cut_off_at):
+            return []
+        return find_unfinished_steps(
+            self._plan,
+            self._steps_of_plan,
+            installing=self._cut_off_installations,
+            failed={problem["host"] for problem in self._problems.problems},
+            until=self._cut_off_at or self._clock.latest,
+        )
 
     def _observations(self, record: ChangeRecord, without_mail: list[str]) -> Observed:
         """Return what the record of the whole change needs of this run."""

@@ -23,6 +23,7 @@ from ..environment import create_environment
 from ..gate_summary import has_only_passed_checks
 from ..mail import mail_lines
 from ..plan.window_fit import describe_window
+from ..recorded_steps import describe_duration, step_sort_key
 from ..rollback import headline_updates
 from ..timeline import Timeline, draw_timeline
 from ..times import format_date, format_zone, local_time, seconds_between
@@ -114,8 +115,14 @@ class _RunRow(TypedDict):
     result: str
     problems: list[dict[str, str]]
     remarks: list[str]
-    """Of an earlier run: its confirmations, overrides and follow-up tasks that the page has nowhere else."""
+    """Its confirmations, overrides and follow-up tasks that the page has nowhere else."""
     parts: list[_Part]
+
+
+class _CheckTable(TypedDict):
+    heading: str
+    is_folded: bool
+    gates: list[CheckResult]
 
 
 @cache
@@ -134,6 +141,8 @@ def render(record: ChangeRecord) -> str:
     }
     runs: list[ChangeRecord] = [*record["earlier_runs"], record]
     started = runs[0]["started"]
+    check_tables = _check_tables(runs)
+    shown_gates = [gate for table in check_tables if not table["is_folded"] for gate in table["gates"]]
     takes_days = len(runs) > 1 and seconds_between(started, last_seen(record)) > _DAY_SECONDS
 
     return (
@@ -147,10 +156,12 @@ def render(record: ChangeRecord) -> str:
             window=describe_window(record["window"]),
             zone=format_zone(*filter(None, (started, record["ended"]))),
             started=started,
+            digest=next((run["digest"] for run in runs if run["digest"]), None),
+            simulated=record.get("simulated", False),
             missing_part=describe_missing_part(record),
             time_words=_format_day_and_clock if takes_days else _format_clock,
             pictures=_timelines(runs, separate=takes_days),
-            runs=[_run_row(run, record) for run in runs],
+            runs=[_run_row(run, record, shown_gates) for run in runs],
             outage_rows=_outage_rows(record),
             took=format_duration(seconds_between(started, record["ended"])) if record["ended"] else None,
             out_of_service=out_of_service_lines(record),
@@ -164,7 +175,7 @@ def render(record: ChangeRecord) -> str:
             due=tasks_without_alarms(record),
             notes=_notices(record),
             mail=mail_lines(record["mail"]),
-            gates=gate_rows(record["gates"]),
+            check_tables=[{**table, "rows": gate_rows(table["gates"])} for table in check_tables],
             status_lines=estate_status_lines(record["standing"], record["mail"]),
             servers=server_rows(record, versions),
             databases=database_rows(record),
@@ -175,23 +186,44 @@ def render(record: ChangeRecord) -> str:
 def _timelines(runs: list[ChangeRecord], *, separate: bool) -> list[Timeline]:
     """Return the timeline of a change, or one for each run, because no step is visible on an axis of days."""
     record = runs[-1]
+    shown: list[ChangeRecord]
     if separate:
-        shown = [*runs[:-1], cast(ChangeRecord, {**record, **record["this_run"]})]
+        own_records = [*runs[:-1], cast(ChangeRecord, {**record, **record["this_run"]})]
+        shown = [{**run, "steps": _begun_steps(run)} for run in own_records]
     else:
-        steps = [step for run in runs for step in run["steps"]]
+        steps = [step for run in runs for step in _begun_steps(run)]
         turns = [turn for run in runs for turn in run["turns"]]
         shown = [{**record, "steps": steps, "turns": turns}]
     return [drawn for drawn in map(draw_timeline, shown) if drawn]
 
 
-def _run_row(run: ChangeRecord, record: ChangeRecord) -> _RunRow:
-    """Return one run of the change of ``record``."""
+def _begun_steps(run: ChangeRecord) -> list[RecordedStep]:
+    """Return the steps of a run, with those that have no result."""
+    return sorted([*run["steps"], *run["unfinished_steps"]], key=step_sort_key)
+
+
+def _check_tables(runs: list[ChangeRecord]) -> list[_CheckTable]:
+    """Return the preflight checks on which the change and each of its stages began, then those of the last run.
+
+    A rerun warns of the servers that are in the middle of their update, so its checks are folded unless they refuse it.
+    """
+    tables: list[_CheckTable] = []
+    for number, run in enumerate(runs, 1):
+        if run["gates"] and (run.get("has_all_gates") or run is runs[-1]):
+            heading = f"Preflight checks of run {number}" if len(runs) > 1 else "Preflight checks"
+            is_folded = bool(tables and run["plan"].get("resumes")) and run["outcome"] != "refused"
+            tables.append({"heading": heading, "is_folded": is_folded, "gates": run["gates"]})
+    return tables
+
+
+def _run_row(run: ChangeRecord, record: ChangeRecord, shown_gates: list[CheckResult]) -> _RunRow:
+    """Return one run of the change of ``record``. shown_gates: the checks that the page has elsewhere, unfolded."""
     row = _RunRow(
         record=run,
         end=_format_date(run["ended"]),
         result=run["outcome"],
         problems=[],
-        remarks=[],
+        remarks=_describe_overrides_and_confirmations(run["gates"], shown_gates),
         parts=_group_steps(run),
     )
     if run is record:
@@ -205,14 +237,20 @@ def _run_row(run: ChangeRecord, record: ChangeRecord) -> _RunRow:
         row["result"] = "interrupted"
 
     row["problems"] = run["problems"]
-    for gate in gate_rows([gate for gate in run["gates"] if gate not in record["gates"]]):
-        if gate["shown"] == "overridden":
-            row["remarks"].append(f"{gate['title']} ({gate['host'] or 'all'}), overridden: {gate['overridden']}")
-        elif gate["shown"] == "confirmed":
-            row["remarks"].append(f"{gate['title']} ({gate['host'] or 'all'}): {gate['observed']}")
     tasks = merge_equal_tasks([task for task in run["follow_ups"] if describe_task(task) not in record["due"]])
     row["remarks"] += [f"Follow-up task at that time: {task}" for task in tasks]
     return row
+
+
+def _describe_overrides_and_confirmations(gates: list[CheckResult], shown: list[CheckResult]) -> list[str]:
+    signed = [gate for gate in gates if gate["statement"] or gate["overridden"] is not None]
+    remarks = []
+    for gate in gate_rows([gate for gate in signed if gate not in shown]):
+        if gate["shown"] == "overridden":
+            remarks.append(f"{gate['title']} ({gate['host'] or 'all'}), overridden: {gate['overridden']}")
+        elif gate["shown"] == "confirmed":
+            remarks.append(f"{gate['title']} ({gate['host'] or 'all'}): {gate['observed']}")
+    return remarks
 
 
 def _headline_updates(record: ChangeRecord) -> list[str]:
@@ -307,12 +345,16 @@ def _describe_step(step: RecordedStep) -> str:
 
 
 def _step_row(step: RecordedStep) -> _StepRow:
-    results = {"ok": "changed" if step["changed"] else "unchanged", "ignored": "failed, ignored"}
+    results = {
+        "ok": "changed" if step["changed"] else "unchanged",
+        "ignored": "failed, ignored",
+        "unfinished": "no result",
+    }
     return {
         **step,
         "words": step.get("words") or _describe_step(step),
         "number": step["index"] + 1 if isinstance(step.get("index"), int) and step["index"] >= 0 else "",
-        "took": format_duration(seconds_between(step["started"], step["ended"])),
+        "took": describe_duration(step),
         "result": results.get(step["status"], step["status"]),
         "change": describe_change(step.get("before", {}), step.get("after", {})),
         "unpredictable": step.get("unpredictable", False),
@@ -323,7 +365,7 @@ def _group_steps(record: ChangeRecord) -> list[_Part]:
     """Return the steps in parts: the preparation, each server's update, and the finishing of each DAG and cluster."""
     turns = {turn["host"]: turn for turn in record["turns"]}
     parts: dict[str, _Part] = {}
-    for step in record["steps"]:
+    for step in _begun_steps(record):
         name, reason = _name_and_reason_of_part(step, turns.get(step["host"]), record)
         part = parts.setdefault(name, {"name": name, "reason": reason, "steps": []})
         part["steps"].append(_step_row(step))

@@ -8,6 +8,8 @@ from __future__ import annotations
 from ..data_format import Availability, ChangeRecord, RecordedOutage
 from ..times import format_date, seconds_between
 
+NO_OUTAGE = "no outage seen"
+"""A run does not watch the servers between its steps, so it cannot say that there was none."""
 NOT_MEASURED = "This run had no plan, so it has not measured outages."
 
 
