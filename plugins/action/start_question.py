@@ -11,15 +11,16 @@ from typing import Any
 from ansible import context
 from ansible.utils.vars import load_extra_vars
 
-from ..plugin_utils.actions import reinstall_request
 from ..plugin_utils.actions.action import ControlAction
 from ..plugin_utils.actions.awx import awx_variable
 from ..plugin_utils.actions.playbook_starts import is_our_playbook
 from ..plugin_utils.actions.run_window import window_of_run
 from ..plugin_utils.actions.terminal import Terminal, foreground_terminal
 from ..plugin_utils.actions.user import scheduler
+from ..plugin_utils.formats.checks import CheckResult
 from ..plugin_utils.formats.host import read_hosts
 from ..plugin_utils.formats.incoming import read_as
+from ..plugin_utils.readiness.answer import stops_update
 from ..plugin_utils.reports.data_format import Schedule
 from ..plugin_utils.rolling.data_format import read_plan
 from ..plugin_utils.run import start_question
@@ -49,14 +50,17 @@ class ActionModule(ControlAction):
         """Ask, or say why not. Return why the run does not start, or an empty text."""
         hosts = read_hosts(options["hosts"], "hosts")
         is_unfinished = options["returned"] or start_question.has_unfinished_server(hosts)
-        if planned := options["planned"]:
+        planned = options["planned"]
+        start = window_of_run(self._task_variables).texts()[0] if options["outlook"] else "now"
+        question = None
+        if planned:
             plan = read_plan(planned["plan"], "plan")
             is_unfinished = is_unfinished or plan["resumes"]
-            question = start_question.about_plan(plan, read_as(Schedule, planned["schedule"], "schedule"))
-        else:
-            start, _end, _length = window_of_run(self._task_variables).texts()
-            again = reinstall_request.is_requested(self._task_variables)
-            question = start_question.before_wait(list(hosts), options["updates"], start, again=again)
+            question = start_question.about_plan(plan, read_as(Schedule, planned["schedule"], "schedule"), start)
+        if outlook := options["outlook"]:
+            question = question or start_question.without_plan(outlook["title"], list(hosts), start, options["refusal"])
+            checks = read_as(list[CheckResult], outlook["gates"], "gates")
+            question = start_question.before_wait(question, list(filter(stops_update, checks)))
         if question is None:
             return ""
         if not is_unfinished and (terminal.shows_output or options["always"]):

@@ -18,17 +18,23 @@ DOCUMENTATION:
         - Whether this run has already returned an interrupted server to service.
       type: bool
       default: false
-    updates:
-      description:
-        - Catalogue keys of the updates, in order.
-      type: list
-      elements: str
-      required: true
     planned:
       description:
-        - The result of C(rolling_plan). It is empty before the wait for the maintenance window.
+        - The plan and its schedule, from C(rolling_plan). It is empty if no provisional plan can be made.
       type: dict
       default: {}
+    refusal:
+      description:
+        - Why no provisional plan can be made.
+      type: str
+      default: ""
+      version_added: 2.0.0
+    outlook:
+      description:
+        - Only before the wait for the maintenance window, the title of the updates and the checks, from C(preflight).
+      type: dict
+      default: {}
+      version_added: 2.0.0
     approved_digest:
       description:
         - The digest of the approved plan, which takes the place of the answer.

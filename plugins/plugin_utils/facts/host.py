@@ -40,6 +40,7 @@ from ..formats.host import Exchange, HostFacts, Installation, Rotation, TaskUpda
 from ..formats.states import RUNNING_OR_FINISHED, PoolState
 from ..formats.update import Update
 from ..gates.concurrent_work import HARMLESS_FILE_RENAMES
+from ..gates.interfering import find_kept
 from ..hosts.boot_times import read_uptime
 from ..hosts.console import machine
 from ..hosts.errors import HostError, Refused, Unreachable, Unreadable, sentence
@@ -301,6 +302,9 @@ def _read_remaining_facts(
         "unwell": incomplete_recovery.observe(session, member=exchange["member"], installed=started),
         "gate_facts": None,
     }
+    if request.kept_services:
+        display_names = {service.name: service.display_name or "" for service in services.values()}
+        facts["interfering"]["kept"] = find_kept(request.kept_services, display_names)
     if (rotation := facts["rotation"]) and incomplete_recovery.is_kept_out(facts) and not is_in_maintenance(facts):
         facts["rotation"] = {**rotation, "held": False, "kept_out": True}
 

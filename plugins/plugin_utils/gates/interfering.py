@@ -192,6 +192,13 @@ def is_listed(name: str, service: ServiceFacts, entries: list[str]) -> bool:
     return _matches_any(name, entries) or display.casefold() in map(str.casefold, entries)
 
 
+def find_kept(keep: Iterable[str], display_names: Mapping[str, str]) -> dict[str, bool]:
+    """Return for each entry of a site's list whether it is one of a server's services. Programs are left out."""
+    services = {name: ServiceFacts(display_name=display) for name, display in display_names.items()}
+    entries = (entry for entry in keep if not entry.casefold().endswith(".exe"))
+    return {entry: any(is_listed(name, service, [entry]) for name, service in services.items()) for entry in entries}
+
+
 def _service_entry(name: str, display: str) -> _Entry | None:
     return _first_matching_entry("services", {"name": name, "display": display})
 

@@ -50,7 +50,7 @@ def assess(findings: Findings) -> tuple[Readiness, list[Problem]]:
     downloads = _merge_downloads([*missing_packages, *missing_newest_packages(findings.view)])
     confirmations = _needed_confirmations(findings, downloads)
     covered = {(RELEASE_NOTES, ""), *((PACKAGE_CHECK, package.host) for package in missing_packages)}
-    blocking = [row for row in findings.checks if _stops_update(row) and (row["id"], row["host"]) not in covered]
+    blocking = [row for row in findings.checks if stops_update(row) and (row["id"], row["host"]) not in covered]
 
     problems = [*map(_download_problem, downloads), *map(_confirmation_problem, confirmations)]
     problems += map(check_as_problem, blocking)
@@ -97,7 +97,7 @@ def _has_failed(row: CheckResult) -> bool:
     return row["result"] == FAILED and row["overridden"] is None
 
 
-def _stops_update(row: CheckResult) -> bool:
+def stops_update(row: CheckResult) -> bool:
     """Return whether a check will keep a server from being updated in the window, although it may only warn now."""
     expires_before_window = row["result"] == WARNING and row["id"] in EXPIRING_CHECKS and bool(row["statement"])
     is_refused_later = row["result"] == WARNING and row["id"] in gates() and gates()[row["id"]].deferred

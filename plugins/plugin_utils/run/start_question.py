@@ -5,16 +5,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
 
 from ..files import printable
+from ..formats.checks import CheckResult
 from ..formats.host import HostFacts
 from ..reports.data_format import Schedule
 from ..reports.plan.runbook import user_impact_lines
+from ..reports.rollback import planned_hosts_by_update
 from ..rolling.data_format import Plan
 from ..updates.server_state import server_state
 from ..wording.durations import format_estimate
+from ..wording.lists import summarise_names
 from .server_summary import must_return
 
 SECONDS_TO_ANSWER = 600
@@ -41,7 +44,7 @@ class Question:
     title: str
     servers: Sequence[str]
     start: str
-    impact: Sequence[str] = ()
+    details: Sequence[str] = ()
 
     @property
     def text(self) -> str:
@@ -52,7 +55,7 @@ class Question:
             f"  Servers: {', '.join(self.servers)}",
             f"  Start: {self.start}",
         ]
-        lines += [f"  {line}" for line in self.impact if line]
+        lines += [f"  {line}" for line in self.details if line]
         return "\n".join(printable.line(line) for line in (*lines, _OFF_SWITCH, _PROMPT))
 
     def describe_skipping(self, reason: str) -> str:
@@ -60,19 +63,41 @@ class Question:
         return printable.line(f"Updating {', '.join(self.servers)} without asking, because {reason}.")
 
 
-def about_plan(plan: Plan, schedule: Schedule) -> Question | None:
-    """Return the question for a run that starts at once. None if the plan changes nothing."""
+def title_with_articles(title: str, articles: Iterable[str | None]) -> str:
+    """Return the title of updates with those of their KB numbers that it lacks."""
+    lacking = [article for article in dict.fromkeys(articles) if article and article not in title]
+    return f"{title} ({', '.join(lacking)})" if lacking else title
+
+
+def about_plan(plan: Plan, schedule: Schedule, start: str = "now") -> Question | None:
+    """Return the question for a plan. None if it changes nothing."""
     if not plan["changes"]:
         return None
     servers = [host for wave in plan["waves"] for host in wave] or sorted({step["host"] for step in plan["steps"]})
-    start = f"now, for about {format_estimate(schedule['seconds'])}"
-    return Question(plan["title"], servers, start, user_impact_lines(plan, schedule) or ["User impact: none expected"])
+    impact = user_impact_lines(plan, schedule) or ["User impact: none expected"]
+    installed = planned_hosts_by_update(plan)
+    title = title_with_articles(plan["title"], [entry["kb"] for entry in plan["entries"] if entry["id"] in installed])
+    return Question(title, servers, f"{start}, for about {format_estimate(schedule['seconds'])}", impact)
 
 
-def before_wait(servers: Sequence[str], updates: Sequence[str], start: str, *, again: bool) -> Question:
-    """Return the question for a run that makes its plan in the maintenance window. ``again``: it reinstalls."""
-    title = "the installed security update, again" if again else ", ".join(updates)
-    return Question(title, servers, f"{start}. The run waits until then, and does not ask again.")
+def without_plan(title: str, servers: Sequence[str], start: str, refusal: str) -> Question:
+    """Return the question if nothing is planned yet. ``refusal``: why no plan can be made, if that is the reason."""
+    return Question(title, servers, start, [f"User impact: not known yet. {refusal or 'Nothing is missing now.'}"])
+
+
+def before_wait(question: Question, failing: Sequence[CheckResult]) -> Question:
+    """Return a question for a run that waits for its window. ``failing``: the checks that would stop it then."""
+    heading = "Preflight checks that still have to pass:" if failing else "Preflight checks: passed"
+    wait = "The run waits for the window, checks and plans again, and does not ask again."
+    return replace(question, details=[*question.details, heading, *_describe_checks(failing), wait])
+
+
+def _describe_checks(rows: Sequence[CheckResult]) -> Iterator[str]:
+    """Yield a line for each check, with its hosts, and what it says about the first one."""
+    for check in dict.fromkeys(row["id"] for row in rows):
+        first, *others = (row for row in rows if row["id"] == check)
+        hosts = summarise_names([row["host"] for row in (first, *others) if row["host"]])
+        yield f"  {check}{f' ({hosts})' if hosts else ''}: {first['observed']}"
 
 
 def ask(question: Question, read_answer: Callable[[str, float], str | None]) -> str:

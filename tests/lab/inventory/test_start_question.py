@@ -10,6 +10,7 @@ import os
 from contextlib import contextmanager
 from copy import deepcopy
 from datetime import UTC, datetime, timedelta
+from functools import partial
 
 import pexpect
 import pytest
@@ -18,6 +19,7 @@ from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.plugins.plugin_utils.run import start_question
 from ansible_collections.mailops.exchange.tests.support.estates.for_guards import PAIR, SERVER, SINGLE, interrupt
 from ansible_collections.mailops.exchange.tests.support.playbooks.bench import bench
+from ansible_collections.mailops.exchange.tests.support.playbooks.operator_terminal import cancel_the_wait
 from ansible_collections.mailops.exchange.tests.support.playbooks.person import PROMPT, person_at_terminal, starts
 from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import LIMIT, TOOLS, serving, write
 
@@ -147,9 +149,45 @@ def test_a_run_asks_before_its_wait_and_not_again(tmp_path, operator):
         operator.answer = "YES\n"
         assert starts(lab, **ASK, **TOMORROW)
     first, _second = operator.questions
-    assert SINGLE["update"] in first
-    assert "waits until then" in first
-    assert "User impact" not in first
+    for text in ("(KB5128895)", "Servers: ex2", "45 min: no mail", "does not ask again"):
+        assert text in first
+    # The lab's backup is too old by tomorrow.
+    assert "backup_system_state (ex2)" in first.partition("still have to pass")[2]
+
+
+def test_the_provisional_plan_is_not_recorded(tmp_path, operator):
+    with site(tmp_path) as lab:
+        run = lab.run(extra={**ASK, **TOMORROW})
+    assert run.outcome == "refused"
+    assert operator.questions
+    assert run.record["digest"] is None
+    assert len(run.record["problems"]) == 1
+
+
+def test_a_failed_check_is_in_the_question_and_does_not_refuse_the_wait(tmp_path, operator):
+    operator.answer = "yes\n"
+    with site(tmp_path, {**SINGLE, "hosts": {"ex2": {**SERVER, "pending_restart": True}}}) as lab:
+        assert lab.run(extra={**ASK, **TOMORROW}, between=partial(cancel_the_wait, lab)).killed
+    (question,) = operator.questions
+    assert "no mail" in question
+    assert "pending_restart (ex2): a restart is pending" in question.partition("still have to pass")[2]
+
+
+def test_a_plan_that_cannot_be_made_yet_does_not_refuse_the_wait(tmp_path, operator):
+    operator.answer = "yes\n"
+    with site(tmp_path, PAIR) as lab:
+        settings = {**ASK, **TOMORROW, "mailops_exchange_copies_left": 2}
+        assert lab.run(extra=settings, between=partial(cancel_the_wait, lab)).killed
+    (question,) = operator.questions
+    assert "(KB5128895)" in question
+    assert "User impact: not known yet. No plan can be made" in question
+
+
+def test_a_run_asks_before_its_wait_although_nothing_is_missing_yet(tmp_path, operator):
+    with site(tmp_path, {**SINGLE, "hosts": {"ex2": {**SERVER, "build": "15.2.2562.56"}}}) as lab:
+        assert lab.run(extra={**ASK, **TOMORROW}).outcome == "refused"
+    assert "Nothing is missing now" in operator.questions[0]
+    assert "Preflight checks: passed" in operator.questions[0]
 
 
 def test_the_run_after_a_pilot_and_a_reinstallation_ask(tmp_path, operator):

@@ -13,8 +13,9 @@
     # True if this run has already returned any server to service, which sets that server's exchange_roll_way.
     returned: >-
       {{ (ansible_play_hosts_all | mailops.exchange.of_hosts(hostvars, 'exchange_roll_way', {})).values() is any }}
-    updates: "{{ exchange_roll_updates }}"
-    planned: "{{ exchange_roll_planned }}"
+    planned: "{{ exchange_roll_planned or exchange_roll_provisional.provisional | default({}) }}"
+    refusal: "{{ exchange_roll_provisional.msg | default('') }}"
+    outlook: "{{ preflight_judged.outlook | default({}) }}" # The preflight checks before the wait
     approved_digest: "{{ exchange_roll_approved_plan }}"
     always: "{{ mailops_exchange_ask | default(none) | mailops.exchange.setting('ask') == 'always' }}"
     settled: "{{ exchange_roll_question.settled | default(false) }}" # An earlier import has dealt with the question.
@@ -23,6 +24,4 @@
     stop_cause: declined # The change record reports the answer "no" as a declined run.
   register: exchange_roll_question
   run_once: true
-  when:
-    - mailops_exchange_ask | default(none) | mailops.exchange.setting('ask') in [true, 'always']
-    - not exchange_roll_check_mode
+  when: exchange_roll_may_ask

@@ -32,6 +32,7 @@
          else {} | mailops.exchange.run_after('begins') }}
     exchange_roll_state: "{{ {} | mailops.exchange.host_after('begins') }}" # The initial state of a server
     exchange_roll_planned: {}
+    exchange_roll_provisional: {}
     exchange_roll_current: {}
     exchange_roll_turn: {}
     exchange_roll_agents: {}
