@@ -2,6 +2,7 @@
 all:
   vars:
     ansible_connection: mailops.exchange.rpc # Windows 2000 has no WinRM
+    mailops_exchange_signing: when_possible # unsigned SMB. Safer: enable signing on the servers, and delete this line
     ansible_user: CONTOSO\exadmin
 exchange_controllers:
   hosts:

@@ -86,7 +86,7 @@ notes:
     activation. The module then recognizes it as drained, and assumes that the batch's undrained members stay up.
   - A DAG's database copies are read with Exchange's cmdlets, as set in C(module_defaults) for
     C(group/mailops.exchange.shell) or in C(mailops_exchange_shell), and otherwise on the server itself. If that fails,
-    the module warns.
+    the module refuses a member that is not drained, unless C(mailops_exchange_copies_left) is V(0).
   - The module first waits up to two hours for a running installer, whoever has started it, and fails if it has not
     ended by then. Up to Windows Server 2003, it sees only the installations of Windows Installer.
   - A restart or shutdown that is scheduled for later (error 1190) is cancelled, and RV(due) says so.

@@ -119,7 +119,7 @@ class Situation:
     unsigned: Sequence[str] = ()
     """The hosts that were refused because they do not sign SMB 1."""
     has_interrupted_update: bool = False
-    """True if a run has left a server out of service, or a cluster half updated, as far as the records show."""
+    """True if the records show a server that a run has left out of service, or an earlier run that has stopped."""
     to_upgrade: Sequence[str] = ()
     """The updated nodes with a virtual server that stays offline until the plan has upgraded it."""
     update_first: Sequence[str] = ()

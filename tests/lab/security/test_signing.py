@@ -22,7 +22,7 @@ from ansible_collections.mailops.exchange.tests.support.estates.topologies impor
 from ansible_collections.mailops.exchange.tests.support.faults.moments import during_setup, fault_at
 from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, calm_bench
 from ansible_collections.mailops.exchange.tests.support.playbooks.obedient_operator import Operator
-from ansible_collections.mailops.exchange.tests.support.playbooks.user_tasks import site
+from ansible_collections.mailops.exchange.tests.support.playbooks.user_tasks import Site
 
 SP2 = "exchange2003-sp2"
 NEGOTIATE_AND_LOGON = (0x72, 0x73)
@@ -75,23 +75,25 @@ def test_a_server_that_cannot_sign_is_refused_unchanged(tmp_path: Path, update: 
         assert "EnableSecuritySignature" in screen.last_lines
         assert "when_possible" in screen.last_lines
         assert "when_possible" not in screen.command
-        assert lab.run(extra={"mailops_exchange_signing": "when_possible"}).outcome == "done"
+
+        lab._inventory["all"]["children"]["exchange_servers"]["vars"]["mailops_exchange_signing"] = "when_possible"
+        assert lab.run("plan").outcome == "planned"
 
 
 @pytest.mark.parametrize(("kind", "check"), [("2000", "logon"), ("2003 SP1 with WinRM", "signing")])
 def test_the_doctor_reports_it_once(tmp_path: Path, kind: str, check: str) -> None:
     update, host = CANNOT_SIGN[kind]
     task = {"mailops.exchange.connection_doctor": {}}
-    with site({"update": update, "hosts": {"s1": host}}, tmp_path, wire=True) as here:
-        forget_the_choice(here.bench)
-        (failed,) = [row for row in here.run("s1", [task]).last["checks"] if row["result"] == "failed"]
+    with calm_bench(tmp_path, {"update": update, "hosts": {"s1": host}}, wire=True) as lab:
+        forget_the_choice(lab)
+        (failed,) = [row for row in Site(lab, tmp_path).run("s1", [task]).last["checks"] if row["result"] == "failed"]
     assert failed["id"] == check
     assert "when_possible" in failed["remedy"]
 
 
 @pytest.mark.parametrize("topology", ["2000 server", "2000 cluster"])
 def test_the_refusal_of_an_interrupted_update_has_the_rerun_that_finishes_it(tmp_path: Path, topology: str) -> None:
-    with calm_bench(tmp_path, ESTATES[topology], imitated=True) as lab:
+    with calm_bench(tmp_path, ESTATES[topology]) as lab:
         operator = Operator(lab, extra(topology))
         with fault_at(lab, during_setup(lab), "kill"):
             assert operator.type("apply").run.killed

@@ -19,11 +19,13 @@ AGENT = "McShield"
 
 
 def with_services(topology: str) -> dict[str, Any]:
-    """Return an estate whose nodes also run an interfering service that is no resource."""
+    """Return an estate whose nodes have the scanner, and run an interfering service that is no resource."""
     estate = ESTATES[topology]
     return {
         **estate,
-        "hosts": {name: {**host, "services": {"SNMP": "running"}} for name, host in estate["hosts"].items()},
+        "hosts": {
+            name: {**host, "services": {"SNMP": "running", AGENT: "stopped"}} for name, host in estate["hosts"].items()
+        },
     }
 
 
@@ -51,6 +53,7 @@ def add_agent(lab: Bench) -> None:
 def test_the_group_of_exchange_55_does_not_fail_over(tmp_path: Path) -> None:
     moves = []
     with calm_bench(tmp_path, with_services("5.5 cluster"), imitated=True, extra=extra("5.5 cluster")) as lab:
+        lab.may_break(6, because="the scanner is a resource of the group, which must not move during Setup")
         add_agent(lab)
         lab.world.observers.append(lambda kind, facts: kind == "owner" and moves.append(facts["group"].name))
         run = lab.run()

@@ -86,6 +86,7 @@ def situation_of(
     web_cures = _web_cures(record, invocation)
     unfinished = sorted(invocation.unfinished_elsewhere & {problem["host"] for problem in record["problems"]})
     units = {host: earlier.units.get(host) or _with_excluded_pool(host, invocation.left_out) for host in unfinished}
+    earlier_outcomes = [run.get("outcome") for run in record["earlier_runs"]]
 
     return Situation(
         playbook=invocation.playbook,
@@ -112,7 +113,7 @@ def situation_of(
         variables_to_resume=invocation.variables_to_resume,
         logon_refused=record.get("logon_refused", ()),
         unsigned=sorted(servers.unsigned),
-        has_interrupted_update=bool(record["out_of_service"] or record.get("half_updated")),
+        has_interrupted_update=bool(record["out_of_service"]) or "stopped" in earlier_outcomes,
         to_upgrade=[host for host in servers.owners_of_offline(_upgrades(plan)) if host not in due],
         update_first=_partners_to_update_first(record, invocation, due),
         has_remedies=any(problem["remedy"] for problem in record["problems"]),

@@ -49,7 +49,10 @@ def lab() -> Iterator[Lab]:
 @pytest.mark.parametrize("name", READINGS)
 def test_a_direct_session_counts_what_the_wire_takes(lab: Lab, name: str) -> None:
     read = READINGS[name]
-    with rpc_lab.opened(lab) as session, patch.object(Wire, "send", autospec=True, side_effect=Wire.send) as send:
+    with (
+        rpc_lab.opened(lab, signing="when_possible") as session,
+        patch.object(Wire, "send", autospec=True, side_effect=Wire.send) as send,
+    ):
         over_wire = read(session)
         sent = send.call_count
     with exchange55.opened(lab, "n1") as session, round_trips() as trips:
