@@ -63,8 +63,8 @@ argument_specs:
         under Network Load Balancing, the default is 60. Default: V(600).
       - >-
         C(mailops_exchange_set_failure): If one member of a pool fails to update, the members that are already updated
-        either wait outside the pool (V(hold)), or rejoin it and serve clients (V(serve_with_updated)). Default:
-        V(hold).
+        either rejoin it and serve clients (V(serve_with_updated)), or wait outside the pool (V(hold)). Default:
+        V(serve_with_updated).
     examples: |
       ---
       - name: Check, plan, lock and prepare

@@ -250,13 +250,13 @@ def disabled_service(stage: Stage) -> None:
 
 @scene(15)
 def failed_setup(stage: Stage) -> None:
-    """Let the first Setup end with exit code 1603. By default, a 2003 pool would then stay offline as a whole."""
+    """Let the first Setup end with exit code 1603."""
     stage.build()
     stage.on(
         "installer_started",
         lambda host: len(stage.installations) == 1 and stage.fault(host, "install", "exit", code=1603),
     )
-    run = stage.run(extra={"mailops_exchange_set_failure": "serve_with_updated"})
+    run = stage.run()
     stage.expect(15, (_stop(stage, run), stage.unserved()), ((True, stage.first_wave), []))
 
 

@@ -73,7 +73,7 @@ def test_after_a_failed_installer_on_one_front_end_of_a_pool(tmp_path: Path) -> 
     """That one gets its services back, but stays out of the pool, because it has another version."""
     estate = merge(topologies.ESTATES["2003 front ends"], {"hosts": {"fe2": {"services": {"SNMP": "running"}}}})
     with bench_with_short_setups(tmp_path, estate, {"host": "fe2", "on": "install", "do": "exit", "code": 1603}) as lab:
-        run = lab.run(extra={"mailops_exchange_set_failure": "serve_with_updated"})
+        run = lab.run()
         assert run.status == FAILED
         assert unavailable(lab) == ["fe2: web"]
         assert [*run.record["out_of_service"]] == ["fe2"]

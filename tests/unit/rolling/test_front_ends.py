@@ -109,7 +109,7 @@ def test_members_that_are_done_already() -> None:
     balanced(world, "web1", "web", service_pack=2)
     balanced(world, "web2", "web", "out", service_pack=2)
     balanced(world, "web3", "web", "draining")
-    plan = make_plan(world.estate(), [SP2], {"set_failure": "serve_with_updated"})
+    plan = make_plan(world.estate(), [SP2], {})
     assert plan["options"]["set_failure"] == "serve_with_updated"
     assert plan["waves"] == [["web2", "web3"]]
     assert words(plan, "web2") == ["join_rotation"]
