@@ -14,8 +14,8 @@ version_added: 1.0.0
 description:
   - Moves a cluster group to a node, or brings it online or offline, and waits for the result. Most tasks need only
     O(name), and either O(node) or O(state).
-  - A virtual server has no mail while it moves. The module does not check Exchange's version. After running on an
-    updated node, a virtual server must not move to an older one.
+  - A virtual server has no mail while it moves. The module refuses to move a running one to a node with an older
+    service pack, where it could not start.
 options:
   name:
     description:
@@ -36,6 +36,12 @@ options:
     choices:
       - online
       - offline
+  force:
+    description:
+      - Whether to move a running virtual server even to a node with an older service pack.
+    type: bool
+    default: false
+    version_added: 2.0.0
   timeout:
     description:
       - Seconds to wait for the group.
@@ -50,6 +56,9 @@ notes:
   - After a service pack of Exchange 2003, take the virtual server offline with M(mailops.exchange.cluster_resource)
     before you move it to an updated node, and upgrade it there with M(mailops.exchange.virtual_server). The roles for
     clusters keep this order of KB 328839.
+  - The module reads the service pack of another node through the inventory host that has the node's name, or that name
+    in C(ansible_host). If it cannot, it warns, and moves the group. Check mode counts the service packs that earlier
+    tasks of M(mailops.exchange.update_install) would have installed.
   - From three nodes up, Exchange 2003 starts no second virtual server on a node. Choose a free node, because the module
     does not check that in your own task.
   - The module runs C(cluster.exe) on the host, which must be a node with a running Cluster service.
