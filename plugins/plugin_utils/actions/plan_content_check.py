@@ -15,6 +15,7 @@ from ..formats.update import Update
 from ..rolling.content import content_differences
 from ..rolling.data_format import Plan
 from ..rolling.digest import cover_content
+from ..run.own_play import copy_refusal
 from ..run.places import strategy_of
 from ..settings.check import GivenVariable
 from . import plan_content, planned_commands
@@ -37,6 +38,8 @@ class ContentCheck:
     """Key of an update -> path of its package on the control node -> the hash that a copy has to have."""
     unusable_commands: dict[str, str] = field(default_factory=dict)
     """Why a command line of the plan cannot run -> the remedy."""
+    copied_roles: dict[str, str] = field(default_factory=dict)
+    """Why a role of the playbook is refused -> the remedy."""
 
 
 def check_content(
@@ -72,4 +75,5 @@ def check_content(
         *plan_content.missing_packages(plan, updates),
     ]
     differences = content_differences(approved_digest, approved, plan)
-    return ContentCheck(verdict.sentences(), differences, content.sources, commands.certain)
+    copied_roles = dict(map(copy_refusal, custom_tasks.copied_roles))
+    return ContentCheck(verdict.sentences(), differences, content.sources, commands.certain, copied_roles)

@@ -109,6 +109,15 @@ def order_refusal(plan: Plan, hosts: Sequence[str], order: str) -> str:
     return ""
 
 
+def copy_refusal(role: str) -> tuple[str, str]:
+    """Return why a site's copy of a topology's role is refused, and the remedy."""
+    return (
+        f"The role {role} is a copy of one of the collection's roles, and its own tasks would not run.",
+        "Use the collection's role, and add your tasks before or after any step with mailops_exchange_step_tasks: see"
+        ' "To adapt a role" in docs/own-playbooks.md.',
+    )
+
+
 def delegation_refusal(delegate: str) -> str:
     """Return why the role must not have the keyword ``delegate_to``."""
     return (

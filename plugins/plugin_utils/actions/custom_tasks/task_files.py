@@ -99,6 +99,8 @@ class Reading:
     """Roles of this collection that it uses, each with its task file. They are not read."""
     keys_of_roles: list[tuple[str, str]] = field(default_factory=list)
     """Each role that a play or another role lists, with each keyword or parameter beside it."""
+    copied_roles: set[str] = field(default_factory=set)
+    """The site's roles that are copies of a topology's role."""
     applies_notify: bool = False
     """An include may give the keyword notify to its tasks."""
 
@@ -181,7 +183,8 @@ def read_file(loader: Any, file: str) -> Reading:
 
 def read_play(loader: Any, play: Mapping[str, Any], playbook: Path) -> Reading:
     """Read a play, for its roles and handlers."""
-    walk = _Walk(loader)
+    # The loader looks beside the running playbook, which may be an imported one of the collection.
+    walk = _Walk(loader, roles_folder=playbook.parent / "roles")
     scope = _Scope(files=(playbook,))
     for role in _as_list(play.get("roles")):
         walk.listed_role(role, scope)
@@ -193,8 +196,9 @@ def read_play(loader: Any, play: Mapping[str, Any], playbook: Path) -> Reading:
 class _Walk:
     """One pass through a file. ``loader``: Ansible's, which decrypts files and knows where roles are."""
 
-    def __init__(self, loader: Any) -> None:
+    def __init__(self, loader: Any, roles_folder: Path | None = None) -> None:
         self.found = Reading()
+        self._roles_folder = roles_folder
         self._loader = loader
         self._tasks_left = MAX_ENTRIES
         self._hashed: set[Path] = set()
@@ -266,6 +270,8 @@ class _Walk:
             name = str(task.args.get("file") or task.args.get(FREE_FORM) or "")
             self._include(name, scope, where, static=action == "import_tasks")
         elif action in ("include_role", "import_role"):
+            if scope.role and is_handover(task):
+                self.found.copied_roles.add(scope.role.name)
             self._role(str(task.args.get("name") or task.args.get("role") or ""), task.args, scope, where)
         elif action == "meta":
             self._meta(str(task.args.get(FREE_FORM)), scope, where)
@@ -316,9 +322,13 @@ class _Walk:
             return self._add(Kind.UNREAD, "a variable names the role", where, scope)
 
         try:
-            roles_folder = str(scope.role.parent) if scope.role else None
+            folder = scope.role.parent if scope.role else self._roles_folder
             role = RoleInclude.load(
-                name, Play(), roles_folder, loader=self._loader, collection_list=list(scope.collections)
+                name,
+                Play(),
+                str(folder) if folder else None,
+                loader=self._loader,
+                collection_list=list(scope.collections),
             )
         except AnsibleError:
             self._add(Kind.NO_ROLE, name, where, scope)
@@ -380,6 +390,11 @@ class _Walk:
     def _add(self, kind: Kind, what: str, where: str, scope: _Scope) -> None:
         conditions = scope.loaded_if if kind in (Kind.ONCE, Kind.BROKEN) else scope.runs_if
         self.found.findings.append(Finding(kind, what, where, conditions, scope.handler, len(scope.files) > 1))
+
+
+def is_handover(task: Any) -> bool:
+    """Return whether a task is the first one of a topology's role, or of a copy: it has the original role run."""
+    return task.args.get("tasks_from") == "standalone" and "exchange_roll_todo" in str(task.when)
 
 
 def _runs_once(task: Any) -> bool:
