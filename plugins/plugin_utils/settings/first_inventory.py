@@ -37,7 +37,7 @@ CONFIGURATION_WITH_INVENTORY = f"""\
 # Ansible's settings for runs in this folder.
 [defaults]
 inventory = {INVENTORY}
-# shows what is done to the servers; with -v every task of Ansible
+# shows what is done to the servers; with -vv every task of Ansible
 stdout_callback = mailops.exchange.terminal
 # writes the change record
 callbacks_enabled = mailops.exchange.change_record

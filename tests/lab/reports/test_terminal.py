@@ -110,8 +110,14 @@ def test_a_pipe_receives_progress_while_the_task_is_still_running(site: Path) ->
         assert "Next task" not in process.stdout.read()
 
 
-def test_with_v_everything_is_shown(site: Path) -> None:
+def test_one_v_adds_no_raw_results(site: Path) -> None:
     shown = night(site, "-v").stdout
+    assert "skipping: [n1]" not in shown
+    assert shown.count(WHY) == night(site).stdout.count(WHY)
+
+
+def test_with_vv_everything_is_shown(site: Path) -> None:
+    shown = night(site, "-vv").stdout
     assert "PLAY RECAP" in shown
     assert "skipping: [n1]" in shown
     assert "changed: [n1] => (item=1)" in shown
