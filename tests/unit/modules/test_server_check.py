@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import json
+import textwrap
 from pathlib import Path
 from typing import Any
 
@@ -91,7 +92,7 @@ def test_health_regressions_since_the_update_fail_the_check(lab: Lab) -> None:
     # blame. Others occur on every server all day long.
     errors = {
         **{
-            f"{row['source']} {row['id']}": row["text"][:120].rstrip(".")
+            f"{row['source']} {row['id']}": textwrap.shorten(row["text"].rstrip("."), 120, placeholder=" [...]")
             for row in table("usual_errors")["errors"]
             if "day" in row
         },
@@ -118,6 +119,14 @@ def test_health_regressions_since_the_update_fail_the_check(lab: Lab) -> None:
     assert "clients get a different certificate than before, CN=" in other
     assert still_broken.startswith("ex1, as before its update: ")
     assert "owa/healthcheck.htm" in still_broken
+
+
+def test_a_rerun_knows_the_errors_that_come_with_every_start(lab: Lab) -> None:
+    on(lab, remember=True)
+    updated(lab, "ex1")
+    rerun = on(lab, before={}, remember=True)
+    assert "Disk 7" in rerun["look"]["before"]["events"]
+    assert "Disk 7" not in str(rerun["due"])
 
 
 def test_an_older_server_has_its_event_logs(lab: Lab) -> None:

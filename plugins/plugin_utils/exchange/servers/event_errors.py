@@ -9,6 +9,7 @@ start show what is normal there, in addition to the day before an update.
 
 from __future__ import annotations
 
+import textwrap
 from collections import Counter
 from collections.abc import Iterable, Mapping
 from typing import NotRequired, TypedDict
@@ -69,7 +70,8 @@ def summarise_errors(events: Iterable[Event], display_names: Mapping[str, str]) 
         if not _is_usual(event, display_names):
             name = f"{event.source} {event.id}"
             counts[name] += 1
-            texts.setdefault(name, " ".join(event.text.partition("\n")[0].split())[:_MAX_TEXT_LENGTH].rstrip("."))
+            first_line = event.text.partition("\n")[0].strip().rstrip(".")
+            texts.setdefault(name, textwrap.shorten(first_line, _MAX_TEXT_LENGTH, placeholder=" [...]"))
     return {name: f"{count} times: {texts[name]}" if count > 1 else texts[name] for name, count in counts.items()}
 
 
