@@ -164,7 +164,7 @@ troubles:
       explanation: A service cannot be started, because it is disabled.
       remedy: Restore the startup types of the services, and run the same Setup again.
       evidence: Cannot start service MSExchangeServiceHost on computer '.'.
-      source: "V: logs"
+      source: published setup logs
 way_on:
   description: How to continue, which is to rerun Setup, use the Setup wizard, or recover the server. Empty if Setup
     completed.

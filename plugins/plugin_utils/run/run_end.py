@@ -251,7 +251,7 @@ def _why_no_failback(
 ) -> str:
     """Return why the failback is postponed, or an empty text if it is not."""
     if not_done:
-        return f"The failback is postponed. Not done: {', '.join(not_done)}. Fix what failed."
+        return f"The failback is postponed. Not done: {', '.join(not_done)}. The rerun that finishes them fails back."
     if window_has_ended:
         return f"The failback is postponed: the maintenance window ended at {hosts.run.stop_after}."
     for unit, failback in hosts.plan["finish"].items():
@@ -372,6 +372,8 @@ def _still_open(
             f" {', '.join(unique(postponed_hosts, hosts_with_open_failback))}."
         )
     if not_done and not explained:
-        reasons = filter(None, (why_role_was_missed(hosts, host) for host in not_done))
+        reasons = list(filter(None, (why_role_was_missed(hosts, host) for host in not_done)))
+        if not reasons and any(hosts.state(host).status == "planned" for host in not_done):
+            reasons = ["Let your play run the role on them, as with hosts: exchange_servers_to_update."]
         return " ".join([f"The run is not complete. Not done: {', '.join(not_done)}.", *reasons])
     return ""

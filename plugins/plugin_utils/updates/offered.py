@@ -18,6 +18,7 @@ from ..formats.update import Update
 from .downloads import catalog_search
 from .missing_releases import release_name
 from .task_updates import WINDOWS_UPDATES, full_title, task_update_facts
+from .windows_offers import REJECT_SETTING
 
 
 class UnknownUpdate(NamedTuple):
@@ -48,7 +49,12 @@ def unknown_updates(facts: HostFacts, missing: Sequence[Update]) -> list[Unknown
     known_articles = {entry["kb"] for entry in missing}
     # An offer has no build, and cannot be compared with an update without an article or newer than the collection.
     not_comparable = [release_name(entry) for entry in missing if not (entry["kb"] and entry["release"])]
-    doubt = f" {not_comparable[-1]} may already contain it." if not_comparable else ""
+    doubt = ""
+    if not_comparable:
+        doubt = (
+            f" {not_comparable[-1]} may already contain it. If their release notes say so, add the offered KB number to"
+            f" {REJECT_SETTING} instead."
+        )
     unknown = []
     for offer in exchange_offers(facts):
         if known_articles.isdisjoint(offer["kbs"]):

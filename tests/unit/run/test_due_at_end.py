@@ -296,6 +296,7 @@ CASES: dict[str, dict[str, tuple[dict[str, Any], Any]]] = {
         "all is done": (CLOSED, ""),
         "the failure of a host explains it": ({"ex2": FAILED}, ""),
         "nothing explains it": ({"ex2": READY}, Containing("The run is not complete. Not done: ex2.")),
+        "no play has the server": ({"ex2": READY}, Containing("hosts: exchange_servers_to_update")),
         "a server is postponed": ({**POSTPONED, "ex1": POSTPONED["ex2"]}, Containing("Remaining: ex1, ex2.")),
         "a server outside of the failback is postponed": ({"ex1": POSTPONED["ex2"]}, Containing("Remaining: ex1.")),
         "the failback is postponed": ({"ex2": UPDATED, **CLOSED}, Containing("window ended at 04:00")),

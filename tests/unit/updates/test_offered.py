@@ -81,7 +81,8 @@ def test_it_may_be_the_release_whose_article_is_unknown():
     _lacks, (notice,) = missing_after_plan(
         {"ex1": {"product": "se", "build": DECEMBER}}, known, {"ex1": offered(OCTOBER, "5999901")}
     )
-    assert notice.endswith("exchange-2026-12-su may already contain it.")
+    assert "exchange-2026-12-su may already contain it." in notice
+    assert notice.endswith("add the offered KB number to mailops_exchange_windows_reject instead.")
 
 
 def test_nothing_is_named_for_windows_for_an_old_search_or_before_a_cumulative_update():

@@ -128,23 +128,13 @@ def problem_lines(problems: Sequence[Mapping[str, str]], named_host: str = "") -
 
 
 def _describe_problem(problem: Mapping[str, str], named_host: str) -> str:
+    """Return a problem after its host, unless that is ``named_host``. Its rule is for ``plan -v`` and the record."""
+    host = problem.get("host") or named_host
+    text = problem["what"]
     if problem.get("rule") == "seen":
-        # A server was not read. The sentence says why, and the ids of the rule and of its check would only obscure it.
-        problem = {**problem, "rule": "", "what": problem.get("cause") or problem["what"]}
-    return with_meaning(f"{problem_prefix(problem, named_host)}{problem['what']}", problem.get("rule") or "")
-
-
-def problem_prefix(problem: Mapping[str, str], named_host: str = "") -> str:
-    """Return what precedes the sentence of a problem: its host, unless that is ``named_host``, and its rule."""
-    host = problem.get("host") or ""
-    rule = problem.get("rule") or ""
-    if host == named_host:
-        host = ""
-    if host and rule:
-        return f"{host} ({rule}): "
-    if host or rule:
-        return f"{host or rule}: "
-    return ""
+        # A server was not read. The sentence says why, and the id of its check would only obscure it.
+        text = problem.get("cause") or text
+    return text if host == named_host else f"{host}: {text}"
 
 
 def has_unshown_details(result: Mapping[str, Any]) -> bool:

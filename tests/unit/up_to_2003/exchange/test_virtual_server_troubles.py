@@ -61,7 +61,7 @@ def test_signs(signs: Signs, product: str | None, trouble: str | None) -> None:
 def test_every_trouble_says_where_it_is_from() -> None:
     for key, entry in load_data("troubles.yml").items():
         assert set(entry) <= {"products", "signs", "explanation", "remedy", "source"}, key
-        assert entry["source"].startswith(("V:", "I:", "R:", "U:")), key
+        assert entry["source"].startswith(("KB ", "Q")), key
         assert entry["signs"], key
 
 
