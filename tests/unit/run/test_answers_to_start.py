@@ -7,7 +7,13 @@ from __future__ import annotations
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.run.start_question import UNFINISHED, Question, ask
+from ansible_collections.mailops.exchange.plugins.plugin_utils.run.start_question import (
+    UNFINISHED,
+    Question,
+    ask,
+    before_wait,
+    title_with_articles,
+)
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.spec import settings
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.values import read
 
@@ -33,6 +39,28 @@ def test_it_asks_until_the_answer_is_clear(answers: list[str | None], refusal: s
 def test_a_skipped_question_names_the_servers() -> None:
     line = QUESTION.describe_skipping(UNFINISHED)
     assert line == "Updating ex1, ex2 without asking, because an interrupted update has to be finished."
+
+
+@pytest.mark.parametrize(
+    ("title", "articles", "shown"),
+    [
+        ("Security update", ["KB1", "KB2", "KB1"], "Security update (KB1, KB2)"),
+        ("Hotfix KB1", ["KB1"], "Hotfix KB1"),
+        ("Service Pack 2", [None, ""], "Service Pack 2"),
+    ],
+)
+def test_the_title_has_each_kb_number_once(title: str, articles: list[str | None], shown: str) -> None:
+    assert title_with_articles(title, articles) == shown
+
+
+def test_the_question_before_a_wait_has_one_line_for_each_failing_check() -> None:
+    rows = [("backup", "ex1"), ("directory", ""), ("backup", "ex2")]
+    question = before_wait(QUESTION, [{"id": check, "host": host, "observed": "too old"} for check, host in rows])
+    assert question.details[:3] == [
+        "Preflight checks that still have to pass:",
+        "  backup (ex1, ex2): too old",
+        "  directory: too old",
+    ]
 
 
 def test_the_values_of_the_setting() -> None:
