@@ -17,8 +17,7 @@ from ..formats.update import FinalLevel, Update
 from ..wording.follow_up_tasks import task_for
 from . import security
 from .catalogue_age import REFRESH_CATALOGUE
-from .kinds import kind_of
-from .missing_releases import missing_updates
+from .missing_releases import missing_updates, security_updates
 from .offered import exchange_offers
 from .patch_baseline import PatchBaseline
 from .task_updates import KEY, WINDOWS_UPDATES, task_update_facts
@@ -90,8 +89,8 @@ def _facts_after(facts: HostFacts, final: FinalLevel, catalogue: Mapping[str, Up
 
 
 def _name_of_cu(build: object, catalogue: Mapping[str, Update]) -> str | None:
-    entries = (entry for entry in catalogue.values() if kind_of(entry).is_shown_by_build)
-    return next((entry["cumulative_update"] for entry in entries if security.is_for_same_cu(entry, build)), None)
+    of_its_cu = (entry for entry in security_updates(catalogue) if security.is_for_same_cu(entry, build))
+    return next((entry.get("cumulative_update") for entry in of_its_cu), None)
 
 
 def _without_offers(facts: HostFacts, offers: list[Offer]) -> HostFacts:
