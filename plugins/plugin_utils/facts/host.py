@@ -66,6 +66,7 @@ from .preflight import (
     read_workarounds,
     registry_keys_of_facts,
     uses_microsoft_update,
+    uses_wsus,
 )
 from .shared_reads import read_backup_due, read_interfering, read_updates
 
@@ -120,6 +121,11 @@ class HostRequest:
     def wants_newest(self) -> bool:
         """True if the newest updates of Exchange are specified, instead of a certain release."""
         return security.asks_for_newest(self.catalogue[key] for key in self.update_keys)
+
+    @property
+    def asks_windows_update(self) -> bool:
+        """True if the verdict depends on what Windows Update offers."""
+        return self.wants_newest or task_updates.WINDOWS_UPDATES in self.update_keys
 
 
 def read_host(
@@ -322,8 +328,9 @@ def _read_remaining_facts(
         _add_preflight_facts(session, facts, request, services, processes)
     elif registry is not None:
         facts["against_harm"] = read_workarounds(registry.key(RPC_KEY))
-    if registry is not None and request.wants_newest:
+    if registry is not None and request.asks_windows_update:
         policy = registry.key(AUTOMATIC_UPDATES_KEY)
+        facts["wsus"] = uses_wsus(policy)
         facts["microsoft_update"] = uses_microsoft_update(policy, registry.key(UPDATE_SOURCES_KEY))
     return facts, lock, jobs
 
@@ -411,7 +418,7 @@ def _registry_keys_of_verdict(exchange: Exchange, request: HostRequest) -> list[
     if not versions.is_modern(exchange):
         return []
     keys = [] if request.with_preflight else [RPC_KEY]
-    return [*keys, AUTOMATIC_UPDATES_KEY, UPDATE_SOURCES_KEY] if request.wants_newest else keys
+    return [*keys, AUTOMATIC_UPDATES_KEY, UPDATE_SOURCES_KEY] if request.asks_windows_update else keys
 
 
 def _read_or_none(read: Callable[[], T]) -> T | None:

@@ -298,13 +298,18 @@ def read_workarounds(rpc: Key) -> dict[str, object]:
     return {"epmapsavedcontextcap": rpc.value("EpmapSavedContextCap")}
 
 
+def uses_wsus(policy: Key) -> bool:
+    """Return whether Windows Update asks a WSUS. ``policy`` is the key ``AUTOMATIC_UPDATES_KEY``."""
+    return bool(policy.value("UseWUServer") == 1)
+
+
 def uses_microsoft_update(policy: Key, services: Key) -> bool:
     """Return whether Windows Update asks Microsoft Update, and no WSUS.
 
     ``policy`` is the key ``AUTOMATIC_UPDATES_KEY``, and ``services`` the key ``UPDATE_SOURCES_KEY``.
     """
     default = str(services.value("DefaultService", ""))
-    return policy.value("UseWUServer") != 1 and default.lower() == _MICROSOFT_UPDATE
+    return not uses_wsus(policy) and default.lower() == _MICROSOFT_UPDATE
 
 
 def _command_processor(registry: RegistryReading) -> dict[str, list[str]]:

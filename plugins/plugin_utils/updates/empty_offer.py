@@ -4,8 +4,8 @@
 """A server to which Windows Update offers nothing to install, which is no proof that it is up to date.
 
 A client of Configuration Manager is offered nothing, and neither is one of a WSUS without the approval [V,
-ansible.windows#194, ansible/ansible#61381]. So the published build decides, or without one the date of the newest
-installed update.
+ansible.windows#194, ansible/ansible#61381]. So the published build decides. Without one, the date of the newest
+installed update does, except behind a WSUS, which may have approved an old update yesterday.
 """
 
 from __future__ import annotations
@@ -13,7 +13,7 @@ from __future__ import annotations
 from typing import NamedTuple
 
 from ..formats.host import HostFacts
-from .catalogue_age import last_patch_tuesday
+from .catalogue_age import REFRESH_CATALOGUE, last_patch_tuesday
 from .patch_baseline import PatchBaseline
 from .task_updates import WINDOWS_UPDATES, articles_of, left_out_offers, task_update_facts
 from .windows_builds import build_shows_patch_level
@@ -24,7 +24,7 @@ class EmptyOffer(NamedTuple):
 
     text: str
     doubtful: bool
-    """True if only the date can decide, and no update was installed since the last Patch Tuesday."""
+    """True if neither the build nor the date shows that Windows is up to date."""
 
 
 def has_searched(facts: HostFacts) -> bool:
@@ -49,9 +49,10 @@ def empty_offer(facts: HostFacts, baseline: PatchBaseline) -> EmptyOffer | None:
     if build_shows_patch_level(exchange, baseline):
         return EmptyOffer(f"{nothing_offered} Windows has build {build}.", doubtful=False)
     if updated_on and updated_on >= tuesday:
-        return EmptyOffer(
-            f"{nothing_offered} Windows has build {build}, and was last updated on {updated_on}.", doubtful=False
-        )
+        text = f"{nothing_offered} Windows has build {build}, and was last updated on {updated_on}."
+        if facts.get("wsus"):
+            return EmptyOffer(f"{text} Its WSUS may lack the newest updates. {REFRESH_CATALOGUE}", doubtful=True)
+        return EmptyOffer(text, doubtful=False)
 
     age = "shows no date of an installed update"
     if updated_on:

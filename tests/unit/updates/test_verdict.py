@@ -47,6 +47,10 @@ def rows_of(hosts, names, today=DECEMBER, **more):
 FAILED_SEARCH = {"update_tasks": {WINDOWS: {"answer": {"problem": "0x8024401C"}}}}
 MICROSOFT = {"microsoft_update": True}
 CU1 = "15.2.2956.6"
+FOR_CU14, FOR_CU15 = (
+    next(key for key, entry in KNOWN.items() if entry["result"].get("build") == build)
+    for build in ("15.2.1544.36", "15.2.1748.39")
+)
 HARMED = {"windows_build": "20348.5761"}
 SWITCHED_OFF = {"role": "mailbox", "services": {"MSExchangeIS": {"state": "stopped", "start_type": "disabled"}}}
 BY_PUBLISHED_BUILDS = {"old_windows", "old_cu", "unclear_row"}
@@ -65,6 +69,7 @@ CASES = {
     "Windows updates were not asked for": (se(CU, {**CU, "categories": ["?"]}), [NEWEST], DECEMBER, ""),
     "a category is unknown": (se({**CU, "categories": ["Säkerhet"]}), [WINDOWS], DECEMBER, "category"),
     "updated on Patch Tuesday": (se(windows_updated="2026-12-08"), [WINDOWS], DECEMBER, ""),
+    "updated by a WSUS, with whatever": (se(facts={"wsus": True}), [WINDOWS], DECEMBER, "empty_offer"),
     "updated the day before": (se(windows_updated="2026-12-07"), [WINDOWS], DECEMBER, "empty_offer"),
     "no update has a date": (se(windows_updated=None), [WINDOWS], DECEMBER, "empty_offer"),
     "only a rejected update is offered": (se(CU, reject=["KB9900101"]), [WINDOWS], JANUARY, "empty_offer"),
@@ -87,6 +92,10 @@ CASES = {
     "the release needs a contract": (server("2019", "15.2.1748.39"), [OCTOBER], DECEMBER, "unavailable"),
     "the newest is not for its CU": (server("2019", "15.2.1258.39"), [NEWEST], DECEMBER, "newer"),
     "the release is not for its CU": (server("2019", "15.2.1258.39"), [OCTOBER], DECEMBER, "unavailable"),
+    "only another CU's package": (server("2019", "15.2.1544.14"), [FOR_CU15], DECEMBER, "unavailable"),
+    "it has that release for its own CU": (server("2019", "15.2.1544.36"), [FOR_CU15], DECEMBER, ""),
+    "the package of an earlier CU": (server("2019", "15.2.1748.10"), [FOR_CU14], DECEMBER, "unavailable"),
+    "its CU is later than the release": (se(build=CU1), [OCTOBER], JANUARY, ""),
     "left in maintenance mode": (se(facts={"maintenance": {"offline": True}}), [NEWEST], DECEMBER, "unfinished"),
     "the store is disabled": (se(**SWITCHED_OFF), [NEWEST], DECEMBER, "disabled"),
     "the server is retired": (se(**SWITCHED_OFF, facts={"retired": True}), [NEWEST], DECEMBER, ""),
