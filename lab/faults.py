@@ -52,7 +52,7 @@ TIMEOUT = "timeout"
 GATEWAY = "gateway"
 #: Windows Installer's ERROR_INSTALL_ALREADY_RUNNING [V]
 BUSY = 1618
-#: Moments from which a server gives odd answers: put into maintenance, installer started, down for a restart.
+#: Moments from which answers are odd or mail fails: put into maintenance, installer started, down for a restart.
 OUT = "out"
 INSTALL = "install"
 RESTART = "restart"
@@ -134,18 +134,19 @@ class Faults:
         target: str = "",
         also: str = "",
         do: str = "",
+        node: str = "",
     ) -> Fault | None:
         """Return the fault that strikes at this moment, and count it, or None if there is none.
 
         `target` or `also` must be the text after the fault's moment (`move EVS1`), in any case. With `do`, only a fault
-        that does this can strike.
+        that does this can strike. `node`: the host on which a cluster's group is now.
         """
         tie, name = ("host", host) if host else ("dag", dag) if dag else ("cluster", cluster)
         wanted = {target.lower(), also.lower()}
         for fault in self.faults:
             if not fault.left or (fault.tie, fault.name, fault.on) != (tie, name, on) or fault.do != (do or fault.do):
                 continue
-            if fault.target.lower() in wanted:
+            if fault.target.lower() in wanted and self._has_begun(fault, node or host):
                 return self._strike(fault)
         return None
 
@@ -198,8 +199,12 @@ class Faults:
             and fault.on == "answer"
             and fault.name in hosts
             and split_source(fault.target)[0].lower() == source.lower()
-            and ("after" not in fault.settings or (fault.name, fault.settings["after"]) in self._reached)
+            and self._has_begun(fault, fault.name)
         ]
+
+    def _has_begun(self, fault: Fault, host: str) -> bool:
+        """Return whether a host has reached the moment that a fault waits for, if it has one."""
+        return "after" not in fault.settings or (host, fault.settings["after"]) in self._reached
 
     def strike(self, fault: Fault) -> None:
         """Count an odd answer that was used."""

@@ -10,8 +10,9 @@ resource: Microsoft Exchange SMTP Server Instance
 # InstantDoc 39826 for 2000 and 2003; Q197792 for 5.5]. The names of the files: NTFS_*.EML [V, the same]; on 5.5 [R].
 folder: {"5.5": 'imcdata\In', "2000": 'Mailroot\vsi 1\Queue', "2003": 'Mailroot\vsi 1\Queue'}
 file: {"5.5": "{number}", "2000": "NTFS_{number}.EML", "2003": "NTFS_{number}.EML"}
-# Seconds until a message is delivered, and until a server that did not run then tries again [R].
-seconds: {deliver: 2, again: 60, tries: 10}
+# Seconds until a message is delivered, and until a server that did not run then tries again [R]. pickup: between two looks
+# into the Pickup folder [V, Microsoft's "Pickup directory and Replay directory"; up to Exchange 2003 R].
+seconds: {pickup: 5, deliver: 2, again: 60, tries: 10}
 # What the service says: captured in many public sessions with it [V]; of 5.5 [R].
 banner:
   "5.5": "{host} ESMTP Server (Microsoft Exchange Internet Mail Service 5.5.{build}.0) ready"

@@ -82,10 +82,10 @@ def _check_fault(rules: Rules, fault: dict[str, Any], here: Place) -> tuple[str,
 
     if moment == "answer":
         check_answer(rules, fault, here, about, do)
-    else:
-        for key in ("value", "after"):
-            if key in fault:
-                rules.wrong((*here, key), "is only used with on: answer; expected nothing here")
+    elif "value" in fault:
+        rules.wrong((*here, "value"), "is only used with on: answer; expected nothing here")
+    if "after" in fault and moment not in ("answer", "mail"):
+        rules.wrong((*here, "after"), "is only used with on: answer or mail; expected nothing here")
 
     if moment == "call" and not (about.isdecimal() and int(about) > 0):
         rules.wrong((*here, "on"), f"found {shown(fault['on'])}, expected call and a number from 1, such as call 17")

@@ -23,8 +23,8 @@ from .replay_book import Book
 
 _SCOPES = {SearchScope.BASE: "base", SearchScope.ONE_LEVEL: "one", SearchScope.SUBTREE: "subtree"}
 _NO_SUCH_OBJECT = 32
-_LATER_OF_STORES = {"objectclass", "msexchedboffline", "msexchorigmdb"}
-"""What earlier releases did not ask of a store."""
+_OF_STORES = "msexchedbfile"
+"""Marks the search for stores and mail folders, in which earlier releases asked for fewer objects and attributes."""
 
 
 class ReplayedDirectory(LdapServer):
@@ -69,14 +69,12 @@ class ReplayedDirectory(LdapServer):
         self, base: str, scope: SearchScope, condition: sansldap.LDAPFilter, wanted: list[str]
     ) -> Mapping[str, Any] | None:
         names = {name.casefold() for name in wanted}
-        asked = (base.casefold(), _SCOPES.get(scope), names)
+        place = (base.casefold(), _SCOPES.get(scope))
         for entry in self.book.searches:
             attributes = {str(name).casefold() for name in entry.get("attributes") or []}
-            if "msexchedbfile" in attributes:
-                attributes |= _LATER_OF_STORES & names
-            if (str(entry.get("base") or "").casefold(), entry.get("scope"), attributes) == asked and (
-                sansldap.LDAPFilter.from_string(str(entry["search"])) == condition
-            ):
+            is_equal = attributes == names and sansldap.LDAPFilter.from_string(str(entry["search"])) == condition
+            is_there = (str(entry.get("base") or "").casefold(), entry.get("scope")) == place
+            if is_there and (is_equal or _OF_STORES in attributes & names):
                 return cast("Mapping[str, Any]", entry)
         return None
 

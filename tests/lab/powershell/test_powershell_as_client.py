@@ -29,7 +29,7 @@ LINES = {
     "changed": "Get-ServerComponentState ex1 -Component HubTransport",
     "certificate": "Get-ExchangeCertificate -Server ex1",
     "nobody": "Get-ServerComponentState -Identity ex9",
-    "unknown": "Get-Mailbox",
+    "unknown": "Get-User",
     "parameter": "Get-Queue -Sever ex1",
     "script": "$env:PATH",
 }

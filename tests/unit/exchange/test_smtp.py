@@ -13,6 +13,7 @@ import pytest
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers import smtp
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers.smtp import (
     MessageRefused,
+    RecipientRejected,
     message,
     submit_message,
 )
@@ -25,6 +26,7 @@ class Line:
 
     def __init__(self, replies: bytes = REPLIES) -> None:
         self.allowed: dict[str, float] = {}
+        self.sent = b""
         self._replies, self._now = BytesIO(replies), 0.0
 
     def settimeout(self, seconds: float) -> None:
@@ -32,6 +34,7 @@ class Line:
         self.allowed.setdefault("greeting", seconds)
 
     def sendall(self, data: bytes) -> None:
+        self.sent += data
         self.allowed["message" if data.endswith(b"\r\n.\r\n") else data[:4].decode()] = self._now
 
     def makefile(self, mode: str) -> BytesIO:
@@ -62,3 +65,28 @@ def test_a_connection_that_ends_is_for_the_moment(monkeypatch: pytest.MonkeyPatc
         with pytest.raises(MessageRefused) as refused:
             submit_message("192.0.2.9", 25, "a@contoso.example", None)
         assert refused.value.is_temporary
+
+
+def test_each_line_of_the_message_ends_with_crlf(monkeypatch: pytest.MonkeyPatch) -> None:
+    line = Line()
+    monkeypatch.setattr(smtp, "connect", lambda *address: line)
+    submit_message("192.0.2.9", 25, "a@contoso.example", message("a@contoso.example", "ex1", "1"))
+    assert b"\r\nSubject: Test message through ex1\r\n" in line.sent
+    assert line.sent.count(b"\n") == line.sent.count(b"\r\n")
+
+
+@pytest.mark.parametrize(
+    ("replies", "is_rejected"),
+    [
+        (b"250 sender\r\n550 5.1.10 Recipient not found\r\n", True),
+        (b"250 sender\r\n451 4.7.1 Try again later\r\n", False),
+        (b"530 5.7.57 Client was not authenticated\r\n", False),
+    ],
+)
+def test_only_a_permanent_reply_to_rcpt_rejects_the_address(
+    monkeypatch: pytest.MonkeyPatch, replies: bytes, is_rejected: bool
+) -> None:
+    monkeypatch.setattr(smtp, "connect", lambda *address: Line(b"220 ex1 ready\r\n250 ex1\r\n" + replies))
+    with pytest.raises(MessageRefused) as refused:
+        submit_message("192.0.2.9", 25, "a@contoso.example", None)
+    assert isinstance(refused.value, RecipientRejected) == is_rejected

@@ -58,7 +58,6 @@ def read(folder: Path, estate: str, row: str) -> list[dict[str, Any]]:
         (TODAY, "host: edge1, on: start MSExchangeRepl, do: fail", 'found "MSExchangeRepl", expected start and a'),
         (TODAY, "host: ex3, on: start ClusSvc, do: fail", 'found "ClusSvc", expected start and a service'),
         (TODAY, "host: ex1, on: start_cluster_service, do: fail", "ex1 is not a cluster node; expected nothing here"),
-        (TODAY, "host: ex1, on: mail, do: stay", "no test message is sent in this estate; expected mail_test"),
         (TODAY, "dag: DAG1, on: move DB02, do: fail", "DB02 has one copy, so it is never moved; expected DB01"),
         (TODAY, "host: ex1, on: restart, do: suspend_copy", "copy is missing; expected it with do: suspend_copy"),
         (TODAY, "host: ex1, on: restart, do: suspend_copy, copy: DB02/ex2", "a copy of a database: one of DB01/ex1"),

@@ -28,6 +28,7 @@ GROUP = {
 }
 #: Parameters of the reading cmdlets that cannot run without any.
 ASKED = {
+    "Get-Mailbox": {"Monitoring": True},
     "Get-ServerComponentState": {"Identity": "ex1"},
     "Get-HealthReport": {"Identity": "ex1"},
     "Get-ServerHealth": {"Identity": "ex1"},
