@@ -24,7 +24,8 @@ def plan_restoration_only(plan: Plan, hosts: Mapping[str, HostFacts], refusal_te
     progress = {host: saved_progress(facts) for host, facts in hosts.items() if host in plan["final"]["hosts"]}
     can_wait = _members_of_serving_pools(plan, hosts)
     out_of_service = [host for host in progress if _is_out_of_service(host, hosts[host]) and host not in can_wait]
-    if all(must_return(host, hosts[host]) for host in out_of_service):
+    to_restore = [host for host in out_of_service if not _only_waits_for_its_cluster(host, hosts[host], plan)]
+    if all(must_return(host, hosts[host]) for host in to_restore):
         return {}
     # A server that is partly updated cannot be put back, nor can a node whose cluster depends on its update.
     must_finish = [host for host in out_of_service if progress[host].installer_started or plan["clusters"].get(host)]
@@ -35,8 +36,16 @@ def plan_restoration_only(plan: Plan, hosts: Mapping[str, HostFacts], refusal_te
         "holds": held,
         "holds_in_pool": [host for host in held if host not in front_ends or host in can_wait],
         "puts_back": [host for host in out_of_service if host not in must_finish],
-        "msg": f"{refusal_text} This run only brings {', '.join(out_of_service)} back into service, and runs no hooks.",
+        "msg": f"{refusal_text} This run only brings {', '.join(to_restore)} back into service, and runs no hooks.",
     }
+
+
+def _only_waits_for_its_cluster(host: str, facts: HostFacts, plan: Plan) -> bool:
+    """Return whether a node is updated and in service. It counts as under way until the other nodes are, too."""
+    cluster = plan["clusters"].get(host)
+    if not cluster or host in plan["turns"] or server_state(host, facts).is_left_by_run:
+        return False
+    return any(plan["clusters"].get(other) == cluster for other in plan["turns"])
 
 
 def _members_of_serving_pools(plan: Plan, hosts: Mapping[str, HostFacts]) -> set[str]:

@@ -30,4 +30,6 @@ def test_the_offline_virtual_server_is_upgraded_although_the_approved_plan_is_lo
         assert lab.world.referee.report()["installations"] == {"n2": 1}
 
         # Every server is in service now, so there is nothing to finish.
-        assert lab.run(extra=UNKNOWN_DIGEST).outcome == "refused"
+        again = lab.run(extra=UNKNOWN_DIGEST)
+        assert again.outcome == "refused"
+        assert "back into service" not in again.record["problems"][0]["what"]
