@@ -26,8 +26,9 @@ from ..formats.incoming import WrongForm
 from ..rolling.data_format import Plan, read_plan
 from ..rolling.digest import verified_digests
 from ..updates.server_state import ServerState
-from .data_format import ChangeRecord, read_record
+from .data_format import ChangeRecord
 from .gate_summary import describe_checks, summarise_gates
+from .saved_records import read_record
 from .server_states import recorded_states
 from .times import parse_time, timestamp_or_default
 
@@ -126,10 +127,11 @@ class RecordFolder:
 
     def _write(self, folder: Path, changed: bool, complete: bool) -> None:
         if {RECORD, PAGE} & set(self._unwritten):
-            existing = {} if changed else read_json(folder / RECORD)
+            depends_on_existing = not changed and (complete or not self._stem)
+            has_update, is_stopped = _describe_existing(folder / RECORD) if depends_on_existing else (False, False)
             # A run that finds everything done completes the change that a stopped one has begun.
-            changed = changed or (complete and existing.get("outcome") == "stopped")
-            self._choose_stem(folder, changed, may_replace_record=changed or not has_changed(existing))
+            changed = changed or (complete and is_stopped)
+            self._choose_stem(folder, changed, may_replace_record=changed or not has_update)
         if self._must_rename_plan:
             _rename_earlier_files(folder, "plan", ("json", "md", "html"), "made")
             self._must_rename_plan = False
@@ -237,7 +239,7 @@ class RecordFolder:
         for file in self._latest_files():
             out = _out_of_service(file)
             with contextlib.suppress(*WRONG_FORM):
-                recorded = recorded_states(read_with_trust(file)[0]) if out else {}
+                recorded = recorded_states(read_record(read_json(file), file.name)) if out else {}
                 states |= {host: recorded[host] for host in out if recorded[host] is not ServerState.IN_SERVICE}
         return states
 
@@ -337,15 +339,15 @@ def _has_valid_lists(content: Mapping[str, Any]) -> bool:
     )
 
 
-def has_changed(record: Mapping[str, Any]) -> bool:
-    """Return whether a run has changed anything on the servers. Records of earlier releases have only its steps.
-
-    ``record``: the content of its file. Even a damaged record keeps its name if it shows a change.
-    """
-    changed = record.get("changed")
-    if isinstance(changed, bool):
-        return changed
-    return not record.get("check_mode") and any(step.get("changed") for step in record.get("steps", ()))
+def _describe_existing(file: Path) -> tuple[bool, bool]:
+    """Return whether a saved record is that of a run with changes, and whether that has stopped."""
+    content = read_json(file)
+    try:
+        has_changed = read_record(content, file.name)["changed"]
+    except WrongForm:
+        # A damaged record keeps its name, unless it says that nothing was changed.
+        has_changed = content.get("changed") is not False
+    return has_changed, content.get("outcome") == "stopped"
 
 
 @contextlib.contextmanager

@@ -385,18 +385,9 @@ def _hosts_in(states: Mapping[str, ServerState], wanted: ServerState) -> list[st
     return [host for host, state in states.items() if state is wanted]
 
 
-def recorded_states(record: Mapping[str, Any]) -> dict[str, ServerState]:
-    """Return the states in a record. For one of an earlier release they follow from its other keys."""
-    states = {
-        **dict.fromkeys(record.get("without_mail") or (), ServerState.NOT_RECOVERED),
-        **dict.fromkeys(record.get("unreachable") or (), ServerState.UNREACHABLE),
-        **dict.fromkeys(record.get("manual_maintenance") or (), ServerState.MANUAL_MAINTENANCE),
-        **dict.fromkeys(record.get("out_of_service") or (), ServerState.INTERRUPTED),
-        **dict.fromkeys(record.get("held_in_maintenance") or (), ServerState.HELD),
-    }
-    valid_names = {state.value for state in ServerState}
-    saved = record.get("server_states") or {}
-    return states | {host: ServerState(name) for host, name in saved.items() if name in valid_names}
+def recorded_states(record: ServerStatesPart) -> dict[str, ServerState]:
+    """Return the states in a record."""
+    return {host: ServerState(name) for host, name in record["server_states"].items()}
 
 
 def maintenance_step(host: str, result: Mapping[str, Any], at: str) -> RecordedStep | None:

@@ -170,7 +170,7 @@ def _list_hosts(record: Activity, steps: list[RecordedStep]) -> list[str]:
 
 
 def _host_of_step(step: RecordedStep) -> str:
-    """Return the host on which a step is done. Records of earlier versions only have the one that sent the command."""
+    """Return the host on which a step is done. That of a rescue has only the one that sent the command."""
     return str(step.get("place") or step["host"])
 
 

@@ -32,10 +32,10 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.recording
     now,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.recording.record_files import RecordFiles
-from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.data_format import read_record
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.folder import RecordFolder
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.next_step import Situation
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.record import Record
+from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.saved_records import read_record
 from ansible_collections.mailops.exchange.tests.support.playbooks.imitated_ansible import Conductor, variables_of
 from ansible_collections.mailops.exchange.tests.support.playbooks.in_process import InProcess
 from ansible_collections.mailops.exchange.tests.support.playbooks.mail_history import MailHistory

@@ -11,9 +11,9 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.data_format import read_record
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.record import Record
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.report import render
+from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.saved_records import read_record
 from ansible_collections.mailops.exchange.tests.support.data.dag_facts import plain
 from ansible_collections.mailops.exchange.tests.support.data.planner_dags import DagWorld
 

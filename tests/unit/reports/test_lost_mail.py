@@ -11,7 +11,6 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.data_format import read_record
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.last_lines.summary import summary
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.mail_service import NO_MAILBOX_STORE
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.change_outages import (
@@ -31,6 +30,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.lo
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.outages import VirtualServerOutages
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.record import Record
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.report import render
+from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.saved_records import read_record
 from ansible_collections.mailops.exchange.tests.support.data.planner_world import SP2, World, two_nodes
 from ansible_collections.mailops.exchange.tests.support.data.records import BEGIN, at, ended, rolled, with_set
 

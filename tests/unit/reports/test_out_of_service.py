@@ -13,7 +13,6 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import read_host_facts
-from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.data_format import read_record
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.folder import RecordFolder
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.last_lines.summary import summary
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.out_of_service import out_of_service_lines
@@ -22,6 +21,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.re
     FinishedTask,
     read_result,
 )
+from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.saved_records import read_record
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.data_format import read_step, read_turn
 
 AT = "2026-10-14T22:54:00.000Z"

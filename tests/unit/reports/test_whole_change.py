@@ -11,12 +11,12 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.data_format import read_record
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.folder import RecordFolder
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.last_lines.summary import summary
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.saved_plans import is_partly_installed
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.record import Record
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.report import render
+from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.saved_records import read_record
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.times import parse_time, to_timestamp
 from ansible_collections.mailops.exchange.plugins.plugin_utils.wording.follow_up_tasks import follow_up_keys, task_for
 from ansible_collections.mailops.exchange.tests.support.data.dag_facts import plain

@@ -77,7 +77,7 @@ def summary(record: ChangeRecord, path: str, outlook: Sequence[str] = ()) -> lis
         lines += status_lines
 
     # One wrong password is one problem, however many servers refuse it.
-    also_refused = record.get("logon_refused", [])[1:]
+    also_refused = record["logon_refused"][1:]
     problems = [problem for problem in record["problems"] if problem["host"] not in also_refused]
     lists_all = "readiness" in record or record["outcome"] == "refused"
     lines += _problem_lines(problems, len(problems) if lists_all else MOST_PROBLEMS)

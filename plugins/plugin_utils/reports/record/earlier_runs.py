@@ -16,9 +16,10 @@ from jinja2 import TemplateError
 from ...formats.checks import CheckResult
 from ...updates.catalogue_age import is_same_patch_month
 from ...updates.kinds import kind_of
-from ..data_format import ChangeRecord, FinalState, read_record
+from ..data_format import ChangeRecord, FinalState
 from ..folder import WRONG_FORM
 from ..rollback import BACKUPS
+from ..saved_records import read_record
 from ..times import parse_time
 from .final_state import has_servers_left
 from .report import render
@@ -102,7 +103,7 @@ def _find_past(this_run: ChangeRecord, saved: Iterable[ChangeRecord]) -> _Past:
             if not _servers_of_last_run(record).isdisjoint(_servers(this_run)):
                 break
         elif _continues(this_run, record):
-            return _Past([*_runs_of(record), *runs_between], _missing_before(record))
+            return _Past([*_runs_of(record), *runs_between], record["missing_before"])
         else:
             return _Past(follows_unfinished_change=True)
     return _Past()
@@ -144,7 +145,7 @@ def _with_stages(past: _Past, stages: Sequence[ChangeRecord], this_run: ChangeRe
     # Each record contains all earlier stages.
     for stage in reversed(stages):
         runs |= {run["run_id"]: run for run in _runs_of(stage, known_ids=runs)}
-    missing = [past.missing_before, *map(_missing_before, stages)]
+    missing = [past.missing_before, *(stage["missing_before"] for stage in stages)]
     explains_resume = past.follows_unfinished_change or any(run["outcome"] == "stopped" for run in runs.values())
     if this_run["plan"].get("resumes") and not explains_resume:
         missing.append(this_run["started"])
@@ -192,13 +193,6 @@ def _continues(this_run: ChangeRecord, previous_run: ChangeRecord) -> bool:
     entries = this_run["observed"]["updates"] if this_run["observed"] else []
     packages = {entry["id"] for entry in entries if entry["id"] in this_run["installs"] and kind_of(entry).has_package}
     return bool(packages) and packages <= earlier_updates
-
-
-def _missing_before(record: ChangeRecord) -> str | None:
-    """Return the time before which a saved record lacks runs. Releases up to 1.3.0 did not save it."""
-    if not record["observed"] and record["plan"].get("resumes") and not record["earlier_runs"]:
-        return record["started"]
-    return record["missing_before"]
 
 
 def _last_run_alone(record: ChangeRecord) -> ChangeRecord:

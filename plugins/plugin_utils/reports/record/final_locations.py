@@ -22,8 +22,7 @@ def list_final_locations(record: ChangeRecord) -> list[str]:
     lines = []
     for group, step in sorted(last_moves.items()):
         owner = (step.get("after") or {}).get("owner")
-        # In the records of earlier releases, the reason continues with the test that the move also was.
-        reason = str(step.get("reason") or "").partition(";")[0].rstrip(".")
+        reason = str(step.get("reason") or "").rstrip(".")
         if owner and (found_on := _last_found_on(record, group)) and not same_server(found_on, owner):
             lines.append(f"{group} is on {found_on}. It has left {owner} since the run moved it there.")
         elif owner:

@@ -111,6 +111,7 @@ class Observer:
             "locations": _find_locations(plan, service_steps, record["standing"] or {}),
             "without_web": sorted(self._without_web),
             "lasting_tasks": lasting_tasks,
+            "lost_mail": {},
         }
 
     def _list_outages(

@@ -39,7 +39,6 @@ def _planned_seconds(runs: Sequence[Mapping[str, Any]], kind: str, name: str) ->
         if not run.get("digest"):
             continue
         if not run.get("planned_seconds"):
-            # Releases up to 1.12.0 did not save them.
             return None
         seconds = run["planned_seconds"].get(kind, {}).get(name, 0)
         hosts = {turn["host"] for turn in run["turns"]}

@@ -575,7 +575,7 @@ class Record:
         states = self.servers.to_dict(
             gone=self._removed_servers(problems), status=status, taken_offline=_still_offline(virtual_servers)
         )
-        for name, usable in states.get("half_updated", {}).items():
+        for name, usable in states["half_updated"].items():
             if not usable["nodes"] and name in virtual_servers:
                 # It may have upgraded itself since the directory was read.
                 virtual_servers[name].pop("version_shown", None)

@@ -230,7 +230,7 @@ def _run_row(run: ChangeRecord, record: ChangeRecord, shown_gates: list[CheckRes
         return row
 
     if not run["outcome"]:
-        # 1.3.0 has saved only the start of an earlier run.
+        # Only its start is known.
         return {**row, "end": "unknown", "result": "stopped"}
     if not run["ended"]:
         row["end"] = f"unknown, last seen {_format_date(last_seen(run))}"
@@ -335,7 +335,7 @@ def _format_day_and_clock(text: str | None) -> str:
 
 
 def _describe_step(step: RecordedStep) -> str:
-    """Return the text of a step without ``words``, as in the records of earlier releases."""
+    """Return the text of a step without ``words``, such as one of a rescue."""
     text = f"{title(step['step'])}: {step['object']}"
     if str(step["object"]).lower() == step["host"].lower():
         return text
