@@ -7,6 +7,8 @@ from __future__ import annotations
 
 from pathlib import Path
 
+import pytest
+
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.tests.support.estates.topologies import ESTATES, extra
 from ansible_collections.mailops.exchange.tests.support.faults.moments import run_until
@@ -15,7 +17,9 @@ from ansible_collections.mailops.exchange.tests.support.playbooks.bench import b
 UNKNOWN_DIGEST = {"approved_plan": "0" * 64}
 
 
-def test_the_offline_virtual_server_is_upgraded_although_the_approved_plan_is_lost(tmp_path: Path) -> None:
+def test_the_offline_virtual_server_is_upgraded_although_the_approved_plan_is_lost(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
     with bench(complete({"speed": 0, **ESTATES["2003 cluster"]}), tmp_path, extra=extra("2003 cluster")) as lab:
         group = lab.world.clusters["mail"].groups["EVS1"]
         assert run_until(lab, lambda: group.owner == "N2" and group.state != "online").killed
@@ -28,6 +32,9 @@ def test_the_offline_virtual_server_is_upgraded_although_the_approved_plan_is_lo
         assert "not the plan that was approved" in run.record["problems"][0]["what"]
         assert group.state == "online"
         assert lab.world.referee.report()["installations"] == {"n2": 1}
+        announced = capsys.readouterr().out
+        assert ")  Wave 1 of 2: n2." in announced
+        assert ")  Wave 2 of 2: n1." not in announced
 
         # Every server is in service now, so there is nothing to finish.
         again = lab.run(extra=UNKNOWN_DIGEST)

@@ -173,6 +173,8 @@ class PlaybookRecord:
             return []
         has_ended = time.time() >= self._window_closes
         left_out = [host for host, state in self._host_states.items() if state.is_left_out(window_has_ended=has_ended)]
+        if "refusal" in record.plan:
+            left_out += record.plan["refusal"]["holds_in_pool"]
         out = [host for host in record.plan["turns"] if record.servers.is_out(host)]
         lines = describe_next_steps(
             record.plan, self._schedule, record.taken_steps, record.time(now()), left_out, out, batch
