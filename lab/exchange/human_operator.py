@@ -18,7 +18,7 @@ from ..windows.clock import Handle
 from . import operator_packages
 from .installations import run as run_installer
 from .operator_prompt import NOTE, Prompt
-from .operator_setup import SetupVisit, at_console, failure_of
+from .operator_setup import Habit, SetupVisit, at_console, confirm_soon, failure_of
 from .servers import upgrade_virtual_server
 
 if TYPE_CHECKING:
@@ -69,6 +69,7 @@ class HumanOperator:
             "directory": self._directory,
             "connector": self._connector,
             "addon": self._addon,
+            "confirm": self._confirm,
         }
         if self._wants("upgrades_virtual_servers"):
             for cluster in self._world.clusters.values():
@@ -218,9 +219,32 @@ class HumanOperator:
         is_habitual = call in settings.get("habits_at_calls", [call])
         return list(settings.get("habits", [])) if is_habitual else []
 
+    def _confirm(self, host: Host, folder: str, key: str) -> None:
+        """Say how a Setup has ended. He has seen whether it has reached its last page."""
+        need = ("confirm", host.name, folder)
+        self._answered[need] = host.files.entry(f"{folder}\\{NOTE}")
+        prompt = self._prompt(host, folder)
+        if self._wants("answers_questions"):
+            if host.more.half_patched or host.more.failed_step:
+                self._report(host, prompt.report_file, "Setup has not reached its end")
+            else:
+                confirm_soon(host, prompt)
+        self._done(need)
+
+    def _upgrade_component(self, kind: str, host: Host, folder: str, run_setup: Callable[[], str]) -> None:
+        """Run the Setup of a component, which returns what went wrong, and confirm its success."""
+        prompt = self._prompt(host, folder)
+
+        def work() -> str:
+            failure = run_setup()
+            if not failure and Habit.OVERLOOKS_THE_MARK not in self._habits_at(self._setup_calls):
+                confirm_soon(host, prompt)
+            return failure
+
+        self._at_work(host, "cmd.exe", (kind, host.name, folder), work)
+
     def _connector(self, host: Host, folder: str, key: str) -> None:
-        need = ("connector", host.name, folder)
-        self._at_work(host, "cmd.exe", need, lambda: self._run_connector(host, folder, key))
+        self._upgrade_component("connector", host, folder, partial(self._run_connector, host, folder, key))
 
     def _directory(self, host: Host, folder: str, key: str) -> None:
         """Run the command that a note gives for preparing the directory, as an operator with the necessary rights."""
@@ -242,7 +266,7 @@ class HumanOperator:
         def work() -> str:
             return failure_of(max(run_installer(context, program, []) for program in named)) if named else ""
 
-        self._at_work(host, "cmd.exe", ("addon", host.name, folder), work)
+        self._upgrade_component("addon", host, folder, work)
 
     def _stop_service(self, host: Host, name: str) -> None:
         """Stop a service with all that depends on it, and wait for that."""

@@ -261,6 +261,8 @@ class Installation:
             # No source says when Setup writes the new version [U], so a fault can strike before that and after it.
             self._replace_files()
             host.more.half_patched = True
+            # It may look complete, so a run may make the restart that a complete one would need.
+            self._tell_of_session(is_done=False)
         if fault and fault.do == "hang":
             self._log("Waiting for the user.")
         if fault and fault.do in WITHOUT_RESULT:
@@ -311,16 +313,21 @@ class Installation:
             return dialog(self._context, self._process)
         return DIED
 
+    def _tell_of_session(self, *, is_done: bool) -> None:
+        """Tell the referee that an operator's service pack shows its version."""
+        host = self._host
+        if self._service_pack and self._context.interactive and not host.clustered:
+            # After a setup in a session of Terminal Services the article asks for a restart [V, KB 328839]. On Windows
+            # 2000 and over RPC the session cannot be seen, so a run may restart the server in any case.
+            unseen = host.os == "2000" or host.channel == "rpc" or not is_done
+            self._world.emit("seated", host=host, needed=is_done and bool(self._context.terminal), unseen=unseen)
+
     def _finish(self, code: int) -> int:
         """Handle the restart that the installation needs: the installer starts it, or leaves it pending."""
         host = self._host
-        context = self._context
         done = code in SUCCESS and not self._in_use
-        if self._service_pack and context.interactive and not host.clustered and done:
-            # After a setup in a session of Terminal Services the article asks for a restart [V, KB 328839]. On Windows
-            # 2000 and over RPC the session cannot be seen, so a run may restart the server in any case.
-            unseen = host.os == "2000" or host.channel == "rpc"
-            self._world.emit("seated", host=host, needed=bool(context.terminal), unseen=unseen)
+        if done:
+            self._tell_of_session(is_done=True)
         if code == ASKS and done:
             host.pending_restart = True
         quiet = self._service_pack or any(s in _NO_RESTART for s in self._switches)

@@ -15,6 +15,8 @@ _REPORT = re.compile(r"^\s*echo .*> *(C:\\\S+)\s*$", re.MULTILINE)
 _STOP = re.compile(r'net stop (?:"([^"]+)"|(\S+)) /yes')
 #: The step for a Setup whose success the server cannot prove.
 _MARKS = re.compile(r"the run still waits, delete (\w:\\\S*\w(?: and \w:\\\S*\w)*)")
+#: The step with which he confirms a good Setup, whether or not the run waits.
+_CONFIRMATION = re.compile(r"confirm that: del (\w:\\\S+)")
 _OWNS_GROUP = re.compile(r"Begin only while \S+ owns the Exchange group")
 _PAUSED = re.compile(r"wait until the run has paused the service (\w+)")
 
@@ -67,6 +69,11 @@ class Prompt:
         """The files that he deletes if the run still waits after a good Setup."""
         found = _MARKS.search(self._in_one_line)
         return found[1].split(" and ") if found else []
+
+    @property
+    def confirmations(self) -> list[str]:
+        """The files that he deletes after a good Setup."""
+        return _CONFIRMATION.findall(self._in_one_line)
 
     @property
     def _in_one_line(self) -> str:

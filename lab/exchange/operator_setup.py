@@ -4,8 +4,8 @@
 """What the operator does when a run calls him for a Setup, with the habits that the estate gives him.
 
 Without habits he follows the prompt: he finds and unpacks the package, waits until the server is as the prompt wants
-it, types the commands, runs Setup, and answers No to its restart. Then he reports a failure, or deletes the mark that
-the prompt names if the run still waits.
+it, types the commands, runs Setup, and answers No to its restart. Then he reports a failure, or confirms the success,
+or deletes the mark that the prompt names if the run still waits.
 """
 
 from __future__ import annotations
@@ -31,6 +31,8 @@ if TYPE_CHECKING:
 _PAUSE = 3
 #: Seconds for which he waits for the run: to prepare the server again, or to notice a good Setup.
 _PATIENCE = 600.0
+#: Seconds from the end of a Setup until he has typed its confirmation.
+_TYPING = 30.0
 #: Seconds after which a late operator comes if no run withdraws its call, as after a kill.
 _LATEST = 3 * 3600.0
 #: Seconds after which he gives up a server that does not come back, or an installer that goes on by itself.
@@ -57,6 +59,7 @@ class Habit(StrEnum):
     TRIES_AGAIN = "tries_again"
     ANSWERS_YES = "answers_yes"
     OVERLOOKS_THE_MARK = "overlooks_the_mark"
+    REPORTS_NOTHING = "reports_nothing"
 
 
 def failure_of(code: int) -> str:
@@ -78,6 +81,21 @@ def at_console(context: Context, image: str, work: Callable[[], object]) -> Proc
 
     process.background = context.world.clock.spawn(program, f"{host.name}: operator")
     return process
+
+
+def confirm_soon(host: Host, prompt: Prompt) -> None:
+    """Type the confirmations of a prompt, as soon as the server lets him. It may be restarting by then."""
+    clock = host.world.clock
+
+    def confirm() -> None:
+        clock.sleep(_TYPING)
+        if clock.wait_until(lambda: host.up, _LONGEST_WAIT):
+            for file in filter(host.files.exists, prompt.confirmations):
+                host.files.delete(file)
+            host.world.changed()
+
+    if prompt.confirmations:
+        clock.spawn(confirm, f"{host.name}: operator's confirmation")
 
 
 class SetupVisit:
@@ -118,13 +136,16 @@ class SetupVisit:
         if Habit.TRIES_AGAIN in self._habits and not self._has_succeeded:
             self._pause()
             self._work_at(self._host, partial(self._follow_prompt, self._install))
-        if self._failure:
+        if self._failure and Habit.REPORTS_NOTHING not in self._habits:
             self._report(self._failure)
         if not self._has_succeeded:
             return
         if Habit.ANSWERS_YES in self._habits:
             self._restart()
-        if self._prompt.marks and Habit.OVERLOOKS_THE_MARK not in self._habits:
+        if Habit.OVERLOOKS_THE_MARK in self._habits:
+            return
+        confirm_soon(self._host, self._prompt)
+        if self._prompt.marks:
             self._clock.after(_PATIENCE, self._delete_marks)
 
     def _before_setup(self) -> None:

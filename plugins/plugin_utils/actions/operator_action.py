@@ -172,4 +172,6 @@ def _wrap_line(line: str) -> list[str]:
     if line.startswith(" ") or not line:
         return [line]
     number = re.match(r"\d+\. ", line)
-    return textwrap.wrap(line, WIDTH, subsequent_indent=" " * len(number[0]) if number else "", break_long_words=False)
+    indent = " " * len(number[0]) if number else ""
+    # A path has to stay in one piece, so that it can be copied.
+    return textwrap.wrap(line, WIDTH, subsequent_indent=indent, break_long_words=False, break_on_hyphens=False)

@@ -10,11 +10,11 @@ from functools import partial
 from typing import Any, TypedDict
 
 from ..exchange.catalogue.modern_exchange import describe_version
-from ..exchange.installer import failed_setup, install, package
+from ..exchange.installer import install, package, unfinished_setups
 from ..exchange.installer.outcome import shows_exchange_part
 from ..exchange.maintenance import interfering_services
 from ..exchange.servers.exchange_info import read_version_facts
-from ..exchange.state_files import attempts, backups_due
+from ..exchange.state_files import backups_due
 from ..formats.host import BackupDue, Connector, Exchange, Installation, Interfering, StagedPackage
 from ..formats.results import FollowUp
 from ..formats.state_files import SavedOwners
@@ -77,10 +77,7 @@ def read_updates(
     ``installed``: the updates should be installed by now, so their packages are not read, which would take time for
     hashes.
 
-    Adds ``unproven_hotfixes`` to ``exchange``: hotfixes whose Setup has failed, as with a file in use. Only the
-    registry shows them, and they have to be installed again. Therefore they are removed from ``hotfixes``.
-    Adds ``failed_setup``, too, whatever the updates are. Both include a failure that no run has seen yet.
-    ``catalogue``: has the host's service pack, if ``updates`` lacks it.
+    Adds to ``exchange`` what ``unfinished_setups`` finds among these updates and those of ``catalogue``.
     """
     updates = {key: update for key, update in updates.items() if may_concern(update, exchange, updates.values())}
     packages = {
@@ -93,43 +90,8 @@ def read_updates(
     legacy = legacy_for_host(session)
     state_file = legacy.read_owners(session) if legacy else None
 
-    unproven_updates = [
-        updates[key]
-        for key, installation in installations.items()
-        if installation["unproven"] or (session.is_legacy and installation.get("attempt") == "failed")
-    ]
-    unproven = {update["result"].get("hotfix") for update in unproven_updates}
-    exchange["unproven_hotfixes"] = sorted(set(exchange["hotfixes"]) & unproven)
-    exchange["hotfixes"] = [hotfix for hotfix in exchange["hotfixes"] if hotfix not in unproven]
-    if path := _find_failed_setup(session, exchange, {**(catalogue or {}), **updates}, installations):
-        exchange["failed_setup"] = path
-
+    unfinished_setups.add_to(session, exchange, {**(catalogue or {}), **updates}, installations)
     return {"packages": packages, "installations": installations, "note": state_file}
-
-
-def _find_failed_setup(
-    session: Session, exchange: Exchange, known: Mapping[str, Update], installations: Mapping[str, Installation]
-) -> str:
-    """Return the file that marks the host's service pack as failed, or "". An open attempt is newer than any mark."""
-    if not session.is_legacy or not exchange["service_pack"]:
-        return ""
-    own_packs = [
-        key
-        for key, update in known.items()
-        if update["product"] == exchange["product"] and failed_setup.is_own_service_pack(update, exchange)
-    ]
-    states = [installations[key] for key in own_packs if key in installations]
-    unread = [key for key in own_packs if key not in installations]
-    mark = failed_setup.path_of(session, exchange)
-    mark_text, *attempt_texts = session.read_texts([mark, *(attempts.path(session, key) for key in unread)])
-    if any(state.get("attempt") == "succeeded" for state in states):
-        return ""
-    if mark_text is not None:
-        return mark
-    states += [
-        install.observe(session, known[key], exchange) for key, text in zip(unread, attempt_texts, strict=True) if text
-    ]
-    return next((state["attempt_file"] for state in states if "attempt_file" in state), "")
 
 
 def may_concern(update: Update, exchange: Exchange, updates: Iterable[Update]) -> bool:

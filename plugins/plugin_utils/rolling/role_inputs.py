@@ -12,6 +12,7 @@ from ..formats.host import Exchange, HostFacts
 from ..formats.update import PlannedUpdate
 from ..updates.procedures import PROCEDURES
 from ..updates.versions import build_numbers
+from . import confirmations
 from .data_format import Order, RoleInputs, Turn
 from .model import Cluster, Model
 from .planners import planner_of
@@ -53,6 +54,7 @@ def complete_turns(plan: Order, entries: Sequence[PlannedUpdate], model: Model, 
 
     for each_cluster in model.clusters.values():
         _complete_forecasts(plan, each_cluster, hosts)
+    confirmations.add_to_turns(plan, hosts)
 
 
 def _complete_forecasts(plan: Order, cluster: Cluster, hosts: Mapping[str, HostFacts]) -> None:

@@ -13,6 +13,7 @@ from typing import Any, Literal, TypedDict
 
 from ..formats.checks import CheckResult
 from ..formats.host import HostFacts
+from ..rolling.confirmations import is_offline
 from ..rolling.data_format import Plan, Step, Turn
 from ..updates.levels import Level
 from ..updates.versions import is_modern
@@ -84,9 +85,7 @@ def _planned_verification(turn: Turn | None) -> Step | None:
 
 def _takes_over_mail(turn: Turn) -> bool:
     """Return whether a node gets virtual servers that are online. One that is offline waits for no check."""
-    steps_by_server = [{step["step"] for step in server["steps"]} for server in turn["virtual_servers"]]
-    users_wait = any("bring_online" in steps and "take_offline" not in steps for steps in steps_by_server)
-    return bool(steps_by_server) and not users_wait
+    return bool(turn["virtual_servers"]) and not any(map(is_offline, turn["virtual_servers"]))
 
 
 def _comes_too_late(turn: Turn, plan: Plan, gates: Sequence[CheckResult]) -> bool:

@@ -10,6 +10,7 @@ from typing import TypedDict
 
 from ..formats.host import HostFacts, Installation
 from ..formats.states import StepName
+from ..rolling.confirmations import is_resumed, is_unconfirmed
 from ..rolling.data_format import Plan, Step
 from ..updates.saved_progress import is_in_maintenance
 from .progress import GATES, Hosts, UncheckedFacts, is_out_of_pool, progress
@@ -39,6 +40,8 @@ class Start(TypedDict):
     """What interrupted runs have left is deleted."""
     attempts: list[str]
     """The updates with a Setup that no run has evaluated. That comes before any change."""
+    confirms: bool
+    """An earlier run has left a Setup without proof here, and no server has to return to service first."""
     returns: bool
     """An earlier run has left the server out of service, and a failed health check keeps it from its update."""
     to_save: list[str]
@@ -71,6 +74,7 @@ def due_at_start(hosts: Hosts, hooks: Collection[str], *, closed: bool, rehearsa
         "locks": [] if rehearsal else _locks(hosts, window_has_ended=closed),
         "leftovers": bool(facts["leftovers"]) and may_delete_leftovers,
         "attempts": _attempts_to_evaluate(hosts, facts) if may_delete_leftovers else [],
+        "confirms": not rehearsal and is_unconfirmed(facts) and not _resumes_an_update(hosts),
         "returns": not rehearsal and returns_if_held(name, hosts.fact(name, GATES)) and hosts.is_held,
         "to_save": [place for place in ("after_run", "always") if place in hooks and saves_hooks],
         "catch_up": {} if name in plan["turns"] else _hooks_to_catch_up(facts, hosts.unchecked_facts().values()),
@@ -79,6 +83,10 @@ def due_at_start(hosts: Hosts, hooks: Collection[str], *, closed: bool, rehearsa
         "savings": [step for step in plan["prepare"].get(name, ()) if step["step"] in _SAVINGS],
         "stops": not hosts.run.in_apply and _start_has_failed(hosts),
     }
+
+
+def _resumes_an_update(hosts: Hosts) -> bool:
+    return any(is_resumed(turn, hosts.host_facts(host)) for host, turn in hosts.plan["turns"].items())
 
 
 def _attempts_to_evaluate(hosts: Hosts, facts: HostFacts) -> list[str]:

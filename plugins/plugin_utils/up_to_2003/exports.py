@@ -66,6 +66,7 @@ class LegacyCode:
     # Installers
     check_may_install = staticmethod(cluster55.check_may_install)
     install_on_node = staticmethod(node_install.install_on_node)
+    is_node_without_mail = staticmethod(node_install.is_node_without_mail)
     node_preparations = staticmethod(node_install.node_preparations)
     read_node = staticmethod(cluster55.read_node)
 

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from ..formats.host import BrokenUpdate, Exchange, HostFacts
+from ..formats.host import BrokenUpdate, Exchange, HostFacts, UnconfirmedSetup
 from ..formats.update import Update
 from ..wording.advice import RESTART_IF_ASKED
 from .kinds import kind_of
@@ -59,6 +59,23 @@ def describe_failed_setup(exchange: Exchange) -> tuple[str, str]:
         f"Service pack {exchange['service_pack']} is unfinished: the registry shows it, but its Setup has failed.",
         "A run with this service pack repeats Setup. If you have completed Setup manually, for example with Retry, "
         f"delete {exchange['failed_setup']} on the server instead. {RESTART_IF_ASKED}",
+    )
+
+
+def describe_broken_hotfix(name: str, file: str) -> tuple[str, str]:
+    """Return the problem of one of ``broken_hotfixes``, and what to do."""
+    return (
+        f"{name} is unfinished: the registry shows it, but its Setup has failed.",
+        f"A run with this hotfix installs it again. After a manual repair, delete {file} on the server instead.",
+    )
+
+
+def describe_unconfirmed_setup(setup: UnconfirmedSetup) -> tuple[str, str]:
+    """Return the problem of one of ``unconfirmed_setups``, and what to do."""
+    return (
+        f"Nothing proves that Setup for {setup['title']} has succeeded.",
+        f"If it has ended without an error, delete {setup['file']} on the server. Otherwise rerun, and report the "
+        "failure at the prompt.",
     )
 
 

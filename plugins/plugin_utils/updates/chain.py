@@ -13,7 +13,13 @@ from ..formats.host import Exchange, HostFacts, Windows
 from ..formats.states import JOB_PHASES, JobPhase
 from ..formats.update import Requirement, Update
 from . import cumulative, levels, reinstall, security, task_updates, versions
-from .broken_updates import describe_broken_update, describe_failed_setup, half_installed_updates, manual_setup_hints
+from .broken_updates import (
+    describe_broken_hotfix,
+    describe_broken_update,
+    describe_failed_setup,
+    half_installed_updates,
+    manual_setup_hints,
+)
 from .hotfix_log import effective_log_path
 from .kinds import kind_of
 from .levels import Level
@@ -108,7 +114,9 @@ def find_needs(host: str, facts: HostFacts, updates: Updates, problems: Problems
     packages = chain.find()
     if chain.level.has_failed_setup:
         problems.add(host, *describe_failed_setup(exchange))
-    _check_half_installed(host, facts, [updates.by_id[key] for key in packages], problems)
+    entries = [updates.by_id[key] for key in packages]
+    _check_broken_hotfixes(host, exchange, entries, problems)
+    _check_half_installed(host, facts, entries, problems)
     return Needs(
         level, phases, (*before_packages, *packages, *after_packages), frozenset(chain.required), chain.missing
     )
@@ -138,6 +146,20 @@ def _needs_of_reinstallation(host: str, facts: HostFacts, updates: Updates, prob
     restarts = [entry for entry in updates.for_product(str(update["product"])) if kind_of(entry).only_restarts]
     before_package, _tasks = _needed_without_package(host, facts, restarts, level, problems)
     return Needs(level, phases, (*before_package, str(update["id"])))
+
+
+def _check_broken_hotfixes(host: str, exchange: Exchange, chain: Sequence[Update], problems: Problems) -> None:
+    """Add a problem for each broken hotfix that another one would be installed on, before it is repeated."""
+    broken = dict(exchange.get("broken_hotfixes", {}))
+    for entry in chain:
+        if entry["id"] in broken:
+            del broken[entry["id"]]
+        elif kind_of(entry).is_service_pack:
+            return
+        elif kind_of(entry).is_exchange_patch:
+            for key, file in broken.items():
+                problems.add(host, *describe_broken_hotfix(key, file))
+            return
 
 
 def _check_half_installed(host: str, facts: HostFacts, chain: Sequence[Update], problems: Problems) -> None:

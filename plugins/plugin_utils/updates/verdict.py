@@ -15,7 +15,13 @@ from ..formats.host import Exchange, HostFacts
 from ..formats.update import Update
 from ..formats.verdict import Reason, Verdict
 from . import levels, security, windows_notices
-from .broken_updates import describe_broken_update, describe_failed_setup, describe_unseen_failures
+from .broken_updates import (
+    describe_broken_hotfix,
+    describe_broken_update,
+    describe_failed_setup,
+    describe_unconfirmed_setup,
+    describe_unseen_failures,
+)
 from .catalogue_age import missed_patch_tuesday
 from .chain import find_needs
 from .empty_offer import empty_offer, has_searched
@@ -164,6 +170,12 @@ def _earlier_run_reasons(facts: HostFacts) -> _Reasons:
         yield "unfinished", "Exchange Setup has broken off on it."
     if facts["exchange"].get("failed_setup"):
         yield "unfinished", " ".join(describe_failed_setup(facts["exchange"]))
+    for key, file in facts["exchange"].get("broken_hotfixes", {}).items():
+        # One that is specified counts as missing.
+        if key not in facts["installations"]:
+            yield "unfinished", " ".join(describe_broken_hotfix(key, file))
+    for setup in facts["exchange"].get("unconfirmed_setups", ()):
+        yield "unfinished", " ".join(describe_unconfirmed_setup(setup))
     for text in describe_unseen_failures(facts):
         yield "unfinished", text
     for broken in facts.get("broken_updates", ()):

@@ -8,6 +8,13 @@
 # exchange2000_cluster_evs holds the group's planned steps by name. A task runs only if its step is there. The option
 # `step` passes the planned step to the module, for the change record.
 
+- name: While mail still flows, wait for the proof that Setup has succeeded on this node
+  ansible.builtin.include_role:
+    name: mailops.exchange.exchange_roll
+    tasks_from: confirm_setup
+    rolespec_validate: false
+  when: exchange2000_cluster_evs.confirms is defined and not exchange_roll_check_mode
+
 - name: Make the updated node a possible owner again, if an earlier run has removed the node
   mailops.exchange.cluster_owners:
     resource: "{{ item.resource }}"

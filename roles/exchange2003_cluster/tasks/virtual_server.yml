@@ -4,9 +4,16 @@
 ---
 # Internal task file.
 # Moves one Exchange virtual server (EVS) to the node that was just updated, and upgrades it there. Its users have no
-# mail from the first task until its resources are online.
+# mail from the moment it is taken offline until its resources are online.
 # exchange2003_cluster_evs holds the group's planned steps by name. A task runs only if its step is there. The option
 # `step` passes the planned step to the module, for the change record.
+
+- name: While mail still flows, wait for the proof that Setup has succeeded on this node
+  ansible.builtin.include_role:
+    name: mailops.exchange.exchange_roll
+    tasks_from: confirm_setup
+    rolespec_validate: false
+  when: exchange2003_cluster_evs.confirms is defined and not exchange_roll_check_mode
 
 - name: Take every resource offline except IP Address, Network Name and Physical Disk
   mailops.exchange.cluster_resource:

@@ -29,6 +29,12 @@
     - exchange_roll_current.waves[exchange_roll_turn.wave] | length > 1 # The wave has other servers.
     - exchange_roll_progress.failed_or_dropped_out | length > 0
 
+- name: Before a hotfix, wait for the proof that Setup of the service pack has succeeded
+  ansible.builtin.include_tasks: confirm_setup.yml
+  vars:
+    exchange_roll_hotfix_follows: true
+  when: exchange_roll_this_update.confirms_service_pack is defined and not exchange_roll_check_mode
+
 - name: Stop the Cluster service, if the previous restart has started it
   ansible.builtin.include_tasks: "{{ exchange_roll_step_file }}" # steps/stop_cluster_service.yml, or your tasks
   vars:

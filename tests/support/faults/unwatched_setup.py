@@ -66,7 +66,8 @@ def pass_time(lab: Bench, minutes: float) -> None:
 
 
 def files_of_attempts(host: Any) -> list[str]:
-    """Return the calls, reports and marks of a failure that a server has."""
+    """Return the calls, reports, open confirmations and marks of a failure that a server has."""
     top = host.files.find(f"{host.system_root}\\mailops")
     names = [name for entry in (top.children.values() if top else ()) for name in (entry.name, *entry.children)]
-    return sorted(name.lower() for name in names if name.lower().endswith(("failed.txt", "operator.txt", "in-use.txt")))
+    endings = ("failed.txt", "operator.txt", "in-use.txt")
+    return sorted(name for name in map(str.lower, names) if name.endswith(endings) or name.startswith("confirm-"))

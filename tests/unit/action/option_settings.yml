@@ -230,6 +230,9 @@ server_maintenance:
   - service_timeout <- service_timeout
   - snap_in <- snap_in
   - standby_copies <- standby_copies
+setup_confirmation:
+  - catalogue <- catalogue
+  - timeout <- install_timeout
 setup_trial:
   - account <- setup_user
   - catalogue <- catalogue

@@ -32,7 +32,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installe
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.outcome import Outcome
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.setup_proof import (
     has_later_level,
-    is_proved,
+    has_left_result,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files.attempts import Attempt, parse
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import no_exchange
@@ -266,7 +266,7 @@ MARK = {"exchange2003-sp2-failed.txt": "Setup has failed."}
 )
 def test_a_version_proves_no_repeated_setup(service_pack, was_shown, server, proved):
     exchange = {**WITH_SP2, "service_pack": service_pack}
-    assert is_proved(server_after_setup(**server), SP2, replace(CALL, was_shown=was_shown), exchange) is proved
+    assert has_left_result(server_after_setup(**server), SP2, replace(CALL, was_shown=was_shown), exchange) is proved
 
 
 #: The saved state, its age in hours, whether the server is in maintenance mode; the state, phase and kind of entry.

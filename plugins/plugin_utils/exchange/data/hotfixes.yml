@@ -53,7 +53,8 @@ versions:
     exit_codes:
       0: {meaning: "accepted, but the outcome is still unknown", success: true}
     log:
-      success: ["installation completed"]
+      # The last line of a complete log. A log without it is a failure.
+      success: ["User Rights:"]
       failure: ["did not complete"]
       in_use: "FileInUse::"
     minutes: 10
@@ -62,7 +63,8 @@ versions:
       - {about: "processes: the package's own name; before 2003 that was Q and the number", sureness: I, source: "KB 257946, KB 817903"}
       - {about: "restart: none; it restarts IIS, the store and the System Attendant", sureness: V, source: MS06-003}
       - {about: "log.path: Install.log, in the hotfix's folder below the install root", sureness: V, source: "KB 257946, MS06-003"}
-      - {about: "log: all phrases", sureness: U, source: "those of later installers; the good log in Q275292 has none"}
+      - {about: log.success, sureness: I, source: "the only published log, in Q275292, ends with it"}
+      - {about: "log: all other phrases", sureness: U, source: "those of later installers; the good log in Q275292 has none"}
       - {about: command, sureness: V, source: "KB 257946, MS06-003"}
       - {about: package.file, sureness: I, source: "KB 257946 (Exchange5.5-KBnnnnnn-x86-enu)"}
       - {about: exit_codes, sureness: R, source: "the code says little, because the package returns early"}

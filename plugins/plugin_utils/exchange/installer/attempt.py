@@ -31,7 +31,7 @@ from ..servers import service_health
 from ..servers.exchange_info import read_exchange, read_pending_renames
 from ..state_files import attempts
 from ..state_files.attempts import Attempt
-from . import installer_backup, installer_processes, marks, operator_call, setup_session
+from . import confirmation, installer_backup, installer_processes, marks, operator_call, setup_session
 from .cumulative_outcome import find_broken_run, find_operators_problems
 from .installer import Installer
 from .installer_logs import read_new_lines
@@ -46,7 +46,7 @@ from .outcome import (
     shows_whole_update,
 )
 from .setup_job import SetupJob
-from .setup_proof import has_crashed_without_success, has_later_level, is_proved, needs_proof, read_success_time
+from .setup_proof import has_later_level, has_left_result, read_success_time, weigh_proof
 
 NO_JOB = JobState("none")
 
@@ -118,7 +118,23 @@ def judge(
 ) -> Verdict:
     """Return the verdict on a Setup that has ended. ``before``: the first reading of this task, perhaps after Setup."""
     if attempt and attempt.stage == "operator":
-        return _judge_operator(session, installer, attempt, evidence, before, after)
+        verdict = _judge_operator(session, installer, attempt, evidence, before, after)
+    else:
+        verdict = _judge_job(session, installer, attempt, evidence, before, after)
+    if attempt is None or not attempt.is_open:
+        return verdict
+    lines = evidence.lines if evidence.log_was_written else None
+    return replace(verdict, outcome=weigh_proof(session, installer, attempt, verdict.outcome, lines))
+
+
+def _judge_job(
+    session: Session,
+    installer: Installer,
+    attempt: Attempt | None,
+    evidence: Evidence,
+    before: Exchange,
+    after: Exchange,
+) -> Verdict:
     if attempt and attempt.is_open:
         before = {**before, "pending_restart": attempt.was_restart_pending}
     has_new_files = attempt is not None and _has_job_left_files(session, installer, attempt, evidence.job, after)
@@ -145,9 +161,6 @@ def _judge_operator(
     outcome = evaluate_installation(
         installer.update, None, evidence.lines, before, after, installer.log_to_read, has_new_files
     )
-    rests_on_version = session.is_legacy and outcome.success and not needs_proof(installer, attempt)
-    if rests_on_version and has_restarted and has_crashed_without_success(session, installer, attempt):
-        outcome = outcome.unproven("the server has crashed, and nothing shows that Setup had succeeded before that")
     is_setup = installer.kind.result_source == "setup"
     if is_setup and (problems := find_operators_problems(installer.update, evidence.lines, after)):
         outcome = replace(outcome, success=False, problems=[*problems, *log_problems(installer.update, evidence.lines)])
@@ -212,9 +225,16 @@ def is_restart_due(
 
 
 def close(session: Session, installer: Installer, attempt: Attempt | None, verdict: Verdict) -> None:
-    """Keep of an attempt only the restart that is due. The marks of a failure have to be saved before."""
+    """Keep of an attempt only the restart and the confirmation that are due. Marks have to be saved before."""
     if attempt is None:
         return
+    if verdict.outcome.is_unconfirmed:
+        if not attempt.has_confirmation_file:
+            confirmation.save(session, installer.key)
+        confirmation.announce(session, installer.key, installer.title)
+    elif session.is_legacy and attempt.is_open and verdict.outcome.success:
+        confirmation.forget(session, installer.key)
+
     if session.is_legacy and not (verdict.outcome.success or verdict.after["clustered"]):
         service_health.save_failed_setup(session)
     has_last_role = installer.kind.is_cumulative_update and shows_whole_update(installer.update, verdict.after)
@@ -231,6 +251,9 @@ def close(session: Session, installer: Installer, attempt: Attempt | None, verdi
             # That restart came before Setup.
             stamp = read_boot_stamp(session, verdict.after["boot_time"])
         attempts.save(session, installer.key, Attempt(stamp, "restart_due"))
+    if session.is_legacy and not verdict.outcome.success:
+        # Only now, because an open attempt without the file reads as confirmed.
+        confirmation.forget(session, installer.key)
 
 
 def discard(session: Session, installer: Installer) -> None:
@@ -290,7 +313,7 @@ def _read_progress_of_operator(
         is_needless = installer.kind.is_security_update or marks.is_complete(session, installer, exchange)
         return "void" if is_needless else "waiting"
 
-    if is_proved(session, installer, attempt, exchange):
+    if has_left_result(session, installer, attempt, exchange):
         return evidence
     if is_new and has_open_installation(session):
         return "running"

@@ -37,8 +37,12 @@ def refuse_if_found(session: Session, exchange: Exchange) -> None:
     """Raise Refused if the host's service pack is unfinished. In check mode an earlier task may repeat its Setup."""
     if path := find(session, exchange):
         what, remedy = describe_failed_setup({**exchange, "failed_setup": path})
-        repeated = Expected(f"Setup has succeeded on {session.host}", "update_install")
-        session.caller.refuse(Refused(what, remedy=remedy), repeated)
+        session.caller.refuse(Refused(what, remedy=remedy), expect_success(session))
+
+
+def expect_success(session: Session) -> Expected:
+    """Return the state in which a host's Setup has been repeated or confirmed."""
+    return Expected(f"Setup has succeeded on {session.host}", "update_install")
 
 
 def save(session: Session, update: Update, outcome: Outcome, after: Exchange) -> Outcome:

@@ -39,6 +39,7 @@ from ..state_files.attempts import Attempt
 from ..state_files.json_files import put_legacy_folder_away
 from . import (
     broken_jobs,
+    confirmation,
     directory_preparation,
     edge_setup,
     installer_backup,
@@ -60,7 +61,7 @@ from .installer_restart import finished_if_logged
 from .job_install import JobInstall
 from .manual_install import ManualInstall
 from .operator_call import OperatorOptions, has_call, stop_if_call_only, withdraw_call
-from .outcome import Outcome, restart_follows, shows_update_or_pending_msu, shows_whole_update
+from .outcome import Outcome, make_problem, restart_follows, shows_update_or_pending_msu, shows_whole_update
 from .setup_job import SetupJob, check_account
 
 
@@ -211,6 +212,8 @@ def _describe_open_attempt(
         }
     elif outcome:
         changes |= {"unproven": False, "in_use": []}
+        if outcome.is_unconfirmed:
+            changes["unconfirmed"] = True
         # A server that is back in service, and needs no restart, has nothing that a run must finish.
         is_stopped_node = (
             exchange["clustered"] and exchange["services"].get(CLUSTER_SERVICE, {}).get("state") == "stopped"
@@ -332,6 +335,21 @@ def evaluate(
     incomplete_recovery.reset_health_baseline(session)
     job = JobInstall(task, attempt)
     return _result(installer, job.finish(job.wait(state)))
+
+
+def save_reported_failure(session: Session, update: Update, exchange: Exchange) -> str:
+    """Mark an update that the server shows as failed, so that the next run repeats its Setup. Return the way on."""
+    installer = Installer(update, session.run_folder)
+    failure = Outcome(False, False, [make_problem("the operator has reported a failure", "")])
+    mark = marks.save(session, installer, failure, [], exchange).problems[-1]
+    setup = _setup_job(session, installer)
+    if setup.job.observe().phase in ENDED_PHASES:
+        setup.report("reported by the operator")
+    attempt = attempts.read(session, installer.key)
+    if attempt and attempt.is_open:
+        attempts.forget(session, installer.key)
+    confirmation.forget(session, installer.key)
+    return f"{mark['what']}. {mark['remedy']}"
 
 
 def _begin_task(session: Session, update: Update, timeout: float, database_timeout: float) -> InstallTask:

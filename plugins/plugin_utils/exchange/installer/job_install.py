@@ -25,6 +25,7 @@ from ..state_files.attempts import Attempt
 from . import (
     answer_file,
     broken_jobs,
+    confirmation,
     edge_setup,
     installer_backup,
     installer_processes,
@@ -42,14 +43,11 @@ from .job_outcome import can_run_old_version, phrases, was_blocked_by_other_inst
 from .mail_scanners import MailScanners
 from .outcome import Outcome, shows_whole_update, superseded_by
 from .setup_job import SetupJob
-from .setup_proof import has_crashed_without_success
 
 _RETRY_TIMEOUT = 1800.0
 """Seconds for which an installer is retried while another installation prevents its start. The server is out of service
 meanwhile."""
 _SECONDS_BETWEEN_ATTEMPTS = 60.0
-_NOT_ENDED = "not ended in time"
-"""The report of a job whose package has returned early, and whose program has outlasted the timeout."""
 
 
 class JobInstall:
@@ -70,7 +68,6 @@ class JobInstall:
         self._attempt = attempt
         self._account = account
         self._again = again
-        self._has_started_job = False
         minutes = task.installer.minutes
         self._progress = InstallerProgress(task.session, minutes, task.limit.remaining_seconds, starts_now=False)
         # Unless this task starts the job, an earlier run has done that, at an unknown time.
@@ -83,14 +80,16 @@ class JobInstall:
         task = self._task
 
         self._began_at = session.clock.now()
-        self._has_started_job = True
         installer_backup.save_services(session, installer)
         unattended_setup.check(installer, task.package, clustered=task.before["clustered"])
         lines = unattended_setup.job_lines(session, installer, task.prove_package())
 
         if session.is_legacy:
             MailScanners(session, installer).stop()
-            self._attempt = describe_start(session, installer, task.before, "command")
+            attempt = describe_start(session, installer, task.before, "command")
+            self._attempt = replace(attempt, has_confirmation_file=installer.returns_early)
+            if installer.returns_early:
+                confirmation.save(session, installer.key)
             attempts.save(session, installer.key, self._attempt)
         elif self._attempt and self._attempt.is_open:
             # The job takes the place of an operator who never came.
@@ -164,8 +163,6 @@ class JobInstall:
 
         verdict = judge(session, installer, self._attempt, evidence, self._task.before, after)
         outcome = verdict.outcome
-        if installer.returns_early and (doubt := self._doubt_about_end(verdict)):
-            outcome = outcome.unproven(doubt)
         if is_msu(installer.update):
             later_updates = superseded_by(installer.update, state.exit_code, after)
             superseded.save(session, installer.update["result"]["hotfix"], superseded=bool(later_updates))
@@ -181,18 +178,6 @@ class JobInstall:
         close(session, installer, self._attempt, verdict)
         return verdict
 
-    def _doubt_about_end(self, verdict: Verdict) -> str:
-        """Return why a package that returns early may have been cut off. Its job has an exit code in any case."""
-        if self._task.setup.failure_report == _NOT_ENDED:
-            return "the installer did not end in time, and somebody may have ended it"
-        if not verdict.has_restarted or self._installer.update["restart"] != "never":
-            return ""
-        # An orderly restart that no run has seen may have come long after the end.
-        is_cut_off = self._has_started_job or (
-            self._attempt and has_crashed_without_success(self._session, self._installer, self._attempt)
-        )
-        return "a restart of the host may have interrupted the installation" if is_cut_off else ""
-
     def _wait_for_processes(self, state: JobState) -> None:
         """Wait for a hotfix that returns long before it is done, as is documented for Exchange 5.5."""
         # The setup of a cumulative update does not: another program of that name may be anybody's.
@@ -203,9 +188,9 @@ class JobInstall:
         except WaitTimeout as error:
             error.remedy = _timeout_advice(self._session, self._installer)
             if self._installer.returns_early:
-                # Its job has ended, so the next run starts over once the program has ended, whatever the host shows.
+                # Its job has ended, so the next run starts over unless the program has installed the hotfix by then.
                 marks.mark_unproven(self._session, self._installer)
-                self._task.setup.report(_NOT_ENDED)
+                self._task.setup.report("not ended in time")
             raise
 
     def _report_failure(self, outcome: Outcome, state: JobState, lines: Sequence[str], after: Exchange) -> Outcome:

@@ -27,7 +27,16 @@ from ..servers.exchange_info import read_exchange
 from ..servers.service_startup import read_after_startup
 from ..state_files import attempts
 from ..state_files.attempts import Attempt
-from . import broken_jobs, edge_pause, installer_backup, installer_processes, marks, setup_prompt, unattended_setup
+from . import (
+    broken_jobs,
+    confirmation,
+    edge_pause,
+    installer_backup,
+    installer_processes,
+    marks,
+    setup_prompt,
+    unattended_setup,
+)
 from .attempt import (
     NO_JOB,
     Verdict,
@@ -114,6 +123,11 @@ class ManualInstall:
         if installer.kind.is_security_update and (not attempt.was_shown or (unanswered and unanswered.about)):
             attempt = replace(attempt, was_shown=False, about=broken_jobs.describe_job(installer.update))
 
+        # The mark of a repetition stands in for that file.
+        if session.is_legacy and not (attempt.was_shown and marks.find(session, installer, before)):
+            confirmation.save(session, installer.key)
+            attempt = replace(attempt, has_confirmation_file=True)
+
         attempts.save(session, installer.key, attempt)
         if installer.kind.is_security_update:
             marks.mark_unproven(session, installer)
@@ -191,6 +205,7 @@ class ManualInstall:
             attempt.scanners,
             mark_paths,
             preparations.conditions,
+            confirmation.path(session, task.installer.key) if attempt.has_confirmation_file else "",
         )
         try:
             wait_for_operator(

@@ -14,6 +14,7 @@ from collections.abc import Sequence
 
 from ...formats.host import Exchange
 from ...hosts.session import Session
+from ...updates.broken_updates import describe_broken_hotfix
 from . import failed_setup
 from .installer import Installer
 from .outcome import IN_USE_FILE, Outcome, files_in_use, shows_whole_update
@@ -91,8 +92,4 @@ def save(session: Session, installer: Installer, outcome: Outcome, lines: Sequen
         return outcome
     if not names:
         mark_unproven(session, installer)
-    return outcome.with_mark(
-        f"{installer.title} is unfinished: the registry shows it, but its Setup has failed",
-        f"A run with this hotfix installs it again. After a manual repair, delete {path(installer)} on the server "
-        "instead.",
-    )
+    return outcome.with_mark(*describe_broken_hotfix(installer.title, path(installer)))

@@ -41,15 +41,8 @@ class Outcome:
     success: bool
     restart_required: bool
     problems: list[dict[str, str]] = field(default_factory=list)
-
-    def unproven(self, what: str) -> Outcome:
-        """Return a success as a failure, because its installer may not have reached its end."""
-        problem = make_problem(
-            what,
-            "Check the System log, and the installer's log. If the installer had ended by itself without an error, "
-            "delete the file that marks the update as unfinished.",
-        )
-        return Outcome(success=False, restart_required=False, problems=[problem]) if self.success else self
+    is_unconfirmed: bool = False
+    """True for a success that only the version shows. The server returns to service, and the operator is asked."""
 
     def with_mark(self, what: str, remedy: str) -> Outcome:
         """Return the failure with the problem of its mark, right behind the cause. The last lines show only a few."""

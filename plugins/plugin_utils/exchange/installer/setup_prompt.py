@@ -12,6 +12,7 @@ from ...formats.host import Exchange
 from ...hosts.caller import Caller
 from ...hosts.errors import CommandFailed
 from ...hosts.session import Session
+from . import confirmation
 from .installer import Installer
 from .operator_call import Call
 from .outcome import missing_key_advice
@@ -60,11 +61,13 @@ def describe_call(
     scanners: Collection[str] = (),
     marks: Sequence[str] = (),
     conditions: Sequence[str] = (),
+    confirmation_file: str = "",
 ) -> Call:
     """Return what the operator is asked to do.
 
     ``advice``: on the session in which to log on, or "". ``marks``: the files whose deletion proves a success.
-    ``conditions``: the steps with which he checks that the server is still prepared.
+    ``conditions``: the steps with which he checks that the server is still prepared. ``confirmation_file``: the file
+    that he deletes after a good Setup, although the run does not wait for that.
     """
     computer = before["computer_name"] or session.host
     location = package or _describe_source(installer)
@@ -93,6 +96,8 @@ def describe_call(
     steps.append(f"Answer No if it asks for a restart. {_who_restarts(installer, session.caller)}")
     if marks:
         steps.append(f"If Setup has ended without an error and the run still waits, delete {' and '.join(marks)}.")
+    elif confirmation_file:
+        steps.append(f"{confirmation.describe_step(confirmation_file)} (It is gone if Setup has logged its success.)")
 
     warnings = [_NEVER_IGNORE] if is_exchange_55 else []
     if is_exchange_55 and installer.kind.is_service_pack and before["clustered"]:

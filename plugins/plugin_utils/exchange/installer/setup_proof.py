@@ -1,20 +1,22 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What proves that an operator's Setup has succeeded. A job has its exit code instead.
+"""What proves that a Setup without an exit code has succeeded: its own event or last line, or else a person.
 
-A new version is proof enough. One that was there before the call is not, and neither is the build of a security update,
-whose files are replaced before it is complete. Then the installer's own event is the proof, or a person who deletes the
-mark. That second way is needed, because a log can be full, and no source shows an event for Exchange 5.5 or 2000.
-After a crash, a new version needs that proof, too, because Setup may write it before it is complete.
+A version never does, because Setup may write it before it is complete. Up to Exchange 2003, a new version shows that
+Setup has run, so the server returns to service while the proof is open (``confirmation``). A version that was there
+before the call does not even show that, and neither does the build of a security update. Then the run waits until the
+event comes, or a person deletes the mark. A person is needed, because a log can be full, and no source shows an event
+for Exchange 5.5 or 2000.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
+from dataclasses import replace
 
 from ...formats.host import Exchange
-from ...hosts.boot_times import boot_epoch, parse_stamp
+from ...hosts.boot_times import boot_epoch
 from ...hosts.errors import HostError
 from ...hosts.lost_contact import CONNECTION_ERRORS
 from ...hosts.models import Event
@@ -24,16 +26,14 @@ from ...updates.levels import hotfix_number
 from ...updates.versions import build_numbers
 from ..state_files import attempts
 from ..state_files.attempts import Attempt
-from . import marks, windows_installer
+from . import confirmation, marks, windows_installer
 from .installer import Installer
-from .outcome import shows_update_before_restart, shows_whole_update
+from .outcome import Outcome, make_problem, shows_update_before_restart, shows_whole_update
 
 _SETUP_SUCCEEDED = 1001
 """Event of MSExchangeSetup [V for Exchange 2010, its help; I for others]. It never outweighs a failure in the log."""
 _HOTFIX_INSTALLED = 4377
 """Event of NtServicePack, which names the hotfix [V for a hotfix of Server 2003, a published event]."""
-_UNEXPECTED_SHUTDOWN = 6008
-"""Event of EventLog at the start after a crash [V, KB 196452, since Service Pack 4 of NT 4.0]."""
 
 
 def needs_proof(installer: Installer, attempt: Attempt) -> bool:
@@ -49,8 +49,8 @@ def has_later_level(installer: Installer, attempt: Attempt, exchange: Exchange) 
     return (exchange["service_pack"] or 0) > max(attempt.service_pack, result.get("service_pack") or 0)
 
 
-def is_proved(session: Session, installer: Installer, attempt: Attempt, exchange: Exchange) -> bool:
-    """Return whether the server shows the update, with a proof if that needs one."""
+def has_left_result(session: Session, installer: Installer, attempt: Attempt, exchange: Exchange) -> bool:
+    """Return whether the server shows that Setup has run: by a new version, or else by a proof."""
     if not shows_update_before_restart(installer.update, exchange):
         return False
     if not needs_proof(installer, attempt) or has_later_level(installer, attempt, exchange):
@@ -63,23 +63,34 @@ def is_proved(session: Session, installer: Installer, attempt: Attempt, exchange
     return shows_whole_update(installer.update, exchange) or attempts.has_log_changed(session, attempt)
 
 
-def has_crashed_without_success(session: Session, installer: Installer, attempt: Attempt) -> bool:
-    """Return whether Windows has crashed since the attempt last saw it, and no event shows a success of Setup."""
-    start = parse_stamp(attempt.boot_stamp)
-    since = start.at + (start.uptime or 0)
-    try:
-        events = session.events("System", source="EventLog", ids=[_UNEXPECTED_SHUTDOWN], since=since)
-        crashes = own_events(session, events)
-    except CONNECTION_ERRORS:
-        raise
-    except HostError as error:
-        # Most restarts are orderly, so a broken log alone keeps no server out of service.
-        session.progress(
-            f"the System log cannot be searched for a crash: {error.message}. If the server has crashed during the "
-            f"installation of {installer.title}, install it again by hand"
-        )
-        return False
-    return bool(crashes) and read_success_time(session, installer, attempt) is None
+def weigh_proof(
+    session: Session, installer: Installer, attempt: Attempt, outcome: Outcome, lines: Sequence[str] | None
+) -> Outcome:
+    """Return the outcome of an open attempt by its proof. ``lines``: those of its log, or None if it has left none."""
+    has_exit_code = attempt.stage == "command" and not installer.returns_early
+    if has_exit_code or not (session.is_legacy and outcome.success):
+        return outcome
+
+    last_lines = installer.update["log"]["success"] if installer.returns_early else []
+    if last_lines and lines is not None:
+        if any(phrase.casefold() in line.casefold() for phrase in last_lines for line in lines):
+            return outcome
+        return Outcome(success=False, restart_required=False, problems=[_missing_last_line(installer, last_lines)])
+
+    if attempt.has_confirmation_file:
+        is_open = confirmation.is_open(session, installer.key)
+    else:
+        # An operator's repetition has had its proof. Any other attempt without the file is one of release 1.14.0.
+        is_open = attempt.stage == "command" or not attempt.was_shown
+    return replace(outcome, is_unconfirmed=is_open and read_success_time(session, installer, attempt) is None)
+
+
+def _missing_last_line(installer: Installer, last_lines: Sequence[str]) -> dict[str, str]:
+    return make_problem(
+        f'the installer has not reached its end: {installer.log_to_read} lacks the line "{last_lines[0]}"',
+        f"Read the end of that log. If a complete installation ends otherwise, set {installer.key}.log.success in your "
+        "catalogue file to its last line, or to [] to be asked instead.",
+    )
 
 
 def read_success_time(session: Session, installer: Installer, attempt: Attempt) -> float | None:

@@ -29,7 +29,7 @@ from .installer import Installer
 from .installer_logs import read_new_lines
 from .outcome import log_problems, shows_update_before_restart
 from .preparations import Work
-from .setup_proof import is_proved
+from .setup_proof import has_left_result
 
 
 class SetupWatch:
@@ -60,9 +60,9 @@ class SetupWatch:
         session = self._session
         installer = self._installer
         exchange = self._read_version()
-        if is_proved(session, installer, self._attempt, exchange):
+        if has_left_result(session, installer, self._attempt, exchange):
             return True
-        self.follow_restart(unless_proved=True)
+        self.follow_restart(unless_ended=True)
         positions = self._count_lines()
         # The log comes first. Over RPC, listing processes loads the performance libraries that Setup has to replace.
         if not self._has_logged_failure(positions) or installer_processes.running_programs(session, installer):
@@ -75,13 +75,13 @@ class SetupWatch:
             self._quiet_positions = positions
         return False
 
-    def follow_restart(self, *, unless_proved: bool = False) -> None:
-        """Save a restart that has come before the end of Setup. ``unless_proved``: Setup may have ended just now."""
+    def follow_restart(self, *, unless_ended: bool = False) -> None:
+        """Save a restart that has come before the end of Setup. ``unless_ended``: Setup may have ended just now."""
         session = self._session
         boot_time = session.boot_time()
         if not has_restarted_since(session, self._attempt.boot_stamp, boot_time):
             return
-        if unless_proved and is_proved(session, self._installer, self._attempt, self._read_version()):
+        if unless_ended and has_left_result(session, self._installer, self._attempt, self._read_version()):
             return
         attempt = self._attempt.after_restart(read_boot_stamp(session, boot_time))
         attempts.save(session, self._installer.key, attempt)

@@ -50,6 +50,8 @@ class Attempt:
     """The server's time at the call or the job's start, in epoch seconds. Release 1.9.0 does not save it."""
     about: str = ""
     """Build and KB article of a security update that the server lacked, for runs without its catalogue entry."""
+    has_confirmation_file: bool = False
+    """True if that file was written before Setup, so that its absence is a proof. Release 1.14.0 has written none."""
     failed_late: bool = False
     """With ``restart_due``: True if Setup of a cumulative update has failed behind its last role."""
 
@@ -153,5 +155,6 @@ def _from_lines(boot_stamp: str, lines: list[str]) -> Attempt:
         scanners={name: start_types[start_type] for start_type, name in rows("scanner")},
         called_at=number("called_at"),
         about=values.get("about", ""),
+        has_confirmation_file=bool(number("has_confirmation_file")),
         failed_late=bool(number("failed_late")),
     )

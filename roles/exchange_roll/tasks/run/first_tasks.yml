@@ -36,6 +36,10 @@
     - name: Run the tasks before the first change
       ansible.builtin.import_tasks: ../pre_run.yml
 
+    - name: Wait for the proof of a Setup that an earlier run has left open
+      ansible.builtin.include_tasks: confirm_setup.yml
+      when: exchange_roll_due_at_start.confirms
+
     # The server's status has been `starting` since the first task. It now returns to `planned`.
     - name: Record that the run has started on the server
       ansible.builtin.set_fact:

@@ -21,6 +21,7 @@ from collections.abc import Callable, Sequence
 from typing import Any
 
 from ....exchange.catalogue.load import fill_command_line, fill_folder, load
+from ....exchange.installer import confirmation
 from ....exchange.installer.install_checks import CONFLICTING_PROGRAMS, expected_package
 from ....exchange.installer.operator_call import Call, OperatorOptions, ServerLost, stop_if_call_only, wait_for_operator
 from ....exchange.installer.setup_job import DEFAULT_REMEDY, SetupJob, check_account
@@ -237,6 +238,7 @@ class _AddonUpgrade:
             if command_line is None:
                 self._run_by_operator(setup, operator_options)
                 return None, []
+            confirmation.forget(self.session, confirmation.MAILBOX_MANAGER)
             state = self._start(self.setup_job, command_line)
         stop_if_call_only(operator_options)
         state = self._wait_for_end(self.setup_job, state)
@@ -245,11 +247,16 @@ class _AddonUpgrade:
     def _run_by_operator(self, setup: str, operator_options: OperatorOptions | None) -> None:
         session = self.session
         title = self.addon_data["title"]
+        key = confirmation.MAILBOX_MANAGER
         call = Call(
             about=("addon", str(self.update["id"])),
             computer=session.host,
             task=f"run the setup of {title}",
-            steps=(f"Log on to {session.host} as a local administrator.", f"Run {setup}."),
+            steps=(
+                f"Log on to {session.host} as a local administrator.",
+                f"Run {setup}.",
+                confirmation.describe_step(confirmation.path(session, key)),
+            ),
             paths={"program": setup},
             reaction_to_failure=f"leaves {title} as it is, and stops",
             remedy=f"Run {setup} on the host manually (or set mailops_exchange_addons: leave). {RESTART_IF_ASKED}",
@@ -260,6 +267,9 @@ class _AddonUpgrade:
             program = addon_programs(session, [self.name])[self.name]
             return True if program and not is_due(session.file_version(program), build) else None
 
+        if operator_options is None or operator_options.call:
+            program = addon_programs(session, [self.name])[self.name]
+            confirmation.save_for_component(session, key, program, session.file_version(program) if program else None)
         wait_for_operator(
             session,
             call,
@@ -269,6 +279,7 @@ class _AddonUpgrade:
             operator_options,
             programs=[self.addon_data["setup"]],
         )
+        confirmation.announce(session, key, title)
 
     # ---- files that are copied ------------------------------------------------------------------------
 

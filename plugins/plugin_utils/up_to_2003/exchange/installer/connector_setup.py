@@ -4,7 +4,7 @@
 r"""Runs the setup of Active Directory Connector from a service pack exactly once, as a job or by an operator.
 
 No silent option of the setup was found, so an operator runs it unless a command line is set. The version of adc.exe
-shows whether it has worked. A state file on the host exists from before the first change until ``clear`` is called,
+shows that it has run. A state file on the host exists from before the first change until ``clear`` is called,
 after the schema maps have been compared. So they are also compared after an interrupted run.
 """
 
@@ -14,6 +14,7 @@ from collections.abc import Mapping, Sequence
 from functools import partial
 
 from ....exchange.catalogue.load import fill_command_line, fill_folder
+from ....exchange.installer import confirmation
 from ....exchange.installer.install_checks import CONFLICTING_PROGRAMS, expected_package
 from ....exchange.installer.operator_call import (
     Call,
@@ -47,7 +48,7 @@ from ..servers.connector import (
     read_connector,
 )
 
-FOLDER = "connector"
+FOLDER = confirmation.CONNECTOR
 TASK = "mailops-connector"
 _SETUP_NAME = "Active Directory Connector Setup"
 _REQUIRED_RIGHTS = "a local administrator and Exchange Full Administrator"
@@ -132,6 +133,7 @@ def upgrade(
         else:
             check_account(account, password, f"to run {_SETUP_NAME}", _REQUIRED_RIGHTS)
             lines = _command_lines(session, update, folder, staged, line, package)
+            confirmation.forget(session, FOLDER)
             session.progress(f"starting {_SETUP_NAME} from {update['title']} as {account}")
             state = setup_job.start(lines, account, password, rights=_REQUIRED_RIGHTS)
 
@@ -296,6 +298,7 @@ def _run_by_operator(
         steps.append(f"Copy {' and '.join(staged.values())} into the Setup folder.")
     steps.append(f"Run {setup_location}.")
     steps.append("If Setup asks for a restart, postpone it. Restart the server yourself after the update.")
+    steps.append(confirmation.describe_step(confirmation.path(session, FOLDER)))
     call = Call(
         about=("connector", str(update["id"])),
         computer=session.host,
@@ -310,6 +313,8 @@ def _run_by_operator(
         program = before["program"] or _read_program_path(session)
         return True if program and has_version(session.file_version(program), update) else None
 
+    if operator_options is None or operator_options.call:
+        confirmation.save_for_component(session, FOLDER, before["program"], before["version"])
     wait_for_operator(
         session,
         call,
@@ -319,6 +324,7 @@ def _run_by_operator(
         operator_options,
         programs=[connector_data()["setup"]],
     )
+    confirmation.announce(session, FOLDER, confirmation.COMPONENTS[FOLDER])
 
 
 def _evaluate_setup(

@@ -12,7 +12,7 @@ from ....exchange.installer.install import InstallOutcome, install
 from ....exchange.installer.install_task import InstallTask
 from ....exchange.installer.preparations import Preparation
 from ....formats.cluster_node import NodeReport
-from ....formats.host import CLUSTER_SERVICE
+from ....formats.host import CLUSTER_SERVICE, Exchange
 from ....formats.update import Update
 from ....hosts.errors import Unreadable
 from ....hosts.session import Session
@@ -20,6 +20,7 @@ from ....updates.kinds import kind_of
 from ....updates.procedures import procedure_for
 from ....wording.servers import same_server
 from ...cluster.model import ClusterState
+from ...cluster.state_reader import read_cluster
 from . import restarted_node
 from .cluster55 import find_exchange_group
 from .exchange55_outage import install_during_outage, outage_to_watch
@@ -39,6 +40,15 @@ def install_on_node(
         return install_during_outage(session, update, outage, peers=peers, timeout=timeout, **options)
     run_installer = install_by_operator if options.get("method") == "operator" else install
     return {**run_installer(session, update, peers=peers, timeout=timeout, **options), "events": []}
+
+
+def is_node_without_mail(session: Session, exchange: Exchange) -> bool:
+    """Return whether the host is a cluster node that owns no virtual server, so that no user waits for it."""
+    if not exchange["clustered"]:
+        return False
+    node = exchange["computer_name"] or session.host
+    groups = read_cluster(session).groups.values()
+    return not any(group.virtual_server and same_server(group.owner, node) for group in groups)
 
 
 def node_preparations(task: InstallTask) -> list[Preparation]:

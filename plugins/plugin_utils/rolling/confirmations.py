@@ -1,0 +1,57 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Decide where a run asks for Setups that have left no proof. It never waits while it keeps mail offline."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from ..formats.host import HostFacts
+from ..updates.saved_progress import is_drained_by_run, saved_progress
+from .data_format import Order, Turn, VirtualServerSteps, is_cluster_hotfix_of_55, is_modern_turn
+
+
+def add_to_turns(plan: Order, hosts: Mapping[str, HostFacts]) -> None:
+    """Give each turn ``confirms``: the servers for which the run asks at its end."""
+    turns = [plan["turns"][host] for wave in plan["waves"] for host in wave]
+    resumed = [position for position, turn in enumerate(turns) if is_resumed(turn, hosts[turn["host"]])]
+    # Without a resumed turn, the run asks for these at its start.
+    left_open = [name for name, facts in hosts.items() if resumed and is_unconfirmed(facts)]
+
+    for position, turn in enumerate(turns):
+        if turn.get("goes_on"):
+            continue
+        servers = []
+        if is_cluster_hotfix_of_55(turn):
+            servers += [host for host in turn["beside"] if host in plan["turns"]]
+        if not is_modern_turn(turn):
+            servers.append(turn["host"])
+        if left_open and position >= resumed[-1]:
+            servers += left_open
+            left_open = []
+        if servers:
+            turn["confirms"] = list(dict.fromkeys(servers))
+
+
+def is_unconfirmed(facts: HostFacts) -> bool:
+    """Return whether an earlier run has left a Setup without proof on the server."""
+    return "exchange" in facts and "unconfirmed_setups" in facts["exchange"]
+
+
+def is_resumed(turn: Turn, facts: HostFacts) -> bool:
+    """Return whether a turn brings back something that is out of service. That comes before any question."""
+    is_left_by_run = facts.get("under_way") or saved_progress(facts).stopped_services or is_drained_by_run(facts)
+    return bool(turn.get("down") or is_left_by_run)
+
+
+def is_offline(server: VirtualServerSteps) -> bool:
+    """Return whether the users of a virtual server already wait when its steps begin."""
+    names = {step["step"] for step in server["steps"]}
+    return "bring_online" in names and "take_offline" not in names
+
+
+def keeps_mail_offline(turn: Turn) -> bool:
+    """Return whether users have no mail between the installers of a turn, even if the server's own services run."""
+    is_whole_pool_out = turn["role"] == "exchange2003_frontend" and bool(turn["set"])
+    return is_whole_pool_out or is_cluster_hotfix_of_55(turn) or any(map(is_offline, turn["virtual_servers"]))
