@@ -1,7 +1,8 @@
 ---
-# Stores that you have read the release notes of an update, or have checked a backup, for later runs with this inventory.
-# Contacts no server.
+# Stores your confirmation of a preflight check, such as that you have read the release notes of an update, for later runs
+# with this inventory. Contacts no server.
 #   ansible-playbook mailops.exchange.confirm -e update=KB5999901 -e "who='YOUR NAME'" [-e "what='YOUR TEXT'"]
+#   ansible-playbook mailops.exchange.confirm -e update=exchange2003-sp2 -e check=release_notes,organisation_right
 #   ansible-playbook mailops.exchange.confirm -e backup=system_state    # or databases, controllers; asks for your name
 
 - name: Check that the inventory has Exchange servers

@@ -1,7 +1,7 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Action: store that somebody has read the release notes of an update, or has checked a backup."""
+"""Action: store that somebody has confirmed a preflight check, such as that for the release notes."""
 
 from __future__ import annotations
 
@@ -17,23 +17,21 @@ from ..plugin_utils.actions.questions import ask
 from ..plugin_utils.actions.update_action import UpdateAction
 from ..plugin_utils.ansible_internals import FREE_FORM
 from ..plugin_utils.formats.update import Update
+from ..plugin_utils.gates.run import RELEASE_NOTES
 from ..plugin_utils.gates.signed_statements import Statement
 from ..plugin_utils.hosts import rehearsal
 from ..plugin_utils.hosts.errors import Refused
-from ..plugin_utils.readiness.stored_confirmations import (
-    is_among,
-    make_backup_confirmation,
-    make_confirmation,
-    with_new,
-)
+from ..plugin_utils.readiness.stored_confirmations import is_among, make_confirmation, with_new
 from ..plugin_utils.reports.folder import lock_folder
-from ..plugin_utils.settings.statement_text import EXPIRING_CHECKS, is_placeholder
+from ..plugin_utils.settings.statement_text import EXPIRING_CHECKS, VOUCHES_FOR, is_placeholder
 from ..plugin_utils.settings.update_keys import article_number, is_newest, split_names, update_keys
 from ..plugin_utils.wording.lists import join_with
 from ..plugin_utils.wording.wrapping import DEFAULT_WIDTH, wrap_text
 
-_DEFAULT_TEXT = "Read the release notes."
-_DEFAULT_BACKUP_TEXT = "Checked that the backup has succeeded."
+_DEFAULT_TEXTS = {
+    RELEASE_NOTES: "Read the release notes.",
+    **dict.fromkeys(EXPIRING_CHECKS, "Checked that the backup has succeeded."),
+}
 _USAGE = (
     """Write -e update=KB5999901 or -e backup=system_state, and -e "who='YOUR NAME'","""
     """ and optionally -e "what='YOUR TEXT'\"."""
@@ -51,14 +49,19 @@ class ActionModule(UpdateAction):
             raise Refused(f"{typed[FREE_FORM]!r} after -e is part of no value: quotes are missing", remedy=_USAGE)
         catalogue = self.known_updates(options, [])
         updates = _named_updates(_typed_text(typed, "update"), catalogue)
+        checks = _named_checks(_typed_text(typed, "check"))
         backups = _named_backups(_typed_text(typed, "backup"))
-        if not updates and not backups:
-            raise Refused("update is missing: the KB number of the release notes that you have read", remedy=_USAGE)
+        if not updates and (checks or not backups):
+            raise Refused("update is missing: the KB number of the update for which you confirm", remedy=_USAGE)
         who = _typed_text(typed, "who") or _ask_for_name()
         what = _typed_text(typed, "what")
         now = datetime.now(UTC).astimezone().isoformat(" ", "minutes")
-        confirmations = [make_confirmation(update, who, what or _DEFAULT_TEXT, now) for update in updates]
-        confirmations += [make_backup_confirmation(check, who, what or _DEFAULT_BACKUP_TEXT, now) for check in backups]
+        subjects = [(check, update) for check in checks or [RELEASE_NOTES] for update in updates]
+        subjects += [(check, "") for check in backups]
+        confirmations = [
+            make_confirmation(check=check, update=update, who=who, what=what or _default_text(check), when=now)
+            for check, update in subjects
+        ]
         changed, lines = self._store(confirmations)
         if backups:
             hours = self._setting(self._task_variables, "backup_age")
@@ -97,13 +100,22 @@ class ActionModule(UpdateAction):
         subjects_by_outcome: dict[str, list[str]] = {}
         for confirmation in confirmations:
             outcome = outcome_if_new if confirmation in new else "was already stored"
-            subject = confirmation.updates[0] if confirmation.updates else confirmation.gate
-            subjects_by_outcome.setdefault(outcome, []).append(subject)
+            subjects_by_outcome.setdefault(outcome, []).append(_describe_subject(confirmation))
         lines = [
             f"The confirmation of {join_with('and', subjects)} by {confirmations[0].who} {outcome} in {path}."
             for outcome, subjects in subjects_by_outcome.items()
         ]
         return bool(new), [*warnings, *lines]
+
+
+def _default_text(check: str) -> str:
+    return _DEFAULT_TEXTS.get(check, f"Vouches that {VOUCHES_FOR[check]}.")
+
+
+def _describe_subject(confirmation: Statement) -> str:
+    if confirmation.gate == RELEASE_NOTES:
+        return confirmation.updates[0]
+    return " for ".join([confirmation.gate, *confirmation.updates])
 
 
 def _typed_text(typed: Mapping[str, Any], name: str) -> str:
@@ -124,6 +136,17 @@ def _named_updates(text: str, catalogue: Mapping[str, Update]) -> list[str]:
             update_keys(name, catalogue)
         updates.append(article_number(name) or name)
     return list(dict.fromkeys(updates))
+
+
+def _named_checks(text: str) -> list[str]:
+    """Return the checks in a text with commas, which are confirmed for an update. Raises Refused."""
+    known = [check for check in VOUCHES_FOR if check not in EXPIRING_CHECKS]
+    checks = split_names(text)
+    for check in checks:
+        if check not in known:
+            remedy = f"Write one or more of these, with commas: {', '.join(known)}. For a backup, write -e backup=..."
+            raise Refused(f"check is {check!r}", remedy=remedy)
+    return list(dict.fromkeys(checks))
 
 
 def _named_backups(text: str) -> list[str]:

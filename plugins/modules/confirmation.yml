@@ -4,7 +4,7 @@
 ---
 DOCUMENTATION:
   module: confirmation
-  short_description: "Internal: Store a confirmation of release notes or of a backup, from the command line"
+  short_description: "Internal: Store the confirmation of a preflight check, from the command line"
   version_added: 1.4.0
   description: Only for the collection's own roles and playbooks.
   extends_documentation_fragment:

@@ -238,9 +238,9 @@ DOCUMENTATION:
       type: bool
       default: false
       version_added: 1.9.0
-    suggest_stated:
+    offer_confirmation:
       description:
-        - Whether the terminal suggests the variable C(stated) for missing confirmations.
+        - Whether the task says how to give missing confirmations.
       type: bool
       default: true
       version_added: 1.4.0

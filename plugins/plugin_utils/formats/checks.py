@@ -31,7 +31,7 @@ class CheckResult(TypedDict, total=False):
     rule: rules.Name | None
     """The rule of the plan that it protects."""
     to_confirm: list[str] | None
-    """Only for unconfirmed release notes: the names of the updates for the playbook ``confirm``."""
+    """If a confirmation for an update would pass the check: the names of the updates for the playbook ``confirm``."""
     by_operator: list[str]
     """Only if there are any: updates that an operator installs because of it, although they have a command."""
     leaves_out: list[str]

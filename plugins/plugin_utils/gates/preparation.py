@@ -27,7 +27,6 @@ _ALLOW_LDAP = (
     "Allow LDAP from the control node to them, or list the relevant domain controllers in "
     "mailops_exchange_directory_controllers."
 )
-_STATEMENTS = "mailops_exchange_statements"
 _PREPARATION_SETTING = "mailops_exchange_directory_preparation"
 
 
@@ -119,7 +118,7 @@ def new_update(view: View) -> Iterator[Finding]:
         "are met",
         "See Microsoft's pages on preparing Active Directory and on prerequisites. If Active Directory needs "
         f"preparing, do that first: {' and '.join(commands)}, as a member of {preparations[0].rights}, on "
-        f"{preparations[0].place}. Then confirm it ({_STATEMENTS}, gate new_update: who, when, what). Or specify its "
+        f"{preparations[0].place}. Then confirm it. Or specify its "
         f"three version numbers in a catalogue file, and the run prepares it: {keys[0]}: "
         f"{{directory: {{schema: N, organization: N, domain: N}}}}.",
         updates=tuple(keys),

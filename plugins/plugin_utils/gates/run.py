@@ -16,7 +16,6 @@ from ..updates.front_end_rules import MissingSetting, find_missing_setting
 from ..updates.kinds import kind_of
 from ..updates.rollback import rollback_plans
 from ..updates.unreadable_directory import unknown_preparation_reason
-from ..wording.advice import CONFIRM, Command, advise
 from ..wording.lists import join_names
 from .model import FAILED, INFORMATION, PASSED, WARNING, Finding, View, preflight_facts
 
@@ -48,20 +47,12 @@ def release_notes(view: View) -> Iterator[Finding]:
     releases = list(dict.fromkeys(str(update["release"] or update["id"]) for update in updates))
     articles = list(dict.fromkeys(filter(None, map(release_notes_of, updates))))
     links = f" ({join_names(articles)})" if articles else ""
-    names_to_confirm = dict.fromkeys(map(name_to_confirm, updates))
-    how_to_store = advise(
-        "To store the confirmation,",
-        Command(CONFIRM, variables={"update": ",".join(names_to_confirm)}),
-        otherwise="To store the confirmation, add it to mailops_exchange_statements.",
-        end="",
-    )
     yield Finding(
         "",
         FAILED if view.hosts_to_update else INFORMATION,
         f"nobody has confirmed that the release notes of {join_names(releases)} were read",
-        f"Read them{links}, do what applies to your environment, and confirm it. {how_to_store}",
+        f"Read them{links}, do what applies to your environment, and confirm it.",
         updates=tuple(str(update["id"]) for update in updates),
-        to_confirm=tuple(names_to_confirm),
     )
 
 

@@ -178,7 +178,8 @@ def statement_for(
 ) -> tuple[list[Statement], str]:
     """Return the confirmations that pass a finding, or none and the reason why the given ones do not.
 
-    ``updates``: those of the run, each with its KB article. ``finding`` names those that have to be covered.
+    ``updates``: those of the run, each with its KB article. ``finding`` names those that have to be covered. If it
+    names none, any of them will do.
     ``max_age_hours``: how long a confirmation of a backup is valid. ``now``: epoch seconds.
     """
     given = [
@@ -195,12 +196,12 @@ def statement_for(
         if not recent:
             return [], f"the confirmation of {valid[0].when} is older than {max_age_hours:g} hours"
         return recent[:1], ""
-    if not finding.updates:
-        return valid[:1], ""
 
-    to_cover = {key: kb for key, kb in updates.items() if key in finding.updates}
+    to_cover = {key: kb for key, kb in updates.items() if key in (finding.updates or updates)}
     # An inventory collects confirmations of other months, which say nothing about this update.
     relevant = [statement for statement in valid if any(statement.covers(key, kb) for key, kb in to_cover.items())]
+    if relevant and not finding.updates:
+        return relevant[:1], ""
     uncovered = [key for key, kb in to_cover.items() if not any(statement.covers(key, kb) for statement in relevant)]
     if uncovered:
         return [], f"no confirmation covers {', '.join(uncovered)}"

@@ -20,7 +20,6 @@ from .windows_updates import maybe_superseded
 IIS_FIX = "KB831464"
 CONTENT_FILTER = "UCE Content Filter"
 """The object that the first Exchange 2003 SP2 of an organisation creates in Active Directory."""
-_HOW_TO_CONFIRM = "who, when, what (mailops_exchange_statements)"
 GRANT_ORGANIZATION_RIGHT = (
     "Give the account that runs Setup the Exchange Administrator role on the organization (Exchange System Manager: "
     "Delegate control)."
@@ -82,7 +81,7 @@ def windows_level(view: View) -> Iterator[Finding]:
                 FAILED,
                 f"Windows {system['name']} has {installed}; {key} requires service pack {least}",
                 f"Install Windows service pack {least} on the server. If the release notes of {key} allow "
-                f"the installed one, confirm it: {_HOW_TO_CONFIRM}.",
+                "the installed one, confirm it.",
             )
         elif required_packs:
             yield Finding(host, PASSED, f"Windows {system['name']} has service pack {service_pack}")
@@ -103,8 +102,7 @@ def edition(view: View) -> Iterator[Finding]:
                 FAILED,
                 f"the server is an Exchange {view.product(host)} Conferencing Server, to which {join_names(keys)} "
                 "reportedly does not apply: it has its own updates",
-                "Remove the server from this run. If the release notes allow the update, confirm it: "
-                f"{_HOW_TO_CONFIRM}.",
+                "Remove the server from this run. If the release notes allow the update, confirm it.",
             )
 
 
@@ -151,7 +149,7 @@ def organisation_right(view: View) -> Iterator[Finding]:
         text = (
             f"{explanation}; nobody has confirmed that the operator who runs Setup is Exchange Administrator of {names}"
         )
-        yield Finding("", FAILED, text, f"{GRANT_ORGANIZATION_RIGHT} Then confirm it: {_HOW_TO_CONFIRM}.")
+        yield Finding("", FAILED, text, f"{GRANT_ORGANIZATION_RIGHT} Then confirm it.")
     elif refused:
         text = f"{explanation}, and {view.tried_account} lacks the permission for that in {join_names(refused)}"
         yield Finding("", FAILED, text, GRANT_ORGANIZATION_RIGHT, cannot_be_confirmed=True)

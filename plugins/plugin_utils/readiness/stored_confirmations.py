@@ -1,7 +1,7 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The file in which the playbook ``confirm`` stores who has read which release notes, or has checked a backup.
+"""The file in which the playbook ``confirm`` stores who has confirmed which preflight check.
 
 It is JSON, and no file of the inventory: there it would replace the site's own ``mailops_exchange_statements``, and
 Ansible would evaluate braces in its texts.
@@ -22,21 +22,22 @@ from ..settings.statement_text import EXPIRING_CHECKS
 
 FILE = "mailops-exchange-confirmations.json"
 _BACKUPS = "backups"
-_SUBJECTS = {RELEASE_NOTES: "update", _BACKUPS: "check"}
-"""A list in the file -> the key of its entries that says what is confirmed."""
+_CHECKS = "checks"
+_SUBJECTS = {RELEASE_NOTES: ("update",), _BACKUPS: ("check",), _CHECKS: ("check", "update")}
+"""A list in the file -> the keys of its entries that say what is confirmed."""
 
 
-def make_confirmation(update: str, who: str, what: str, when: str) -> Statement:
-    """Return a confirmation of one update's release notes. Raises Refused for an empty text or a placeholder."""
-    entry = {"gate": RELEASE_NOTES, "update": update, "who": who, "when": when, "what": what, "stored": FILE}
+def make_confirmation(*, check: str = RELEASE_NOTES, update: str = "", who: str, what: str, when: str) -> Statement:
+    """Return the confirmation of a check. Raises Refused for another check, an empty text or a placeholder.
+
+    That of a backup expires, and every other one is for an update, so that none counts for ever.
+    """
+    if check in EXPIRING_CHECKS and update:
+        raise Refused(f"{check} is for no update")
+    if check not in EXPIRING_CHECKS and not update:
+        raise Refused(f"{check} is no check of a backup, and needs an update")
+    entry = {"gate": check, "update": update or None, "who": who, "when": when, "what": what, "stored": FILE}
     return read_statement(entry, "the confirmation")
-
-
-def make_backup_confirmation(check: str, who: str, what: str, when: str) -> Statement:
-    """Return a confirmation of a backup. Raises Refused for another check, an empty text or a placeholder."""
-    if check not in EXPIRING_CHECKS:
-        raise Refused(f"{check} is no check of a backup")
-    return read_statement({"gate": check, "who": who, "when": when, "what": what, "stored": FILE}, "the confirmation")
 
 
 def is_among(confirmation: Statement, stored: Sequence[Statement]) -> bool:
@@ -59,16 +60,22 @@ def as_text(confirmations: Sequence[Statement]) -> str:
         signature = {"who": confirmation.who, "when": confirmation.when, "what": confirmation.what}
         if confirmation.gate == RELEASE_NOTES:
             content[RELEASE_NOTES].append({"update": confirmation.updates[0], **signature})
-        else:
+        elif confirmation.gate in EXPIRING_CHECKS:
             content.setdefault(_BACKUPS, []).append({"check": confirmation.gate, **signature})
+        else:
+            subject = {"check": confirmation.gate, "update": confirmation.updates[0]}
+            content.setdefault(_CHECKS, []).append({**subject, **signature})
     return json.dumps(content, indent=2, ensure_ascii=False) + "\n"
 
 
 def parse(text: str) -> list[Statement]:
     """Return the confirmations in the content of the file. Raises ValueError if it is damaged."""
     content = limits.parse_json(text)
-    if _types_of_keys(content) not in ({RELEASE_NOTES: list}, dict.fromkeys(_SUBJECTS, list)):
-        raise ValueError(f"a list under the key {RELEASE_NOTES} is expected, and at most another one under {_BACKUPS}")
+    types = _types_of_keys(content)
+    if RELEASE_NOTES not in types or not types.items() <= dict.fromkeys(_SUBJECTS, list).items():
+        raise ValueError(
+            f"a list under the key {RELEASE_NOTES} is expected, and at most others under {_BACKUPS} and {_CHECKS}"
+        )
     return [_parse_entry(kind, entry, number) for kind in content for number, entry in enumerate(content[kind], 1)]
 
 
@@ -77,9 +84,10 @@ def _types_of_keys(content: object) -> dict[str, type]:
 
 
 def _parse_entry(kind: str, entry: Any, number: int) -> Statement:
-    if _types_of_keys(entry) != dict.fromkeys((_SUBJECTS[kind], "who", "when", "what"), str):
-        raise ValueError(f"under {kind}, entry {number} must have the texts {_SUBJECTS[kind]}, who, when and what")
+    if _types_of_keys(entry) != dict.fromkeys((*_SUBJECTS[kind], "who", "when", "what"), str):
+        keys = ", ".join(_SUBJECTS[kind])
+        raise ValueError(f"under {kind}, entry {number} must have the texts {keys}, who, when and what")
     try:
-        return make_backup_confirmation(**entry) if kind == _BACKUPS else make_confirmation(**entry)
+        return make_confirmation(**entry)
     except Refused as error:
         raise ValueError(f"under {kind}, entry {number}: {error.message}") from None

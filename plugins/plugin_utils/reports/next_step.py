@@ -24,6 +24,7 @@ from dataclasses import dataclass, field, replace
 from enum import StrEnum
 from typing import NamedTuple
 
+from ..settings.statement_text import EXPIRING_CHECKS, describe_vouching
 from ..updates.server_state import ServerState, command_to_take_over
 from ..wording.advice import (
     APPLY,
@@ -147,11 +148,11 @@ class Situation:
     stated: Sequence[str] = ()
     """Those that the operator has confirmed with the variable ``stated``."""
     unconfirmed_updates: Sequence[str] = ()
-    """The updates for whose release notes the playbook ``ready`` misses a stored confirmation."""
-    unconfirmed_backups: Sequence[str] = ()
-    """The checks of backups for which it misses one that lasts until the window."""
+    """The updates for which a confirmation is missing."""
+    unconfirmed_in_window: Sequence[str] = ()
+    """The checks for which the playbook ``ready`` misses a stored confirmation that lasts until the window."""
     backups_count_from: str = ""
-    """The time in words before which such a confirmation would expire too early. Empty if it is past."""
+    """The time in words before which a backup's confirmation would expire too early. Empty if it is past."""
     failing_web: Sequence[str] = ()
     """The servers that have failed the health check ``web``."""
     to_reinstall: Sequence[str] = ()
@@ -293,16 +294,11 @@ def next_step(situation: Situation) -> NextStep | None:
 
 
 def checks_to_offer(step: NextStep | None, situation: Situation) -> list[str]:
-    """Return the checks of the confirmation that is offered with a step, or none if it needs no further one.
-
-    They include the stated ones, because a second ``stated`` replaces the first.
-    """
+    """Return the checks of the confirmation that is offered with a step, or none if it needs no further one."""
     if step is None:
         # After a user's own playbook in check mode, the real run follows.
-        missing = situation.to_confirm if situation.check_mode else ()
-    else:
-        missing = () if step.playbook == VERIFY else step.to_confirm
-    return [*situation.stated, *missing] if missing else []
+        return list(situation.to_confirm) if situation.check_mode else []
+    return [] if step.playbook == VERIFY else list(step.to_confirm)
 
 
 def _choose_step(situation: Situation) -> NextStep | None:
@@ -577,33 +573,40 @@ def _step_for_approved_servers(situation: Situation) -> NextStep | None:
 
 def _step_to_confirm(situation: Situation) -> NextStep | None:
     """Return the one step for all confirmations that the playbook ``ready`` misses."""
-    updates = situation.unconfirmed_updates
-    backups = situation.unconfirmed_backups
+    checks = situation.unconfirmed_in_window
     too_early = ""
-    if backups and situation.backups_count_from:
+    if situation.backups_count_from and not EXPIRING_CHECKS.isdisjoint(checks):
         too_early = f"Until {situation.backups_count_from}, a backup's confirmation would expire before the window."
-        backups = ()
-    if not updates and not backups:
+        checks = [check for check in checks if check not in EXPIRING_CHECKS]
+    if not checks:
         return NextStep("Fix any other problem. After that time,", preface=too_early) if too_early else None
-    step = replace(step_to_confirm(updates, backups), preface=too_early)
+    step = step_to_confirm(checks, situation.unconfirmed_updates)
     if situation.in_awx:
         # A job has no folder in which a confirmation would stay.
-        checks = ["release_notes", *backups] if updates else backups
         return NextStep(step.lead, to_confirm=checks, preface=too_early, remark="the update needs that answer, too")
-    return step
+    return replace(step, preface=f"{too_early} {step.preface}".strip())
 
 
-def step_to_confirm(updates: Sequence[str] = (), backup_checks: Sequence[str] = ()) -> NextStep:
+def step_to_confirm(checks: Sequence[str], updates: Sequence[str]) -> NextStep:
     """Return the step that stores confirmations. They count for all servers, and the playbook asks for the name."""
+    backups = [check for check in checks if check in EXPIRING_CHECKS]
+    for_updates = [check for check in checks if check not in backups]
+    others = [check for check in for_updates if check != "release_notes"]
+
     done = []
     variables = {}
-    if updates:
-        done.append("read the release notes")
+    if for_updates:
         variables["update"] = ",".join(updates)
-    if backup_checks:
+    if "release_notes" in checks:
+        done.append("read the release notes")
+    if others:
+        done.append(f"made sure of {join_with('and', others)}")
+        variables["check"] = ",".join(for_updates)
+    if backups:
         done.append("checked the last backup before the update")
-        variables["backup"] = ",".join(check.removeprefix("backup_") for check in backup_checks)
-    return NextStep(f"When you have {join_with('and', done)},", CONFIRM, variables=variables)
+        variables["backup"] = ",".join(check.removeprefix("backup_") for check in backups)
+    lead = f"When you have {join_with('and', done)},"
+    return NextStep(lead, CONFIRM, variables=variables, preface=" ".join(describe_vouching(others)))
 
 
 def _routine_step(situation: Situation) -> NextStep | None:

@@ -30,6 +30,8 @@ def describe_for_awx(step: NextStep, situation: Situation, *, has_begun: bool) -
         command = replace(command, servers=None)
     checks = checks_to_offer(step, situation)
     if checks:
+        # The survey has one answer for all of them.
+        checks = [*situation.stated, *checks]
         command = replace(command, variables={"stated": unsigned(checks)})
     return " ".join([f"{step.around(for_awx(command))}.", *describe_vouching(checks)])
 

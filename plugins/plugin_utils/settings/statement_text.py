@@ -64,14 +64,7 @@ def describe_vouching(gates: Iterable[str]) -> list[str]:
     return [f"With {gate} you vouch that {VOUCHES_FOR[gate]}." for gate in dict.fromkeys(gates)]
 
 
-def unsigned_option(gates: Iterable[str]) -> str:
-    """Return the option that confirms these checks, ready to copy except for the name."""
-    return f"""-e "stated='{unsigned(gates)}'\""""
-
-
-def how_to_confirm(gates: Iterable[str], *, in_survey: bool) -> str:
-    """Return how to confirm these checks. ``in_survey``: in AWX, not by command."""
+def how_to_answer_survey(gates: Iterable[str]) -> str:
+    """Return how to confirm these checks in AWX."""
     lead = "To confirm what you have done,"
-    if in_survey:
-        return f'{lead} answer "{QUESTION}" with this when you launch the job:\n  {unsigned(gates)}'
-    return f"{lead} add this to the same command:\n  {unsigned_option(gates)}"
+    return f'{lead} answer "{QUESTION}" with this when you launch the job:\n  {unsigned(gates)}'

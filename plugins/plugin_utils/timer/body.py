@@ -9,7 +9,6 @@ No line is wrapped or indented, because a phone wraps them to its own width, and
 
 from __future__ import annotations
 
-from ..formats.checks import CheckResult
 from ..reports.data_format import ChangeRecord
 from ..reports.gate_summary import merge_hosts, summarise_gates
 from ..reports.last_lines.failure import REMEDY_LABEL, problem_lines
@@ -17,8 +16,8 @@ from ..reports.last_lines.summary import summary
 from ..reports.next_step import BY_CAUSE, Cause, NextStep, step_to_confirm
 from ..reports.record import out_of_service
 from ..reports.times import format_date, local_time
-from ..settings.statement_text import EXPIRING_CHECKS
-from ..wording.advice import CONFIRM, Command
+from ..reports.unconfirmed import find_unconfirmed
+from ..wording.advice import CONFIRM
 from ..wording.lists import summarise_names
 from .commands import Service
 from .ended_run import End, EndedRun
@@ -34,8 +33,7 @@ def write_body(run: EndedRun, service: Service) -> str:
         [line for line in last_lines if line not in alarms],
         run.saved.patch_lines if run.saved else [],
         _warnings(run.record) if run.record else [],
-        _release_notes_confirmation(run.record, service) if run.record else [],
-        _backup_confirmation(run.record, service) if run.record else [],
+        _confirmation(run.record, service) if run.record else [],
         _next_step(run, service),
         _next_update(run, service),
         [*location, f"Sent by {service.unit} on {service.machine}."],
@@ -122,33 +120,10 @@ def _warnings(record: ChangeRecord) -> list[str]:
     return ["Warnings:", *(line.strip() for line in problem_lines(rows))] if rows else []
 
 
-def _release_notes_confirmation(record: ChangeRecord, service: Service) -> list[str]:
-    """Return the command that confirms the release notes, if the run asks for that."""
-    if "readiness" in record:
-        updates = [confirmation["name"] for confirmation in record["readiness"]["confirm"]]
-    else:
-        updates = [name for row in _failed_checks(record, "release_notes") for name in row.get("to_confirm") or ()]
-    if not updates:
-        return []
-    heading = "When you have read the release notes, confirm it"
-    return service.describe_playbook(
-        heading, CONFIRM, Command(CONFIRM, variables={"update": ",".join(updates)}).options
-    )
-
-
-def _backup_confirmation(record: ChangeRecord, service: Service) -> list[str]:
-    """Return the command that confirms a backup, if the run asks for that."""
-    if "readiness" in record:
-        checks = record["readiness"].get("backups", [])
-    else:
-        checks = [check for check in sorted(EXPIRING_CHECKS) if _failed_checks(record, check)]
-    return service.describe_step(step_to_confirm(backup_checks=checks)) if checks else []
-
-
-def _failed_checks(record: ChangeRecord, check: str) -> list[CheckResult]:
-    """Return the results of a preflight check that has failed."""
-    rows = [row for row in record["gates"] if row["id"] == check]
-    return [row for row in rows if summarise_gates([row], None)["closed"]]
+def _confirmation(record: ChangeRecord, service: Service) -> list[str]:
+    """Return the command that stores the confirmations for which the run asks."""
+    unconfirmed = find_unconfirmed(record)
+    return service.describe_step(step_to_confirm(*unconfirmed)) if unconfirmed.checks else []
 
 
 def _next_update(run: EndedRun, service: Service) -> list[str]:

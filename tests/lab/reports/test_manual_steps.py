@@ -24,10 +24,10 @@ SERVERS = {
 }
 
 
-def test_a_missing_backup_is_offered_with_what_was_stated(tmp_path: Path) -> None:
+def test_only_the_missing_backup_is_offered(tmp_path: Path) -> None:
     with bench(complete(SERVERS["2003"] | {"backups": {"databases": None}}), tmp_path) as lab:
         situation = lab.run(extra={"stated": "Rossi: release_notes"}).situation
-    assert checks_to_offer(next_step(situation), situation) == ["release_notes", "backup_databases"]
+    assert checks_to_offer(next_step(situation), situation) == ["backup_databases"]
 
 
 @pytest.mark.parametrize("version", SERVERS)

@@ -34,9 +34,9 @@ def confirm(tmp_path, monkeypatch):
     monkeypatch.setenv("PWD", str(tmp_path))
     monkeypatch.setattr(context, "CLIARGS", {})
 
-    def run(check=False, **typed):
+    def run(check_mode=False, **typed):
         monkeypatch.setattr(confirmation, "load_extra_vars", lambda loader: {"update": KB, "who": "A. Rossi", **typed})
-        action = make(confirmation.ActionModule, {}, transport="local", check=check)
+        action = make(confirmation.ActionModule, {}, transport="local", check=check_mode)
         action._templar = SimpleNamespace(template=lambda value: value)
         action._loader = DataLoader()
         return action.run(task_vars={"inventory_hostname": "localhost"})
@@ -49,12 +49,21 @@ def stored():
 
 
 def test_check_mode_writes_nothing_and_a_second_time_changes_nothing(confirm, tmp_path):
-    assert confirm(check=True)["changed"]
+    assert confirm(check_mode=True)["changed"]
     assert not list(tmp_path.iterdir())
     assert confirm()["changed"]
     before = (tmp_path / FILE).read_bytes()
     assert not confirm(update="kb5999901")["changed"]
     assert (tmp_path / FILE).read_bytes() == before
+
+
+def test_another_check_is_stored_for_its_update_and_confirms_no_release_notes(confirm):
+    assert confirm(check="edition, organisation_right")["changed"]
+    assert not confirm(check="edition")["changed"]
+    assert [(each.gate, each.updates) for each in usable_confirmations([])] == [
+        ("edition", (KB,)),
+        ("organisation_right", (KB,)),
+    ]
 
 
 def test_later_confirmations_are_added(confirm):
@@ -70,6 +79,9 @@ def test_later_confirmations_are_added(confirm):
         ({"update": "exchange-newest-su"}, "every future update"),
         ({"update": f"{KB},KB59"}, "has no update KB59"),
         ({"backup": "yes"}, "backup is 'yes'"),
+        ({"check": "clock"}, "check is 'clock'"),
+        ({"check": "backup_databases"}, "check is 'backup_databases'"),
+        ({"update": "", "check": "edition", "backup": "databases"}, "update is missing"),
         ({"update": [KB]}, "update is no text"),
         ({"who": "YOUR NAME"}, "placeholder"),
         ({"who": None}, "who is missing"),

@@ -52,7 +52,7 @@ def next_command(typed: list[str], cause: Cause = Cause.SUCCESS, **more: Any) ->
         ("dress_rehearsal -k -e mishaps=3 -e seed=2", "apply -k --check"),
         ("apply --check -k -vv", "apply -k -vv"),
         ("-kC apply", "-k apply"),
-        ("apply -J -e 'stated=A. Rossi: release_notes'", "verify -J -e 'stated=A. Rossi: release_notes'"),
+        ("apply -J -e 'stated=A. Rossi: release_notes'", "verify -J"),
         ("verify -k -e 'stated=A. Rossi: release_notes' -e approved_plan=abc", "ready -k"),
         ("maintenance --limit ex1", ""),
         ("preflight plan", ""),
@@ -64,7 +64,7 @@ def test_the_next_command_follows_from_the_typed_command(typed: str, follows: st
 
 def test_a_statement_is_quoted_as_a_person_writes_it() -> None:
     typed = ["ansible-playbook", "mailops.exchange.plan", "-e", "stated='A. Rossi: release_notes'"]
-    assert next_command(typed, plan_has_steps=False).endswith(""" -e "stated='A. Rossi: release_notes'\"""")
+    assert next_command(typed).endswith(""" -e "stated='A. Rossi: release_notes'\"""")
 
 
 def test_the_shell_takes_every_word_as_it_was_typed() -> None:
@@ -206,7 +206,8 @@ def test_a_limit_that_splits_a_cluster_is_not_advised_again(excluded, follows):
 def test_what_may_be_intended_hides_no_step(state: ServerState) -> None:
     found = {"states": {"ex2": state}, "commands": {"ex2": ["net start MSExchangeIS"]}, "due": ["ex1"]}
     assert next_command(line("verify"), Cause.NOT_PATCHED, **found) == shlex.join(line("apply"))
-    assert step_after(line("ready"), Cause.PROBLEM, unconfirmed_updates=["KB1"], **found).playbook == "confirm"
+    unconfirmed = {"unconfirmed_in_window": ["release_notes"]}
+    assert step_after(line("ready"), Cause.PROBLEM, **unconfirmed, **found).playbook == "confirm"
 
 
 @pytest.mark.parametrize(

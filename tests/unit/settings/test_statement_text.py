@@ -49,10 +49,10 @@ def test_a_confirmation_needs_a_name_and_a_check(text: str) -> None:
         statement_text.read(text, NOW)
 
 
-def test_the_option_can_be_copied() -> None:
-    text = statement_text.how_to_confirm(["release_notes", "edition"], in_survey=False).splitlines()[-1]
-    assert text == """  -e "stated='YOUR NAME: release_notes edition'\""""
-    assert len(statement_text.read(text.partition("'")[2].rpartition("'")[0], NOW)) == 2
+def test_the_answer_for_a_survey_can_be_copied() -> None:
+    text = statement_text.how_to_answer_survey(["release_notes", "edition"]).splitlines()[-1]
+    assert text == "  YOUR NAME: release_notes edition"
+    assert len(statement_text.read(text, NOW)) == 2
 
 
 @pytest.mark.parametrize(

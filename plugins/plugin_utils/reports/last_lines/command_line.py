@@ -64,8 +64,9 @@ def command_for(step: NextStep, typed: Sequence[str], playbooks: Collection[str]
         dropped_options += _OWN_OPTIONS.get(typed_playbook, ())
     dropped_variables = list(_OWN_VARIABLES.get(typed_playbook, ()))
     begins_next_update = typed_playbook == VERIFY and step.playbook == READY
-    if begins_next_update or step.playbook == CONFIRM:
-        # A confirmation is for one update.
+    follows_update = step.playbook == VERIFY and typed_playbook != VERIFY
+    if begins_next_update or follows_update or step.playbook == CONFIRM:
+        # A confirmation is for one update, and was true before it.
         dropped_variables.append("stated")
     makes_new_plan = step.playbook == PLAN and step.limit is not None
     if makes_new_plan or begins_next_update or (step.playbook == REINSTALL) != (typed_playbook == REINSTALL):

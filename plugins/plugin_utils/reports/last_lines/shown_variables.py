@@ -17,7 +17,7 @@ _OF_PLAYBOOKS = frozenset(
         *("ansible_user", "stated", "only_statements", "fail_if_current", "mail_test", "package_sources"),
         *("controller", "server", "trust", "capture", "catalogue_file", "catalogue_source"),
         *("maintenance", "maintenance_server", "exchange_maintenance_state"),
-        *("update", "backup", "who", "what", "faults", "mishaps", "seed", "rehearsal"),
+        *("update", "check", "backup", "who", "what", "faults", "mishaps", "seed", "rehearsal"),
         *("timer_catalogue", "timer_delay", "timer_end", "timer_override_databases", "timer_override_reason"),
         *("timer_recipient", "timer_relay", "timer_require_tls", "timer_sender", "timer_start", "timer_state"),
         *("timer_updates", "start_after", "stop_after"),

@@ -17,6 +17,7 @@ from ..gate_summary import summarise_gates
 from ..next_step import FOLLOW_REMEDIES, LIMITED_PLAYBOOKS, Cause, DigestSource, Situation, next_step
 from ..next_step_text import describe, describe_for_awx
 from ..server_states import ServerStates, recorded_states
+from ..unconfirmed import find_unconfirmed
 from .excluded_servers import EarlierKnowledge
 from .final_state import missing_updates_by_host
 
@@ -84,6 +85,7 @@ def situation_of(
     has_digest = any(source is not DigestSource.BLANKED for source in invocation.digest_sources.values())
     is_first_update = invocation.playbook == READY and not earlier.has_updates
     web_cures = _web_cures(record, invocation)
+    unconfirmed = find_unconfirmed(record)
     unfinished = sorted(invocation.unfinished_elsewhere & {problem["host"] for problem in record["problems"]})
     units = {host: earlier.units.get(host) or _with_excluded_pool(host, invocation.left_out) for host in unfinished}
     earlier_outcomes = [run.get("outcome") for run in record["earlier_runs"]]
@@ -130,8 +132,8 @@ def situation_of(
         checks_have_passed=invocation.checks_have_passed,
         to_confirm=invocation.to_confirm,
         stated=invocation.stated,
-        unconfirmed_updates=_unconfirmed_updates(record),
-        unconfirmed_backups=_unconfirmed_backups(record),
+        unconfirmed_updates=unconfirmed.updates,
+        unconfirmed_in_window=unconfirmed.checks if "readiness" in record else (),
         failing_web=list(web_cures),
         to_reinstall=[host for host, cure in web_cures.items() if cure == "reinstall"],
     )
@@ -181,16 +183,6 @@ def _web_cures(record: ChangeRecord, invocation: Invocation) -> dict[str, WebCur
     cures = {row["host"]: invocation.earlier_web_cures.get(row["host"]) for row in refusing} | invocation.web_cures
     with_problem = sorted({problem["host"] for problem in record["problems"]})
     return {host: cure for host in with_problem if (cure := cures.get(host))}
-
-
-def _unconfirmed_updates(record: ChangeRecord) -> list[str]:
-    if "readiness" not in record:
-        return []
-    return [confirmation["name"] for confirmation in record["readiness"]["confirm"]]
-
-
-def _unconfirmed_backups(record: ChangeRecord) -> list[str]:
-    return record["readiness"].get("backups", []) if "readiness" in record else []
 
 
 def describe_next_step(record: ChangeRecord, situation: Situation) -> str | None:
