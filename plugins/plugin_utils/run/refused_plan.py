@@ -23,7 +23,7 @@ def plan_restoration_only(plan: Plan, hosts: Mapping[str, HostFacts], refusal_te
     """
     progress = {host: saved_progress(facts) for host, facts in hosts.items() if host in plan["final"]["hosts"]}
     can_wait = _members_of_serving_pools(plan, hosts)
-    out_of_service = [host for host in progress if _is_out_of_service(host, hosts[host]) and host not in can_wait]
+    out_of_service = [host for host in progress if is_interrupted(host, hosts[host]) and host not in can_wait]
     to_restore = [host for host in out_of_service if not _only_waits_for_its_cluster(host, hosts[host], plan)]
     if all(must_return(host, hosts[host]) for host in to_restore):
         return {}
@@ -53,11 +53,11 @@ def _members_of_serving_pools(plan: Plan, hosts: Mapping[str, HostFacts]) -> set
     members: set[str] = set()
     for host, turn in plan["turns"].items():
         leaves = any(step["step"] == "leave_rotation" and step["before"]["rotation"] == "in" for step in turn["steps"])
-        if turn["role"] in POOL_ROLES and leaves and not _is_out_of_service(host, hosts[host]):
+        if turn["role"] in POOL_ROLES and leaves and not is_interrupted(host, hosts[host]):
             members.update(turn["mates"])
     return members
 
 
-def _is_out_of_service(host: str, facts: HostFacts) -> bool:
+def is_interrupted(host: str, facts: HostFacts) -> bool:
     """Return whether a run has begun the update of a server, and has not returned it to service."""
     return bool(facts.get("under_way")) or server_state(host, facts).is_left_by_run
