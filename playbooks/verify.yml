@@ -45,6 +45,7 @@
         name: mailops.exchange.exchange_roll
         tasks_from: facts
         rolespec_validate: false
+      ignore_unreachable: true # Without any server left, Ansible would end here, and the old metrics would stay.
 
     - name: Check each server
       ansible.builtin.import_role:
