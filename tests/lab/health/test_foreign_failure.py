@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from contextlib import AbstractContextManager
 from pathlib import Path
 
 import pytest
@@ -19,8 +20,8 @@ from ansible_collections.mailops.exchange.tests.support.playbooks.parity_stage i
 PATCHED = {**SINGLE, "hosts": {"ex2": {**SERVER, "build": "15.2.2562.56"}}}
 
 
-def site(estate: dict[str, object], folder: Path) -> Bench:
-    return bench(complete({"speed": 0, "weather": "calm", **estate}), folder, extra=QUICK, imitated=True)
+def site(estate: dict[str, object], folder: Path) -> AbstractContextManager[Bench]:
+    return bench(complete({"speed": 0, "weather": "calm", **estate}), folder, extra=QUICK)
 
 
 def fail_next_installer(lab: Bench, do: str, **more: object) -> None:
@@ -31,6 +32,7 @@ def install_and_start_services(lab: Bench) -> None:
     """Let an administrator run the package, and put the services back as they were."""
     host = lab.world.hosts["ex2"]
     before = {name: (service.start_type, service.state) for name, service in host.services.items()}
+    lab.may_break(11, because="the administrator installs without maintenance mode")
     install_by_hand(lab)
     wait(lab, 3600)
     with lab.world.clock.lock:

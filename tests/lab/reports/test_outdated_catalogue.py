@@ -80,10 +80,10 @@ def test_the_file_voids_no_approval_and_what_it_knows_is_named(tmp_path, monkeyp
     with real_plugin(estate(windows_updates=[{"kb": CU}]), tmp_path) as lab:
         digest = lab.run("plan", extra=settings([NEWEST, WINDOWS])).plan["digest"]
         run = lab.run(extra={**settings([NEWEST, WINDOWS], builds), "approved_plan": digest})
-    assert run.status == 0, problems(run)
+    assert run.record["lacking"] == ["ex1"], problems(run)
     assert run.plan["digest"] == digest, problems(run)
     assert findings(run, "newest_update").startswith("warning: Microsoft has published KB5999905")
-    assert f"{JUNE} is missing" in " ".join(run.record["due"])
+    assert f"It lacks {JUNE}" in problems(run)
 
 
 def test_apply_names_the_catalogues_age_and_a_package_for_another_cu(tmp_path, monkeypatch, capsys):
@@ -96,7 +96,7 @@ def test_apply_names_the_catalogues_age_and_a_package_for_another_cu(tmp_path, m
     for text in (findings(run, "newest_update"), " ".join(run.plan["notices"])):
         assert "Patch Tuesday of 2027-06-08" in text
         assert "can use other.msp (Exchange SE CU1)" in text
-    assert run.status == 0
+    assert run.record["lacking"] == ["ex1"]
     assert "every server has the update" not in " ".join(capsys.readouterr().out.split())
 
 

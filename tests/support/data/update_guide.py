@@ -73,9 +73,20 @@ def guide_of(documents, today=WEDNESDAY):
     return make_guide([parse_document([each]) for each in documents.values() if each], SINCE, today)[0]
 
 
+def clock_of(today):
+    """Return a class datetime on whose clock it is this day."""
+
+    class Clock(datetime):
+        @classmethod
+        def now(cls, tz=None):
+            return datetime(today.year, today.month, today.day, tzinfo=UTC)
+
+    return Clock
+
+
 def set_today(monkeypatch, today=WEDNESDAY):
     """Let the actions compare the catalogue of December 2026 with this day."""
-    clock = SimpleNamespace(now=lambda _zone: datetime(today.year, today.month, today.day, tzinfo=UTC))
+    clock = clock_of(today)
     monkeypatch.setattr(update_action, "datetime", clock)
     monkeypatch.setattr(catalogue_refresh, "datetime", clock)
     monkeypatch.setitem(load_data("security_updates.yml"), "checked", SINCE)
