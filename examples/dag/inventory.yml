@@ -10,7 +10,7 @@ exchange_servers:
     ansible_psrp_auth: kerberos
     ansible_psrp_ignore_proxy: true # http_proxy is not for the servers
     ansible_user: exadmin@CONTOSO.EXAMPLE # a local administrator, in Organization Management
-    mailops_exchange_update: exchange-newest-su
+    mailops_exchange_update: exchange-newest-su # also needs Microsoft's current builds: see docs/every-month.md
     mailops_exchange_catalogue: [packages] # the folder with the downloaded update
     mailops_exchange_ask: always # at a terminal, apply asks before it changes anything
     # A test message is the only guard against mail that is stuck after an update. Its mailbox must exist.
