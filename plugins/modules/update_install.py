@@ -118,6 +118,12 @@ options:
       - Only the collection's roles need this option.
       - The C(proof) from O(state=proved). If the package has not changed since, it is not read back again.
     type: dict
+  force:
+    description:
+      - Whether to install a service pack of Exchange 2000 or 2003 on a back-end even if a front-end lacks it.
+    type: bool
+    default: false
+    version_added: 2.0.0
   timeout:
     description:
       - Seconds to wait for Setup to finish.
@@ -144,6 +150,9 @@ notes:
   - M(mailops.exchange.update_package) copies the package beforehand. The exit code, the log and the installed version
     decide the result.
   - On a node of Exchange 2000 or 2003, Setup is not started while the Cluster service runs.
+  - A service pack is not begun on a back-end of Exchange 2000 or 2003 while C(mailops_exchange_directory) shows a
+    front-end without it. Check mode counts the front-ends that earlier tasks would have updated. The directory shows no
+    hotfixes, so their order is up to you.
   - An Exchange 5.5 cluster begins with its active node. See O(peers).
   - With Exchange 2013 and later, put a member of a database availability group (DAG) into maintenance mode first, with
     M(mailops.exchange.server_maintenance). Otherwise the module warns. The member's Cluster service runs until the

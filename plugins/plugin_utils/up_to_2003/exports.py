@@ -8,7 +8,7 @@ from __future__ import annotations
 from typing import Any
 
 from ..hosts.session import Session
-from .actions import lost_node, mail_flow, overtaken_plan
+from .actions import lost_node, mail_flow, overtaken_plan, service_pack_order
 from .cluster import cluster_keys, joint_restart, state_reader
 from .exchange.exchange55 import addons, optimizer, optimizer_by_hand
 from .exchange.exchange55 import server as exchange55_server
@@ -65,6 +65,8 @@ class LegacyCode:
 
     # Installers
     check_may_install = staticmethod(cluster55.check_may_install)
+    check_front_ends = staticmethod(service_pack_order.check_front_ends)
+    remember_in_check_mode = staticmethod(service_pack_order.remember_in_check_mode)
     install_on_node = staticmethod(node_install.install_on_node)
     is_node_without_mail = staticmethod(node_install.is_node_without_mail)
     node_preparations = staticmethod(node_install.node_preparations)

@@ -60,7 +60,7 @@ def check_front_ends(
     session: Session, update: Update, read_directory: Callable[[], Mapping[str, DirectoryServer]]
 ) -> None:
     """Raise Refused before a back-end begins a service pack that the directory does not show on every front-end."""
-    if not procedure_for(update).front_end_role:
+    if not procedure_for(update).front_end_role or _has_begun(session, update):
         return
     try:
         servers = read_directory()
@@ -79,7 +79,7 @@ def check_front_ends(
         if organization is None or server["organization"] in (None, organization)
         if _after_earlier_tasks(session, name, server["service_pack"] or 0) < update["result"]["service_pack"]
     ]
-    if older and not _has_begun(session, update):
+    if older:
         raise Refused(
             f"{update['title']} is not installed on the back-end {session.host}: front-ends come first (KB 328839), "
             f"and Active Directory does not show it on {summarise_names(older)}",
