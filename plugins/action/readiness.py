@@ -11,14 +11,16 @@ from typing import Any
 
 from ..plugin_utils.actions.confirmation_file import usable_confirmations
 from ..plugin_utils.actions.custom_tasks.unreachable_tasks import WATCH
-from ..plugin_utils.actions.mail_flow import CLOSED_REMEDY, MailTest, describe_closed
 from ..plugin_utils.actions.run_window import window_of_run
 from ..plugin_utils.actions.update_action import UpdateAction
 from ..plugin_utils.exchange.catalogue.security_updates import catalogue_date
+from ..plugin_utils.exchange.servers.mail_verdict import OBSTACLE_REMEDY, describe_obstacles
 from ..plugin_utils.formats import run_clock
 from ..plugin_utils.formats.checks import CheckResult
 from ..plugin_utils.formats.host import read_hosts
 from ..plugin_utils.formats.incoming import read_as
+from ..plugin_utils.formats.mail_tests import MailTest
+from ..plugin_utils.formats.results import FollowUp
 from ..plugin_utils.gates.model import View
 from ..plugin_utils.gates.signed_statements import read_overrides, read_statements
 from ..plugin_utils.hosts.errors import sentence
@@ -28,6 +30,7 @@ from ..plugin_utils.reports.record.report_results import ReadinessResult
 from ..plugin_utils.timer.schedule import format_moment
 from ..plugin_utils.updates.lacking import announce_lacking
 from ..plugin_utils.updates.updates import with_required
+from ..plugin_utils.wording.follow_up_tasks import as_tasks, task_for
 
 
 class ActionModule(UpdateAction):
@@ -48,12 +51,13 @@ class ActionModule(UpdateAction):
             schedule=read_as(Schedule, planned["schedule"], "schedule") if has_plan else None,
             opens=self._start_of_window(),
             refusals={read["item"]: read["refusal"] for read in options["excluded"] if read.get("refusal")},
+            wrong_mail_address=next((asked["refusal"] for asked in options["mail"].values() if "refusal" in asked), ""),
         )
 
         readiness, problems = assess(findings)
         result: ReadinessResult = {"readiness": readiness, "msg": describe_readiness(readiness)}
         lacking = announce_lacking(planned["plan"].get("lacking", {})) if has_plan else []
-        if tasks := [*lacking, *_mail_warnings(options["mail"])]:
+        if tasks := as_tasks([*lacking, *_mail_warnings(options["mail"])]):
             result["due"] = tasks
         if readiness["ready"]:
             if not WATCH.active:
@@ -83,13 +87,13 @@ class ActionModule(UpdateAction):
         return run_clock.at(opens).isoformat(timespec="seconds") if opens > time.time() else None
 
 
-def _mail_warnings(results: Mapping[str, Mapping[str, Any]]) -> list[str]:
-    """Return a follow-up task for each host that may refuse the test message. results: host -> that of mail_test."""
+def _mail_warnings(results: Mapping[str, Mapping[str, Any]]) -> list[FollowUp]:
+    """Return a follow-up task for each host whose mail flow cannot be tested. results: host -> that of mail_test."""
     tasks = []
     for host, result in results.items():
         rows = read_as(list[MailTest], result.get("mail", []), "mail")
-        if refusals := describe_closed(host, rows):
-            tasks.append(f"{host}: {sentence(refusals, capital=True)} {CLOSED_REMEDY}")
+        if (obstacles := describe_obstacles(host, rows)) and "refusal" not in result:
+            tasks.append(task_for(host, f"{sentence(obstacles, capital=True)} {OBSTACLE_REMEDY}"))
         elif result.get("failed"):
-            tasks.append(f"{host}: The port of the mail test could not be checked: {sentence(result.get('msg', ''))}")
+            tasks.append(task_for(host, f"The mail test could not be checked: {sentence(result.get('msg', ''))}"))
     return tasks

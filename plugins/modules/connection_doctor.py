@@ -138,13 +138,14 @@ options:
     version_added: 1.5.0
   mail_test:
     description:
-      - Recipient of test messages. The module warns if the server would not accept mail for it, and sends no message.
+      - Recipient of test messages by SMTP, in place of a system mailbox, or V(none). The module warns if the server
+        would not get its test messages, and sends none.
       - By default C(mailops_exchange_mail_test), if that is set.
     type: str
     version_added: 1.14.0
   mail_port:
     description:
-      - SMTP port for O(mail_test).
+      - SMTP port for test messages. With V(0), it is not dialled.
       - By default C(mailops_exchange_mail_port).
     type: int
     default: 25

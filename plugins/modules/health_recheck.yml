@@ -59,7 +59,7 @@ DOCUMENTATION:
       default: stop
     tests_mail:
       description:
-        - Whether a mailbox is set and a failed mail test stops a run. Otherwise an earlier failure does not count.
+        - Whether mail flow is tested, and a failure stops a run. Otherwise an earlier failure does not count.
       type: bool
       default: false
       version_added: 1.7.0

@@ -38,8 +38,8 @@ DOCUMENTATION:
       version_added: 1.6.0
     mail:
       description:
-        - The result of C(mail_test) for each server, by name. A server that would refuse the test message gets a
-          follow-up task, and is still ready.
+        - The result of C(mail_test) for each server, by name. A server that cannot be tested gets a follow-up task,
+          and is still ready, unless it rejects the address that the site has named.
       type: dict
       default: {}
       version_added: 1.14.0

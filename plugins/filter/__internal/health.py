@@ -56,9 +56,9 @@ def _with_same_older_product(hosts: Iterable[str], estate: Estate) -> list[str]:
     return [host for host, computer in computer_names(estate).items() if computer not in with_other_product]
 
 
-def checks_of_server(host: str, facts: object, plan: Plan, gates: list[CheckResult], *, tests_mail: bool) -> LastChecks:
+def checks_of_server(host: str, facts: object, plan: Plan, gates: list[CheckResult]) -> LastChecks:
     """Return the checks that end the update of a server."""
-    return last_checks(host, read_host_facts(facts, "facts"), plan or no_plan(), gates, tests_mail=tests_mail)
+    return last_checks(host, read_host_facts(facts, "facts"), plan or no_plan(), gates)
 
 
 def repeated_verification(host: str, facts: object, *, omits_custom_tasks: bool) -> dict[str, str]:

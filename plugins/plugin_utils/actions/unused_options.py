@@ -62,7 +62,7 @@ UNUSED = {
     ],
     "host_restart": [Unused("settle", "only_check", (True,))],
     "interfering_services": [Unused("extra keep until_setup", "state", ("restored",))],
-    "mail_test": [Unused("closed timeout", "state", ("asked",))],
+    "mail_test": [Unused("before closed", "state", ("asked", "baseline")), Unused("timeout", "state", ("asked",))],
     "nlb_node": [Unused("found said", "method", ("nlb",)), Unused("timeout", "method", ("hook",))],
     "organization_info": [_LOCAL_SHELL],
     "performance_optimizer": [

@@ -42,6 +42,8 @@ class Findings:
     """The start of the maintenance window in ISO 8601, if that is still to come."""
     refusals: Mapping[str, str] = field(default_factory=dict)
     """A server that a limit excludes -> why ``apply`` would not start because of it."""
+    wrong_mail_address: str = ""
+    """Why ``apply`` would not start because of the address for test messages."""
 
 
 def assess(findings: Findings) -> tuple[Readiness, list[Problem]]:
@@ -63,6 +65,9 @@ def assess(findings: Findings) -> tuple[Readiness, list[Problem]]:
     if findings.refusals:
         fix.append(f"the update depends on {summarise_names(list(findings.refusals))}, which the limit excludes")
         problems += [problem("", refusal, "") for refusal in findings.refusals.values()]
+    if findings.wrong_mail_address:
+        fix.append("the address for test messages is rejected")
+        problems.append(problem("", findings.wrong_mail_address, ""))
     if not findings.has_plan and not any(row["rule"] for row in blocking):
         fix.append("there is no plan that apply would accept")
     if findings.schedule and (window := findings.schedule.get("window")) and window["late"]:

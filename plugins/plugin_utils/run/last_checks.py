@@ -40,21 +40,17 @@ class LastChecks(TypedDict):
     """The step ``verify_host``: the planned one, or else one for the version that the server shows."""
 
 
-def last_checks(
-    host: str, facts: HostFacts, plan: Plan, gates: Sequence[CheckResult], *, tests_mail: bool
-) -> LastChecks:
-    """Return the checks of a server. ``tests_mail``: it has a test address."""
+def last_checks(host: str, facts: HostFacts, plan: Plan, gates: Sequence[CheckResult]) -> LastChecks:
+    """Return the checks of a server."""
     turn = plan["turns"].get(host)
     planned_step = _planned_verification(turn)
-    of_turn = []
-    if turn and tests_mail:
-        of_turn.append("mail")
+    of_turn = ["mail"] if turn else []
     if turn and turn["canary"] and planned_step:
         of_turn.append("canary")
 
     left = list(facts["unwell"].get("unchecked", ())) if facts["unwell"] else []
     accepted = bool(left) and not planned_step and is_accepted(host, gates)
-    is_wanted = {"verify_host": not planned_step, "mail": tests_mail, "canary": plan["options"].get("canary")}
+    is_wanted = {"verify_host": not planned_step, "mail": True, "canary": plan["options"].get("canary")}
     repeated = [] if accepted else [check for check in left if is_wanted.get(check)]
     due = list(dict.fromkeys([*repeated, *of_turn]))
 

@@ -13,7 +13,7 @@ from ..formats.states import StepName
 from ..rolling.confirmations import is_resumed, is_unconfirmed
 from ..rolling.data_format import Plan, Step
 from ..updates.saved_progress import is_in_maintenance
-from .progress import GATES, Hosts, UncheckedFacts, is_out_of_pool, progress
+from .progress import FACTS, GATES, LOCK, Hosts, UncheckedFacts, is_out_of_pool, progress
 from .run_state import returns_if_held
 
 _PREPARATIONS: tuple[StepName, ...] = ("prepare_directory", "stage_package", "note_databases")
@@ -36,6 +36,8 @@ class Start(TypedDict):
     locks: list[Lock]
     """The same for all hosts. Another run sends its heartbeats only to the server on which it is working, so the
     servers outside of this run are read before any is locked."""
+    takes_mail_baseline: bool
+    """Mail flow is tested on the host before the first change."""
     leftovers: bool
     """What interrupted runs have left is deleted."""
     attempts: list[str]
@@ -72,6 +74,7 @@ def due_at_start(hosts: Hosts, hooks: Collection[str], *, closed: bool, rehearsa
     saves_hooks = name in saving_host(plan) and not rehearsal
     return {
         "locks": [] if rehearsal else _locks(hosts, window_has_ended=closed),
+        "takes_mail_baseline": not closed and _takes_mail_baseline(hosts),
         "leftovers": bool(facts["leftovers"]) and may_delete_leftovers,
         "attempts": _attempts_to_evaluate(hosts, facts) if may_delete_leftovers else [],
         "confirms": not rehearsal and is_unconfirmed(facts) and not _resumes_an_update(hosts),
@@ -87,6 +90,24 @@ def due_at_start(hosts: Hosts, hooks: Collection[str], *, closed: bool, rehearsa
 
 def _resumes_an_update(hosts: Hosts) -> bool:
     return any(is_resumed(turn, hosts.host_facts(host)) for host, turn in hosts.plan["turns"].items())
+
+
+def _takes_mail_baseline(hosts: Hosts) -> bool:
+    """Return whether the host's mail flow is tested now. No server that has to return to service waits for that."""
+    plan = hosts.plan
+    fails_back = plan["clusters"].get(hosts.name) in plan["finish"]
+    has_work = fails_back or any(host in plan["turns"] for host in hosts.mail_hosts)
+    locks = hosts.fact(hosts.name, LOCK).get("results", ())
+    is_refused = "refusal" in plan or any(lock.get("refusal") for lock in locks)
+    if not (plan["changes"] and has_work) or is_refused:
+        return False
+    return not any(hosts.is_interrupted(host) or _has_not_recovered(hosts, host) for host in hosts.planned)
+
+
+def _has_not_recovered(hosts: Hosts, host: str) -> bool:
+    """Return whether services or databases are still down after an earlier update."""
+    unrecovered = hosts.fact(host, FACTS).get("unwell") or {}
+    return bool(unrecovered.get("services") or unrecovered.get("databases"))
 
 
 def _attempts_to_evaluate(hosts: Hosts, facts: HostFacts) -> list[str]:

@@ -7,16 +7,20 @@
 # checks, whose results are in preflight_judged. The last task answers even if planning fails.
 
 # No message is sent.
-- name: Check whether the servers accept mail for the test address
+- name: Check whether the servers would get their test messages
   mailops.exchange.mail_test:
     state: asked
     recipient: "{{ exchange_roll_mail_test }}"
+    failure: "{{ exchange_roll_mail_failure }}"
+    directory_servers: "{{ exchange_roll_servers }}"
+    shell: "{{ exchange_roll_shell if exchange_roll_shell.servers else omit }}"
   register: exchange_roll_mail_asked
   ignore_errors: true # An update can run without this test.
   when:
-    - exchange_roll_mail_test | length > 0
+    - exchange_roll_mail_test != 'none'
     - exchange_roll_facts.exchange.installed | default(false) # The server was read, and has Exchange.
     - not exchange_roll_tools_only # A host with only the management tools carries no mail.
+    - not exchange_roll_under_way # An interrupted update may have stopped transport.
 
 - name: Make the plan, and read the locks
   block:

@@ -11,6 +11,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
+from functools import partial
 from typing import TypeVar
 
 from ...cmdlets.shell import ExchangeShell
@@ -20,10 +21,11 @@ from ...exchange.maintenance import dags, edge
 from ...exchange.maintenance.components import Components
 from ...exchange.maintenance.draining import SERVICE as TRANSPORT_SERVICE
 from ...exchange.maintenance.running_installers import read_installer
-from ...exchange.servers import event_errors, health_pages, organization
+from ...exchange.servers import event_errors, health_pages, mail_verdict, organization
 from ...exchange.servers.cmdlet_rights import missing_cmdlets
 from ...facts.host import HostRequest, read_host
-from ...formats.host import Exchange
+from ...formats.host import DirectoryServer, Exchange
+from ...formats.mail_tests import TURNED_OFF
 from ...formats.states import DoctorVerdict
 from ...formats.update import Update
 from ...hosts.diagnosis import Finding
@@ -33,7 +35,8 @@ from ...hosts.session import Session
 from ...hosts.winrm.wmi.session import WindowsSession
 from ...hosts.winrm.wmi.tasks import check_task_lists
 from ...updates.versions import is_modern
-from .. import mail_flow
+from ..mail_flow import Sender
+from ..mail_servers import read_mail_servers, with_health_mailbox
 
 T = TypeVar("T")
 
@@ -202,17 +205,23 @@ def check_web_pages(exchange: Exchange, address: str, port: int) -> Finding | No
     return Finding("web_pages", title, "warning", detail, remedy)
 
 
-def check_mail_test(session: Session, address: str, port: int, recipient: str) -> Finding | None:
-    """Ask the servers on a host whether they would accept the test message. Return None if none has SMTP."""
-    id_ = "mail_test"
+def check_mail_test(sender: Sender, address: str, directory: Mapping[str, DirectoryServer]) -> Finding | None:
+    """Ask the servers on a host whether they would get their test messages. Return None if it has no server."""
+    finding = partial(Finding, "mail_test", TITLES["mail_test"])
+    session = sender.session
     try:
-        servers = mail_flow.servers(session, session.host, address, {})
+        servers = read_mail_servers(session, address, directory)
+        tests = [sender.ask(with_health_mailbox(session, server, sender.shell)) for server in servers]
     except HostError as error:
-        return Finding(id_, TITLES[id_], "warning", f"this could not be checked: {error.message}", error.remedy)
+        return finding("warning", f"this could not be checked: {error.message}", error.remedy)
 
-    rows = [mail_flow.check_recipient(server, port, recipient) for server in servers]
-    if refusals := mail_flow.describe_closed(session.host, rows):
-        return Finding(id_, TITLES[id_], "warning", refusals, mail_flow.CLOSED_REMEDY)
-    if any(row["result"] == "open" for row in rows):
-        return Finding(id_, TITLES[id_], "ok", f"mail for {recipient} would be accepted on port {port}")
-    return None
+    obstacles = mail_verdict.describe_obstacles(session.host, tests)
+    if not obstacles:
+        return finding("ok", "; ".join(map(mail_verdict.describe_result, tests))) if tests else None
+    if any(test["result"] == "rejected" for test in tests):
+        return finding("warning", obstacles, mail_verdict.ADDRESS_REMEDY)
+    # An Edge Transport server has no shell here, but gets that of a Mailbox server in a run.
+    lacks_shell = not (session.is_legacy or sender.shell or sender.named_recipient)
+    if lacks_shell or sender.named_recipient == TURNED_OFF or all(server.why_no_mail for server in servers):
+        return finding("skipped", obstacles)
+    return finding("warning", obstacles, mail_verdict.OBSTACLE_REMEDY)

@@ -14,6 +14,7 @@ from datetime import UTC, datetime
 from typing import Final, cast
 
 from ...formats.host import HostFacts, Unrecovered
+from ...formats.mail_tests import MailBaseline, join_baselines
 from ...formats.state_files import (
     CustomResult,
     LastCheck,
@@ -183,6 +184,13 @@ def unchecked(session: Session, recovery: IncompleteRecovery) -> list[LastCheck]
     if checks is None:
         checks = ["verify_host", "mail"] if _shows_unfinished_update(health) else []
     return checks if checks and is_current(health, session.host_time()) else []
+
+
+def mail_baseline(session: Session, recovery: IncompleteRecovery) -> MailBaseline:
+    """Return what has worked before an update whose mail test has yet to pass."""
+    is_due = "mail" in unchecked(session, recovery)
+    of_health = (recovery.before_installer or {}).get("mail_before", {}) if is_due else {}
+    return join_baselines(of_health, recovery.mail.get("before", {}) if recovery.mail else {})
 
 
 def _shows_unfinished_update(health: SavedHealth) -> bool:

@@ -254,8 +254,7 @@ def _join_follow_up_tasks(runs: Sequence[ChangeRecord], mail: Mapping[str, MailT
     tasks = _without_outdated_advice(tasks, last_run)
     tasks += _tasks_without_mail_tests(last_run)
     outdated = mail.keys() - last_run["mail"].keys() if last_run["outcome"] == "done" else ()
-    has_survey = bool(last_run.get("job"))
-    tasks += as_tasks(missing_mail_tests(_server_steps(runs), mail, has_survey=has_survey, outdated=outdated))
+    tasks += as_tasks(missing_mail_tests(_server_steps(runs), mail, outdated=outdated))
     cluster_of = {turn["host"]: turn["cluster"] for run in runs for turn in run["turns"] if turn["cluster"]}
     return without_repeated_backups(tasks, cluster_of)
 
@@ -267,8 +266,9 @@ def _without_outdated_advice(tasks: list[FollowUp], later_run: ChangeRecord) -> 
 
 
 def _tasks_without_mail_tests(run: ChangeRecord) -> list[FollowUp]:
-    mail_tests = missing_mail_tests(_server_steps([run]), run["mail"], has_survey=bool(run.get("job")))
-    return [task for task in run["follow_ups"] if describe_task(task) not in mail_tests]
+    mail_tests = tuple(missing_mail_tests(_server_steps([run]), run["mail"]))
+    # Up to 1.14.0, advice follows such a task.
+    return [task for task in run["follow_ups"] if not describe_task(task).startswith(mail_tests)]
 
 
 def _tools_hosts(runs: Sequence[ChangeRecord]) -> set[str]:

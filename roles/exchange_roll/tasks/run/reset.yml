@@ -55,6 +55,9 @@
     exchange_roll_lock: {}
     exchange_roll_play: {}
     exchange_roll_mail_asked: {}
+    exchange_roll_mail_baseline: {}
+    exchange_roll_late_mail_baselines: {}
+    exchange_roll_mail_tested: {}
     exchange_roll_proved: {}
     exchange_roll_cover_readings: {}
     exchange_roll_peer_states: {}

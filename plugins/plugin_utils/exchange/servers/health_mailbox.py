@@ -1,0 +1,37 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Find a mailbox for test messages in Exchange 2013 and later.
+
+Exchange keeps a health mailbox for each database copy, and nobody reads it [V, the Exchange team's "Exchange 2013/2016
+Monitoring Mailboxes"]. That it takes mail from anybody is [U]. If it does not, the test before the update shows that.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+
+from ...cmdlets.result_fields import Answer
+from ...cmdlets.shell import ExchangeShell
+
+
+def databases_of(shell: ExchangeShell, server: str) -> list[Answer]:
+    """Return the databases of which a server has a copy, with their status. Raises HostError."""
+    return shell.read("Get-MailboxDatabase", Server=server, Status=True)
+
+
+def all_databases(shell: ExchangeShell) -> Iterator[Answer]:
+    """Yield the databases of the organisation with their status, which costs a call to the server of each one."""
+    for database in shell.read("Get-MailboxDatabase"):
+        yield from shell.read("Get-MailboxDatabase", Identity=database["Name"], Status=True)
+
+
+def find_health_mailbox(shell: ExchangeShell, databases: Iterable[Answer]) -> str:
+    """Return the address of a health mailbox in the first mounted database that has one, or "". Raises HostError."""
+    for database in databases:
+        if database.value("Mounted"):
+            # Without IgnoreDefaultScope, only the mailboxes in the account's own domain are found [V, Get-Mailbox].
+            mailboxes = shell.read("Get-Mailbox", Monitoring=True, Database=database["Name"], IgnoreDefaultScope=True)
+            if mailboxes:
+                return str(min(mailbox["PrimarySmtpAddress"] for mailbox in mailboxes))
+    return ""

@@ -1,0 +1,67 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The results of test messages, and how much each one proves."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from enum import IntEnum
+from typing import Final, TypedDict
+
+TURNED_OFF: Final = "none"
+"""In place of a recipient: no test message is sent."""
+PICKUP: Final = "pickup"
+SMTP: Final = "smtp"
+WAYS: Final = (PICKUP, SMTP)
+"""Only the Pickup folder leads into a server's own queue, because port 25 may pass a message to any member of its DAG
+[V, Microsoft's "Mail routing"]. Only SMTP shows that other servers can reach it."""
+
+MailBaseline = dict[str, dict[str, str]]
+"""Server -> way into it -> the result of a test message before the update."""
+
+
+class MailTest(TypedDict):
+    """The test of one server."""
+
+    server: str
+    address: str
+    result: str
+    """Without a message: open, closed or rejected (the address, for good). With one: delivered, through (accepted, and
+    gone from the queue), taken (accepted, but not traced), refused, rejected, returned (accepted, but not delivered),
+    stuck (still in the queue) or lost (unlike before the update, not traced). Else untested."""
+    why: str
+    """The reason, if the result is not good."""
+    waiting: int | None
+    """How many messages are in the queue, or None if that is unknown."""
+
+
+class Proof(IntEnum):
+    """How far a test message is known to have come."""
+
+    NONE = 0
+    ACCEPTED = 1
+    PASSED_ON = 2
+
+
+_PROOFS = {"delivered": Proof.PASSED_ON, "through": Proof.PASSED_ON, "taken": Proof.ACCEPTED}
+
+
+def proof(result: str | None) -> Proof:
+    """Return what a result proves."""
+    return _PROOFS.get(result or "", Proof.NONE)
+
+
+def join_baselines(*baselines: MailBaseline) -> MailBaseline:
+    """Return the best result of each way. What has worked once must work, because the update may have broken it."""
+    joined: MailBaseline = {}
+    for baseline in baselines:
+        for server, results in baseline.items():
+            best = joined.setdefault(server, {})
+            best |= {way: result for way, result in results.items() if proof(result) >= proof(best.get(way))}
+    return joined
+
+
+def working_ways(results: Mapping[str, str]) -> dict[str, Proof]:
+    """Return the ways of a server's baseline that have at least accepted a message, with what they have proven."""
+    return {way: proof(results[way]) for way in WAYS if proof(results.get(way))}
