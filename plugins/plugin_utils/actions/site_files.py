@@ -24,7 +24,9 @@ from ..ansible_internals import vault_secrets
 from ..files import limits
 from ..files.text import decode
 from ..settings.written_keys import WrittenKey, written_keys
+from ..timer.answers import ANSWERS_FILE
 from .ansible_config import ansible_setting
+from .folders import DEFAULT_RECORD_FOLDER
 
 _VARIABLE_FOLDERS = ("group_vars", "host_vars")
 _LIKE_VARIABLE_FOLDER = re.compile(r"(group|host)s?[-_ ]?vars?\b", re.IGNORECASE)
@@ -52,7 +54,8 @@ class SiteFiles:
         roots = list(self._sources)
         if configuration := ansible_setting("CONFIG_FILE"):
             roots.append(Path(configuration))
-        skipped: set[str] = set()
+        # The collection's own files name settings, and the inventory may be the working folder itself.
+        skipped = {os.path.realpath(DEFAULT_RECORD_FOLDER), os.path.realpath(ANSWERS_FILE)}
         for folder in sorted({*self.inventory_folders, *playbook_folders, *self._nearby_folders()}):
             with suppress(OSError):
                 roots += sorted(entry for entry in folder.iterdir() if _LIKE_VARIABLE_FOLDER.match(entry.name))

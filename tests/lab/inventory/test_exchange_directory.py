@@ -12,13 +12,19 @@ import subprocess
 import sys
 from collections.abc import Iterator
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
 import yaml
 
+from ansible.inventory.manager import InventoryManager
+from ansible.parsing.dataloader import DataLoader
+from ansible.vars.hostvars import HostVars
+from ansible.vars.manager import VariableManager
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.lost_settings import LossFinder
 
 TOOL = Path(sys.executable).parent / "ansible-inventory"
 ESTATE: dict[str, Any] = {
@@ -317,3 +323,20 @@ def test_the_manuals_file_works_in_awx_without_the_lines_that_the_credential_rep
     }
     listed = subprocess.check_output([TOOL, "-i", file, "--list"], env=os.environ | credential, text=True)
     assert json.loads(listed)["_meta"]["hostvars"]["mbx1"]["ansible_connection"] == "mailops.exchange.winrm"
+
+
+def test_no_setting_of_the_manuals_file_counts_as_lost(lab: Lab, tmp_path: Path, monkeypatch: Any) -> None:
+    page = (Path(__file__).parents[3] / "docs/inventory.md").read_text(encoding="utf-8")
+    (example,) = re.findall(r"```yaml\n(# estate.*?)```", page, re.DOTALL)
+    file = tmp_path / "estate.exchange_directory.yml"
+    text = example.replace("ldap://dc1.contoso.example", f"ldap://{lab.controller_address}:{lab.ldap_port}")
+    file.write_text(f"{text}compose:\n  mailops_exchange_load_balanced: exchange_product\n", encoding="utf-8")
+    monkeypatch.setenv("EXADMIN_PASSWORD", lab.password("exadmin"))
+    monkeypatch.chdir(tmp_path)
+    loader = DataLoader()
+    inventory = InventoryManager(loader, [str(file)])
+    hostvars = HostVars(inventory, VariableManager(loader, inventory), loader)
+    assert "mailops_exchange_directory" in hostvars.raw_get("mbx1")
+
+    play = SimpleNamespace(get_path=lambda: "apply.yml:1", vars={})
+    assert LossFinder(play, loader, hostvars, {"mbx1": []}).find().lines == []

@@ -73,7 +73,9 @@ class Site:
         module = importlib.import_module(f"ansible_collections.mailops.exchange.plugins.action.{name}")
         action = make(module.ActionModule, options, transport="local")
         path = self.playbook if "/" in self.playbook else ROOT / "playbooks" / f"{self.playbook}.yml"
-        action._task.get_play = lambda: SimpleNamespace(get_path=lambda: f"{path}:1", hosts=["exchange_servers"])
+        action._task.get_play = lambda: SimpleNamespace(
+            get_path=lambda: f"{path}:1", hosts=["exchange_servers"], vars={}
+        )
         action._loader, action._templar = loader, Templar(loader=loader, variables=variables)
         action._say, action._show = self.said.append, lambda *pieces: None
         return dict(action.run(task_vars=variables))
