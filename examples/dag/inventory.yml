@@ -13,5 +13,3 @@ exchange_servers:
     mailops_exchange_update: exchange-newest-su # also needs Microsoft's current builds: see docs/every-month.md
     mailops_exchange_catalogue: [packages] # the folder with the downloaded update
     mailops_exchange_ask: always # at a terminal, apply asks before it changes anything
-    # A test message is the only guard against mail that is stuck after an update. Its mailbox must exist.
-    # mailops_exchange_mail_test: mailtest@contoso.example

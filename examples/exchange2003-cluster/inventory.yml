@@ -16,4 +16,3 @@ exchange_servers: # the nodes, not the virtual servers
     mailops_exchange_catalogue: [site-updates.yml]
     mailops_exchange_ask: always # at a terminal, apply asks before it changes anything
     mailops_exchange_directory: {uri: "ldap://dc1.contoso.example"}
-    # mailops_exchange_mail_test: mailtest@contoso.example

@@ -213,7 +213,8 @@ awx_setup_ask_stated:
 awx_setup_ask_mail:
   - question_name: Address for test messages
     question_description: >-
-      This mailbox receives a test message through each updated server. Leave blank to use the inventory's setting.
+      This mailbox receives a test message before and after each server's update. Leave blank to use the inventory's
+      setting, or else a system mailbox.
     variable: mail_test
     type: text
     required: false

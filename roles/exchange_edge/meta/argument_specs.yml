@@ -53,8 +53,8 @@ argument_specs:
         C(mailops_exchange_components_failure): Whether a newly inactive server component stops the run. One of V(stop),
         V(continue). Default: V(stop).
       - >-
-        C(mailops_exchange_mail_test): The address that receives a test message after each server's update; you can also
-        pass it as C(mail_test).
+        C(mailops_exchange_mail_test): The recipient of the test messages by SMTP, in place of a system mailbox; V(none)
+        turns the mail test off.
       - >-
         C(mailops_exchange_queue_timeout): Seconds to wait for an Edge Transport server's queues to drain. Default:
         V(600).
