@@ -161,7 +161,7 @@ def _missing_packages(record: ChangeRecord) -> list[str]:
         return []
     warnings = merge_hosts(summarise_gates(rows, None)["warnings"])
     problems = [{"host": row["host"], "what": row["observed"], "remedy": row["remedy"]} for row in warnings]
-    return ["  STILL TO DOWNLOAD, or apply leaves it out:", *problem_lines(problems)]
+    return ["  STILL TO DOWNLOAD, or apply fails at its end:", *problem_lines(problems)]
 
 
 def _describe_outcome(record: ChangeRecord) -> str:
