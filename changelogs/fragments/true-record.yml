@@ -9,6 +9,7 @@ bugfixes:
     does not watch the servers between its steps.
 minor_changes:
   - change record - ``record.json`` has the servers of each follow-up task in ``follow_ups``, beside the sentences in ``due``.
+  - servers - the working folder ``C:\mailops`` of versions before 1.0.0 is still read. Its announced end is withdrawn.
 breaking_changes:
   - change record - inventories that are run from one folder no longer share a record. The first one that writes a record keeps
     ``mailops-exchange-record``, and each other one gets a subfolder such as ``inventory-test``. If you have several, run ``plan``

@@ -30,3 +30,5 @@ def test_the_line_of_the_guide_turns_on_the_mail_test(tmp_path: Path) -> None:
     assert line.split()[1] in welcome
     (record,) = tmp_path.glob("exchange-*/mailops-exchange-record/record.json")
     assert json.loads(record.read_text(encoding="utf-8"))["mail"]["ex4"]["result"] == "delivered"
+    for name in ("record.html", "plan.html", "plan.md"):
+        assert "Rehearsal: the servers were simulated." in record.with_name(name).read_text(encoding="utf-8")

@@ -211,6 +211,31 @@ def test_reading_only_leaves_nothing(site: Path) -> None:
     assert not (site / "mailops-exchange-record").exists()
 
 
+def test_two_inventories_in_one_folder_have_a_record_each(site: Path) -> None:
+    plays = roll(site)[1]
+    for name, arguments in (("prod.ini", []), ("test.ini", ["-e", "fails_at=3"])):
+        (site / name).write_text("n1\nn2\n")
+        said = run(site, plays, "-i", name, *arguments).stdout
+    assert record(site)["outcome"] == "done"
+    assert "mailops-exchange-record/inventory-test/record.html" in said
+    assert json.loads((site / "mailops-exchange-record/inventory-test/record.json").read_text())["outcome"] == "stopped"
+
+
+def test_an_update_has_the_name_of_the_record_after_a_command_in_its_middle(site: Path) -> None:
+    plays = roll(site)[1]
+    other_record = json.dumps({"run_id": "other", "changed": True})
+    # The other run renames this one's files, as every run does that takes the name.
+    (site / "other.sh").write_text(
+        "cd mailops-exchange-record; mv record.json record-1.json; mv record.html record-1.html\n"
+        f"echo '{other_record}' > record.json\n"
+    )
+    other_run = {"ansible.builtin.debug": {"msg": f"{{{{ lookup('pipe', 'sh {site}/other.sh') }}}}"}, "run_once": True}
+    run(site, [{"tasks": [*plays[0]["tasks"], other_run]}])
+    assert record(site)["outcome"] == "done"
+    kept = [json.loads(file.read_text())["run_id"] for file in site.glob("mailops-exchange-record/record-*.json")]
+    assert kept == ["other"]
+
+
 def test_earlier_records_are_kept(site: Path) -> None:
     plays = roll(site)[1]
     run(site, plays, "--check")
@@ -277,6 +302,7 @@ def test_a_run_that_is_ended_says_stopped(site: Path, how: signal.Signals) -> No
     found = record(site)
     assert found["outcome"] == "stopped"
     assert found["ended"] is None
+    assert [step["words"] for step in found["unfinished_steps"]] == [second["words"]]
     # The first step has taken n2 out of its cluster.
     assert found["next_step"] == "To return n2 to service, rerun the same command (this also updates n1)."
 

@@ -22,6 +22,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.fi
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.report import render
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.times import seconds_between
 from ansible_collections.mailops.exchange.tests.support.estates import topologies
+from ansible_collections.mailops.exchange.tests.support.faults.administrator import after
 from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, Ended, bench
 
 SCHEMA = Path(__file__).parents[3] / "docs/record.schema.json"
@@ -49,11 +50,11 @@ SLACK = 120
 """Seconds by which an outage may differ. The record dates it by whole steps, also in an uninterrupted run."""
 
 
-def lab_of(name: str, folder: Path) -> Any:
+def lab_of(name: str, folder: Path, *, imitated: bool = True) -> Any:
     """Return the bench for an estate. The imitation of Ansible cannot run Windows updates."""
     extra = topologies.extra(name) if name in topologies.ESTATES else topologies.QUICK
     estate = complete({"speed": 0, **ESTATES[name]})
-    return bench(estate, folder, extra=extra, imitated=name != MONTH)
+    return bench(estate, folder, extra=extra, imitated=imitated and name != MONTH)
 
 
 def watch_servers(lab: Bench) -> dict[str, list[Outage]]:
@@ -153,6 +154,20 @@ def test_the_last_record_has_the_whole_change(tmp_path: Path, name: str, seed: i
 
     with_plan = [run["run_id"] for run in saved[:-1] if run["digest"]]
     assert [run["run_id"] for run in record["earlier_runs"] if run["digest"]] == with_plan
+
+
+@pytest.mark.parametrize("name", ["DAG", "2003 server"])
+def test_an_installation_in_which_the_run_was_killed_is_in_the_record(tmp_path: Path, name: str) -> None:
+    """On Exchange 2003 it is the first step. Only Ansible itself tells the record that a task has begun."""
+    with lab_of(name, tmp_path, imitated=name == "DAG") as lab:
+        after(lab, "installer_started", 60)
+        killed = lab.run().record
+        record = lab.run(saved=[killed]).record
+    (step,) = killed["unfinished_steps"]
+    assert step["step"] == "install_update"
+    assert record["outcome"] == "done", record["problems"]
+    assert f'<td class="what">{step["words"]}' in render(record)
+    assert record["earlier_runs"][0]["gates"] == killed["gates"]
 
 
 def kill_in_maintenance(lab: Bench, host: str) -> Callable[[Callable[[], None]], None]:

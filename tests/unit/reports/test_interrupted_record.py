@@ -52,8 +52,8 @@ def run_until(plan: dict[str, Any], index: int) -> Record:
 
 def interrupted(plan: dict[str, Any], installation: dict[str, Any]) -> Record:
     record = run_until(plan, installation["index"])
+    record.task_begun(installation["host"], at(10), installs=True)
     record.cut_off(at(30))
-    record.cut_off_while_installing(installation["host"], at(10))
     return record
 
 
@@ -98,7 +98,7 @@ def test_an_installation_after_a_skipped_step_is_the_interrupted_one(plan: Any, 
     for step in changed["turns"][installation["host"]]["steps"]:
         step["unpredictable"] = step["index"] == installation["index"] - 1
     record = run_until(changed, installation["index"] - 1)
-    record.cut_off_while_installing(installation["host"], at(10))
+    record.task_begun(installation["host"], at(10), installs=True)
     assert [step["step"] for step in record.to_dict()["unfinished_steps"]] == ["install_update"]
 
 

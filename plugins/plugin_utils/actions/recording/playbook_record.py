@@ -146,6 +146,7 @@ class PlaybookRecord:
         self.failed_hosts.discard(host)
         self.record.invocation.hosts.add(host)
         self.running.started(host, task, now())
+        self.record.task_begun(host, self.record.time(now()), installs=self.running.is_installing(host))
 
     def item_failed(self, result: Any) -> None:
         """Save a failed item until the end of its task."""

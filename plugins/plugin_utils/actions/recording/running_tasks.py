@@ -44,6 +44,10 @@ class RunningTasks:
         if _leaves_pool(action, task):
             self._draining.setdefault(host, at)
 
+    def is_installing(self, host: str) -> bool:
+        """Return whether the task of a host installs an update."""
+        return host in self._installing
+
     def failed(self, host: str) -> None:
         """Leave it to the results of the way back to show whether a host is in its pool."""
         self._draining.pop(host, None)

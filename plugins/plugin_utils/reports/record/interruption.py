@@ -19,7 +19,7 @@ def find_unfinished_steps(
 ) -> list[RecordedStep]:
     """Return, for each server whose update is in progress, the step whose result is awaited.
 
-    installing: server -> when the installation began in which the run was cut off. failed: the servers with a problem.
+    installing: server -> when its current task, an installation, began. failed: the servers with a problem.
     """
     taken_by_index = {step.get("index"): step for step in taken}
     unfinished = []

@@ -171,8 +171,7 @@ class Record:
         """The steps, and between them each begin and end of maintenance mode that is no step of a plan."""
         self._cut_off_steps: dict[int, Span] = {}
         self._cut_off_at: str | None = None
-        self._cut_off_installations: dict[str, str] = {}
-        """Server -> when the installation began."""
+        self._installing_since: dict[str, str] = {}
         self._draining_since: dict[str, str] = {}
         self._has_unplanned_change = False
         self._problems = RunProblems()
@@ -337,6 +336,13 @@ class Record:
             if not self.check_mode:
                 self.servers.step_taken(step, for_update=bool(self._plan["steps"]))
 
+    def task_begun(self, host: str, at: str, *, installs: bool) -> None:
+        """Record whether the current task of a server installs an update, because that goes on if the run is killed."""
+        if installs:
+            self._installing_since[host] = at
+        else:
+            self._installing_since.pop(host, None)
+
     def cut_off(self, at: str) -> None:
         """Record that the run ends before its playbook does."""
         self._cut_off_at = at
@@ -369,7 +375,6 @@ class Record:
         """Record that the run ends during an installation. Up to Exchange 2003, that may be what stops a server."""
         if self.check_mode:
             return
-        self._cut_off_installations[host] = at
         if host in self.servers.mail.stopped_by_setup:
             self.servers.taken_out(host, at, for_update=True)
         self.servers.clusters.cut_off_while_installing(host, self._plan["steps"])
@@ -650,7 +655,7 @@ class Record:
         return find_unfinished_steps(
             self._plan,
             self._steps_of_plan,
-            installing=self._cut_off_installations,
+            installing=self._installing_since,
             failed={problem["host"] for problem in self._problems.problems},
             until=self._cut_off_at or self._clock.latest,
         )

@@ -113,7 +113,7 @@ def situation_of(
         in_awx=bool(record["job"]),
         waits_for_window=invocation.waits_for_window,
         variables_to_resume=invocation.variables_to_resume,
-        logon_refused=record.get("logon_refused", ()),
+        logon_refused=record["logon_refused"],
         unsigned=sorted(servers.unsigned),
         has_interrupted_update=bool(record["out_of_service"]) or "stopped" in earlier_outcomes,
         to_upgrade=[host for host in servers.owners_of_offline(_upgrades(plan)) if host not in due],
@@ -204,7 +204,7 @@ def _cause(record: ChangeRecord, servers: ServerStates, invocation: Invocation) 
         return Cause.SUCCESS
     if invocation.stop_cause:
         return invocation.stop_cause
-    if record.get("logon_refused"):
+    if record["logon_refused"]:
         return Cause.LOGON_REFUSED
     if not record["hosts"] and record["server_states"].keys() <= servers.remembered:
         return Cause.BEFORE_READING
