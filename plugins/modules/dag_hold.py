@@ -115,6 +115,12 @@ after:
     databases:
       DB01: EX1
     moves_home_every: 3600.0
+due:
+  description: A follow-up task if the member has lost quorum since the layout was saved.
+  returned: when O(state=released) with O(step) finds that
+  type: list
+  elements: str
+  sample: []
 step:
   description: Keys of O(step) for the change record.
   returned: when O(step) is specified

@@ -104,8 +104,8 @@ dags:
       description:
         - Each database, with the member where it is C(active), whether it is C(mounted) (null if no server reports it,
           or during a switchover), whether it is a C(recovery) database, and its C(copies) by member, each with
-          C(preference), C(status), C(copy_queue), C(replay_queue), C(activation_suspended), C(lag) in seconds, and
-          C(index).
+          C(preference), C(status), C(copy_queue), C(replay_queue), C(activation_suspended), C(lag) in seconds,
+          C(index), and Exchange's C(error) if it has failed.
       type: dict
       returned: success
   sample:

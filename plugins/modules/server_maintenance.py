@@ -26,7 +26,8 @@ options:
       - V(entered) drains and restarts transport, redirects the queues to other servers or waits for them to empty, and
         then takes all components offline, as Microsoft requires before an update.
       - If the server is already in maintenance mode, the module checks it again and moves off anything that has moved
-        back to it.
+        back to it. It fails if the server has a copy of a database whose active copy is on a member that is down,
+        unless an installation has broken off there.
       - V(left) also reactivates components that an interrupted Setup left offline, and waits until the services are
         running and the database copies have caught up.
     type: str

@@ -221,8 +221,9 @@ def member_removal_advice(gone: Sequence[str], dag: str = "") -> str:
         ]
     evictions = "; ".join(f"Remove-ClusterNode {quote(name)}" for name in gone)
     return (
-        f"Remove {', '.join(gone)} from the DAG ({'; '.join(commands)}). If Get-ClusterNode still shows one "
-        f"afterwards: {evictions}."
+        "Check that each database is mounted on another member, and keep the old disks, which may hold mail that no "
+        f"other copy has. Remove {', '.join(gone)} from the DAG, which gives up all copies there "
+        f"({'; '.join(commands)}). If Get-ClusterNode still shows one afterwards: {evictions}."
     )
 
 

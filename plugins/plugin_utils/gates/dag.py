@@ -36,6 +36,7 @@ _RUN_RESUMES = "an earlier run started on it, and this run resumes"
 _REBUILD_INDEX = (
     "Rebuild the index of the active copy, unless it is crawling already; a reseed would only copy it. Stop"
     " MSExchangeFastSearch and HostControllerService, delete the index folder next to the database, and start them."
+    " Its users cannot search their mailboxes fully until the new index is complete."
 )
 """[R, Microsoft's "Reseed the search catalog", for a database with one copy]"""
 
@@ -129,8 +130,8 @@ def dag_members(view: View) -> Iterator[Finding]:
         elif dead_members:
             observed = f"{join_names(dead_members)} declared dead: the DAG has fewer members to fall back on"
             remedy = (
-                f"{member_removal_advice(dead_members, group.dag.name)} Or reinstall it with setup's "
-                "/Mode:RecoverServer."
+                "Bring it back if you can. Otherwise: "
+                f"{member_removal_advice(dead_members, group.dag.name)} Setup's /Mode:RecoverServer can then rebuild it."
             )
             yield Finding(group.dag.name, WARNING, observed, remedy, group.members)
         elif not_in_run:

@@ -166,7 +166,7 @@ def coexistence(view: View) -> Iterator[Finding]:
         observed = f"Setup of {last['title']} does not allow coexistence with {names}"
         remedy = (
             "Move what these servers still hold, and uninstall Exchange there. If one no longer exists, remove its "
-            "leftovers from Active Directory."
+            "leftovers from Active Directory, after a backup of that: the server cannot be recovered without them."
         )
         if any(row.get("in_place") for row in blocking.values()):
             remedy += (

@@ -188,7 +188,8 @@ _CUMULATIVE_UPDATE = Kind(
         NO_UNINSTALL + ": {clauses}. The uninstall that Windows offers removes Exchange itself, with everything on the "
         "server."
     ),
-    restoring="To roll back, restore the server and its databases from backup.",
+    restoring="To roll back, restore the server and its databases from backup. Keep their log files, or the mail since"
+    " that backup is lost.",
     rollback_losses=(
         "The Active Directory changes of its Setup remain, and servers with the previous version work with them."
     ),

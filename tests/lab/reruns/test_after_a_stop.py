@@ -187,7 +187,7 @@ def test_messages_about_a_service_that_blocks_copies_give_the_same_remedy(tmp_pa
             # A refused run also reports that it has tried to start the service.
             parts = [f"{problem['what']} {problem['remedy']}".partition(line) for problem in run.record["problems"]]
             assert all(command and "apply" not in before for before, command, _after in parts), parts
-            assert any(re.search("No update continues|continue only when", after) for _, _, after in parts), parts
+            assert any(re.search("No update continues|Continue only when", after) for _, _, after in parts), parts
 
         lab.world.faults.faults.clear()
         lab.world.hosts[ill].service_manager.start("MSExchangeIS")

@@ -272,8 +272,8 @@ connector_conflict:
   explanation: Receive connectors of two transport services are bound to the same address and port; the log names one.
   remedy: >-
     Give that connector the other one's TransportRole, or another port: Set-ReceiveConnector, in the Exchange Management
-    Shell of another server. If there is no other server, delete it with ADSI Edit, under the server's SMTP Receive
-    Connectors. Then run the same Setup again.
+    Shell of another server. If there is no other server, write down its settings, and delete it with ADSI Edit, under the
+    server's SMTP Receive Connectors. Its senders may be refused until you create it again. Then run the same Setup again.
   source: "practical365.com on receive connector conflicts; the way without another server: general knowledge"
 
 transport_not_started:
