@@ -11,6 +11,7 @@ import pytest
 
 from ansible_collections.mailops.exchange.lab.powershell.organization import Queue
 from ansible_collections.mailops.exchange.plugins.action import (
+    dag_hold,
     database_move,
     server_check,
     server_maintenance,
@@ -69,6 +70,46 @@ def test_its_messages_go_to_a_member_of_its_site() -> None:
         (call,) = (entry["call"] for entry in lab.world.journal.entries if "Redirect-Message" in entry["call"])
     assert "ex3.contoso.example" in call
     assert "ex2.contoso.example" not in call
+
+
+@pytest.mark.parametrize("outgoing", [0, 200])
+def test_messages_are_redirected_although_no_internal_mail_is_queued(outgoing: int) -> None:
+    with estate(idle_queues=True, outgoing_messages=outgoing) as lab:
+        (organization,) = lab.organizations.values()
+        assert not perform(lab, server_maintenance, state="entered")["failed"]
+        calls = [entry["call"] for entry in lab.world.journal.entries]
+        left = [queue.name for queue in organization.servers["ex1"].queues if queue.messages and not queue.stays]
+    assert sum("Redirect-Message" in call for call in calls) == 1
+    assert left == []
+
+
+@pytest.mark.parametrize("policy", ["Unrestricted", "IntrasiteOnly", "Blocked"])
+@pytest.mark.parametrize("leaves_through", ["ex1", "ex2"])
+def test_the_policy_is_restored_although_the_block_has_not_reached_its_site(policy: str, leaves_through: str) -> None:
+    databases = {"DB01": {"copies": ["ex2", "ex1"]}}
+    with estate(databases=databases, activation_policy=policy, site="Rome") as lab:
+        (organization,) = lab.organizations.values()
+        organization.site_link_seconds = 3 * 3600
+        assert not perform(lab, server_maintenance, state="entered")["failed"]
+        assert organization.policy_in("Rome", organization.servers["ex1"]) == policy
+
+        servers = [lab.world.hosts[leaves_through].address]
+        assert not perform(lab, server_maintenance, state="left", servers=servers)["failed"]
+        assert organization.servers["ex1"].activation_policy == policy
+
+
+def test_the_block_for_switchovers_is_undone_although_it_has_not_reached_its_site() -> None:
+    move = {"step": "move_database", "host": "ex1", "object": "DB01", "node": "EX2", "blocks": "EX1"}
+    with estate(site="Rome") as lab:
+        (organization,) = lab.organizations.values()
+        organization.site_link_seconds = 3 * 3600
+        assert not perform(lab, dag_hold, state="saved", dag="DAG1")["failed"]
+        assert not perform(lab, database_move, steps=[move])["failed"]
+        assert organization.servers["ex1"].activation_policy == "Blocked"
+
+        own_site = [lab.world.hosts["ex1"].address]
+        assert not perform(lab, dag_hold, state="released", dag="DAG1", servers=own_site)["failed"]
+        assert organization.servers["ex1"].activation_policy == "Unrestricted"
 
 
 @pytest.mark.release(ci=["refuse-21", "refuse-27"])
