@@ -12,6 +12,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from typing import NamedTuple
 
+from ..formats.results import FollowUp
 from ..formats.states import StepPhase
 from ..rolling.data_format import Plan, Turn
 from ..rolling.steps import DATABASE_MOVES
@@ -49,6 +50,15 @@ def database_outages(plan: Plan, spans: Mapping[int, Span]) -> dict[str, Databas
             steps_of_server = [step for step in plan["steps"] if step["host"] == database["only_on"]]
             gaps[name] += [(gap, "update") for gap in host_gaps(steps_of_server, spans, None)]
     return {name: DatabaseOutages(gaps[name], moves[name]) for name in databases}
+
+
+def with_lost_quorum(databases: Mapping[str, Availability], tasks: Iterable[FollowUp]) -> dict[str, Availability]:
+    """Return the databases of a record, with a caveat for those of a DAG that has lost quorum. No step times that."""
+    dags = {dag for task in tasks if task.get("topic") == "lost_quorum" for dag in task["servers"]}
+    return {
+        name: {**entry, "not_known": "the DAG lost quorum"} if name.partition("/")[0] in dags else entry
+        for name, entry in databases.items()
+    }
 
 
 def dags_of(databases: Iterable[str]) -> set[str]:

@@ -47,6 +47,7 @@ from ..data_format import (
     Schedule,
     WindowFit,
 )
+from ..databases import with_lost_quorum
 from ..expected_outages import planned_seconds
 from ..follow_up import backups_due, planned_follow_up_tasks, servers_to_back_up, without_repeated_backups
 from ..mail import mail_results, missing_mail_tests
@@ -618,7 +619,7 @@ class Record:
             "virtual_servers": virtual_servers,
             "servers": outages["servers"],
             "sets": outages["sets"],
-            "databases": outages["databases"],
+            "databases": with_lost_quorum(outages["databases"], self._reported_tasks),
             "clients": outages["clients"],
             "mail": self._mail_tests,
             "restarts": restarts,
