@@ -130,8 +130,8 @@ def dag_members(view: View) -> Iterator[Finding]:
         elif dead_members:
             observed = f"{join_names(dead_members)} declared dead: the DAG has fewer members to fall back on"
             remedy = (
-                "Bring it back if you can. Otherwise: "
-                f"{member_removal_advice(dead_members, group.dag.name)} Setup's /Mode:RecoverServer can then rebuild it."
+                f"Bring it back if you can. Otherwise: {member_removal_advice(dead_members, group.dag.name)} "
+                "Setup's /Mode:RecoverServer can then rebuild it."
             )
             yield Finding(group.dag.name, WARNING, observed, remedy, group.members)
         elif not_in_run:

@@ -22,10 +22,10 @@ _MANUAL_RECOVERY_ADVICE = {
         "installation media, and let it complete."
     ),
     "recover": (
-        "Setup cannot resume from here, even with the same command. First copy the server's databases and their log files "
-        "to a safe place. Then recover it from Active Directory with Setup.exe /Mode:RecoverServer, or restore the "
-        "whole server from backup, which loses the mail since that backup without those files. See Microsoft's "
-        "articles on recovering Exchange servers and DAG members."
+        "Setup cannot resume from here, even with the same command. First copy the server's databases and their "
+        "log files to a safe place. Then recover it from Active Directory with Setup.exe /Mode:RecoverServer, or "
+        "restore the whole server from backup, which loses the mail since that backup without those files. See "
+        "Microsoft's articles on recovering Exchange servers and DAG members."
     ),
 }
 """Texts for the operator, by the value of ``way`` in the table."""
