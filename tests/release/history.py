@@ -28,8 +28,10 @@ def export(clone: Path, commit: str, folder: Path) -> None:
 
 def last_version(clone: Path) -> str:
     """Return the release that users upgrade from. A tree without changelog fragments is itself the newest release."""
-    releases = yaml.safe_load((clone / "changelogs/changelog.yaml").read_text(encoding="utf-8"))["releases"]
-    versions = sorted(releases, key=lambda version: [int(part) for part in version.split(".")])
+    changelog = yaml.safe_load((clone / "changelogs/changelog.yaml").read_text(encoding="utf-8"))
+    releases = sorted(changelog["releases"], key=lambda version: [int(part) for part in version.split(".")])
+    # The changelog begins with a major release. Its ancestor is the release before that.
+    versions = [changelog["ancestor"], *releases]
     has_fragments = any(clone.glob("changelogs/fragments/*.y*ml"))
     return versions[-1] if has_fragments else versions[-2]
 

@@ -153,12 +153,19 @@ def test_an_unknown_part_and_a_shorter_year_are_refused(clone: Path) -> None:
         assert done.stderr.split()[0] == word
 
 
-def test_a_release_is_not_its_own_last_release(tmp_path: Path) -> None:
+@pytest.mark.parametrize(
+    ("releases", "without_fragments", "with_fragments"),
+    [(["2.9.0", "2.10.0"], "2.9.0", "2.10.0"), (["2.0.0"], "1.14.0", "2.0.0")],
+)
+def test_a_release_is_not_its_own_last_release(
+    tmp_path: Path, releases: list[str], without_fragments: str, with_fragments: str
+) -> None:
     (tmp_path / "changelogs/fragments").mkdir(parents=True)
-    (tmp_path / "changelogs/changelog.yaml").write_text(yaml.safe_dump({"releases": {"1.9.0": {}, "1.10.0": {}}}))
-    assert last_version(tmp_path) == "1.9.0"
+    changelog = {"ancestor": "1.14.0", "releases": {version: {} for version in releases}}
+    (tmp_path / "changelogs/changelog.yaml").write_text(yaml.safe_dump(changelog))
+    assert last_version(tmp_path) == without_fragments
     (tmp_path / "changelogs/fragments/change.yml").touch()
-    assert last_version(tmp_path) == "1.10.0"
+    assert last_version(tmp_path) == with_fragments
 
 
 def test_a_release_is_found_by_its_tag_or_else_by_its_version(clone: Path) -> None:
