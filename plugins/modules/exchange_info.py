@@ -97,6 +97,8 @@ options:
   timeout:
     description:
       - Seconds to wait for the services, with O(expect) or O(step), or for an installation, with O(unfinished_work).
+      - With O(expect), the task also waits so long for an operator to confirm a Setup up to Exchange 2003. It fails if
+        he does not, or if a Setup has failed.
       - By default C(mailops_exchange_install_timeout), if that is set and O(unfinished_work=wait).
     type: int
     default: 600
@@ -269,6 +271,19 @@ exchange:
       type: list
       elements: str
       returned: when O(updates) is specified
+    broken_hotfixes:
+      description: The keys of those hotfixes, each with the file that you delete after a manual repair.
+      type: dict
+      version_added: 2.0.0
+      returned: when RV(exchange.unproven_hotfixes) has any
+    unconfirmed_setups:
+      description:
+        - The Setups up to Exchange 2003 that have left no proof of their success, each with C(key), C(title), and the
+          C(file) that the operator deletes to confirm it.
+      type: list
+      elements: dict
+      version_added: 2.0.0
+      returned: when O(updates) is specified, and there is such a Setup
     store_version:
       description: File version of C(store.exe). Null without Exchange, or if the host does not return it.
       type: str

@@ -149,6 +149,10 @@ extends_documentation_fragment:
 notes:
   - M(mailops.exchange.update_package) copies the package beforehand. The exit code, the log and the installed version
     decide the result.
+  - Up to Exchange 2003, an operator confirms a Setup that logs no success, by deleting the file that the prompt names.
+    The task waits for that on a cluster node without a virtual server, and before a hotfix. Elsewhere it returns, so
+    that later tasks can bring mail back, and M(mailops.exchange.exchange_info) with C(expect) fails until then.
+  - A hotfix of Exchange 2003 or earlier is not installed on top of a failed service pack or hotfix.
   - On a node of Exchange 2000 or 2003, Setup is not started while the Cluster service runs.
   - A service pack is not begun on a back-end of Exchange 2000 or 2003 while C(mailops_exchange_directory) shows a
     front-end without it. Check mode counts the front-ends that earlier tasks would have updated. The directory shows no
@@ -310,8 +314,8 @@ due:
   elements: str
   sample:
     - >-
-      mbx1: Setup for Exchange 5.5 Service Pack 4 left no log (D:\Exchange Server Setup.log), so only the version shows
-      that it succeeded. Check the Application log for errors.
+      mbx1: Setup for Exchange 5.5 Service Pack 4 left no log (D:\Exchange Server Setup.log), so it could not be
+      searched for errors. Check the Application log for errors.
 proof:
   description: Value to pass to O(proof). Null if the host computes the hash itself just before the package runs.
   returned: with O(state=proved)

@@ -130,6 +130,19 @@ def _gaps_outside_pool(steps: Iterable[Step], spans: Mapping[int, Span], run_sta
     return [] if since is None else [Gap(since, None)]
 
 
+def without_pause(gaps: Iterable[Gap], pause: Gap) -> list[Gap]:
+    """Return the gaps without a time in which the host was in service again. Without an end, it has stayed so."""
+    parts = []
+    for gap in gaps:
+        if gap.begin > pause.begin or (gap.end is not None and gap.end <= pause.begin):
+            parts.append(gap)
+            continue
+        parts.append(Gap(gap.begin, pause.begin))
+        if pause.end is not None:
+            parts.append(Gap(pause.end, gap.end))
+    return parts
+
+
 def common_gaps(members: Sequence[Sequence[Gap]]) -> list[Gap]:
     """Return when all members are out of service at once."""
     shared = list(members[0]) if members else []

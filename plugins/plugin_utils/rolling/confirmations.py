@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 
 from ..formats.host import HostFacts
 from ..updates.saved_progress import is_drained_by_run, saved_progress
@@ -14,12 +14,12 @@ from .data_format import Order, Turn, VirtualServerSteps, is_cluster_hotfix_of_5
 
 def add_to_turns(plan: Order, hosts: Mapping[str, HostFacts]) -> None:
     """Give each turn ``confirms``: the servers for which the run asks at its end."""
-    turns = [plan["turns"][host] for wave in plan["waves"] for host in wave]
-    resumed = [position for position, turn in enumerate(turns) if is_resumed(turn, hosts[turn["host"]])]
-    # Without a resumed turn, the run asks for these at its start.
-    left_open = [name for name, facts in hosts.items() if resumed and is_unconfirmed(facts)]
+    returning = list_returning_servers(plan, hosts.__getitem__)
+    # If no server returns first, the run asks for these at its start.
+    left_open = [name for name, facts in hosts.items() if returning and is_unconfirmed(facts)]
 
-    for position, turn in enumerate(turns):
+    for turn in (plan["turns"][host] for wave in plan["waves"] for host in wave):
+        returning = [host for host in returning if host != turn["host"]]
         if turn.get("goes_on"):
             continue
         servers = []
@@ -27,7 +27,7 @@ def add_to_turns(plan: Order, hosts: Mapping[str, HostFacts]) -> None:
             servers += [host for host in turn["beside"] if host in plan["turns"]]
         if not is_modern_turn(turn):
             servers.append(turn["host"])
-        if left_open and position >= resumed[-1]:
+        if left_open and not returning:
             servers += left_open
             left_open = []
         if servers:
@@ -39,8 +39,17 @@ def is_unconfirmed(facts: HostFacts) -> bool:
     return "exchange" in facts and "unconfirmed_setups" in facts["exchange"]
 
 
-def is_resumed(turn: Turn, facts: HostFacts) -> bool:
-    """Return whether a turn brings back something that is out of service. That comes before any question."""
+def list_returning_servers(plan: Order, facts_of: Callable[[str], HostFacts]) -> list[str]:
+    """Return the interrupted servers that the plan brings back, up to the first wave in which a new update begins."""
+    returning = []
+    for wave in plan["waves"]:
+        returning += [host for host in wave if _is_interrupted(plan["turns"][host], facts_of(host))]
+        if any(plan["turns"][host]["install"] and host not in returning for host in wave):
+            break
+    return returning
+
+
+def _is_interrupted(turn: Turn, facts: HostFacts) -> bool:
     is_left_by_run = facts.get("under_way") or saved_progress(facts).stopped_services or is_drained_by_run(facts)
     return bool(turn.get("down") or is_left_by_run)
 

@@ -10,7 +10,7 @@ from typing import TypedDict
 
 from ..formats.host import HostFacts, Installation
 from ..formats.states import StepName
-from ..rolling.confirmations import is_resumed, is_unconfirmed
+from ..rolling.confirmations import is_unconfirmed, list_returning_servers
 from ..rolling.data_format import Plan, Step
 from ..updates.saved_progress import is_in_maintenance
 from .progress import FACTS, GATES, LOCK, Hosts, UncheckedFacts, is_out_of_pool, progress
@@ -77,7 +77,7 @@ def due_at_start(hosts: Hosts, hooks: Collection[str], *, closed: bool, rehearsa
         "takes_mail_baseline": not closed and _takes_mail_baseline(hosts),
         "leftovers": bool(facts["leftovers"]) and may_delete_leftovers,
         "attempts": _attempts_to_evaluate(hosts, facts) if may_delete_leftovers else [],
-        "confirms": not rehearsal and is_unconfirmed(facts) and not _resumes_an_update(hosts),
+        "confirms": not rehearsal and is_unconfirmed(facts) and not list_returning_servers(plan, hosts.host_facts),
         "returns": not rehearsal and returns_if_held(name, hosts.fact(name, GATES)) and hosts.is_held,
         "to_save": [place for place in ("after_run", "always") if place in hooks and saves_hooks],
         "catch_up": {} if name in plan["turns"] else _hooks_to_catch_up(facts, hosts.unchecked_facts().values()),
@@ -86,10 +86,6 @@ def due_at_start(hosts: Hosts, hooks: Collection[str], *, closed: bool, rehearsa
         "savings": [step for step in plan["prepare"].get(name, ()) if step["step"] in _SAVINGS],
         "stops": not hosts.run.in_apply and _start_has_failed(hosts),
     }
-
-
-def _resumes_an_update(hosts: Hosts) -> bool:
-    return any(is_resumed(turn, hosts.host_facts(host)) for host, turn in hosts.plan["turns"].items())
 
 
 def _takes_mail_baseline(hosts: Hosts) -> bool:

@@ -5,9 +5,10 @@
 # Internal task file.
 # Holds the run while a Setup up to Exchange 2003 has neither left a proof of its success nor been confirmed by the
 # operator. Include this only where the run keeps no mail offline.
-# Parameters, both optional:
-#   exchange_roll_setup_host     the server, if it is not this one
-#   exchange_roll_hotfix_follows true between the installers of a server
+# Parameters, all optional:
+#   exchange_roll_setup_host      the server, if it is not this one
+#   exchange_roll_hotfix_follows  true between the installers of a server
+#   exchange_roll_is_left_open    true at the start of a rerun
 
 - name: Prompt the operator, if a Setup has left no proof of its success
   mailops.exchange.setup_confirmation:

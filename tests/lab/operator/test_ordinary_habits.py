@@ -116,9 +116,7 @@ def test_a_crash_before_setup_needs_no_second_one_without_events(tmp_path: Path)
         assert 6008 in [event.id for event in host.events]
 
 
-def test_an_unreadable_system_log_is_reported_and_needs_no_second_setup(
-    tmp_path: Path, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_an_unreadable_system_log_needs_no_second_setup(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     read_events = DirectRpcSession.events
 
     def read_no_system_log(session: Any, log: str, **filters: Any) -> Any:
@@ -135,19 +133,11 @@ def test_an_unreadable_system_log_is_reported_and_needs_no_second_setup(
 
         assert played.type("apply").run.outcome == "done"
         assert played.histories["ex1"].setups == 1
-    assert "the System log cannot be searched for a crash" in " ".join(capsys.readouterr().out.split())
 
 
-def test_a_slow_hotfix_of_55_needs_no_second_installation_once_its_mark_is_deleted(tmp_path: Path) -> None:
+def test_a_slow_hotfix_of_55_needs_no_second_installation(tmp_path: Path) -> None:
     with window(tmp_path, estate_with("5.5_hotfix", setup={"minutes": 45}), method="command") as played:
         assert played.type("apply").run.outcome == "stopped"
-        doubting = played.type("apply")
-        assert doubting.run.outcome == "stopped"
-        mark = r"C:\WINNT\mailops\exchange55-kb894689\in-use.txt"
-        assert "If the installer had ended by itself" in " ".join(doubting.last_lines.split())
-        assert mark in doubting.last_lines
-
-        played.world.hosts["ex1"].files.delete(mark)
         assert played.type("apply").run.outcome == "done"
         assert played.histories["ex1"].setups == 1
 

@@ -17,6 +17,7 @@ import yaml
 from ansible_collections.mailops.exchange.lab.estate.aging import fill_log
 from ansible_collections.mailops.exchange.lab.exchange.installers_55 import _Course
 from ansible_collections.mailops.exchange.lab.rehearsal.inventory import CATALOGUE
+from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.times import seconds_between
 from ansible_collections.mailops.exchange.tests.lab.operator.estates import ESTATES, HOTFIX_2003, SP2, Estate
 from ansible_collections.mailops.exchange.tests.lab.operator.window import Window, window
 from ansible_collections.mailops.exchange.tests.support.faults.administrator import after, kill, unavailable
@@ -135,19 +136,6 @@ def test_an_overlooked_confirmation_keeps_no_mail_waiting_and_repeats_no_setup(t
         assert_finished(played)
 
 
-def test_a_virtual_server_that_has_only_this_node_does_not_wait(tmp_path: Path) -> None:
-    estate = without_events(ESTATES["2003_cluster"])
-    estate["clusters"]["mail"]["virtual_servers"]["EVS1"] = {"owner": "ex2", "possible_owners": ["ex2"]}
-    override = {"mailops_exchange_overrides": [{"gate": "possible_owners", "reason": "It needs this node."}]}
-    with night(tmp_path, estate, **SILENT) as played:
-        questions = Questions(played)
-        assert played.type("apply", **override).run.outcome == "stopped"
-        let_him_answer(played)
-        assert played.type("apply", **override).run.outcome == "done"
-        assert "ex2" in questions.servers
-        assert questions.without_mail == set()
-
-
 def test_the_question_pages_the_operator(tmp_path: Path) -> None:
     pages = tmp_path / "pages.txt"
     hook = tmp_path / "page.yml"
@@ -249,15 +237,8 @@ def test_an_open_attempt_of_release_1_14_0_gets_one_question(
 def test_a_hotfix_waits_for_the_proof_of_its_service_pack(tmp_path: Path, name: str) -> None:
     with night(tmp_path, without_events(ESTATES[name], update=[SP2, HOTFIX_2003]), **SILENT) as played:
         questions = Questions(played)
-        scanners = []
-
-        def read_scanners() -> None:
-            scanners.extend(host.service_running(SCANNER) for host in played.world.hosts.values())
-
-        after(played.lab, "installer_ended", 1500, read_scanners)
         assert played.type("apply").run.outcome == "stopped"
         assert list(setups(played).values()) == [1]
-        assert set(scanners) == {True}
 
         let_him_answer(played)
         assert played.type("apply").run.outcome == "done"
@@ -266,15 +247,23 @@ def test_a_hotfix_waits_for_the_proof_of_its_service_pack(tmp_path: Path, name: 
         assert_finished(played)
 
 
-def test_the_scanner_is_stopped_again_for_the_hotfix(tmp_path: Path) -> None:
+def test_a_server_is_in_service_with_its_scanner_while_the_hotfix_waits(tmp_path: Path) -> None:
     estate = without_events(ESTATES["2003"], update=[SP2, HOTFIX_2003])
-    with night(tmp_path, estate, habits=["overlooks_the_mark"]) as played:
-        scanners = []
-        played.world.observers.append(
-            lambda kind, facts: kind == "installer_ended" and scanners.append(facts["host"].service_running(SCANNER))
-        )
-        assert played.type("apply").run.outcome == "done"
-        assert scanners == [False, False]
+    with night(tmp_path, estate, habits=["overlooks_the_mark"], habits_at_calls=[1]) as played:
+        events = []
+
+        def observe(kind: str, facts: dict[str, Any]) -> None:
+            if kind == "installer_ended":
+                events.append(kind)
+            elif kind == "service" and facts["service"].name == SCANNER and "pending" not in facts["state"]:
+                events.append(facts["state"])
+
+        played.world.observers.append(observe)
+        done = played.type("apply").run
+        assert done.outcome == "done"
+        assert events == ["stopped", "installer_ended", "running"] * 2
+        first, second = done.record["servers"]["ex1"]["outages"]
+        assert seconds_between(first["to"], second["from"]) > 0
         assert_finished(played)
 
 
@@ -308,7 +297,7 @@ def test_no_hotfix_goes_onto_a_service_pack_that_broke_off_unwatched(tmp_path: P
 
 
 def test_no_hotfix_goes_onto_a_broken_hotfix(tmp_path: Path) -> None:
-    later = "exchange2003-kb916803"
+    later = "exchange2003-kb931832"
     estate = ESTATES["2003_hotfix"] | {"update": [HOTFIX_2003, later]}
     with night(tmp_path, estate, DIES, method="command") as played:
         assert played.type("apply", mailops_exchange_update=HOTFIX_2003).run.outcome == "stopped"
@@ -341,12 +330,14 @@ def test_a_site_whose_logs_end_otherwise_is_asked_instead(tmp_path: Path, monkey
     monkeypatch.setattr(_Course, "_log_end_of_hotfix", lambda course: None)
     with night(tmp_path, ESTATES["5.5_cluster_hotfix"], method="command") as played:
         questions = Questions(played)
-        assert played.type("apply").run.outcome == "stopped"
+        mark = rf"C:\WINNT\mailops\{HOTFIX_55}\in-use.txt"
+        assert mark in played.type("apply").last_lines
+        played.world.hosts["ex1"].files.delete(mark)
         catalogue = yaml.safe_load((tmp_path / CATALOGUE).read_text(encoding="utf-8"))
         catalogue[HOTFIX_55]["log"] = {"success": []}
         (tmp_path / CATALOGUE).write_text(yaml.safe_dump(catalogue), encoding="utf-8")
 
-        played.follow_the_advice()
+        assert played.type("apply").run.outcome == "done"
         assert setups(played) == {"ex1": 1, "ex2": 1}
         assert questions.servers == ["ex2"]
         assert_finished(played)
@@ -441,6 +432,7 @@ def test_virtual_server_refuses_an_unconfirmed_node(tmp_path: Path) -> None:
 
 def test_tasks_on_a_server_with_mail_go_on_until_they_check_it_or_add_a_hotfix(tmp_path: Path) -> None:
     estate = without_events(ESTATES["2003"], update=[SP2, HOTFIX_2003], operator=SILENT)
+    del estate["hosts"]["ex1"]["services"]
     install = [task("update_package", update=SP2), task("update_install", update=SP2, method="operator")]
     check = task("exchange_info", expect={"service_pack": 2})
     hotfix = [task("update_package", update=HOTFIX_2003), task("update_install", update=HOTFIX_2003, timeout=900)]

@@ -33,6 +33,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installe
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.setup_proof import (
     has_later_level,
     has_left_result,
+    weigh_proof,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files.attempts import Attempt, parse
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import no_exchange
@@ -206,6 +207,32 @@ def test_the_verdict_on_an_operators_setup(attempt, known, follows):
     assert verdict.outcome.success is (follows != "failed")
     assert verdict.outcome.restart_required is (follows == "restart")
     assert verdict.may_lack_restart is (follows == "unknown")
+
+
+ASKED = replace(CALL, has_confirmation_file=True)
+JOB = replace(CALL, stage="command")
+OPEN = {"confirm-exchange2003-sp2.txt": "", "confirm-exchange55-kb894689.txt": ""}
+HOTFIX_55 = Installer(KNOWN["exchange55-kb894689"], "C:")
+#: The update, its attempt, its server, and the lines of its log; what follows for a Setup that shows no failure.
+PROOFS = {
+    "only the version": (SP2, ASKED, {"files": OPEN}, [], "asked"),
+    "the event": (SP2, ASKED, {"files": OPEN, "success": 60}, [], "proved"),
+    "the operator": (SP2, ASKED, {}, [], "proved"),
+    "an exit code": (SP2, JOB, {"files": OPEN}, [], "proved"),
+    "a repetition has had its proof": (SP2, replace(CALL, was_shown=True), {}, [], "proved"),
+    "release 1.14.0 has written no file": (SP2, CALL, {}, [], "asked"),
+    "but its event counts": (SP2, CALL, {"success": 60}, [], "proved"),
+    "the last line": (HOTFIX_55, JOB, {"files": OPEN}, ["User Rights: Admin"], "proved"),
+    "a log without it": (HOTFIX_55, JOB, {}, [], "failed"),
+    "no log, and the exit code says nothing": (HOTFIX_55, JOB, {"files": OPEN}, None, "asked"),
+}
+
+
+@pytest.mark.parametrize(("installer", "attempt", "server", "lines", "follows"), PROOFS.values(), ids=PROOFS)
+def test_what_proves_a_setup(installer, attempt, server, lines, follows):
+    outcome = weigh_proof(server_after_setup(**server), installer, attempt, Outcome(True, False), lines)
+    assert outcome.success is (follows != "failed")
+    assert outcome.is_unconfirmed is (follows == "asked")
 
 
 #: The stage of an attempt, its job, and changes to the server; its status.

@@ -38,7 +38,7 @@ def missing_log_warning(installer: Installer, *, log_was_written: bool) -> str:
     if log_was_written or installer.log is None or not installer.kind.has_product_setup:
         return ""
     return (
-        f"Setup for {installer.title} left no log ({installer.log}), so only the version shows that it succeeded. "
+        f"Setup for {installer.title} left no log ({installer.log}), so it could not be searched for errors. "
         "Check the Application log for errors"
     )
 

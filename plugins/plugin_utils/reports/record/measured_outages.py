@@ -10,6 +10,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
+from functools import reduce
 
 from ...formats.clients import ClientOutage
 from ...rolling.data_format import Plan
@@ -17,7 +18,7 @@ from ..client_outages import client_gaps
 from ..data_format import Availability, RecordedOutage, RecordedStep
 from ..databases import database_outages
 from ..recorded_steps import took_effect_at
-from ..service_gaps import END_MAINTENANCE, JOIN_POOL, Gap, Span, gaps_by_host, server_and_pool_gaps
+from ..service_gaps import END_MAINTENANCE, JOIN_POOL, Gap, Span, gaps_by_host, server_and_pool_gaps, without_pause
 from .change_outages import with_user_downtime
 from .unplanned_switchovers import find_unplanned_switchovers
 
@@ -50,6 +51,8 @@ class MeasuredOutages:
         """Server -> since when it was out of service at its first reading: "" if unknown, None if it was in service."""
         self.uncovered: dict[str, list[ClientOutage]] = {}
         """Server -> what no other one served right before it left service."""
+        self.pauses: dict[str, list[Gap]] = {}
+        """Server -> when it was in service while the run waited for its operator, as before a hotfix."""
         self._outages_of_earlier_plans: OutagesByKind = {}
         self._gaps_of_earlier_plans: dict[str, list[Gap]] = {}
 
@@ -77,7 +80,7 @@ class MeasuredOutages:
     def _server_outages(self, run: RunSoFar, gaps_by_server: Mapping[str, list[Gap]]) -> dict[str, Availability]:
         servers = dict(self._outages_of_earlier_plans.get("servers", {}))
         for name, gaps in gaps_by_server.items():
-            outages = _as_outages(gaps, run)
+            outages = _as_outages(reduce(without_pause, self.pauses.get(name, ()), gaps), run)
             switching_steps = [step for step in run.steps if step["host"] == name and "switched" in step]
             outages = [with_user_downtime(outage, switching_steps) for outage in outages]
             earlier = servers[name]["outages"] if name in servers else []

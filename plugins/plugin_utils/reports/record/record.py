@@ -354,6 +354,10 @@ class Record:
             self._outages.found_out_since[host] = at
             self.servers.taken_out(host, at, for_update=bool(self._plan["steps"]))
 
+    def confirmation_awaited(self, host: str, began: str, ended: str | None) -> None:
+        """Record that a server was in service while the run waited for its operator. ``ended``: None if in vain."""
+        self._outages.pauses.setdefault(host, []).append(Gap(began, ended))
+
     def custom_stop_begun(self, host: str, at: str) -> None:
         """Record that a custom task has stopped Exchange 5.5, which the planned step had left to an operator."""
         last_step = next((step for step in reversed(self._steps_of_plan) if step["host"] == host), None)

@@ -3,15 +3,15 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# Waits for the answer to the prompt of confirm_setup.yml, and has its parameters. Between two installers, the server
-# first gets back its services and its virus scanner, because the wait can take hours.
+# Waits for the answer to the prompt of confirm_setup.yml, and has its parameters. The wait can take hours, so a server
+# whose update is not complete first gets back its virus scanner and its services.
 
 - name: Start antivirus and backup agents for the wait
   mailops.exchange.interfering_services:
     state: restored
   register: exchange_roll_agents_for_wait
   ignore_errors: true # An agent may need the Information Store. A later step starts the agents again.
-  when: exchange_roll_hotfix_follows | default(false)
+  when: exchange_roll_hotfix_follows | default(false) or exchange_roll_is_left_open | default(false)
 
 - name: Start the Exchange services that the service pack has left stopped
   mailops.exchange.service_start:
@@ -33,7 +33,9 @@
     {{ exchange_roll_setup_host if exchange_roll_setup_host | default(inventory_hostname) != inventory_hostname else omit }}
   register: exchange_roll_asked # Without a prompt in it, so that the next step makes its own.
 
-- name: Stop antivirus and backup agents again
+- name: Stop antivirus and backup agents again, if an installer follows
   mailops.exchange.interfering_services:
     state: stopped
-  when: exchange_roll_agents_for_wait is changed or exchange_roll_agents_for_wait is failed
+  when:
+    - exchange_roll_agents_for_wait is changed or exchange_roll_agents_for_wait is failed
+    - exchange_roll_turn.install | default(false)

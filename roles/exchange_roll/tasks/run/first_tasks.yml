@@ -38,6 +38,8 @@
 
     - name: Wait for the proof of a Setup that an earlier run has left open
       ansible.builtin.include_tasks: confirm_setup.yml
+      vars:
+        exchange_roll_is_left_open: true
       when: exchange_roll_due_at_start.confirms
 
     # The server's status has been `starting` since the first task. It now returns to `planned`.
