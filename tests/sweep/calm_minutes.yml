@@ -53,3 +53,27 @@ se-single:
 cu-single:
   lost: {Mailbox Database 0336935152: 15.2}
   avoidable: {Mailbox Database 0336935152: 3.7}
+quiet-2003-operator:
+  lost: {EVS1: 4.1}
+  avoidable: {EVS1: 4.1}
+quiet-2000-ap:
+  lost: {EVS1: 7.7}
+  avoidable: {EVS1: 7.7}
+quiet-55-cluster:
+  lost: {EVS1: 8.0}
+  avoidable: {EVS1: 7.3}
+quiet-55-hotfix:
+  lost: {EVS1: 19.6}
+  avoidable: {EVS1: 19.6}
+quiet-2003-single:
+  lost: {s1: 6.9}
+  avoidable: {}
+quiet-2000-single:
+  lost: {s1: 14.2}
+  avoidable: {}
+quiet-55-single:
+  lost: {s1: 8.7}
+  avoidable: {s1: 3.3}
+quiet-2003-pool:
+  lost: {be: 9.3, web: 26.8}
+  avoidable: {be: 0.6, web: 6.2}

@@ -10,12 +10,13 @@ from enum import StrEnum
 from functools import partial
 from typing import Any
 
+from ansible_collections.mailops.exchange.lab.exchange.operator_setup import Habit
 from ansible_collections.mailops.exchange.lab.windows.cluster import Resource
 from ansible_collections.mailops.exchange.lab.windows.host import Host
 from ansible_collections.mailops.exchange.tests.support.faults import administrator
 from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench
 from ansible_collections.mailops.exchange.tests.sweep.mishaps import ALWAYS, Mishap, StoreStaysBroken
-from ansible_collections.mailops.exchange.tests.sweep.topologies import Installer, installer_of
+from ansible_collections.mailops.exchange.tests.sweep.topologies import Installer, Topology, installer_of
 
 Fault = dict[str, Any]
 
@@ -61,6 +62,29 @@ class InstallerFails(Failure):
 
     def cure(self) -> None:
         self.world.faults.faults.clear()
+
+
+class SetupDiesUnreported(InstallerFails):
+    """Setup dies behind its version. The operator closes it, and says so only if a run asks him."""
+
+    def __init__(self, lab: Bench, victim: str, form: Form) -> None:
+        fault = {"do": "die", "at": "files"}
+        super().__init__(lab, victim, form, {Installer.SERVICE_PACK: fault, Installer.HOTFIX: fault})
+
+    def strike(self) -> None:
+        super().strike()
+        self.world.estate["operator"]["habits"] = [Habit.REPORTS_NOTHING]
+
+
+class OperatorOverlooks(Failure):
+    """Setup succeeds, but until the cure the operator confirms nothing, however often he is asked."""
+
+    def strike(self) -> None:
+        super().strike()
+        self.world.estate["operator"] |= {"habits": [Habit.OVERLOOKS_THE_MARK], "answers_questions": False}
+
+    def cure(self) -> None:
+        self.world.estate["operator"] |= {"habits": [], "answers_questions": True}
 
 
 class TransportStaysBroken(StoreStaysBroken):
@@ -122,7 +146,7 @@ _FATAL = {"do": "exit", "code": 1603}
 _REFUSAL = _FATAL | {"at": "prerequisites"}
 _HANG = {"do": "hang"}
 _IN_USE = {"do": "file_in_use"}
-FAILURES: dict[str, Way] = {
+_OF_THE_UPDATE: dict[str, Way] = {
     "refuses": _ends(_REFUSAL, _REFUSAL, _REFUSAL),
     "fails": _ends(_FATAL, {"do": "roll_back"}, _FATAL | {"at": "files"}),
     "fails-stopped": _ends({"do": "services_stopped"}, {"do": "services_disabled"}, _FATAL | {"at": "services"}),
@@ -136,3 +160,13 @@ FAILURES: dict[str, Way] = {
     "no-store": partial(UpdateBreaksService, damage=StoreStaysBroken),
     "no-transport": partial(UpdateBreaksService, damage=TransportStaysBroken),
 }
+OVERLOOKS = "overlooks"
+_OF_THE_OPERATOR: dict[str, Way] = {"dies-unreported": SetupDiesUnreported, OVERLOOKS: OperatorOverlooks}
+FAILURES = _OF_THE_UPDATE | _OF_THE_OPERATOR
+
+
+def failures_of(topology: Topology) -> list[str]:
+    """Return the failures that a topology gets."""
+    if topology.is_quiet:
+        return list(_OF_THE_OPERATOR)
+    return list(FAILURES if topology.has_operator else _OF_THE_UPDATE)

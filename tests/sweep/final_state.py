@@ -40,7 +40,7 @@ class FinalState:
 
     def _of_servers(self) -> Iterator[str]:
         for name, host in self._world.hosts.items():
-            if not self._is_updated(host):
+            if not self.is_updated(host):
                 yield f"{name} is not updated"
             yield from (f"{name} lacks {lack.name}" for lack in self._world.referee.witness.lacks(name))
             if host.up and not host.service_running(SCANNER):
@@ -48,7 +48,8 @@ class FinalState:
             if host.pending_restart:
                 yield f"{name} needs a restart"
 
-    def _is_updated(self, host: Host) -> bool:
+    def is_updated(self, host: Host) -> bool:
+        """Return whether a server shows the update."""
         if host.exchange_build:
             return host.exchange_build != self._builds[host.name]
         return all(has_update(host, package) for package in self._world.updates)

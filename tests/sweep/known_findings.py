@@ -26,7 +26,6 @@ class Limit(StrEnum):
     HOLD = "the documented hold of a pool"
     STOPPED_BY_SETUP = "Exchange stays stopped after a failed Setup"
     HANGING_OWNER = "an installer hangs on the owner of a group of 5.5"
-    NO_RESULT = "a hotfix of 5.5 shows no result"
     NO_SECOND_COMMAND = "the upgrade command is not repeated"
     NO_UPGRADE = "the rescue upgrades no virtual server"
     NO_SWITCHOVER = "the run makes no switchover for another member's store"
@@ -209,16 +208,6 @@ _AFTER_FAILURES = (
     Known(Limit.HANGING_OWNER, _LOST_MAIL, ("55-cluster",), ("hangs*/n1",), _ANY_FORM, 167),
     Known(Limit.HANGING_OWNER, _LOST_MAIL, ("55-hotfix",), ("hangs*",), (Form.ONCE,), 157),
     Known(Limit.HANGING_OWNER, _LOST_MAIL, ("55-hotfix",), ("hangs*",), (Form.LASTING,), 304),
-    # The run goes on to the other node, which the referee's rule 9 forbids after a failure.
-    Known(
-        Limit.NO_RESULT,
-        (Clause.HIDDEN_HALF, Clause.BROKEN_RULE),
-        ("55-hotfix",),
-        ("fails-late/*", "dies-late/*"),
-        _ANY_FORM,
-        0,
-    ),
-    Known(Limit.NO_RESULT, (Clause.HIDDEN_HALF,), ("55-hotfix",), ("hangs-late/*",), _UNWATCHED, 0),
 )
 LIMITS = (*_AFTER_MISHAPS, *_AFTER_FAILURES)
 

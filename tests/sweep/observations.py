@@ -24,9 +24,10 @@ class Server(TypedDict):
     """True if it could serve: it is up and in reach, no installer runs or has broken off, and no mishap disables it."""
     not_returned: list[str]
     """What a run has taken from it, and what it lacks then and five minutes later, such as its cluster or scanner."""
+    is_updated: bool
     is_half_installed: bool
     is_in_service: bool
-    """These two are what the lab knows, and the next two what the record says."""
+    """These three are what the lab knows, and the next two what the record says."""
     is_called_patched: bool
     has_alarm: bool
 

@@ -10,13 +10,14 @@ from enum import StrEnum
 from typing import NamedTuple
 
 from ansible_collections.mailops.exchange.tests.sweep.calm_minutes import calm_minutes
+from ansible_collections.mailops.exchange.tests.sweep.failures import OVERLOOKS, Form
 from ansible_collections.mailops.exchange.tests.sweep.observations import Observations, Run
 from ansible_collections.mailops.exchange.tests.sweep.topologies import TOPOLOGIES
 
 SPARE_MINUTES = 10
 """The avoidable minutes without mail that a run may have beyond those of the calm night."""
 CALM_SPARE_MINUTES = 1
-"""The same for the calm night itself."""
+"""The same for the calm night itself, and for an operator who only overlooks the confirmation."""
 CLOSING_MINUTES = 10
 """The time from the end of a DAG's rescue to the last lines, which have the alarm."""
 
@@ -25,6 +26,8 @@ class Clause(StrEnum):
     """What can be wrong with a night."""
 
     BROKEN_RULE = "broken rule"
+    FALSE_DONE = "false done"
+    """``apply`` or ``verify`` is done, although a server lacks the update or is half installed."""
     HIDDEN_LOSS = "hidden loss"
     """A run is done, and has no alarm for mail that is lost."""
     LONG_OUTAGE = "long outage"
@@ -66,7 +69,7 @@ def find_faults(seen: Observations) -> list[Finding]:
 
     topology, _slash, mishap = seen["night"].partition("/")
     calm = calm_minutes()[topology]
-    spare_minutes = SPARE_MINUTES if mishap else CALM_SPARE_MINUTES
+    spare_minutes = CALM_SPARE_MINUTES if _is_calm(mishap) else SPARE_MINUTES
     lost = more_minutes(seen["lost_minutes"], calm["lost"])
     found = list(errors)
     for each in seen["broken_rules"]:
@@ -83,6 +86,10 @@ def find_faults(seen: Observations) -> list[Finding]:
     if seen["has_cure"] and not errors:
         found += _find_at_end_of_night(seen)
     return found
+
+
+def _is_calm(mishap: str) -> bool:
+    return not mishap or (mishap.startswith(f"{OVERLOOKS}/") and not mishap.endswith(Form.UNWATCHED))
 
 
 def more_minutes(minutes: Mapping[str, float], other: Mapping[str, float]) -> dict[str, float]:
@@ -143,7 +150,10 @@ def _find_left_behind(label: str, run: Run) -> Iterator[Finding]:
             what = f"{label} leaves {name} without {', '.join(server['not_returned'])}"
             yield Finding(Clause.NOT_RETURNED, what)
         seems_well = server["is_in_service"] or server["is_called_patched"]
-        if server["is_half_installed"] and seems_well and not server["has_alarm"]:
+        is_done = run["outcome"] == "done" and run["command"] in ("apply", "verify")
+        if is_done and (server["is_half_installed"] or not server["is_updated"]):
+            yield Finding(Clause.FALSE_DONE, f"{label}, although {name} lacks a complete update")
+        elif server["is_half_installed"] and seems_well and not server["has_alarm"]:
             yield Finding(Clause.HIDDEN_HALF, f"{label} has no alarm for {name}, which is half installed")
 
 

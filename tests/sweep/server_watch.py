@@ -20,11 +20,14 @@ from ansible_collections.mailops.exchange.tests.sweep.topologies import SCANNER
 class ServerWatch:
     """``acting``: returns the operator's command that is at work, or an empty text during handwork."""
 
-    def __init__(self, world: World, mail: MailWatch, acting: Callable[[], str]) -> None:
+    def __init__(
+        self, world: World, mail: MailWatch, acting: Callable[[], str], is_updated: Callable[[Host], bool]
+    ) -> None:
         self.installations: list[Installation] = []
         self._world = world
         self._mail = mail
         self._acting = acting
+        self._is_updated = is_updated
         self._started_by: dict[str, str] = {}
         self._stopped_by: dict[tuple[str, str], str] = {}
         """Server and service -> the cause of its stop, until it runs again."""
@@ -39,6 +42,7 @@ class ServerWatch:
         return Server(
             is_fit=self._mail.is_fit(host),
             not_returned=list(self._not_returned(host)),
+            is_updated=self._is_updated(host),
             is_half_installed=is_half_installed(host) and not host.installing,
             is_in_service=self._world.referee.witness.state(host.name) == IN_SERVICE,
             is_called_patched=statements.is_called_patched(record, host.name),

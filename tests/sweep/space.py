@@ -16,7 +16,7 @@ from pathlib import Path
 
 import yaml
 
-from ansible_collections.mailops.exchange.tests.sweep.failures import FAILURES, Form
+from ansible_collections.mailops.exchange.tests.sweep.failures import FAILURES, Form, failures_of
 from ansible_collections.mailops.exchange.tests.sweep.mishaps import MISHAPS, NO_VICTIM
 from ansible_collections.mailops.exchange.tests.sweep.topologies import TOPOLOGIES, Topology
 
@@ -85,7 +85,7 @@ def read_night(name: str) -> Night:
 
     topology = TOPOLOGIES[night.topology]
     mishaps = [each for each in MISHAPS if _can_happen(each, topology)]
-    _expect(name, night.mishap, [*(mishaps if topology.has_moments else ()), *FAILURES])
+    _expect(name, night.mishap, [*(mishaps if topology.has_moments else ()), *failures_of(topology)])
     has_victim = night.mishap not in _WITHOUT_VICTIM or night.mishap in _EITHER_WAY
     victims = list(topology.estate["hosts"]) if has_victim else []
     if night.mishap in (*_WITHOUT_VICTIM, *_EITHER_WAY):
@@ -130,7 +130,7 @@ def nights_of(topology: str) -> Iterator[Night]:
         # A restart that takes time has really happened, and Windows may follow it with a second one.
         if step.endswith(".restart_host") and seconds:
             mishaps.append((_SECOND_RESTART, step.partition(".")[0]))
-    yield from (failing_night(topology, *each) for each in product(FAILURES, hosts, Form))
+    yield from (failing_night(topology, *each) for each in product(failures_of(known), hosts, Form))
 
 
 def lot(seed: int, night: Night) -> float:

@@ -75,7 +75,7 @@ class Stage:
         self._mail = MailWatch(self.world, lambda host: self._mishap.disables(host), self.tell)
         self._command = ""
         """The last one that was typed. It is empty during handwork."""
-        self._servers = ServerWatch(self.world, self._mail, lambda: self._command)
+        self._servers = ServerWatch(self.world, self._mail, lambda: self._command, self._final_state.is_updated)
         self._has_begun = False
         self._is_in_first_run = False
         self._runs: list[Run] = []

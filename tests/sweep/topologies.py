@@ -39,6 +39,13 @@ class Topology(NamedTuple):
     settings: dict[str, Any]
     has_moments: bool = True
     """False if it gets only the updates that fail."""
+    is_quiet: bool = False
+    """True if an operator runs a Setup that logs no event. It gets only the failures of that operator."""
+
+    @property
+    def has_operator(self) -> bool:
+        """True if an operator runs Setup."""
+        return _BY_OPERATOR.items() <= self.settings.items()
 
     @property
     def can_move(self) -> bool:
@@ -107,6 +114,14 @@ def _dag(*members: str, **more: Any) -> Topology:
     return Topology(_estate(_SECURITY_UPDATE, {name: {} for name in members}, dags=dags), _SETTINGS)
 
 
+def _quiet(topology: Topology) -> Topology:
+    """Return the topology with an operator, whose Setup logs no event. No source says that a real one does."""
+    estate = deepcopy(topology.estate)
+    for server in estate["hosts"].values():
+        server["setup"]["events"] = False
+    return Topology(estate, topology.settings | _BY_OPERATOR, has_moments=False, is_quiet=True)
+
+
 #: No source says how a stranded group reads, so the clusters of Exchange 2000 and 2003 have either reading.
 #: The same goes for the DAGs, and whether a move from a dead member can be lossless.
 TOPOLOGIES = {
@@ -127,3 +142,14 @@ TOPOLOGIES = {
     "se-single": _single(_SECURITY_UPDATE, has_moments=False),
     "cu-single": _single(_CUMULATIVE_UPDATE, has_moments=False, directory={"prepared_for": _CUMULATIVE_UPDATE.key}),
 }
+_ALSO_QUIET = (
+    "2003-operator",
+    "2000-ap",
+    "55-cluster",
+    "55-hotfix",
+    "2003-single",
+    "2000-single",
+    "55-single",
+    "2003-pool",
+)
+TOPOLOGIES |= {f"quiet-{name}": _quiet(TOPOLOGIES[name]) for name in _ALSO_QUIET}

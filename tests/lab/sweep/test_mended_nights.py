@@ -10,11 +10,13 @@ from pathlib import Path
 
 import pytest
 
+from ansible_collections.mailops.exchange.tests.sweep.calm_minutes import calm_minutes
 from ansible_collections.mailops.exchange.tests.sweep.mishaps import Crash
 from ansible_collections.mailops.exchange.tests.sweep.named_nights import play_night
-from ansible_collections.mailops.exchange.tests.sweep.oracle import Clause
+from ansible_collections.mailops.exchange.tests.sweep.oracle import CALM_SPARE_MINUTES, Clause, more_minutes
 from ansible_collections.mailops.exchange.tests.sweep.space import read_night
 from ansible_collections.mailops.exchange.tests.sweep.stage import Stage, lab_of
+from ansible_collections.mailops.exchange.tests.sweep.topologies import TOPOLOGIES
 
 DONE = ["done"]
 RERUN = ["stopped", "done"]
@@ -54,6 +56,12 @@ NIGHTS = {
     "the updated node restarts beside the old one": ("2003-operator/crash/n2/n1.stop_services", RERUN, 15),
     "a crash behind the version of an operator's Setup": ("2003-operator/crashes-late/n2/once", RERUN, 5),
     "a crash in Setup of 5.5 on the owner": ("55-cluster/crashes-late/n1/once", ["stopped", "refused", "done"], 14),
+    "a hotfix of 5.5 dies behind its version": ("55-hotfix/dies-late/n1/once", RERUN, 32),
+    "an unconfirmed node of 5.5 has its scanner stopped": (
+        "quiet-55-cluster/overlooks/n1/unwatched",
+        ["killed", *RERUN],
+        9,
+    ),
     "a server dies before the first wave": ("55-single/down/s1/s1.stage_package", RERUN, 30),
 }
 """The night, the outcomes of its runs, and the most minutes without mail."""
@@ -70,6 +78,23 @@ def test_the_night_ends_right(tmp_path: Path, night: str, outcomes: list[str], m
     assert findings == []
     assert [run["outcome"] for run in seen["runs"]] == outcomes
     assert max(seen["lost_minutes"].values()) <= most_minutes
+
+
+@pytest.mark.parametrize("topology", [name for name, topology in TOPOLOGIES.items() if topology.is_quiet])
+def test_an_overlooked_confirmation_costs_no_more_mail_than_a_calm_night(tmp_path: Path, topology: str) -> None:
+    victim = next(iter(TOPOLOGIES[topology].estate["hosts"]))
+    seen, findings = play_night(f"{topology}/overlooks/{victim}/once", tmp_path)
+
+    assert findings == []
+    assert max(more_minutes(seen["lost_minutes"], calm_minutes()[topology]["lost"]).values()) <= CALM_SPARE_MINUTES
+
+
+def test_with_ansibles_executor_a_setup_that_dies_unreported_is_repeated_before_any_upgrade(tmp_path: Path) -> None:
+    seen, findings = play_night("2003-operator/dies-unreported/n2/once", tmp_path, imitated=False)
+
+    assert findings == []
+    assert [event for event in first_run_of(seen) if "is upgraded" in event or "n1 installer" in event] == []
+    assert [run["outcome"] for run in seen["runs"]] == RERUN
 
 
 def test_ansibles_executor_lets_a_task_ask_another_node(tmp_path: Path) -> None:

@@ -64,7 +64,7 @@ def broken_rule() -> Observations:
 def leaves(outcome: str = "stopped", command: str = "apply", **server: Any) -> Observations:
     """Return a night whose first run leaves a server so."""
     plain = {"is_fit": True, "not_returned": [], "is_half_installed": False, "is_in_service": False}
-    plain |= {"is_called_patched": False, "has_alarm": False}
+    plain |= {"is_updated": True, "is_called_patched": False, "has_alarm": False}
     return night(run(outcome, command=command, servers={"n1": plain | server}), run())
 
 
@@ -118,6 +118,9 @@ NIGHTS = {
     "half installed in service": (leaves(is_half_installed=True, is_in_service=True), [Clause.HIDDEN_HALF]),
     "half installed and patched": (leaves(is_half_installed=True, is_called_patched=True), [Clause.HIDDEN_HALF]),
     "half installed with an alarm": (leaves(is_half_installed=True, is_in_service=True, has_alarm=True), []),
+    "done and half installed": (leaves("done", is_half_installed=True, has_alarm=True), [Clause.FALSE_DONE]),
+    "done without the update": (leaves("done", "verify", is_updated=False), [Clause.FALSE_DONE]),
+    "stopped without the update": (leaves(is_updated=False), []),
     "half installed out of service": (leaves(is_half_installed=True), []),
     "an installer on each server": (installs(("n1", "apply", True), ("n2", "apply", True)), []),
     "an installer after a failed one": (installs(("n1", "apply", False), ("n1", "apply", True)), []),
@@ -164,6 +167,11 @@ def test_the_verdict_of_a_night(seen: Observations, known: list[Known], verdict:
 def test_each_known_cause_names_mishaps_and_moments_of_the_space() -> None:
     nights = [each for topology in TOPOLOGIES for each in nights_of(topology)]
     assert [known for known in (*LIMITS, *OPEN_FAULTS) if not any(map(known.names, nights))] == []
+
+
+def test_nothing_that_is_known_covers_a_wrong_result() -> None:
+    wrong_results = {Clause.FALSE_DONE, Clause.HIDDEN_HALF, Clause.HIDDEN_LOSS}
+    assert [known for known in (*LIMITS, *OPEN_FAULTS) if wrong_results & set(known.clauses)] == []
 
 
 def test_each_topology_has_its_calm_minutes() -> None:
