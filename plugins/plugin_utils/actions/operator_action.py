@@ -70,7 +70,7 @@ class Terminal:
         if self._file is None:
             return None
         try:
-            return decode(atomic_files.read(self._file, limits.TEXT)[0]).encode("utf-8", "replace").decode()
+            return decode(atomic_files.read(self._file, limits.TEXT)[0])
         except OSError as error:
             # The file reports a failure, even if its text cannot be read.
             return "" if isinstance(error, PermissionError) or error.errno == errno.EFBIG else None

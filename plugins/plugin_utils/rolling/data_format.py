@@ -415,7 +415,7 @@ class OptionalPlanKeys(TypedDict, total=False):
 
     # A saved plan without these cannot be verified, so they get no defaults.
     planner: int
-    """Version of the way in which the planner chooses switchovers. A plan without it is of version 1."""
+    """The ``PLANNER_VERSION`` that has made it. A plan without it is of version 1."""
     digest: str
     """Of exactly this plan."""
     scope_digest: str
@@ -434,7 +434,7 @@ class OptionalPlanKeys(TypedDict, total=False):
     steps_digest: str
     """The digest without ``content``."""
     refusal: Refusal
-    """Only if the content is refused, and the run merely restores servers."""
+    """Only if the plan is refused, and the run merely restores servers."""
     set_aside: list[str]
     """Servers that the preflight checks leave out. Missing if there are none."""
     clients: PlannedClients

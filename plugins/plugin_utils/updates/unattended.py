@@ -34,7 +34,7 @@ def needs_preparation(update: Update, *, clustered: bool) -> bool:
     return may_show_dialog and bool(update["command"])
 
 
-def has_gained_command(update: Update) -> bool:
+def falls_back_to_operator(update: Update) -> bool:
     """Return whether an operator installs an update if the job with its default command cannot run."""
     return update.get("operator_fallback", False)
 

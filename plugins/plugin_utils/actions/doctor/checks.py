@@ -41,7 +41,7 @@ from ...settings.server_names import shell_address
 from ...updates.downloads import download_advice
 from ...updates.kinds import kind_of
 from ...updates.paid_updates import needs_contract
-from ...updates.unattended import has_command, has_gained_command, uses_answer_file
+from ...updates.unattended import falls_back_to_operator, has_command, uses_answer_file
 from ...updates.unreadable_directory import no_exchange_problem
 from ...updates.versions import is_modern
 from ...wording.counts import format_count
@@ -296,7 +296,7 @@ def unless_operator_installs(finding: Finding, updates: Sequence[Update], facts:
     """Return a failure of the setup account as a warning, if an operator installs all updates of the host."""
     by_operator = [
         kind_of(update).has_package
-        and (has_gained_command(update) or not has_command(update, clustered=facts["clustered"]))
+        and (falls_back_to_operator(update) or not has_command(update, clustered=facts["clustered"]))
         for update in updates
         if not (update.get("prerequisite") and shows_whole_update(update, facts))
     ]

@@ -19,7 +19,7 @@ from ...updates.hotfix_log import effective_log_path
 from ...updates.kinds import has_four_part_build, kind_of
 from ...updates.levels import hotfix_number
 from ...updates.procedures import procedure_for, procedure_of
-from ...updates.unattended import has_gained_command
+from ...updates.unattended import falls_back_to_operator
 from .builds import load_data
 from .check import KEYS_OF_NEW_ENTRY
 
@@ -199,7 +199,7 @@ def _describe_command(update: Update) -> str:
     """Return how the hotfix is installed, and why."""
     if update["command"]:
         return f"it runs as {update['command']}"
-    if has_gained_command(update):
+    if falls_back_to_operator(update):
         return "an operator installs it, because the check setup_account or package has warned"
     if is_named_as_published(update, _file_name(update)):
         return "an operator installs it, because package.path or package.sha256 is not set"
