@@ -13,7 +13,7 @@ Up to Exchange 2003, the queue is a folder with a file for each message:
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from ..cmdlets.shell import ExchangeShell
@@ -72,12 +72,13 @@ def read_mail_servers(
     ``address``: that of the host. ``directory``: the servers in Active Directory. ``queues``: server's name in capitals
     -> the folders of its queues, in place of those in the directory.
     """
-    if not session.is_legacy:
-        return [_read_modern_server(session, address)]
-
     answers = session.ask(
-        values=[SETUP_KEY, _INTERNET_MAIL_KEY], services=[CLUSTER_SERVICE, _INTERNET_MAIL, _DIRECTORY_55]
+        values=[modern_exchange.SETUP_KEY, SETUP_KEY, _INTERNET_MAIL_KEY],
+        services=[_TRANSPORT, _STORE, CLUSTER_SERVICE, _INTERNET_MAIL, _DIRECTORY_55],
     )
+    if folder := modern_exchange.installation_folder(answers.registry.key(modern_exchange.SETUP_KEY)):
+        return [_modern_server(session.host, address, folder, answers.services)]
+
     is_exchange_55 = _DIRECTORY_55 in answers.services
     root = answers.registry.key(_INTERNET_MAIL_KEY).value("RootDir")
 
@@ -113,16 +114,14 @@ def _system_attendant(server: DirectoryServer, directory: Mapping[str, Directory
     return min((other["attendant"] for other in back_ends if "attendant" in other), default="")
 
 
-def _read_modern_server(session: Session, address: str) -> MailServer:
-    answers = session.ask(values=[modern_exchange.SETUP_KEY], services=[_TRANSPORT, _STORE])
-    folder = modern_exchange.installation_folder(answers.registry.key(modern_exchange.SETUP_KEY))
+def _modern_server(name: str, address: str, folder: str, services: Collection[str]) -> MailServer:
     return MailServer(
-        session.host,
+        name,
         address,
-        pickup=rf"{folder}\{_PICKUP}" if folder and _TRANSPORT in answers.services else "",
+        pickup=rf"{folder}\{_PICKUP}" if _TRANSPORT in services else "",
         why_no_mailbox="no Mailbox server can be asked for a health mailbox",
         has_tracking_logs=True,
-        has_no_database=_STORE not in answers.services,
+        has_no_database=_STORE not in services,
     )
 
 

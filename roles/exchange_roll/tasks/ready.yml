@@ -13,7 +13,7 @@
     recipient: "{{ exchange_roll_mail_test }}"
     failure: "{{ exchange_roll_mail_failure }}"
     directory_servers: "{{ exchange_roll_servers }}"
-    shell: "{{ exchange_roll_shell if exchange_roll_shell.servers else omit }}"
+    shell: "{{ exchange_roll_mail_shell if exchange_roll_mail_shell.servers else omit }}"
   register: exchange_roll_mail_asked
   ignore_errors: true # An update can run without this test.
   when:

@@ -21,7 +21,6 @@ from urllib.parse import urlsplit
 import pytest
 import yaml
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.reports import mail
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings import statement_text
 from ansible_collections.mailops.exchange.tests.lab.awx.awx_guide import (
     ADMINISTRATOR,
@@ -417,8 +416,7 @@ def test_a_removed_team_loses_its_roles_and_a_foreign_team_keeps_them(tmp_path: 
 
 def test_the_surveys_ask_what_the_output_names() -> None:
     role = of_the_role()
-    asked = [question["question_name"] for name in ("stated", "mail") for question in role[f"awx_setup_ask_{name}"]]
-    assert asked == [statement_text.QUESTION, mail.QUESTION]
+    assert [question["question_name"] for question in role["awx_setup_ask_stated"]] == [statement_text.QUESTION]
 
 
 def test_every_playbook_of_a_template_is_in_the_project() -> None:

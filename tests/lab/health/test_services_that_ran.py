@@ -114,7 +114,7 @@ def test_a_failed_mail_test_is_repeated_before_the_next_server(
 ) -> None:
     hosts = {"ex1": server, "ex2": server}
     estate = {"update": update, "speed": 0, "weather": "calm", "mail_test": "mailtest@contoso.example", "hosts": hosts}
-    faults = [{"host": host, "on": "mail", "do": "stay", "times": 99} for host in hosts]
+    faults = [{"host": host, "on": "mail", "do": "stay", "times": 99, "after": "install"} for host in hosts]
     with bench(complete(estate), tmp_path, faults=faults, extra=ONE_BY_ONE) as lab:
         updated = watch_installers(lab)
         for hosts_of_run in (None, limit):

@@ -228,12 +228,12 @@ def late_death(stage: Stage) -> None:
 
 @scene(6, 7)
 def stuck_mail(stage: Stage) -> None:
-    """Let every test message stay in its queue, and rerun without a repair."""
+    """Let every test message after an update stay in its queue, and rerun without a repair."""
     stage.build(mail_test="mailtest@contoso.example")
     for host in stage.hosts.values():
-        stage.fault(host, "mail", "stay")
+        stage.fault(host, "mail", "stay", after="install")
     if stage.topology.is_cluster:
-        stage.world.faults.load([{"cluster": "mail", "on": "mail EVS1", "do": "stay", "times": 99}])
+        stage.world.faults.load([{"cluster": "mail", "on": "mail EVS1", "do": "stay", "times": 99, "after": "install"}])
     for situation in filter(stage.applies, (6, 7)):
         stage.expect(situation, _stop(stage, stage.run()), (True, stage.first_wave))
 

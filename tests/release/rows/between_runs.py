@@ -50,10 +50,15 @@ def dismount_the_public_store_for_good(lab: Bench) -> None:
 
 ROWS = {
     "a_held_server_has_exchange_stopped": Row(
-        {"update": "exchange55-sp4", "mail_test": "mailtest@contoso.example", "hosts": {"ex1": OF_5_5, "ex2": OF_5_5}},
+        {
+            "update": "exchange55-sp4",
+            "mail_test": "mailtest@contoso.example",
+            "bare_line_feeds": True,
+            "hosts": {"ex1": OF_5_5, "ex2": OF_5_5},
+        },
         fail_the_mail_test_and_kill_the_next_run,
         APPLY,
-        faults=[{"host": "ex1", "on": "mail", "do": "stay", "times": 99}],
+        faults=[{"host": "ex1", "on": "mail", "do": "stay", "times": 99, "after": "install"}],
     ),
     "pop3_is_disabled_after_a_failed_setup": Row(
         {"update": "exchange2003-sp2", "hosts": {"ex1": WITH_POP3}},

@@ -8,8 +8,14 @@ from __future__ import annotations
 from ansible_collections.mailops.exchange.tests.release.comparison import Command, Row
 from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench
 
-ESTATE = {"update": "exchange2003-sp2", "mail_test": "mailtest@contoso.example", "hosts": {"mbx1": {}, "mbx2": {}}}
-NO_MAIL = [{"host": "mbx1", "on": "mail", "do": "stay", "times": 99}]
+ESTATE = {
+    "update": "exchange2003-sp2",
+    "mail_test": "mailtest@contoso.example",
+    # The message of 1.14.0 has them.
+    "bare_line_feeds": True,
+    "hosts": {"mbx1": {}, "mbx2": {}},
+}
+NO_MAIL = [{"host": "mbx1", "on": "mail", "do": "stay", "times": 99, "after": "install"}]
 THE_OTHER = {"apply": Command("apply", limit=["mbx2"])}
 
 

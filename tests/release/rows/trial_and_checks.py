@@ -37,7 +37,12 @@ ROWS = {
     ),
     "a_good_setup_has_an_empty_log_key": Row(SERVER, with_keys(SP2, log=None), APPLY),
     "a_server_that_was_updated_by_hand_gets_no_mail_test": Row(
-        {"update": SP2, "mail_test": "mailtest@contoso.example", "hosts": {"s1": {"service_pack": 2}, "s2": {}}},
+        {
+            "update": SP2,
+            "mail_test": "mailtest@contoso.example",
+            "bare_line_feeds": True,
+            "hosts": {"s1": {"service_pack": 2}, "s2": {}},
+        },
         commands=APPLY,
         faults=[{"host": "s1", "on": "mail", "do": "stay", "times": 99}],
     ),

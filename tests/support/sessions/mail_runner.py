@@ -10,6 +10,7 @@ from typing import Any
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.action import mail_test
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import SteppedClock
+from ansible_collections.mailops.exchange.tests.support.estates import modern
 from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import make
 from ansible_collections.mailops.exchange.tests.support.sessions.preflight_on_lab import session_to
 
@@ -18,7 +19,8 @@ RECIPIENT = "mailtest@contoso.example"
 
 def on(lab: Lab, name: str, *, check: bool = False, **arguments: Any) -> dict[str, Any]:
     """Return the action's result for a machine of the lab."""
-    with session_to(lab, name) as session:
+    is_edge = lab.world.hosts[name].role == "edge"
+    with modern.session_to(lab, name) if is_edge else session_to(lab, name) as session:
         session.clock = SteppedClock()
         action = make(
             mail_test.ActionModule, {"recipient": RECIPIENT, "port": lab.smtp_port, **arguments}, session, check=check

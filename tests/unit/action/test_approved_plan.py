@@ -122,26 +122,6 @@ def test_a_limit_does_not_take_servers_out_of_an_approved_plan(tmp_path: Path, m
     assert result["due"][-1].startswith("mbx1: excluded by the limit")
 
 
-def test_the_rest_of_a_plan_names_the_servers_that_an_earlier_run_has_finished() -> None:
-    world = World()
-    for name in ("mbx1", "mbx2"):
-        world.server(name)
-    first = planned(world)
-    approved = {"approved_digest": first["digest"], "approved_packed": [pack(first["plan"])]}
-    assert planned(world, **approved)["due"] == []
-    for step in first["plan"]["turns"]["mbx1"]["steps"]:
-        world.do(step)
-        if step["step"] == "install_update":
-            resumed = planned(world, **approved)
-            assert "mbx1" in resumed["plan"]["turns"]
-            assert resumed["due"] == []
-    world.hosts["mbx1"]["backup_due"] = {"update": "exchange2003-sp2", "noted": True}
-    assert "has updated mbx1: send a message through it" in planned(world, **approved)["due"][-1]
-    # The role passes an empty address if none is set.
-    assert "has updated mbx1: send a message through it" in planned(world, **approved, mail_test="")["due"][-1]
-    assert planned(world, **approved, mail_test="tests@example.com")["due"] == []
-
-
 def test_the_rest_of_an_update_that_was_cut_off_names_the_job_to_relaunch(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -109,7 +109,9 @@ def test_the_last_member_joins_its_pool(states: list[str | None], at_first: bool
     assert baseline.pool_has_other_member({"kept_out": "boot"}, members) is once_kept_out
 
 
-MAIL_IS_DUE: Any = {"at": SATURDAY, "unchecked": ["mail"], "refusing_mail": []}
+FLOWS = {"ex1": {"smtp": "through"}}
+REFUSES = {"ex1": {"smtp": "refused"}}
+MAIL_IS_DUE: Any = {"at": SATURDAY, "unchecked": ["mail"], "mail_before": FLOWS}
 
 
 @pytest.mark.parametrize(
@@ -117,14 +119,14 @@ MAIL_IS_DUE: Any = {"at": SATURDAY, "unchecked": ["mail"], "refusing_mail": []}
     [
         ({}, None, 0, {}),
         ({}, ["verify_host"], 0, {"unchecked": ["verify_host"]}),
-        (MAIL_IS_DUE, ["mail"], 0, {"unchecked": ["mail"], "refusing_mail": []}),
-        (MAIL_IS_DUE, ["mail"], 28, {"unchecked": ["mail"], "refusing_mail": ["ex1"]}),
-        ({**MAIL_IS_DUE, "unchecked": []}, ["mail"], 0, {"unchecked": ["mail"], "refusing_mail": ["ex1"]}),
+        (MAIL_IS_DUE, ["mail"], 0, {"unchecked": ["mail"], "mail_before": FLOWS}),
+        (MAIL_IS_DUE, ["mail"], 28, {"unchecked": ["mail"], "mail_before": REFUSES}),
+        ({**MAIL_IS_DUE, "unchecked": []}, ["mail"], 0, {"unchecked": ["mail"], "mail_before": REFUSES}),
     ],
     ids=["own-playbook", "no-mail-test", "rerun", "next-month", "passed"],
 )
 def test_a_rerun_does_not_take_refused_mail_as_usual(saved: Any, checks: Any, days: int, expected: Any) -> None:
-    assert baseline.checks_to_pass(saved, checks, ["ex1"], SATURDAY + days * DAY) == expected
+    assert baseline.checks_to_pass(saved, checks, REFUSES, SATURDAY + days * DAY) == expected
 
 
 @pytest.mark.parametrize(

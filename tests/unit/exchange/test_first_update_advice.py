@@ -33,7 +33,6 @@ def test_the_example_and_the_remedy_turn_reverse_dns_off() -> None:
 
 def test_a_copy_of_the_example_sends_no_message_to_a_missing_mailbox() -> None:
     text = (ROOT / "examples/dag/inventory.yml").read_text(encoding="utf-8")
-    assert "# mailops_exchange_mail_test:" in text
     assert "mail_test" not in str(yaml.safe_load(text))
 
 

@@ -107,9 +107,11 @@ def test_any_result_of_a_mail_test_is_read(
     modern: Any, failed: list[str], named: list[str], installed: list[str]
 ) -> None:
     remove_json(modern, server_record.STATE_FILE)
-    _save_result(modern, incomplete_recovery.IncompleteRecovery(before={"updates": installed}), failed, named)
+    before = {server: {"smtp": "delivered"} for server in failed}
+    _save_result(modern, incomplete_recovery.IncompleteRecovery(before={"updates": installed}), failed, before, named)
     saved = incomplete_recovery.read_current(modern).mail or {}
     assert saved.get("servers", []) == failed
+    assert saved.get("before", {}) == before
     assert saved.get("updates") == (sorted({*named, *installed}) if failed else None)
 
 

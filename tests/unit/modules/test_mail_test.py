@@ -6,17 +6,20 @@
 from __future__ import annotations
 
 import socket
+import textwrap
+from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
 import pytest
 
+from ansible_collections.mailops.exchange.lab.exchange.mail import Receiver
 from ansible_collections.mailops.exchange.lab.faults import Faults
 from ansible_collections.mailops.exchange.lab.powershell import mail
 from ansible_collections.mailops.exchange.lab.protocols import weather
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.lab.tables import table
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.mail_flow import servers
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.mail_servers import read_mail_servers
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.directory.controller import Directory
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance import incomplete_recovery
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import SteppedClock
@@ -53,11 +56,17 @@ def faults(lab: Lab) -> None:
     lab.world.faults = Faults(lab.world)
 
 
-def queues(lab: Lab) -> dict[str, list[str]]:
-    """Return the queue folders that the directory names."""
+def directory_servers(lab: Lab) -> dict[str, Any]:
+    """Return the servers of the directory, with their folders and System Attendants."""
     uri = f"ldaps://{lab.controller_address}:{lab.ldaps_port}"
     directory = Directory(uri, "exadmin@contoso.example", lab.password("exadmin"), validate_certs=False)
-    return directory.storage()[1]
+    mail_by_server = directory.storage()[1]
+    return {name: {**server, **mail_by_server.get(name, {})} for name, server in directory.servers().items()}
+
+
+def by_default(lab: Lab, name: str, **arguments: Any) -> dict[str, Any]:
+    """Return the result for a site that has named no address."""
+    return on(lab, name, recipient=None, directory_servers=directory_servers(lab), **arguments)
 
 
 @pytest.mark.parametrize("name", ["mbx1", "mbx2", "old2"])
@@ -76,7 +85,7 @@ def test_a_message_is_taken_and_leaves_the_queue(lab: Lab, name: str, monkeypatc
 
 def test_a_virtual_server_is_tested_where_it_is_online(lab: Lab) -> None:
     """The virtual server has its own address. The directory names its queue folder, which is on its disk."""
-    folders = queues(lab)
+    folders = {"EVS1": directory_servers(lab)["EVS1"]["queues"]}
     assert folders["EVS1"] == [r"E:\Exchsrvr\Mailroot\vsi 1\Queue"]
     (row,) = on(lab, "n1", queues=folders)["mail"]
     assert row["server"] == "mail/EVS1"
@@ -137,9 +146,10 @@ def test_a_server_that_accepted_no_mail_before_the_update_does_not_fail_afterwar
     said = "it replies 550 5.7.1 Unable to relay for somebody@elsewhere.example"
     assert row["result"] == "closed"
     assert row["why"] == said
+    assert said in on(lab, "mbx1", **asked)["refusal"]
     found = on(lab, "mbx1", recipient="somebody@elsewhere.example", closed=["mbx1"])
     assert not found["failed"]
-    assert found["mail"][0]["why"].endswith("as before the update")
+    assert found["mail"][0]["result"] == "untested"
     assert on(lab, "mbx1", recipient="somebody@elsewhere.example")["failed"]
 
 
@@ -162,9 +172,9 @@ def test_a_stopped_smtp_service_is_reported_as_not_responding(lab: Lab) -> None:
 
 def test_the_usual_folder_of_a_server_counts_without_a_directory(lab: Lab) -> None:
     with session_to(lab, "mbx1") as session:
-        (found,) = servers(session, "mbx1", "192.0.2.7", {})
-        assert list(found.folders) == [r"C:\Program Files\Exchsrvr\Mailroot\vsi 1\Queue"]
-        assert isinstance(session.file_names(found.folders[0]), list)
+        (found,) = read_mail_servers(session, "192.0.2.7", {})
+        assert list(found.queues) == [r"C:\Program Files\Exchsrvr\Mailroot\vsi 1\Queue"]
+        assert isinstance(session.file_names(found.queues[0]), list)
         assert session.file_names(r"C:\nowhere") is None
 
 
@@ -240,3 +250,175 @@ def test_an_unreadable_queue_of_the_directory_proves_nothing_and_is_no_failure(l
     result = on(lab, "mbx1", queues={"MBX1": [r"C:\nowhere"]})
     assert result["failed"] is False
     assert result["mail"][0]["result"] == "taken"
+
+
+BOTH_WAYS = {"pickup": "through", "smtp": "through"}
+
+
+@pytest.mark.parametrize(("name", "server"), [("mbx1", "mbx1"), ("mbx2", "mbx2"), ("n1", "mail/EVS1")])
+def test_the_system_attendant_gets_a_message_by_each_way(lab: Lab, name: str, server: str) -> None:
+    calls_before = len(lab.world.journal.entries)
+
+    result = by_default(lab, name, state="baseline")
+
+    assert result["before"] == {server: BOTH_WAYS}
+    assert result["changed"] is False
+    by_smtp = [call["call"] for call in lab.world.journal.entries[calls_before:] if call["channel"] == "smtp"]
+    assert by_smtp == [f"message for {server.rpartition('/')[2].upper()}-SA@contoso.example"]
+
+
+def test_exchange_55_is_tested_only_with_a_named_address(lab: Lab) -> None:
+    assert by_default(lab, "old2", state="baseline")["before"] == {"old2": {"pickup": "untested", "smtp": "untested"}}
+    assert on(lab, "old2", state="baseline")["before"] == {"old2": {"pickup": "untested", "smtp": "through"}}
+
+
+@pytest.mark.parametrize("port_offset", [1, None], ids=["closed", "zero"])
+def test_the_pickup_folder_tests_a_server_whose_port_is_not_reached(lab: Lab, port_offset: int | None) -> None:
+    port = lab.smtp_port + port_offset if port_offset else 0
+    before = by_default(lab, "mbx1", state="baseline", port=port)["before"]
+    assert by_default(lab, "mbx1", port=port, before=before)["mail"][0]["result"] == "through"
+
+    add_fault(lab.world.hosts["mbx1"], "mail", "stay")
+
+    assert by_default(lab, "mbx1", port=port, before=before, timeout=30)["mail"][0]["result"] == "stuck"
+
+
+def test_a_file_that_is_not_picked_up_is_deleted(lab: Lab, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(Receiver, "picks_up", False)
+
+    before = by_default(lab, "mbx1", state="baseline")["before"]
+
+    assert before == {"mbx1": {"pickup": "refused", "smtp": "through"}}
+    pickup = directory_servers(lab)["MBX1"]["pickup"]
+    with session_to(lab, "mbx1") as session:
+        assert session.file_names(pickup) == []
+        assert session.file_names(pickup.rpartition("\\")[0]) == []
+    assert not by_default(lab, "mbx1", before=before)["failed"]
+    assert by_default(lab, "mbx1", before={"mbx1": BOTH_WAYS}, timeout=30)["failed"]
+
+
+def test_one_way_does_not_make_up_for_the_other(lab: Lab) -> None:
+    add_fault(lab.world.hosts["mbx1"], "mail", "refuse")
+    assert by_default(lab, "mbx1", before={"mbx1": BOTH_WAYS}, timeout=30)["mail"][0]["result"] == "refused"
+    assert by_default(lab, "mbx1", timeout=30)["mail"][0]["result"] == "through"
+
+
+def test_stuck_mail_fails_a_task_without_a_baseline_but_not_one_whose_baseline_was_stuck(lab: Lab) -> None:
+    add_fault(lab.world.hosts["mbx1"], "mail", "stay")
+    baseline = by_default(lab, "mbx1", state="baseline")
+
+    assert not baseline["failed"]
+    assert by_default(lab, "mbx1", before=baseline["before"])["mail"][0]["result"] == "untested"
+    assert by_default(lab, "mbx1", timeout=30)["failed"]
+
+
+@pytest.mark.parametrize(("failure", "fails"), [("stop", True), ("continue", False)])
+def test_a_rejected_address_fails_the_baseline(lab: Lab, failure: str, fails: bool) -> None:
+    result = on(lab, "mbx1", recipient="mailtest@contosso.example", state="baseline", failure=failure)
+    assert result["failed"] is fails
+    assert ("refusal" in result) is fails
+
+
+def test_the_address_none_sends_nothing(lab: Lab) -> None:
+    calls_before = len(lab.world.journal.entries)
+
+    (row,) = on(lab, "mbx1", recipient="none", before={"mbx1": BOTH_WAYS})["mail"]
+
+    assert (row["result"], row["why"]) == ("untested", "mailops_exchange_mail_test is none")
+    calls = lab.world.journal.entries[calls_before:]
+    assert [call for call in calls if call["changes"] or call["channel"] == "smtp"] == []
+
+
+def test_asking_names_the_recipient_and_the_pickup_folder(lab: Lab) -> None:
+    (row,) = by_default(lab, "n1", state="asked")["mail"]
+    assert row["result"] == "open"
+    assert row["why"].startswith(r"for EVS1-SA@contoso.example in E:\Exchsrvr\Mailroot\vsi 1\PickUp, and for")
+
+
+@pytest.mark.release
+@pytest.mark.parametrize(("refusing", "fails"), [([], True), (["mbx2"], False)])
+def test_the_servers_that_release_1_14_0_has_saved_as_refusing_still_count(
+    lab: Lab, refusing: list[str], fails: bool
+) -> None:
+    with session_to(lab, "mbx2", read_only=False) as session:
+        saved: Any = {"at": session.host_time(), "found": {}, "unchecked": ["mail"], "refusing_mail": refusing}
+        incomplete_recovery.save_mail_failure(session, None)
+        incomplete_recovery.save_health_baseline(session, saved)
+
+    assert on(lab, "mbx2", port=lab.smtp_port + 1, before={}, updates=["sp3"], timeout=10)["failed"] is fails
+
+
+@pytest.fixture(scope="module")
+def modern(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Lab]:
+    estate = """
+    hosts: {ex1: {product: se}, ex2: {product: se}, edge1: {product: se, role: edge}}
+    dags: {DAG1: {members: [ex1, ex2], databases: {DB01: {copies: [ex1, ex2]}}}}
+    """
+    with running(tmp_path_factory.mktemp("modern"), written(textwrap.dedent(estate))) as started:
+        yield started
+
+
+@pytest.fixture
+def dag(modern: Lab) -> Lab:
+    """Return a DAG of two with an Edge Transport server, without the faults of the previous test."""
+    modern.world.faults = Faults(modern.world)
+    return modern
+
+
+def with_shell(lab: Lab, name: str, **arguments: Any) -> dict[str, Any]:
+    return on(lab, name, **{"recipient": None, "shell": shell_options(lab), "timeout": 30, **arguments})
+
+
+DELIVERED = {"pickup": "delivered", "smtp": "delivered"}
+
+
+def test_only_the_pickup_folder_shows_a_stuck_member_of_a_dag(dag: Lab) -> None:
+    add_fault(dag.world.hosts["ex2"], "mail", "stay")
+    before = with_shell(dag, "ex2", state="baseline", recipient=RECIPIENT)["before"]
+    assert before == {"ex2": {"pickup": "stuck", "smtp": "delivered"}}
+
+
+def test_a_message_that_can_no_longer_be_traced_is_a_failure(dag: Lab) -> None:
+    with failing_cmdlet(dag.world, "Get-MessageTrackingLog"):
+        untraced = with_shell(dag, "ex1", state="baseline")["before"]
+        assert not with_shell(dag, "ex1", before=untraced)["failed"]
+        assert with_shell(dag, "ex1", before={"ex1": DELIVERED})["mail"][0]["result"] == "lost"
+
+
+def test_the_error_of_get_mailbox_is_the_reason_why_nothing_is_tested(dag: Lab) -> None:
+    with failing_cmdlet(dag.world, "Get-Mailbox"):
+        (row,) = with_shell(dag, "ex1", before={})["mail"]
+    assert row["result"] == "untested"
+    assert row["why"].startswith("no health mailbox can be read: Get-Mailbox on ")
+
+
+def test_an_address_that_bounces_fails_the_baseline(dag: Lab, monkeypatch: pytest.MonkeyPatch) -> None:
+    def bounce(receiver: Any, message: str, mailbox: str, tries: int) -> None:
+        receiver._log(receiver._server, "FAIL", "ROUTING", message, receiver._server)
+
+    monkeypatch.setattr(mail.TodayReceiver, "_deliver", bounce)
+    assert with_shell(dag, "ex1", state="baseline", recipient=RECIPIENT)["failed"]
+    assert not with_shell(dag, "ex1", state="baseline")["failed"], "a system mailbox is our own belief"
+
+
+def test_an_edge_server_is_tested_through_a_mailbox_server(dag: Lab) -> None:
+    before = with_shell(dag, "edge1", state="baseline")["before"]
+    add_fault(dag.world.hosts["edge1"], "mail", "stay")
+
+    assert before == {"edge1": DELIVERED}
+    assert with_shell(dag, "edge1", before=before)["failed"]
+
+
+def test_an_edge_server_is_not_blamed_while_the_mailbox_servers_do_not_answer(dag: Lab) -> None:
+    with failing_cmdlet(dag.world, "Get-MailboxDatabase"):
+        assert with_shell(dag, "edge1", before={"edge1": DELIVERED})["mail"][0]["result"] == "untested"
+        assert with_shell(dag, "ex1", before={"ex1": DELIVERED})["mail"][0]["result"] == "lost"
+
+
+def test_the_local_account_of_an_edge_server_is_not_tried_on_a_mailbox_server(dag: Lab) -> None:
+    calls_before = len(dag.world.journal.entries)
+
+    result = with_shell(dag, "edge1", shell={**shell_options(dag), "user": r"EDGE1\edgeadmin"}, before={})
+
+    assert result["mail"][0]["why"] == "no Mailbox server can be asked for a health mailbox"
+    assert {call["host"] for call in dag.world.journal.entries[calls_before:]} == {"edge1"}

@@ -43,8 +43,7 @@ def test_done() -> None:
     assert found["due"] == [
         "mail/EVS1 (on n1, n2): full backup due of all Exchange databases. Exchange Server 2003 Service Pack 2 was"
         " installed; earlier backups can no longer be restored to this server.",
-        "Mail flow is not tested: mail/EVS1. Send a message through it, and check that it arrives. With an address in"
-        " mailops_exchange_mail_test, the run does this for you.",
+        "Mail flow is not tested: mail/EVS1. Send a message through it, and check that it arrives.",
     ]
 
 

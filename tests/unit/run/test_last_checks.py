@@ -23,7 +23,7 @@ INSTALLS = {**TIDIES_UP, "steps": steps("install_update", "verify_host")}
 CANARY = {**INSTALLS, "canary": True}
 
 
-def checks_of(turn=None, *, left=(), gates=(), mail=True, canary=True, exchange=None, **keys):
+def checks_of(turn=None, *, left=(), gates=(), canary=True, exchange=None, **keys):
     """Return the checks of ex1, whose wave is between those of two other servers. ``keys``: of the plan."""
     facts = {"exchange": no_exchange() | (exchange or {}), "unwell": {"unchecked": left} if left else None}
     plan = {
@@ -33,23 +33,21 @@ def checks_of(turn=None, *, left=(), gates=(), mail=True, canary=True, exchange=
         "clusters": {},
         "members": {},
     }
-    return last_checks("ex1", facts, plan | keys, gates, tests_mail=mail)
+    return last_checks("ex1", facts, plan | keys, gates)
 
 
-#: The turn, whether there is a test address, and the checks after the health check.
+#: The turn and the checks after the health check.
 FIRST_RUNS = {
-    "no turn": (None, True, []),
-    "no address": (INSTALLS, False, []),
-    "an address": (INSTALLS, True, ["mail"]),
-    "a canary": (CANARY, False, ["canary"]),
-    "a canary with an address": (CANARY, True, ["mail", "canary"]),
-    "a canary that installs nothing": ({**TIDIES_UP, "canary": True}, False, []),
+    "no turn": (None, []),
+    "an installation": (INSTALLS, ["mail"]),
+    "a canary": (CANARY, ["mail", "canary"]),
+    "a canary that installs nothing": ({**TIDIES_UP, "canary": True}, ["mail"]),
 }
 
 
-@pytest.mark.parametrize(("turn", "mail", "due"), FIRST_RUNS.values(), ids=FIRST_RUNS)
-def test_a_first_run_saves_the_checks_that_it_will_make(turn, mail, due):
-    checks = checks_of(turn, mail=mail, gates=[OVERRIDE])
+@pytest.mark.parametrize(("turn", "due"), FIRST_RUNS.values(), ids=FIRST_RUNS)
+def test_a_first_run_saves_the_checks_that_it_will_make(turn, due):
+    checks = checks_of(turn, gates=[OVERRIDE])
     assert checks["planned"] == ["verify_host", *due]
     assert checks["due"] == due
     assert checks["verifies"] == ""
@@ -59,7 +57,6 @@ def test_a_first_run_saves_the_checks_that_it_will_make(turn, mail, due):
 
 RERUNS = {
     "all are left": ({}, ALL),
-    "the address was removed": ({"mail": False}, ["verify_host", "canary"]),
     "the canary was turned off": ({"canary": False}, ["verify_host", "mail"]),
     "the turn has the step": ({"turn": INSTALLS}, ["mail", "canary"]),
     "no override spares a new installation": ({"turn": INSTALLS, "gates": [OVERRIDE]}, ["mail", "canary"]),

@@ -221,7 +221,7 @@ def check_mail_test(sender: Sender, address: str, directory: Mapping[str, Direct
     if any(test["result"] == "rejected" for test in tests):
         return finding("warning", obstacles, mail_verdict.ADDRESS_REMEDY)
     # An Edge Transport server has no shell here, but gets that of a Mailbox server in a run.
-    lacks_shell = not (session.is_legacy or sender.shell or sender.named_recipient)
+    lacks_shell = servers[0].has_tracking_logs and not (sender.shell or sender.named_recipient)
     if lacks_shell or sender.named_recipient == TURNED_OFF or all(server.why_no_mail for server in servers):
         return finding("skipped", obstacles)
     return finding("warning", obstacles, mail_verdict.OBSTACLE_REMEDY)
