@@ -62,6 +62,11 @@ NIGHTS = {
         ["killed", *RERUN],
         9,
     ),
+    "the repetition of a hotfix of 5.5 dies, too": (
+        "quiet-55-hotfix/dies-unreported/n1/lasting",
+        ["stopped", *RERUN],
+        50,
+    ),
     "a server dies before the first wave": ("55-single/down/s1/s1.stage_package", RERUN, 30),
 }
 """The night, the outcomes of its runs, and the most minutes without mail."""

@@ -148,7 +148,7 @@ def test_a_hotfix_that_a_crash_interrupts_behind_its_registry_key_is_installed_a
         package = staged(lab, FIX)
         result = installed(lab, FIX, package)
         assert result["success"] is False
-        assert "a restart of the host may have interrupted" in result["problems"][0]["what"]
+        assert "the installer has not reached its end" in result["problems"][0]["what"]
         assert installed(lab, FIX, package)["success"] is True
         assert lab.world.referee.report()["installations"] == {"mbx1": 2}
 

@@ -57,6 +57,9 @@ def has_left_result(session: Session, installer: Installer, attempt: Attempt, ex
         return True
     if read_success_time(session, installer, attempt) is not None:
         return True
+    if _last_lines(installer) and attempts.has_log_changed(session, attempt):
+        # The log decides as soon as the installer has ended.
+        return True
     if marks.find(session, installer, exchange):
         return False
     # The pack of a suite has no mark if Exchange had its level before, and the rest shows only after the restart.
@@ -71,7 +74,7 @@ def weigh_proof(
     if has_exit_code or not (session.is_legacy and outcome.success):
         return outcome
 
-    last_lines = installer.update["log"]["success"] if installer.returns_early else []
+    last_lines = _last_lines(installer)
     if last_lines and lines is not None:
         if any(phrase.casefold() in line.casefold() for phrase in last_lines for line in lines):
             return outcome
@@ -83,6 +86,11 @@ def weigh_proof(
         # An operator's repetition has had its proof. Any other attempt without the file is one of release 1.14.0.
         is_open = attempt.stage == "command" or not attempt.was_shown
     return replace(outcome, is_unconfirmed=is_open and read_success_time(session, installer, attempt) is None)
+
+
+def _last_lines(installer: Installer) -> Sequence[str]:
+    """Return the phrases of which a complete log has one. Only the log of a 5.5 hotfix is known to end so."""
+    return installer.update["log"]["success"] if installer.returns_early else ()
 
 
 def _missing_last_line(installer: Installer, last_lines: Sequence[str]) -> dict[str, str]:
