@@ -18,6 +18,7 @@ from ..updates.serving import unchecked_services
 from ..updates.versions import is_modern
 from .last_checks import is_accepted
 from .places import is_hook, last_hooks
+from .pool_exit import leaves_pool_again
 from .pool_return import is_left_out
 from .progress import FACTS, GATES, RESUMED, Hosts, Progress, progress, unique
 from .role_stop import why_role_was_missed
@@ -49,6 +50,8 @@ class End(TypedDict):
     """An earlier run has left the server out of service, and this one has stopped before it got there."""
     pool_left_out: bool
     """The update of its Exchange 2003 pool has stopped, and it is still open whether the pool returns to service."""
+    leaves_pool: bool
+    """Its Setup was reported as failed after it had rejoined its pool, in which a confirmed member serves."""
     dag_files: list[Step]
     """Steps that remove the state file of a finished DAG, also if the run has stopped elsewhere."""
     complete: bool
@@ -145,6 +148,7 @@ def due_at_end(
         "returns": not rehearsal and _was_passed_over(hosts),
         # A health check that holds the host has decided about its pool.
         "pool_left_out": not rehearsal and is_left_out(hosts) and not (hosts.is_held or hosts.run.refusal),
+        "leaves_pool": bool(all_problems) and leaves_pool_again(hosts),
         "dag_files": _steps_that_remove_dag_file(hosts, run_progress),
         "complete": is_complete,
         "version": _expected_version(hosts) if is_complete and not rehearsal else {},

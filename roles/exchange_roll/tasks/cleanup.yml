@@ -7,13 +7,15 @@
 #   restore        a custom task has cut this server's update short with end_host or end_play, which skip `rescue`
 #   returns        an earlier run has left the server out of service, and this run has stopped before reaching it
 #   pool_left_out  the update of its pool of Exchange 2003 front-ends has stopped with members out of the pool
+# With the flag leaves_pool, the server is in its pool, but must not stay there.
 - name: Return a server to service whose update was cut short, in this run or in an earlier one
   ansible.builtin.include_tasks: "{{ exchange_roll_file }}"
   loop: >- # The files to include, usually none
     {{ (['run/restore.yml'] if exchange_roll_due_at_end.restore
         else ['run/passed_over.yml'] if exchange_roll_due_at_end.returns
         else [])
-       + (['run/pool_return.yml'] if exchange_roll_due_at_end.pool_left_out else []) }}
+       + (['run/pool_return.yml'] if exchange_roll_due_at_end.pool_left_out else [])
+       + (['run/pool_exit.yml'] if exchange_roll_due_at_end.leaves_pool else []) }}
   loop_control:
     loop_var: exchange_roll_file
 

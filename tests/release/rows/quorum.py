@@ -1,11 +1,11 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Majority Node Sets that keep their majority while one node is updated."""
+"""Majority Node Sets, which have to keep their majority while one node is updated."""
 
 from __future__ import annotations
 
-from ansible_collections.mailops.exchange.tests.release.comparison import USUAL, Row
+from ansible_collections.mailops.exchange.tests.release.comparison import USUAL, Intended, Row
 from ansible_collections.mailops.exchange.tests.support.estates.topologies import ESTATES, extra
 from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench
 
@@ -24,6 +24,13 @@ def use_a_majority_with_a_witness(lab: Bench) -> None:
 
 
 ROWS = {
+    "majority_of_two_nodes": Row(
+        TWO_NODES,
+        use_a_majority,
+        READY,
+        extra("2003 cluster"),
+        intended=[Intended("1.14.0", "Mail would stop.", {"ready: exit": 2, "ready: failed checks": ["quorum"]})],
+    ),
     "majority_of_three_nodes": Row(THREE_NODES, use_a_majority, READY, extra("2003 cluster")),
     "majority_with_a_witness": Row(TWO_NODES, use_a_majority_with_a_witness, READY, extra("2003 cluster")),
 }

@@ -67,6 +67,7 @@ def ask(
     except CommandFailed as error:
         if read_failure_report(session, options.terminal) is not None:
             error.remedy = _save_failures(session, _still_open(session, setups), shown, exchange)
+            error.typed_details["failed_setup_of"] = session.host
             forget_reports(session, options.terminal)
             withdraw_call(session, folder)
         raise

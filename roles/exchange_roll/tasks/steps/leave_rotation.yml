@@ -15,6 +15,6 @@
     load_balancing_found: "{{ exchange_roll_rotation }}" # Its state in the pool when the run began
     load_balancing_steps: "{{ exchange_roll_steps }}"
     # The front-ends of Exchange 2003 all leave their pool at the same time.
-    load_balancing_together: "{{ exchange_roll_turn.role == 'exchange2003_frontend' }}"
-    load_balancing_restarts: "{{ exchange_roll_turn.install }}" # True if an update will be installed
+    load_balancing_together: "{{ exchange_roll_turn.role | default('') == 'exchange2003_frontend' }}"
+    load_balancing_restarts: "{{ exchange_roll_turn.install | default(false) }}" # An update will be installed
     load_balancing_check_mode: "{{ exchange_roll_check_mode }}"
