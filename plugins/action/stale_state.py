@@ -13,6 +13,7 @@ from ..plugin_utils.exchange.installer import ended_jobs
 from ..plugin_utils.exchange.maintenance import configuration_backup, obsolete_state
 from ..plugin_utils.exchange.state_files import lock_file, pending_hooks
 from ..plugin_utils.formats.results import Result
+from ..plugin_utils.wording.follow_up_tasks import as_tasks, task_for
 
 
 class ActionModule(HostAction):
@@ -27,14 +28,16 @@ class ActionModule(HostAction):
 
         leftovers = ended_jobs.read(session)
         jobs = [key for key in leftovers.updates if key in options["jobs"]]
-        if follow_ups := obsolete_state.clear(session):
+        if follow_ups := as_tasks(obsolete_state.clear(session)):
             # The end of that maintenance would have reported them.
             follow_ups += configuration_backup.find_settings_lost_in_setup(session)
 
         # Without its job, no plan has the update any more, and so no run would call the hook.
         if hooks := [hook for hook in pending_hooks.read(session) if hook.partition(" ")[2] in jobs]:
             pending_hooks.update(session, (), hooks)
-            follow_ups += [f"{session.host}: an interrupted run has not finished the hook {hook}." for hook in hooks]
+            follow_ups += [
+                task_for(session.host, f"an interrupted run has not finished the hook {hook}.") for hook in hooks
+            ]
 
         if jobs or leftovers.tasks:
             ended_jobs.clear(session, jobs)

@@ -15,7 +15,13 @@ from .data_format import ChangeRecord, LostMail, Observed, ObservedServer
 
 OLD_RECORD = "the record of an earlier release does not have it"
 _TEXT_KEYS = ("outcome", "started", "run_id", "ansible_version", "workflow", "schedule", "approved_digest", "plan_text")
-_DEFAULTS = {"format": 1, "check_mode": False, "changed": False, **dict.fromkeys(_TEXT_KEYS, "")}
+_DEFAULTS = {
+    "format": 1,
+    "check_mode": False,
+    "changed": False,
+    "has_all_gates": False,
+    **dict.fromkeys(_TEXT_KEYS, ""),
+}
 _WORDS_BEFORE_CAUSE = ("The host is not reachable: ", "channel: ")
 _STATE_NAMES = [state.value for state in ServerState]
 

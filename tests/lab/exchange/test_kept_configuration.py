@@ -15,6 +15,7 @@ from ansible_collections.mailops.exchange.lab.estate.loader import load_estate
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.lab.windows.host import Host
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance import configuration_backup
+from ansible_collections.mailops.exchange.plugins.plugin_utils.wording.follow_up_tasks import describe_task
 from ansible_collections.mailops.exchange.tests.support.estates.modern import session_to
 
 pytestmark = pytest.mark.ci
@@ -51,7 +52,7 @@ def test_it_is_saved_and_what_setup_has_made_of_it_is_told(lab: Lab) -> None:
         saved = rf"{PLACE}\configuration\{BUILD}\{NAME}"
         assert host.files.read(saved).decode() == SITE
         host.files.write(f"{ROOT}\\{NAME}", b"<Configuration><System/></Configuration>")
-        (told,) = configuration_backup.find_settings_lost_in_setup(session)
+        (told,) = map(describe_task, configuration_backup.find_settings_lost_in_setup(session))
         assert f"{ROOT}\\{NAME}" in told
         assert saved in told
         assert configuration_backup.find_settings_lost_in_setup(session) == []
@@ -78,7 +79,7 @@ def test_a_file_that_is_gone_or_overwritten_is_named_with_its_copy(
         host.files.delete(f"{ROOT}\\{name}")
         if new:
             write(host, f"{ROOT}\\{name}", new)
-        (told,) = configuration_backup.find_settings_lost_in_setup(session)
+        (told,) = map(describe_task, configuration_backup.find_settings_lost_in_setup(session))
     saved = rf"{PLACE}\configuration\{BUILD}\{name}"
     assert f"{ROOT}\\{name}" in told
     assert advice in told
@@ -96,7 +97,7 @@ def test_the_state_file_of_an_earlier_release(lab: Lab) -> None:
     write(host, rf"{EARLIER}\roll\configuration.json", json.dumps(note, indent=1))
     with session_to(lab) as session:
         configuration_backup.back_up_files(session, UPDATE, BUILD)
-        (told,) = configuration_backup.find_settings_lost_in_setup(session)
+        (told,) = map(describe_task, configuration_backup.find_settings_lost_in_setup(session))
         assert rf"{folder}\{NAME}" in told
         assert configuration_backup.find_settings_lost_in_setup(session) == []
     assert not host.files.exists(rf"{EARLIER}\roll\configuration.json")

@@ -13,6 +13,7 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping
 
+from ...formats.results import FollowUp
 from ...formats.state_files import SavedConfiguration
 from ...hosts.console.commands import check_name, quote
 from ...hosts.console.files import content
@@ -20,6 +21,7 @@ from ...hosts.errors import CommandFailed, ConnectionLost, HostError, Unreachabl
 from ...hosts.legacy_folder import ROOT
 from ...hosts.models import Output
 from ...hosts.session import Session
+from ...wording.follow_up_tasks import task_for
 from ...wording.lists import join_names
 from ..catalogue.builds import load_data
 from ..catalogue.modern_exchange import SETUP_KEY, installation_folder
@@ -94,10 +96,10 @@ def _write_state_file(session: Session, update: str, build: str, *, is_reported:
     write_json(session, STATE_FILE, SavedConfiguration(update=update, build=build, told=is_reported))
 
 
-def find_settings_lost_in_setup(session: Session) -> list[str]:
-    """Return what to check after a setup, one text for each file, or [] if that was reported before.
+def find_settings_lost_in_setup(session: Session) -> list[FollowUp]:
+    """Return what to check after a setup, one task for each file, or [] if that was reported before.
 
-    If the files cannot be compared, one text says so, and that is no error: the update itself is installed.
+    If the files cannot be compared, one task says so, and that is no error: the update itself is installed.
     """
     state_file = parse_state_file(session, session.read_text(path_of(session, STATE_FILE)))
     if state_file is None or state_file["told"]:
@@ -108,7 +110,7 @@ def find_settings_lost_in_setup(session: Session) -> list[str]:
     try:
         exchange_folder = check_name(installation_folder(session.registry_key(SETUP_KEY)) or "", "folder")
         follow_ups = [
-            f"{session.host}: {message} The previous file: {backup_folder}\\{name}."
+            task_for(session.host, f"{message} The previous file: {backup_folder}\\{name}.")
             for name, message in _describe_changed_files(session, backup_folder, exchange_folder).items()
         ]
         _write_state_file(session, state_file["update"], state_file["build"], is_reported=True)
@@ -116,8 +118,11 @@ def find_settings_lost_in_setup(session: Session) -> list[str]:
         raise
     except HostError as error:
         return [
-            f"{session.host}: it is unknown whether Setup overwrote customized settings ({error.message}). Compare "
-            f"the files in {exchange_folder} with the backup in {backup_folder}."
+            task_for(
+                session.host,
+                f"it is unknown whether Setup overwrote customized settings ({error.message}). Compare "
+                f"the files in {exchange_folder} with the backup in {backup_folder}.",
+            )
         ]
     return follow_ups
 

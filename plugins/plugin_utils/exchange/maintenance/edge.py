@@ -24,6 +24,7 @@ from ...formats.states import ServiceState
 from ...hosts.console import services
 from ...hosts.errors import Refused, Unreadable, WaitTimeout
 from ...hosts.session import Session
+from ...wording.follow_up_tasks import as_tasks
 from ..catalogue.modern_exchange import EDGE, ROLES_KEY
 from ..state_files.server_record import (
     MAINTENANCE,
@@ -180,7 +181,9 @@ class EdgeMaintenance:
         result: MaintenanceResult = {"changed": has_started_services, "served": state == RUNNING, "lifted": []}
         if state_file is not None:
             result["changed"] = True
-            if follow_ups := configuration_backup.find_settings_lost_in_setup(self.session) + deferred.warnings:
+            if follow_ups := as_tasks(
+                [*configuration_backup.find_settings_lost_in_setup(self.session), *deferred.warnings]
+            ):
                 result["due"] = follow_ups
         return self._report_if_offline(result, is_own_maintenance=self.planned or state_file is not None)
 

@@ -616,6 +616,7 @@ class Record:
             "plan_text": self._plan_text,
             "planned_seconds": self._planned_seconds,
             "gates": self._preflight_results,
+            "has_all_gates": True,
             "steps": sorted(self._steps, key=step_sort_key),
             "unfinished_steps": self._unfinished_steps(),
             "turns": short_turns(self._plan),

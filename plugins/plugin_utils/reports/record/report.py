@@ -209,7 +209,7 @@ def _check_tables(runs: list[ChangeRecord]) -> list[_CheckTable]:
     """
     tables: list[_CheckTable] = []
     for number, run in enumerate(runs, 1):
-        if run["gates"] and (run.get("has_all_gates") or run is runs[-1]):
+        if run["gates"] and (run["has_all_gates"] or run is runs[-1]):
             heading = f"Preflight checks of run {number}" if len(runs) > 1 else "Preflight checks"
             is_folded = bool(tables and run["plan"].get("resumes")) and run["outcome"] != "refused"
             tables.append({"heading": heading, "is_folded": is_folded, "gates": run["gates"]})
@@ -233,7 +233,8 @@ def _run_row(run: ChangeRecord, record: ChangeRecord, shown_gates: list[CheckRes
         # Only its start is known.
         return {**row, "end": "unknown", "result": "stopped"}
     if not run["ended"]:
-        row["end"] = f"unknown, last seen {_format_date(last_seen(run))}"
+        seen_until = max([last_seen(run), *(step["ended"] for step in run["unfinished_steps"])])
+        row["end"] = f"unknown, last seen {_format_date(seen_until)}"
         row["result"] = "interrupted"
 
     row["problems"] = run["problems"]
