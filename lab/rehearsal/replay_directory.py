@@ -23,6 +23,7 @@ from .replay_book import Book
 
 _SCOPES = {SearchScope.BASE: "base", SearchScope.ONE_LEVEL: "one", SearchScope.SUBTREE: "subtree"}
 _NO_SUCH_OBJECT = 32
+_HOST_NAME = "dnshostname"
 _OF_STORES = "msexchedbfile"
 """Marks the search for stores and mail folders, in which earlier releases asked for fewer objects and attributes."""
 
@@ -85,7 +86,19 @@ class ReplayedDirectory(LdapServer):
         entry = self._find(base, scope, condition, wanted) or {}
         if entry.get("result") == _NO_SUCH_OBJECT:
             raise NoSuchObject("")
-        return [Found(str(one["dn"]), _attributes(one.get("attributes") or {})) for one in entry.get("entries") or []]
+        found = [Found(str(one["dn"]), _attributes(one.get("attributes") or {})) for one in entry.get("entries") or []]
+        return [self._on_loopback(each, number) for number, each in enumerate(found)]
+
+    def _on_loopback(self, entry: Found, number: int) -> Found:
+        """Return an entry. A run dials other domain controllers by name, so these get an address at which none is."""
+        if ",cn=sites," not in entry.dn.casefold():
+            return entry
+        roots = [one for search in self.book.searches if not search.get("base") for one in search.get("entries") or []]
+        own_name = next(filter(None, (_host_name(one.get("attributes") or {}) for one in roots)), "")
+        if _host_name(entry.attributes) in ("", own_name):
+            return entry
+        others = {name: values for name, values in entry.attributes.items() if name.casefold() != _HOST_NAME}
+        return Found(entry.dn, {**others, "dNSHostName": [f"127.255.{number // 254}.{number % 254 + 1}"]})
 
 
 class _Replayed(_Connection):
@@ -103,6 +116,11 @@ class _Replayed(_Connection):
         if found.get("result") not in (None, 0, _NO_SUCH_OBJECT):
             return self._done(request, Code(int(found["result"])), "")
         return super()._search(request)
+
+
+def _host_name(attributes: Mapping[str, list[Any]]) -> str:
+    names = (value for name, values in attributes.items() if name.casefold() == _HOST_NAME for value in values)
+    return str(next(names, "")).casefold()
 
 
 def _attributes(given: Mapping[str, list[Any]]) -> dict[str, list[str | bytes]]:

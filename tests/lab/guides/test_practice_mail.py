@@ -13,8 +13,8 @@ from ansible_collections.mailops.exchange.tests.lab.guides.practice import pract
 from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import ROOT
 
 
-def test_the_line_of_the_guide_turns_on_the_mail_test(tmp_path: Path) -> None:
-    guide = (ROOT / "docs/first-update.md").read_text(encoding="utf-8")
+def test_the_line_of_the_manual_names_the_recipient(tmp_path: Path) -> None:
+    guide = (ROOT / "docs/checks-and-hooks.md").read_text(encoding="utf-8")
     line = re.findall(r"mailops_exchange_mail_test: \S+@[\w.]+", guide)[0]
     with practice_shell(tmp_path) as (shell, welcome):
         typed = [

@@ -1,7 +1,7 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The playbooks doctor and ready try the port of the mail test. They warn, send nothing, and keep their verdicts."""
+"""The playbooks doctor and ready say what keeps a server from its mail test, and send nothing."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.plugins.action import mail_test
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import mail_flow
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.doctor import doctor_readings
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import HostError
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.last_lines.summary import summary
 from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, bench
@@ -28,7 +28,7 @@ CLUSTER = {
     "clusters": {"mail": {"virtual_servers": {"EVS1": {"owner": "n1"}}}},
 }
 WITHOUT_SMTP = {"update": "exchange55-sp4", "hosts": {"old1": {"os": "2000", "product": "5.5", "service_pack": 3}}}
-REFUSAL = "would not accept the test message"
+REFUSAL = "test message would not be accepted by SMTP"
 Output = pytest.CaptureFixture[str]
 
 
@@ -56,23 +56,37 @@ def test_a_closed_port_is_one_warning_for_all_servers_with_mail(tmp_path: Path, 
     with bench(estate(MODERN), tmp_path) as lab:
         port = lab.lab.smtp_port + 1
         doctor, ready = reports(lab, capsys, mail_test=RECIPIENT, mail_port=port)
-    assert f"warning Mail test (ex1, ex2): the server {REFUSAL}: it does not respond on port {port}" in doctor
+    assert f"warning Mail test (ex1, ex2): the {REFUSAL} (it does not respond on port {port}" in doctor
     assert "3 of 3 servers ready" in doctor
-    assert f"- ex1, ex2: The server {REFUSAL}: it does not respond on port {port}" in ready
+    assert f"- ex1, ex2: The {REFUSAL} (it does not respond on port {port}" in ready
 
 
 def test_a_virtual_server_is_asked_only_on_its_active_node(tmp_path: Path, capsys: Output) -> None:
     with bench(estate(CLUSTER, mail_test=RECIPIENT), tmp_path) as lab:
-        doctor, ready = reports(lab, capsys, mail_test="somebody@elsewhere.example")
-    assert f"Mail test (n1): the virtual server mail/EVS1 {REFUSAL}: it replies 550" in doctor
-    assert f"- n1: The virtual server mail/EVS1 {REFUSAL}: it replies 550" in ready
-    assert doctor.count(REFUSAL) == ready.count(REFUSAL) == 1
+        doctor, ready = reports(lab, capsys, mail_test="somebody@elsewhere.example", mail_failure="continue")
+    assert "Mail test (n1): on the virtual server mail/EVS1, the test address is rejected (it replies 550" in doctor
+    assert f"- n1: On the virtual server mail/EVS1, the {REFUSAL} (it replies 550" in ready
+    assert doctor.count("it replies 550") == ready.count("it replies 550") == 1
+
+
+def test_a_server_without_a_system_mailbox_gets_the_reason(tmp_path: Path, capsys: Output) -> None:
+    with bench(estate(MODERN), tmp_path) as lab:
+        denied = [{"host": host, "on": "answer Get-Mailbox", "do": "refused", "times": 99} for host in ("ex1", "ex2")]
+        lab.world.faults.load(denied)
+        doctor, ready = reports(lab, capsys)
+    for output in (doctor, ready):
+        assert "flow cannot be tested (no health mailbox can be read: Get-Mailbox on " in output
 
 
 @pytest.mark.parametrize(
     ("servers", "keys"),
-    [(MODERN, {"mail_test": RECIPIENT}), (MODERN, {}), (WITHOUT_SMTP, {"mail_test": RECIPIENT})],
-    ids=["open port", "no address", "no Internet Mail Service"],
+    [
+        (MODERN, {"mail_test": RECIPIENT}),
+        (MODERN, {}),
+        (CLUSTER, {}),
+        (WITHOUT_SMTP, {"mail_test": RECIPIENT}),
+    ],
+    ids=["open port", "no address", "cluster", "no Internet Mail Service"],
 )
 def test_an_ordinary_site_gets_no_warning(
     tmp_path: Path, capsys: Output, servers: dict[str, Any], keys: dict[str, str]
@@ -81,6 +95,7 @@ def test_an_ordinary_site_gets_no_warning(
         doctor, ready = reports(lab, capsys)
     assert "Mail test" not in doctor
     assert REFUSAL not in ready
+    assert ("cannot be tested" in ready) == (servers is WITHOUT_SMTP)
 
 
 def test_a_server_that_cannot_be_asked_is_still_ready(
@@ -89,12 +104,12 @@ def test_a_server_that_cannot_be_asked_is_still_ready(
     def fail(*_arguments: object) -> None:
         raise HostError("access is denied")
 
-    monkeypatch.setattr(mail_flow, "servers", fail)
-    monkeypatch.setattr(mail_test, "servers", fail)
+    monkeypatch.setattr(doctor_readings, "read_mail_servers", fail)
+    monkeypatch.setattr(mail_test, "read_mail_servers", fail)
     with bench(estate(MODERN, mail_test=RECIPIENT), tmp_path) as lab:
         doctor, ready = reports(lab, capsys)
     assert "warning Mail test (ex1, ex2): this could not be checked: access is denied" in doctor
-    assert "- ex1, ex2: The port of the mail test could not be checked: access is denied" in ready
+    assert "- ex1, ex2: The mail test could not be checked: access is denied" in ready
 
 
 def test_ready_does_not_ask_a_server_that_it_could_not_read(tmp_path: Path) -> None:

@@ -88,7 +88,7 @@ def test_an_excluded_server_holds_others_only_if_it_has_begun_to_refuse_mail(
 ) -> None:
     with site_of(tmp_path, two_servers("2003", mail_test=MAILBOX)) as site:
         if since == "ever":
-            site.settings["mailops_exchange_mail_test"] = "nobody@elsewhere.example"
+            site.world.faults.load([{"host": "ex1", "on": "mail", "do": "refuse", "times": 9999}])
         else:
             injected("mail", "refuse")(site)
         site.at_first("installer_ended", lambda unused: kill(site.lab))
@@ -99,8 +99,8 @@ def test_an_excluded_server_holds_others_only_if_it_has_begun_to_refuse_mail(
         assert site.installed == installed
 
 
-def test_an_approved_run_is_finished_beside_a_server_that_has_always_refused_the_address(tmp_path: Path) -> None:
-    settings = {**CANARY, "mailops_exchange_mail_test": "nobody@elsewhere.example"}
+def test_an_approved_run_is_finished_beside_a_server_whose_port_has_always_been_closed(tmp_path: Path) -> None:
+    settings = {**CANARY, "mailops_exchange_mail_port": 9}
     with site_of(tmp_path, two_servers("2003", mail_test=MAILBOX), settings) as site:
         site.at_first("installer_ended", lambda unused: kill(site.lab))
         first = site.lab.run(extra=site.settings)

@@ -101,7 +101,7 @@ def test_an_earlier_failed_mail_test_is_an_alarm_until_a_run_is_done(tmp_path: P
         assert ALARM in site.type("apply").last_lines
         site.cure()
 
-        site.settings["mailops_exchange_mail_test"] = ""
+        site.settings["mailops_exchange_mail_failure"] = "continue"
         stopped = site.type(f"apply {AFTER_WINDOW}")
         assert stopped.run.outcome != "done"
         assert ALARM in stopped.last_lines

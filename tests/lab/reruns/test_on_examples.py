@@ -27,7 +27,7 @@ POOL_AND_BACK_END = {
     "operator": None,
     "content_filter": False,
 }
-THREE_MESSAGES_STAY = {"cluster": "mail", "on": "mail EVS1", "do": "stay", "times": 3}
+THREE_MESSAGES_STAY = {"cluster": "mail", "on": "mail EVS1", "do": "stay", "times": 3, "after": "install"}
 CASES = {
     "2003-verify_host": ("exchange2003-unattended", POOL_AND_BACK_END, [], "mbx1"),
     "2003-verify_host-on_node": (CLUSTER_EXAMPLE, CLUSTER, [], "n1"),

@@ -8,10 +8,14 @@ from __future__ import annotations
 import sys
 from ipaddress import ip_address
 from typing import Any
+from unittest.mock import Mock
 
 import pytest
+from sansldap import LDAPFilter, SearchScope
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete, load_estate
+from ansible_collections.mailops.exchange.lab.rehearsal.replay_book import Book
+from ansible_collections.mailops.exchange.lab.rehearsal.replay_directory import ReplayedDirectory
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import VIRTUAL_SERVERS, Lab
 from ansible_collections.mailops.exchange.lab.rehearsal.world_factory import make_world
 from ansible_collections.mailops.exchange.lab.world import World
@@ -39,6 +43,22 @@ def test_so_have_the_virtual_servers_for_which_the_lab_does_not_listen() -> None
         addresses = cluster_addresses(lab.world)
         assert sum(lab.smtp_port in lab.ports().get(address, ()) for address in addresses) == len(VIRTUAL_SERVERS)
     assert [address for address in addresses if not ip_address(address).is_loopback] == []
+
+
+def test_a_replay_names_no_further_domain_controller_that_a_run_would_look_up() -> None:
+    def search(base: str, *entries: tuple[str, str]) -> dict[str, Any]:
+        found = [{"dn": dn, "attributes": {"dNSHostName": [name]}} for dn, name in entries]
+        question = {"search": "(objectClass=*)", "base": base, "scope": "subtree", "attributes": ["dNSHostName"]}
+        return {"server": "directory", **question, "entries": found}
+
+    base = "CN=Configuration,DC=name1"
+    servers = [(f"CN={name},CN=Servers,CN=name2,CN=Sites,{base}", f"{name}.name1") for name in ("server1", "server2")]
+    book = Book({"capture": 1, "answers": [search("", ("", "server1.name1")), search(base, *servers)]})
+    directory = ReplayedDirectory(book, "replay.example", Mock(), Mock(), Mock())
+
+    found = directory.search(base, SearchScope.SUBTREE, LDAPFilter.from_string("(objectClass=*)"), ["dNSHostName"])
+
+    assert [entry.attributes["dNSHostName"] for entry in found] == [["server1.name1"], ["127.255.0.2"]]
 
 
 @pytest.mark.parametrize(

@@ -49,6 +49,21 @@ CASES: dict[str, dict[str, tuple[dict[str, Any], Any]]] = {
         "a server is out of its pool": ({**CLOSED, "facts": {"ex2": {"rotation": {"state": "out"}}}}, LOCKS),
         "a server is in its pool": ({**CLOSED, "facts": {"ex2": {"rotation": {"state": "in"}}}}, []),
     },
+    "takes_mail_baseline": {
+        "a server that is updated": ({}, True),
+        "a server without work": ({"name": "idle"}, False),
+        "it may have the virtual server of a node that is updated": (
+            {"name": "idle", "plan": {"clusters": {"idle": "mail", "ex1": "mail"}}},
+            True,
+        ),
+        "a plan without changes": ({"plan": NO_CHANGES}, False),
+        "after the window": (CLOSED, False),
+        "a lock is refused": ({"results": {"ex1": {"exchange_roll_lock": {"results": [{"refusal": "No."}]}}}}, False),
+        "another server is interrupted": ({"facts": {"ex2": {"under_way": True}}}, False),
+        "another server is out of its pool": ({"facts": {"ex2": {"rotation": {"state": "out"}}}}, False),
+        "another server's database is down": ({"facts": {"ex2": {"unwell": {"databases": ["DB1"]}}}}, False),
+        "another server has only checks due": ({"facts": {"ex2": {"unwell": {"unchecked": ["mail"]}}}}, True),
+    },
     "leftovers": {
         "there are none": ({}, False),
         "there are some": ({**LEFTOVERS, "run": {"locked": []}}, True),
