@@ -14,8 +14,8 @@ version_added: 1.0.0
 description:
   - Stops and disables services that would block an Exchange update, such as antivirus, backup agents, SNMP and
     monitoring, along with their dependent services. O(state=restored) restores their state and startup type.
-  - Windows services, Exchange services, Microsoft Defender, and a service that a cluster resource names are never
-    stopped. The module does not stop mail, which flows unscanned while a mail scanner is stopped.
+  - Windows services, Exchange services, Microsoft Defender and cluster resources are never stopped. Mail flows
+    unscanned while a mail scanner is stopped.
 options:
   state:
     description:

@@ -41,7 +41,7 @@ def _is_confirmed(hosts: Hosts, name: str) -> bool:
         # The confirmation is a part of its update.
         return hosts.state(name).status == "updated"
     facts = hosts.host_facts(name)
-    if facts["exchange"].get("failed_setup"):
+    if "exchange" not in facts or facts["exchange"].get("failed_setup"):
         return False
     answer = hosts.fact(name, ASKED)
     return not is_unconfirmed(facts) or (bool(answer) and not (answer.get("failed") or answer.get("unreachable")))

@@ -72,6 +72,13 @@ def front_ends(
     return {"plan": {"turns": turns}, "run": {"locked": names}, "results": results, "ex1": FAILED, "ex2": FAILED}
 
 
+def reported_front_end() -> dict[str, Any]:
+    """Return a run in which ex1 has rejoined its pool before the report of its failure, and ex2 is done."""
+    run = front_ends(exchange2003_frontend_left=True, exchange2003_frontend_updated=True)
+    run["results"]["ex1"]["exchange_roll_asked"] = {"failed": True, "details": {"failed_setup_of": "ex1"}}
+    return {**run, "plan": {**run["plan"], "load_balanced": {"web": ["ex1", "ex2"]}}, "ex2": DONE}
+
+
 CLOSED = {"closed": True}
 CHECK_MODE = {"rehearsal": True}
 IDLE = {"plan": NO_CHANGES}
@@ -101,6 +108,10 @@ CASES: dict[str, dict[str, tuple[dict[str, Any], Any]]] = {
         "the run has stopped": ({**node("exchange55_cluster"), "ex2": FAILED}, []),
         "check mode": ({**node("exchange55_cluster"), **CHECK_MODE}, []),
         "a node of Exchange 2003": (node("exchange2003_cluster"), []),
+    },
+    "leaves_pool": {
+        "its Setup is reported as failed": (reported_front_end(), True),
+        "nothing is reported": (front_ends(), False),
     },
     "pool_left_out": {
         "this run has drained it": (front_ends(exchange2003_frontend_left=True), True),

@@ -44,7 +44,7 @@ CASES: dict[str, tuple[dict[str, Any], dict[str, Any], dict[str, Any], bool]] = 
 
 def leaves(first: dict[str, Any], second: dict[str, Any], exchange: dict[str, Any], **states: Any) -> bool:
     plan = {"load_balanced": {"web": ["ex1", "ex2"]}}
-    facts = {"ex2": {"exchange": exchange}}
+    facts = {"ex2": {"exchange": {"product": "2003", **exchange}}}
     return leaves_pool_again(seen_by(plan=plan, facts=facts, results={"ex1": first, "ex2": second}, **states))
 
 
