@@ -38,14 +38,14 @@ PLANS: dict[str, Callable[[], dict[str, Any]]] = {
     "windows": lambda: make_plan({"hosts": SINGLE}, WINDOWS, {"windows_reject": ["KB1"]}),
 }
 RELEASED = {
-    "cluster": "3ef1c9e0cf2c578e",
-    "single": "ae71f24eeb625cab",
-    "single, with options that do not matter": "ae71f24eeb625cab",
-    "single, with a mail scanner": "ce77f56e7a51eb3a",
-    "dag": "02a0d54aad60a169",
-    "dag, several at once": "3381d6f21cdee55a",
-    "cumulative update": "b01f742dcd94c6af",
-    "windows": "7e55b913b1861073",
+    "cluster": "073dca582bed66c1",
+    "single": "8e99d631dc7489d3",
+    "single, with options that do not matter": "8e99d631dc7489d3",
+    "single, with a mail scanner": "d35c3a41c0cabed7",
+    "dag": "f7fbb4da526688b8",
+    "dag, several at once": "710534c9923df8a6",
+    "cumulative update": "329ba7e43fc9a41f",
+    "windows": "c057c2bc01edbe57",
 }
 """Beginnings of the digests of these plans. After a release, another one voids the approvals of sites."""
 

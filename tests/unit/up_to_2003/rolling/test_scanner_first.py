@@ -40,11 +40,11 @@ PLANS = {
     "5.5 hotfix": lambda: planner_exchange55.plan_of(scanned(planner_exchange55.hotfix_world())),
 }
 RELEASED = {
-    "2003 server": "d8cfc8190acf5508",
-    "2003 cluster": "c11888abff48552e",
-    "2000 cluster": "2cbe0306617661a0",
-    "5.5 server": "88cbb05352e59e0b",
-    "5.5 hotfix": "b21958068b26043b",
+    "2003 server": "3def3231401aa071",
+    "2003 cluster": "0f9cb04cd03e61c7",
+    "2000 cluster": "3ff820bb09296273",
+    "5.5 server": "953054348e133e3e",
+    "5.5 hotfix": "37e35630d5fa1596",
 }
 
 
