@@ -184,7 +184,7 @@ trouble:
     id: evicted_node
     explanation: "Event 1025 of MSExchangeCluster: the node was evicted from the cluster and added again."
     remedy: Run Exchange setup with Reinstall on this node.
-    source: "V: KB 328839"
+    source: KB 328839
     evidence:
       - "event 1025 of MSExchangeCluster: Failed to bring the resource online."
 exit_code:
