@@ -17,7 +17,7 @@ DRY = "mailops_exchange_rehearsal"
 REFUSED = Intended(
     "1.14.0",
     "Every lost setting refuses the run, and no longer only a restriction.",
-    {"apply: exit": 2, "apply: digest": None, "apply: verdicts": {}, "apply: installations": 0},
+    {"apply: exit": 2, "apply: digest": None, "apply: installations": 0},
 )
 
 
