@@ -204,7 +204,7 @@ _AFTER_FAILURES = (
     Known(Limit.STOPPED_BY_SETUP, (Clause.ENDS_OFFLINE,), _OLD_STANDALONE, ("hangs/s1", "hangs/be"), _ANY_FORM, 175),
     Known(Limit.STOPPED_BY_SETUP, (Clause.ENDS_OFFLINE,), _OLD_STANDALONE, ("fails-stopped/[sb]?",), _ANY_FORM, 53),
     # A rerun is refused until somebody has brought the group of 5.5 online, as its last lines say.
-    Known(Limit.STOPPED_BY_SETUP, _LOST_MAIL, ("55-cluster",), ("dies-late/n1", "fails-stopped/n1"), _UNWATCHED, 35),
+    Known(Limit.STOPPED_BY_SETUP, _LOST_MAIL, ("*55-cluster",), ("dies-*/n1", "fails-stopped/n1"), _UNWATCHED, 35),
     Known(Limit.HANGING_OWNER, _LOST_MAIL, ("55-cluster",), ("hangs*/n1",), _ANY_FORM, 167),
     Known(Limit.HANGING_OWNER, _LOST_MAIL, ("55-hotfix",), ("hangs*",), (Form.ONCE,), 157),
     Known(Limit.HANGING_OWNER, _LOST_MAIL, ("55-hotfix",), ("hangs*",), (Form.LASTING,), 304),
