@@ -29,7 +29,13 @@ ROWS = {
         use_a_majority,
         READY,
         extra("2003 cluster"),
-        intended=[Intended("1.14.0", "Mail would stop.", {"ready: exit": 2, "ready: failed checks": ["quorum"]})],
+        intended=[
+            Intended(
+                "1.14.0",
+                "Mail would stop.",
+                {"ready: exit": 2, "ready: digest": None, "ready: failed checks": ["quorum"]},
+            )
+        ],
     ),
     "majority_of_three_nodes": Row(THREE_NODES, use_a_majority, READY, extra("2003 cluster")),
     "majority_with_a_witness": Row(TWO_NODES, use_a_majority_with_a_witness, READY, extra("2003 cluster")),

@@ -28,6 +28,7 @@ HALF_UPDATED = {
     },
 }
 INSTALL = [task("update_package", update=SP2), task("update_install", update=SP2)]
+WRONG_ACCOUNT = "{{ mailops_exchange_shell | combine({'user': 'nobody@contoso.example'}) }}"
 FAILS = {"host": "fe2", "on": "install", "do": "exit", "code": 1603}
 OWN_PLAY = [
     {"ansible.builtin.import_playbook": "mailops.exchange.start_run"},
@@ -99,7 +100,7 @@ ROWS = {
         "ex2",
         [
             task("server_maintenance", state="entered"),
-            {"ansible.builtin.set_fact": {"mailops_exchange_shell": {"servers": ["{{ ansible_host }}"], "port": 1}}},
+            {"ansible.builtin.set_fact": {"mailops_exchange_shell": WRONG_ACCOUNT}},
             task("host_restart", reason="Maintenance", only_check=True),
         ],
     ),
