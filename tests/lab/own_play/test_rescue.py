@@ -93,7 +93,7 @@ def test_a_rerun_finishes_a_cluster_whose_second_node_has_failed(tmp_path: Path)
 
 def test_a_pool_stops_the_run_before_the_cluster(tmp_path: Path) -> None:
     own = guarded(tmp_path, "exchange2003_frontend", say("page"), serial=BATCHES)
-    extra = hooks(tmp_path, "always") | {"mailops_exchange_set_failure": "serve_with_updated"}
+    extra = hooks(tmp_path, "always")
     with bench_with_short_setups(tmp_path, merge(CLUSTER, POOL), setup_fails("fe2")) as lab:
         run = lab.run(own, extra=extra)
         expected = ["mute fe1", "mute fe2", "page fe2", "unmute fe1", "unmute fe2", "post fe1", "post fe2"]
@@ -132,7 +132,7 @@ def test_no_later_play_begins_on_a_server_that_is_not_updated(tmp_path: Path, ke
     )
     front_ends = {**play, "hosts": "exchange_servers_to_update:&fe*", "serial": 2}
     nodes = {**play, "hosts": "exchange_servers_to_update:&n*"}
-    extra = hooks(tmp_path, "always") | {"mailops_exchange_set_failure": "serve_with_updated"}
+    extra = hooks(tmp_path, "always")
     with bench_with_short_setups(tmp_path, merge(CLUSTER, POOL), setup_fails("fe2")) as lab:
         run = lab.run(write(tmp_path, "two.yml", [start, front_ends, nodes, finish]), extra=extra)
         assert printed(run, "did")[2:] == ["page fe2", "unmute fe1", "unmute fe2", "post fe1", "post fe2"]

@@ -103,8 +103,8 @@ def test_users_who_do_not_go_are_ended_at_the_deadline(tmp_path: Path) -> None:
 FAILS = [{"host": "fe2", "on": "install", "do": "exit", "code": 1603}]
 
 
-def test_when_one_fails_the_others_come_to_their_end_and_nobody_serves(tmp_path: Path) -> None:
-    run = rehearse(tmp_path, web(), faults=FAILS)
+def test_when_one_fails_in_a_held_pool_the_others_come_to_their_end_and_nobody_serves(tmp_path: Path) -> None:
+    run = rehearse(tmp_path, web(), faults=FAILS, arguments=["-e", "mailops_exchange_set_failure=hold"])
     assert run.status == 2
     assert run.record["outcome"] == "stopped"
     assert run.referee["violations"] == []
@@ -141,9 +141,8 @@ def test_after_the_window_a_set_is_not_begun_and_one_under_way_is_finished(tmp_p
     assert steps(finished, "leave_rotation").keys() == {"fe2"}
 
 
-def test_updated_front_ends_return_to_service_if_the_operator_chooses_so(tmp_path: Path) -> None:
-    arguments = ["-e", "mailops_exchange_set_failure=serve_with_updated"]
-    run = rehearse(tmp_path, web(), faults=FAILS, arguments=arguments)
+def test_updated_front_ends_return_to_service_beside_a_failed_one(tmp_path: Path) -> None:
+    run = rehearse(tmp_path, web(), faults=FAILS)
     assert run.status == 2
     assert run.record["outcome"] == "stopped"
     assert run.referee["violations"] == []
@@ -200,4 +199,4 @@ def test_a_host_that_crashes_in_its_update_does_not_come_back_before_users(tmp_p
     assert run.status == 2
     assert run.record["outcome"] == "stopped"
     assert run.referee["violations"] == []
-    assert steps(run, "join_rotation") == {}
+    assert steps(run, "join_rotation").keys() == {"fe1"}

@@ -154,11 +154,11 @@ def test_the_pool_waits_for_a_setup_that_outlasts_the_timeout(tmp_path: Path) ->
         assert "has a running Setup" in last_lines(run)
 
 
-def test_a_half_updated_pool_serves_with_one_version_by_the_advice(tmp_path: Path) -> None:
+def test_a_held_pool_serves_with_one_version_by_the_advice(tmp_path: Path) -> None:
     with pool(tmp_path) as lab:
         for _run in range(2):
             let_setup_fail(lab, "fe2")
-            run = lab.run()
+            run = lab.run(extra={"mailops_exchange_set_failure": "hold"})
             assert in_pool(lab) == []
             assert "ansible fe1 -m mailops.exchange.nlb_node -a state=in" in last_lines(run)
         switch_by_module(lab, tmp_path, "fe1", "in")

@@ -17,7 +17,8 @@ from ansible_collections.mailops.exchange.tests.support.estates.topologies impor
 from ansible_collections.mailops.exchange.tests.support.faults.administrator import unavailable
 from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench, Ended, calm_bench
 
-SERVE_WITH_UPDATED = {"mailops_exchange_set_failure": "serve_with_updated"}
+HOLD = {"mailops_exchange_set_failure": "hold"}
+"""With this, no front-end could serve any sooner if the run gave another one up."""
 
 
 def restarting(folder: Path, topology: str) -> AbstractContextManager[Bench]:
@@ -65,7 +66,7 @@ def test_a_network_drop_before_the_upgrade_is_waited_out(tmp_path: Path) -> None
 )
 def test_a_slow_second_restart_is_waited_for(tmp_path: Path, topology: str, name: str) -> None:
     with restarting(tmp_path, topology) as lab:
-        run, _minutes = run_with_mishap(lab, name, lambda: lab.world.mishaps.crash(lab.world.hosts[name], 15))
+        run, _minutes = run_with_mishap(lab, name, lambda: lab.world.mishaps.crash(lab.world.hosts[name], 15), **HOLD)
 
         assert run.outcome == "done"
         assert unavailable(lab) == []
@@ -85,7 +86,7 @@ def test_a_slow_first_restart_is_waited_for(tmp_path: Path, minutes: int) -> Non
 
         lab.world.observers.append(delay_start)
 
-        assert lab.run(extra=SERVE_WITH_UPDATED).outcome == "done"
+        assert lab.run().outcome == "done"
         assert delays
 
 
@@ -93,7 +94,7 @@ def test_a_dead_front_end_keeps_no_updated_one_out_of_the_pool_for_hours(tmp_pat
     with restarting(tmp_path, "2003 front ends") as lab:
         host = lab.world.hosts["fe1"]
 
-        run, minutes = run_with_mishap(lab, "fe1", lambda: lab.world.mishaps.switch_off(host), **SERVE_WITH_UPDATED)
+        run, minutes = run_with_mishap(lab, "fe1", lambda: lab.world.mishaps.switch_off(host))
 
         assert run.outcome == "stopped"
         assert lab.world.balancing.member(lab.world.hosts["fe2"]).in_rotation
