@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
 from .names import quote
@@ -58,12 +58,23 @@ def stranded_remedy(databases: Sequence[StrandedDatabase]) -> str:
     )
 
 
-def describe_own_failover(database: StrandedDatabase, active_member: str) -> str:
+def describe_own_failover(database: str, down_member: str, active_member: str) -> str:
     """Return the follow-up task for a database that was activated after the run's lossless move was refused."""
     return (
-        f"{database.name} has failed over to {active_member} by itself, because {database.down_member} is down. It may "
-        f"lack its latest changes, as far as AutoDatabaseMountDial allows; {_keep_disks(database.down_member)}."
+        f"{database} has failed over to {active_member} by itself, because {down_member} is down. It may lack its "
+        f"latest changes, as far as AutoDatabaseMountDial allows; {_keep_disks(down_member)}."
     )
+
+
+def problem_after_mount(down_members: Mapping[str, str], active_members: Mapping[str, str]) -> dict[str, str]:
+    """Return ``what`` and ``remedy`` for stranded databases that are mounted again. Both arguments are by database."""
+    failovers = [
+        describe_own_failover(name, member, active_members[name])
+        for name, member in down_members.items()
+        if active_members[name] != member
+    ]
+    what = f"Mail is back for {', '.join(down_members)}, which Exchange had refused to move without a loss."
+    return {"what": what, "remedy": " ".join(failovers)}
 
 
 def _keep_disks(members: str) -> str:

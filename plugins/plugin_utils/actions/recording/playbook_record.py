@@ -14,6 +14,7 @@ from datetime import UTC, datetime
 from typing import Any
 
 from ...ansible_internals import result_attribute
+from ...dag.dead_partner import problem_after_mount
 from ...formats.action_results import details_of
 from ...formats.states import TaskStatus
 from ...reports.data_format import Schedule
@@ -125,6 +126,8 @@ class PlaybookRecord:
         self._problems: dict[str, list[dict[str, str]]] = {}
         # The problems of the last failed task of each host
         self._last_problems: dict[str, list[dict[str, str]]] = {}
+        self._stranded: list[tuple[dict[str, str], dict[str, str]]] = []
+        """Each problem of stranded databases, with the member of each."""
 
         self._window_closes = math.inf
         self._schedule: Schedule | None = None
@@ -198,9 +201,17 @@ class PlaybookRecord:
     def complete(self, failed: Collection[str]) -> None:
         """Record the end of the playbook. failed: the hosts that have failed or are unreachable."""
         self.forget_solved({*failed, *self._failed_at_end})
+        self._withdraw_lossy_advice()
         self.record.invocation.window_has_ended = time.time() >= self._window_closes
         self.record.invocation.waits_for_window = time.time() < (self.window_opens or 0)
         self.record.run_finished(now())
+
+    def _withdraw_lossy_advice(self) -> None:
+        """Correct the problem of stranded databases that the last reading shows as mounted."""
+        mounted_on = self.record.servers.mail.mounted_on
+        for problem, down_members in self._stranded:
+            if down_members.keys() <= mounted_on.keys():
+                problem.update(problem_after_mount(down_members, mounted_on))
 
     def cut_off(self, *, by_signal: bool) -> None:
         """Record that a signal, or else an error of Ansible, ends the playbook early."""
@@ -315,6 +326,8 @@ class PlaybookRecord:
         )
         self._problems.setdefault(host, []).extend(problems)
         self._last_problems[host] = problems
+        if down_members := details_of(data).get("only_stranded"):
+            self._stranded += [(problem, down_members) for problem in problems]
         self.deserves_record = True
 
         option = data.get("missing_option") or details_of(data).get("missing_option")

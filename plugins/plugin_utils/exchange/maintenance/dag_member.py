@@ -21,7 +21,7 @@ from ...cmdlets.cmdlet_errors import CmdletFailed
 from ...cmdlets.result_fields import Answer
 from ...cmdlets.shell import ExchangeShell
 from ...dag.activation import UNUSABLE_INDEX_STATES, replication_obstacle
-from ...dag.dead_partner import IF_QUORUM_STAYS_LOST, StrandedDatabase, stranded_remedy
+from ...dag.dead_partner import IF_QUORUM_STAYS_LOST, StrandedDatabase
 from ...dag.maintenance_checks import (
     Objection,
     after_maintenance,
@@ -48,7 +48,7 @@ from ...wording.servers import short
 from ..catalogue.modern_exchange import REPLICATION_SERVICE
 from . import activation_block, dags, member_view
 from .dag_hold import RebalancingHold
-from .missed_failover import MissedFailovers
+from .missed_failover import MissedFailovers, stranded_error
 from .switchovers import (
     SKIP_PREFERRED_MAXIMUM,
     SWITCHOVER_SECONDS,
@@ -556,11 +556,7 @@ class Membership:
         stranded = [database for database in self.failovers.refused.values() if database.problem in permanent]
         if stranded:
             # Users without mail come before the health of the other copies.
-            raise CommandFailed(
-                "; ".join([*permanent, *temporary]),
-                remedy=stranded_remedy(stranded),
-                stranded=[database.name for database in stranded],
-            )
+            raise stranded_error(stranded, [*permanent, *temporary])
         repairs = "".join(f"{repair}. " for repair in [*temporary.values(), *permanent.values()] if repair)
         raise CommandFailed(
             "; ".join([*temporary, *permanent]),
@@ -572,11 +568,7 @@ class Membership:
     def make_missed_failovers(self, lagged: Collection[str] = ()) -> None:
         """Activate the databases of a member that is down, as ``wait_until_healthy`` does. Raises CommandFailed."""
         if refused := self._activate_stranded(self.failovers.read_copies(), lagged):
-            raise CommandFailed(
-                "; ".join(database.problem for database in refused),
-                remedy=stranded_remedy(refused),
-                stranded=[database.name for database in refused],
-            )
+            raise stranded_error(refused, [database.problem for database in refused])
 
     def _activate_stranded(self, rows: list[Answer], lagged: Collection[str]) -> list[StrandedDatabase]:
         return self.failovers.make([row for row in rows if not is_among(row["DatabaseName"], lagged)])

@@ -73,6 +73,8 @@ class DeferredErrors:
             remedies = dict.fromkeys(error.remedy.rstrip(".") for error in self.errors if error.remedy)
             messages = "; ".join(dict.fromkeys(error.message for error in self.errors))
             details: dict[str, Any] = {**ErrorDetails(serving=True), **state}
+            if len(self.errors) == 1 and (stranded := self.errors[0].typed_details.get("only_stranded")):
+                details["only_stranded"] = stranded
             raise CommandFailed(f"{summary}: {messages}", remedy="; ".join(remedies), **details)
 
 

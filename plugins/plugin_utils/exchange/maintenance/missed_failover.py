@@ -20,8 +20,8 @@ from dataclasses import dataclass, field
 from ...cmdlets.cmdlet_errors import CmdletFailed
 from ...cmdlets.result_fields import Answer
 from ...cmdlets.shell import ExchangeShell
-from ...dag.dead_partner import StrandedDatabase, describe_own_failover
-from ...hosts.errors import Unreadable, WaitTimeout
+from ...dag.dead_partner import StrandedDatabase, describe_own_failover, stranded_remedy
+from ...hosts.errors import CommandFailed, Unreadable, WaitTimeout
 from ...hosts.failover import DOWN, FailoverCluster
 from ...hosts.session import Session
 from ...wording.servers import short
@@ -89,7 +89,7 @@ class MissedFailovers:
             database = self.refused.pop(name)
             active_member = Moves(self.session, self.shell, SWITCHOVER_SECONDS).wait_for_arrival(name)
             if active_member and active_member != database.down_member:
-                self.follow_up_tasks.append(describe_own_failover(database, active_member))
+                self.follow_up_tasks.append(describe_own_failover(name, database.down_member, active_member))
         return list(self.refused.values())
 
     def _activate(self, copy: Answer) -> None:
@@ -115,3 +115,12 @@ class MissedFailovers:
             what = f"Exchange's own failover of {', '.join(self.refused)}"
             self.session.wait(have_failed_over, what=what, timeout=_OWN_FAILOVER_SECONDS, interval=10)
         return stranded
+
+
+def stranded_error(databases: Sequence[StrandedDatabase], problems: Sequence[str]) -> CommandFailed:
+    """Return the error for databases that stay stranded. ``problems``: theirs, and those of the other copies."""
+    names = [database.name for database in databases]
+    error = CommandFailed("; ".join(problems), remedy=stranded_remedy(databases), stranded=names)
+    if len(problems) == len(databases):
+        error.typed_details["only_stranded"] = {database.name: database.down_member for database in databases}
+    return error
