@@ -125,7 +125,7 @@ def _find_at_end_of_run(label: str, run: Run, lost: Mapping[str, float]) -> Iter
 
 
 def _find_late_alarm(label: str, run: Run, topology: str) -> Iterator[Finding]:
-    if "dags" in TOPOLOGIES[topology].estate and run["outcome"] != "killed":
+    if "dags" in TOPOLOGIES[topology].estate and run["outcome"] == "stopped":
         minutes = run["closing_minutes"]
         if minutes > CLOSING_MINUTES:
             yield Finding(Clause.LATE_ALARM, f"{label}: the last lines come {minutes:g} minutes after its last step")

@@ -16,6 +16,7 @@ from ansible_collections.mailops.exchange.plugins.action import (
     server_check,
     server_maintenance,
 )
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.guards import return_to_service
 from ansible_collections.mailops.exchange.tests.support.estates.three_members import (
     DATABASES,
     active,
@@ -70,6 +71,21 @@ def test_its_messages_go_to_a_member_of_its_site() -> None:
         (call,) = (entry["call"] for entry in lab.world.journal.entries if "Redirect-Message" in entry["call"])
     assert "ex3.contoso.example" in call
     assert "ex2.contoso.example" not in call
+
+
+@pytest.mark.parametrize("is_broken", [False, True])
+def test_only_a_broken_installation_may_keep_a_needed_copy_in_maintenance_mode(
+    monkeypatch: pytest.MonkeyPatch, is_broken: bool
+) -> None:
+    with estate(databases={"DB01": {"copies": ["ex2", "ex1"]}}) as lab:
+        assert not perform(lab, server_maintenance, state="entered")["failed"]
+        with lab.world.clock.lock:
+            lab.world.mishaps.switch_off(lab.world.hosts["ex2"])
+            lab.world.clock.sleep(60)
+        monkeypatch.setattr(return_to_service, "has_broken_installation", lambda session: is_broken)
+        again = perform(lab, server_maintenance, state="entered")
+    assert again.get("rule") == (None if is_broken else "last-copy")
+    assert again["failed"] is not is_broken
 
 
 @pytest.mark.parametrize("outgoing", [0, 200])

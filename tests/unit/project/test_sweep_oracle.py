@@ -79,6 +79,7 @@ def names_nodes(service_pack: int, usable: dict[str, int], excluded: dict[str, i
 
 CALM = night(name="2003-sp")
 SHORT_RECORD = night(run(unrecorded_seconds={"mail/EVS1": 120}))
+IN_A_DAG = {"name": "dag2/dead/ex2/ex1.install_update", "has_cure": False}
 NIGHTS = {
     "calm": (night(), []),
     "a stop and a rerun": (night(run("stopped"), run()), []),
@@ -99,6 +100,8 @@ NIGHTS = {
         night(run("stopped", offline=offline(is_avoidable=True, is_announced=True)), run()),
         [Clause.ENDS_OFFLINE],
     ),
+    "the alarm follows the rescue": (night(run("stopped", closing_minutes=10), **IN_A_DAG), []),
+    "a late alarm": (night(run("stopped", closing_minutes=11), **IN_A_DAG), [Clause.LATE_ALARM]),
     "no run is done": (night(run("stopped"), run("refused")), [Clause.UNFINISHED]),
     "done, but not updated": (night(unfinished=["n1 is not updated"]), [Clause.UNFINISHED]),
     "a file that no run heeds": (night(stale_files=["n1: roll/owners.json"]), [Clause.STALE_FILE]),

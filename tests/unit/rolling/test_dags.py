@@ -153,6 +153,14 @@ def test_the_member_with_the_fewest_active_databases_comes_first() -> None:
     ]
 
 
+@pytest.mark.parametrize(("members", "is_named"), [(2, True), (3, False), (4, False)])
+def test_the_plan_names_a_witness_that_must_not_restart(members: int, is_named: bool) -> None:
+    notices = small({"DB01": "12"}, members).plan()["notices"]
+    assert (
+        any(each.startswith("FS1 is the witness server of DAG1. It must not restart") for each in notices) is is_named
+    )
+
+
 def test_operator_settings_are_reported_with_how_they_are_kept() -> None:
     world = small({"DB01": "123", "DB02": "213"})
     members, databases = world.dags["DAG1"]["members"], world.dags["DAG1"]["databases"]
