@@ -163,7 +163,7 @@ def test_mail_that_was_stuck_before_is_named_first_and_stops_nothing(
     with lab_of(tmp_path, SERVERS, breaking_mail(SERVERS)[0]) as (lab, _installed):
         run = lab.run()
     output = capsys.readouterr().out
-    assert output.index("mbx1: mail flow cannot be tested") < output.index("is healthy")
+    assert output.index("mail flow cannot be tested") < output.index("Copy ")
     assert run.outcome == "done"
     assert results(run) == {"mbx1": "untested", "mbx2": "through"}
     assert run.record["due"][-1].startswith("Mail flow is not tested: mbx1 (a test message is stuck in the queue")
@@ -213,11 +213,17 @@ def test_a_mistyped_address_refuses_the_run_until_it_is_removed(tmp_path: Path) 
         assert lab.run().outcome == "done"
 
 
-def test_a_mistyped_address_does_not_keep_an_interrupted_update_from_its_end(tmp_path: Path) -> None:
+def test_a_mistyped_address_does_not_keep_an_interrupted_server_out_of_service(tmp_path: Path) -> None:
     with lab_of(tmp_path, SERVERS) as (lab, _installed):
         kill_at(lab, "installer_started")
         assert lab.run().killed
-        assert lab.run(extra=MISTYPED).outcome == "done"
+
+        rerun = lab.run(extra=MISTYPED)
+
+        assert "verify_host" in [step["step"] for step in rerun.record["steps"]]
+        assert rerun.record["standing"]["away"] == []
+        assert "Unable to relay for mailtest@contosso.example" in rerun.record["mail"]["mbx1"]["why"]
+        assert lab.run().outcome == "done"
 
 
 def test_only_a_run_that_changes_servers_sends_messages(tmp_path: Path) -> None:
