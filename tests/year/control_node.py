@@ -42,6 +42,7 @@ from ansible_collections.mailops.exchange.tests.year.units import Units
 ROOT = Path(__file__).resolve().parents[2]
 _QUICK = ROOT / "tests/utils/quick"
 _PARTS = ("meta", "playbooks", "plugins", "roles")
+_BUILDS = "builds.yml"
 _ANSWERS = {
     "timer_start": "Saturday 22:00 Europe/Berlin",
     "timer_end": "+6h",
@@ -104,6 +105,7 @@ class ControlNode:
         self.packages.mkdir(parents=True)
         (self._folder / "venv").symlink_to(sys.prefix)
         self._signer = Authority(home)
+        self._published: dict[str, dict[str, str]] = {}
         self._install()
         release = runpy.run_path(str(_QUICK / "last_release.py"))
 
@@ -138,11 +140,12 @@ class ControlNode:
         own = ("ansible_connection", "ansible_user", "mailops_exchange_directory")
         variables = {
             **{name: group["vars"][name] for name in own},
-            "mailops_exchange_catalogue": ["packages", str(write(folder, "lab.yml", stand_ins(lab)))],
+            "mailops_exchange_catalogue": ["packages", str(write(folder, "lab.yml", stand_ins(lab))), _BUILDS],
             "mailops_exchange_metrics": str(folder / "exchange.prom"),
         }
         servers = {"hosts": dict.fromkeys(group["hosts"]), "vars": variables}
         write(folder, "inventory.yml", {"exchange_servers": servers})
+        self.add_builds(lab.world.clock.datetime(), None)
         (folder / "ansible.cfg").write_text(CONFIGURATION_WITH_INVENTORY, encoding="utf-8")
         password = self._home / "typed-password"
         password.write_text(lab.password("exsetup"), encoding="utf-8")
@@ -239,6 +242,13 @@ class ControlNode:
         """Return the metrics of the last run, if it has written any."""
         file = self._folder / "exchange.prom"
         return file.read_text(encoding="utf-8") if file.exists() else ""
+
+    def add_builds(self, day: datetime, update: SecurityUpdate | None) -> None:
+        """Refresh Microsoft's current builds, which this site carries in by hand, and add a new update to them."""
+        if update:
+            self._published[update.build] = {"kb": update.kb, "month": f"{day:%Y-%m}"}
+        builds = {"exchange": self._published, "windows": {}, "since": "2026-12-08", "checked": f"{day:%Y-%m-%d}"}
+        write(self._folder, _BUILDS, {"security_update_guide": builds})
 
     def download(self, update: SecurityUpdate, *, half: bool = False) -> None:
         """Put the signed package of an update into the package folder."""

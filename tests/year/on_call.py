@@ -12,7 +12,7 @@ from ansible_collections.mailops.exchange.tests.year.control_node import Mail
 
 #: What the operator can do -> the words that ask for it. The groups are all that the operator learns.
 REMEDIES = {
-    "download": r"(?:Download it into your package folder|\(KB\d+\)): https://\S+q=(KB\d+)",
+    "download": r"(?:Download it into your package folder:|\(KB\d+\):|the \.msp from) https://\S+q=(KB\d+)",
     "download again": r"(KB\d+)\S* is incomplete, or was changed after it was signed",
     "extract": r"cabextract (\S+\.cab)",
     "start": r"Unless that is intended, type on (\w+): (Start-Service [\w ;-]*)",
@@ -28,8 +28,6 @@ _UNDERSTOOD = (
     r"^Wait (?:until|for) ",
     r"^Let a run complete",
     r"^The playbook apply makes these checks",
-    # This site has no access to the Security Update Guide, and lives with the warning.
-    r"^Add Microsoft's current builds",
     # This site overrides the check backup_system_state. After an installer has started, it is a warning instead.
     r"^Back up Windows with its system state",
 )

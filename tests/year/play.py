@@ -77,6 +77,7 @@ class Year:
         self._servers.end_mishaps()
         self._servers.wait_until(tuesday.timestamp())
         self._servers.release(number, month)
+        self._node.add_builds(tuesday, SecurityUpdate(number) if month.security else None)
         for at, event in sorted(self._calendar(number, tuesday), key=lambda each: each[0]):
             self._servers.wait_until(at)
             event()

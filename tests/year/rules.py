@@ -11,7 +11,7 @@ from datetime import datetime
 from zoneinfo import ZoneInfo
 
 from ansible_collections.mailops.exchange.tests.year.control_node import Mail
-from ansible_collections.mailops.exchange.tests.year.servers import Truth
+from ansible_collections.mailops.exchange.tests.year.servers import SECURITY_UPDATES, Truth
 
 TOP = 8
 """Lines of a mail that a telephone shows without scrolling."""
@@ -25,6 +25,9 @@ def broken_by(mail: Mail, metrics: str, truth: Truth) -> Iterator[str]:
     """Yield the rules that a mail breaks."""
     if mail.playbook == "verify":
         yield from _success_means_patched(mail, metrics, truth)
+    lacking = [name for name, updates in truth.missing.items() if not SECURITY_UPDATES.keys().isdisjoint(updates)]
+    if lacking and mail.playbook != "ready" and not mail.failed:
+        yield f"{mail.playbook} succeeds, and the newest security update is missing on {', '.join(lacking)}"
     if mail.failed and not re.search(rf"Action needed|{_ALARM}", mail.subject):
         yield "the run has failed, and the subject does not say so"
 

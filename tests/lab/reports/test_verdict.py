@@ -106,7 +106,7 @@ def test_without_a_search_the_catalogue_counts_at_once(tmp_path, monkeypatch, ob
         for old in (False, True):
             catalogue_is(monkeypatch, old=old)
             run = lab.run("verify")
-            assert (run.status, codes(run), problems(run)) == (0, ["old_catalogue"] * old, "")
+            assert (run.status, codes(run)) == ((2, ["old_catalogue"]) if old else (0, []))
         assert [each.left for each in lab.world.faults.faults] == [obstacle == "no connection"]
 
 
@@ -199,6 +199,7 @@ class Month:
             # RTM is not the newest CU, so Microsoft Update is no proof either.
             newest and self.old_catalogue,
             self.windows == WINDOWS and (settings["hotfixes_age"] or not host.hotfixes or HARMFUL in host.hotfixes),
+            self.windows == WINDOWS and settings["update_source"] == "wsus",
         ]
         return "missing" if any(lacks) else "not_known" if any(unproven) else "patched"
 
@@ -237,7 +238,8 @@ def test_all_outputs_show_the_verdict_that_the_lab_expects(tmp_path, monkeypatch
     terminal = capsys.readouterr().out
     shown = shown_verdicts(tmp_path, run, terminal)
     assert shown == dict.fromkeys(shown, expected), (vars(month), terminal, problems(run))
-    failed = {name for name, verdict in expected.items() if verdict == "missing"}
+    is_newest_unknown = month.exchange in (NEWEST, "newest") and month.old_catalogue
+    failed = {name for name, verdict in expected.items() if verdict == "missing" or is_newest_unknown}
     assert run.status == (2 if failed else 0)
     assert {each["host"] for each in run.record["problems"]} == failed
     worst = next(WORDS[each] for each in ("missing", "not_known", "patched") if each in expected.values())
