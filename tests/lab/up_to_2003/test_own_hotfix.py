@@ -59,7 +59,7 @@ def test_a_mistyped_number_gets_advice_after_the_operator_has_installed_the_file
     assert f"{key}.result.hotfix" in run.record["problems"][0]["remedy"]
 
 
-def test_a_hotfix_that_has_got_its_command_keeps_its_digest_and_the_operator_who_was_called(tmp_path: Path) -> None:
+def test_a_hotfix_that_has_got_its_command_keeps_the_operator_who_was_called(tmp_path: Path) -> None:
     key = "exchange55-kb899999"
     package = {"file": "Q899999enui386.exe", "size": 2**20, "product": "5.5", "hotfix": "KB899999"}
     estate = {**ESTATES["5.5"], "update": key, "packages": {key: package}, "speed": 0, "operator": None}
@@ -68,9 +68,8 @@ def test_a_hotfix_that_has_got_its_command_keeps_its_digest_and_the_operator_who
         catalogue = tmp_path / CATALOGUE
         entry = yaml.safe_load(catalogue.read_text())[key]
         digest = lab.run("plan").plan["digest"]
-        # Release 1.8.0 has read the entry so.
         catalogue.write_text(yaml.safe_dump({key: {**entry, "command": None}}))
-        assert lab.run("plan").plan["digest"] == digest
+        assert lab.run("plan").plan["digest"] != digest
         run_until(lab, lambda: host.files.exists(rf"{host.system_root}\mailops\{key}\WAITING-FOR-OPERATOR.txt"))
 
         catalogue.write_text(yaml.safe_dump({key: entry}))
