@@ -17,3 +17,5 @@ bugfixes:
   - apply, update_install - no hotfix is installed on a service pack that broke off unwatched, or on another hotfix that has failed.
     ``verify`` fails for both, whatever update is specified.
   - apply - a path in a prompt is no longer wrapped at a hyphen.
+  - apply - up to Exchange 2003, a repeated Setup that logs no success keeps Exchange stopped for five minutes, no longer for two
+    hours, if the operator neither confirms it nor reports a failure.

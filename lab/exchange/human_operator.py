@@ -50,6 +50,9 @@ class HumanOperator:
         #: The notes for which he has run a setup.
         self._answered: dict[Need, Entry] = {}
         self._setup_calls = 0
+        #: The servers on which a file was in use, and no installer has succeeded since.
+        self._with_file_in_use: set[str] = set()
+        world.observers.append(self._remember_result)
         self.look_soon()
 
     def look_soon(self) -> None:
@@ -61,6 +64,12 @@ class HumanOperator:
         """Retry abandoned requests, because a new run has begun. An old note is no reason to repeat Setup."""
         self._settled.clear()
         self.look_soon()
+
+    def _remember_result(self, kind: str, facts: dict[str, Any]) -> None:
+        if kind == "installer_ended" and facts["success"]:
+            self._with_file_in_use.discard(facts["host"].name)
+        elif kind == "installer_ended" and facts["in_use"]:
+            self._with_file_in_use.add(facts["host"].name)
 
     def _look(self) -> None:
         needs: dict[Need, Callable[[], None]] = {}
@@ -225,7 +234,7 @@ class HumanOperator:
         self._answered[need] = host.files.entry(f"{folder}\\{NOTE}")
         prompt = self._prompt(host, folder)
         if self._wants("answers_questions"):
-            if host.more.half_patched or host.more.failed_step:
+            if host.more.half_patched or host.more.failed_step or host.name in self._with_file_in_use:
                 self._report(host, prompt.report_file, "Setup has not reached its end")
             else:
                 confirm_soon(host, prompt)

@@ -29,7 +29,7 @@ if TYPE_CHECKING:
 
 #: Minutes between two things that he does.
 _PAUSE = 3
-#: Seconds for which he waits for the run: to prepare the server again, or to notice a good Setup.
+#: Seconds for which he waits for the run to prepare the server again.
 _PATIENCE = 600.0
 #: Seconds from the end of a Setup until he has typed its confirmation.
 _TYPING = 30.0
@@ -146,7 +146,7 @@ class SetupVisit:
             return
         confirm_soon(self._host, self._prompt)
         if self._prompt.marks:
-            self._clock.after(_PATIENCE, self._delete_marks)
+            self._clock.after(_PAUSE * 60, self._delete_marks)
 
     def _before_setup(self) -> None:
         if Habit.COMES_LATE in self._habits:

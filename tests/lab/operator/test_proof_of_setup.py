@@ -56,7 +56,7 @@ class Questions:
         self.servers: list[str] = []
         self.without_mail: set[str] = set()
         self._played = played
-        self._seen = 0
+        self._seen = len(played.prompts)
         played.world.observers.append(self._observe)
 
     def _observe(self, kind: str, facts: dict[str, Any]) -> None:
@@ -168,6 +168,21 @@ def test_an_unreported_death_holds_every_run_until_setup_is_repeated(tmp_path: P
 
         assert len(played.follow_the_advice()) == 1
         assert setups(played)[victim] == 2
+        assert_finished(played)
+
+
+@pytest.mark.parametrize("habit", ["overlooks_the_mark", "cancels"])
+def test_a_repetition_without_proof_keeps_no_mail_waiting(tmp_path: Path, habit: str) -> None:
+    with night(tmp_path, ESTATES["5.5"], DIES, habits=[habit], habits_at_calls=[2]) as played:
+        assert played.type("apply").run.outcome == "stopped"
+        questions = Questions(played)
+        repeated = played.type("apply")
+        assert repeated.run.outcome == ("stopped" if habit == "cancels" else "done")
+        assert "timed out" not in repeated.last_lines
+        assert questions.servers == ["ex1"]
+        assert questions.without_mail == set()
+
+        played.follow_the_advice()
         assert_finished(played)
 
 

@@ -210,6 +210,7 @@ def test_the_verdict_on_an_operators_setup(attempt, known, follows):
 
 
 ASKED = replace(CALL, has_confirmation_file=True)
+REPETITION = replace(CALL, was_shown=True)
 JOB = replace(CALL, stage="command")
 OPEN = {"confirm-exchange2003-sp2.txt": "", "confirm-exchange55-kb894689.txt": ""}
 HOTFIX_55 = Installer(KNOWN["exchange55-kb894689"], "C:")
@@ -219,7 +220,8 @@ PROOFS = {
     "the event": (SP2, ASKED, {"files": OPEN, "success": 60}, [], "proved"),
     "the operator": (SP2, ASKED, {}, [], "proved"),
     "an exit code": (SP2, JOB, {"files": OPEN}, [], "proved"),
-    "a repetition has had its proof": (SP2, replace(CALL, was_shown=True), {}, [], "proved"),
+    "a repetition whose mark is deleted": (SP2, REPETITION, {}, [], "proved"),
+    "one that still has it": (SP2, REPETITION, {"files": {"exchange2003-sp2-failed.txt": ""}}, [], "asked"),
     "release 1.14.0 has written no file": (SP2, CALL, {}, [], "asked"),
     "but its event counts": (SP2, CALL, {"success": 60}, [], "proved"),
     "the last line": (HOTFIX_55, JOB, {"files": OPEN}, ["User Rights: Admin"], "proved"),
@@ -230,7 +232,7 @@ PROOFS = {
 
 @pytest.mark.parametrize(("installer", "attempt", "server", "lines", "follows"), PROOFS.values(), ids=PROOFS)
 def test_what_proves_a_setup(installer, attempt, server, lines, follows):
-    outcome = weigh_proof(server_after_setup(**server), installer, attempt, Outcome(True, False), lines)
+    outcome = weigh_proof(server_after_setup(**server), installer, attempt, Outcome(True, False), lines, WITH_SP2)
     assert outcome.success is (follows != "failed")
     assert outcome.is_unconfirmed is (follows == "asked")
 

@@ -124,7 +124,7 @@ def judge(
     if attempt is None or not attempt.is_open:
         return verdict
     lines = evidence.lines if evidence.log_was_written else None
-    return replace(verdict, outcome=weigh_proof(session, installer, attempt, verdict.outcome, lines))
+    return replace(verdict, outcome=weigh_proof(session, installer, attempt, verdict.outcome, lines, after))
 
 
 def _judge_job(
@@ -224,13 +224,17 @@ def is_restart_due(
     return job.phase == "finished" and bool(exchange["pending_restart"])
 
 
+def keep_question_open(session: Session, installer: Installer, attempt: Attempt | None, outcome: Outcome) -> None:
+    """Write the confirmation file if it is due, and the attempt has none. That comes before any mark is deleted."""
+    if outcome.is_unconfirmed and attempt and not attempt.has_confirmation_file:
+        confirmation.save(session, installer.key)
+
+
 def close(session: Session, installer: Installer, attempt: Attempt | None, verdict: Verdict) -> None:
     """Keep of an attempt only the restart and the confirmation that are due. Marks have to be saved before."""
     if attempt is None:
         return
     if verdict.outcome.is_unconfirmed:
-        if not attempt.has_confirmation_file:
-            confirmation.save(session, installer.key)
         confirmation.announce(session, installer.key, installer.title)
     elif session.is_legacy and attempt.is_open and verdict.outcome.success:
         confirmation.forget(session, installer.key)

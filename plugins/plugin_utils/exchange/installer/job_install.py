@@ -33,7 +33,7 @@ from . import (
     unattended_setup,
     windows_installer,
 )
-from .attempt import Verdict, close, describe_start, discard, judge, read_evidence_of_job
+from .attempt import Verdict, close, describe_start, discard, judge, keep_question_open, read_evidence_of_job
 from .cumulative_progress import SetupProgress
 from .install_task import InstallTask
 from .installer import Installer
@@ -169,6 +169,7 @@ class JobInstall:
             if later_updates:
                 outcome = Outcome(success=True, restart_required=False)
 
+        keep_question_open(session, installer, self._attempt, outcome)
         if may_be_marked or not outcome.success:
             outcome = marks.save(session, installer, outcome, evidence.lines, after)
         if not outcome.success:

@@ -44,6 +44,7 @@ from .attempt import (
     describe_start,
     discard,
     judge,
+    keep_question_open,
     read_evidence_of_operator,
     read_status,
     recover_after_setup,
@@ -277,6 +278,7 @@ class ManualInstall:
     def _save(self, attempt: Attempt, verdict: Verdict) -> Verdict:
         session = self._session
         installer = self._installer
+        keep_question_open(session, installer, attempt, verdict.outcome)
         outcome = marks.save(session, installer, verdict.outcome, verdict.evidence.lines, verdict.after)
         verdict = replace(verdict, outcome=outcome)
         # An earlier run may have prepared an unattended Setup.

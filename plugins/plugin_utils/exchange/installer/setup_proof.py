@@ -6,8 +6,8 @@
 A version never does, because Setup may write it before it is complete. Up to Exchange 2003, a new version shows that
 Setup has run, so the server returns to service while the proof is open (``confirmation``). A version that was there
 before the call does not even show that, and neither does the build of a security update. Then the run waits until the
-event comes, or a person deletes the mark. A person is needed, because a log can be full, and no source shows an event
-for Exchange 5.5 or 2000.
+event comes, or a person deletes the mark, unless mail is offline (``setup_watch``). A person is needed, because a log
+can be full, and no source shows an event for Exchange 5.5 or 2000.
 """
 
 from __future__ import annotations
@@ -67,7 +67,12 @@ def has_left_result(session: Session, installer: Installer, attempt: Attempt, ex
 
 
 def weigh_proof(
-    session: Session, installer: Installer, attempt: Attempt, outcome: Outcome, lines: Sequence[str] | None
+    session: Session,
+    installer: Installer,
+    attempt: Attempt,
+    outcome: Outcome,
+    lines: Sequence[str] | None,
+    after: Exchange,
 ) -> Outcome:
     """Return the outcome of an open attempt by its proof. ``lines``: those of its log, or None if it has left none."""
     has_exit_code = attempt.stage == "command" and not installer.returns_early
@@ -82,9 +87,11 @@ def weigh_proof(
 
     if attempt.has_confirmation_file:
         is_open = confirmation.is_open(session, installer.key)
+    elif attempt.stage == "operator" and attempt.was_shown:
+        is_open = bool(marks.find(session, installer, after)) or confirmation.is_open(session, installer.key)
     else:
-        # An operator's repetition has had its proof. Any other attempt without the file is one of release 1.14.0.
-        is_open = attempt.stage == "command" or not attempt.was_shown
+        # Release 1.14.0 has begun it.
+        is_open = True
     return replace(outcome, is_unconfirmed=is_open and read_success_time(session, installer, attempt) is None)
 
 

@@ -13,7 +13,7 @@ from collections.abc import Callable, Mapping
 from contextlib import suppress
 from dataclasses import replace
 
-from ...formats.host import Exchange
+from ...formats.host import CLUSTER_SERVICE, Exchange
 from ...hosts import logs
 from ...hosts.boot_times import has_restarted_since, read_boot_stamp
 from ...hosts.errors import CommandFailed
@@ -31,6 +31,10 @@ from .outcome import log_problems, shows_update_before_restart
 from .preparations import Work
 from .setup_proof import has_left_result
 
+_STORE = "MSExchangeIS"
+_SECONDS_FOR_ANOTHER_TRY = 300.0
+"""For so long after the last line of its log, an operator may start a cancelled Setup again, or delete the mark."""
+
 
 class SetupWatch:
     """The checks of one wait for an operator."""
@@ -47,6 +51,9 @@ class SetupWatch:
         self._positions_without_failure = attempt.log_positions
         self._counted_positions = attempt.log_positions
         self._counted_stamps: list[str | None] = []
+        self._last_positions = attempt.log_positions
+        self._written_at: float | None = None
+        """When a log has last grown."""
 
     def attempt_to_judge(self, *, is_shown: bool) -> Attempt:
         """Return the attempt as of that moment. Earlier lines of the log count unless a later try has the update."""
@@ -64,6 +71,8 @@ class SetupWatch:
             return True
         self.follow_restart(unless_ended=True)
         positions = self._count_lines()
+        if self._has_repetition_left_mail_offline(positions):
+            return True
         # The log comes first. Over RPC, listing processes loads the performance libraries that Setup has to replace.
         if not self._has_logged_failure(positions) or installer_processes.running_programs(session, installer):
             return False
@@ -107,6 +116,23 @@ class SetupWatch:
         if attempt.was_shown and attempt.log_positions and not attempts.has_log_changed(session, attempt):
             return Work.TO_DO
         return Work.MAY_HAVE_SUCCEEDED
+
+    def _has_repetition_left_mail_offline(self, positions: Mapping[str, int]) -> bool:
+        """Return whether a repeated Setup up to Exchange 2003 has ended without a proof, and users wait for the run."""
+        session = self._session
+        if not (session.is_legacy and self._attempt.was_shown):
+            return False
+        now = session.clock.now()
+        if positions != self._last_positions:
+            self._last_positions = positions
+            self._written_at = now
+        if self._written_at is None or now - self._written_at < _SECONDS_FOR_ANOTHER_TRY:
+            return False
+
+        self._written_at = now
+        states = {name: service.state for name, service in session.services([_STORE, CLUSTER_SERVICE]).items()}
+        is_offline = states.get(_STORE) == "stopped" and states.get(CLUSTER_SERVICE) != "stopped"
+        return is_offline and not installer_processes.running_programs(session, self._installer)
 
     def _read_version(self) -> Exchange:
         """Return as much of the server's version as can show the update."""
