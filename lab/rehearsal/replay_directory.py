@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import socket
 import ssl
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from types import SimpleNamespace
 from typing import Any, cast
 
@@ -118,7 +118,7 @@ class _Replayed(_Connection):
         return super()._search(request)
 
 
-def _host_name(attributes: Mapping[str, list[Any]]) -> str:
+def _host_name(attributes: Mapping[str, Sequence[Any]]) -> str:
     names = (value for name, values in attributes.items() if name.casefold() == _HOST_NAME for value in values)
     return str(next(names, "")).casefold()
 

@@ -261,21 +261,21 @@ def test_the_system_attendant_gets_a_message_by_each_way(lab: Lab, name: str, se
 
     result = by_default(lab, name, state="baseline")
 
-    assert result["before"] == {server: BOTH_WAYS}
+    assert result["baseline"] == {server: BOTH_WAYS}
     assert result["changed"] is False
     by_smtp = [call["call"] for call in lab.world.journal.entries[calls_before:] if call["channel"] == "smtp"]
     assert by_smtp == [f"message for {server.rpartition('/')[2].upper()}-SA@contoso.example"]
 
 
 def test_exchange_55_is_tested_only_with_a_named_address(lab: Lab) -> None:
-    assert by_default(lab, "old2", state="baseline")["before"] == {"old2": {"pickup": "untested", "smtp": "untested"}}
-    assert on(lab, "old2", state="baseline")["before"] == {"old2": {"pickup": "untested", "smtp": "through"}}
+    assert by_default(lab, "old2", state="baseline")["baseline"] == {"old2": {"pickup": "untested", "smtp": "untested"}}
+    assert on(lab, "old2", state="baseline")["baseline"] == {"old2": {"pickup": "untested", "smtp": "through"}}
 
 
 @pytest.mark.parametrize("port_offset", [1, None], ids=["closed", "zero"])
 def test_the_pickup_folder_tests_a_server_whose_port_is_not_reached(lab: Lab, port_offset: int | None) -> None:
     port = lab.smtp_port + port_offset if port_offset else 0
-    before = by_default(lab, "mbx1", state="baseline", port=port)["before"]
+    before = by_default(lab, "mbx1", state="baseline", port=port)["baseline"]
     assert by_default(lab, "mbx1", port=port, before=before)["mail"][0]["result"] == "through"
 
     add_fault(lab.world.hosts["mbx1"], "mail", "stay")
@@ -286,7 +286,7 @@ def test_the_pickup_folder_tests_a_server_whose_port_is_not_reached(lab: Lab, po
 def test_a_file_that_is_not_picked_up_is_deleted(lab: Lab, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(Receiver, "picks_up", False)
 
-    before = by_default(lab, "mbx1", state="baseline")["before"]
+    before = by_default(lab, "mbx1", state="baseline")["baseline"]
 
     assert before == {"mbx1": {"pickup": "refused", "smtp": "through"}}
     pickup = directory_servers(lab)["MBX1"]["pickup"]
@@ -308,7 +308,7 @@ def test_stuck_mail_fails_a_task_without_a_baseline_but_not_one_whose_baseline_w
     baseline = by_default(lab, "mbx1", state="baseline")
 
     assert not baseline["failed"]
-    assert by_default(lab, "mbx1", before=baseline["before"])["mail"][0]["result"] == "untested"
+    assert by_default(lab, "mbx1", before=baseline["baseline"])["mail"][0]["result"] == "untested"
     assert by_default(lab, "mbx1", timeout=30)["failed"]
 
 
@@ -374,13 +374,13 @@ DELIVERED = {"pickup": "delivered", "smtp": "delivered"}
 
 def test_only_the_pickup_folder_shows_a_stuck_member_of_a_dag(dag: Lab) -> None:
     add_fault(dag.world.hosts["ex2"], "mail", "stay")
-    before = with_shell(dag, "ex2", state="baseline", recipient=RECIPIENT)["before"]
+    before = with_shell(dag, "ex2", state="baseline", recipient=RECIPIENT)["baseline"]
     assert before == {"ex2": {"pickup": "stuck", "smtp": "delivered"}}
 
 
 def test_a_message_that_can_no_longer_be_traced_is_a_failure(dag: Lab) -> None:
     with failing_cmdlet(dag.world, "Get-MessageTrackingLog"):
-        untraced = with_shell(dag, "ex1", state="baseline")["before"]
+        untraced = with_shell(dag, "ex1", state="baseline")["baseline"]
         assert not with_shell(dag, "ex1", before=untraced)["failed"]
         assert with_shell(dag, "ex1", before={"ex1": DELIVERED})["mail"][0]["result"] == "lost"
 
@@ -402,7 +402,7 @@ def test_an_address_that_bounces_fails_the_baseline(dag: Lab, monkeypatch: pytes
 
 
 def test_an_edge_server_is_tested_through_a_mailbox_server(dag: Lab) -> None:
-    before = with_shell(dag, "edge1", state="baseline")["before"]
+    before = with_shell(dag, "edge1", state="baseline")["baseline"]
     add_fault(dag.world.hosts["edge1"], "mail", "stay")
 
     assert before == {"edge1": DELIVERED}
