@@ -39,7 +39,7 @@ options:
       - Only the collection's roles, and custom tasks that replace their steps, need this option.
       - The plan steps that the task performs, such as C(exchange_roll_steps) in custom tasks.
       - The change record lists each step. In check mode, the states before and after are taken from the steps.
-      - Before a member's update, no database is moved while another member is down or paused.
+      - Before a member's update, no database is moved while another member is down or paused, or quorum is at risk.
       - A database that was dismounted after the plan was made is not moved.
       - In a DAG with automatic failback, the member that is updated next is first blocked for activation.
     type: list

@@ -122,6 +122,14 @@ def test_no_installer_starts_on_the_only_copy_that_is_left(night: Play) -> None:
     assert outcomes(seen) == ["stopped", "done"]
 
 
+def test_a_failover_to_a_third_member_stops_no_run(night: Play) -> None:
+    ring = {**RING, "databases": {"DB1": {"copies": ["ex3", "ex1", "ex2", "ex4"]}, "DB2": {"copies": ["ex1", "ex4"]}}}
+    seen = night("dag/crash/ex3/ex2.stop_services", **ring)
+
+    assert "DB1 goes to ex1 (failover)" in after_the_mishap(seen)
+    assert outcomes(seen) == ["done"]
+
+
 def test_no_database_is_moved_for_an_update_that_will_be_refused(night: Play) -> None:
     seen = night("dag/down/ex2/ex2.end_maintenance")
 
@@ -138,8 +146,8 @@ def test_the_record_knows_that_a_restart_of_the_witness_has_cost_mail(night: Pla
     assert Clause.SHORT_RECORD not in [finding.clause for finding in find_faults(seen)]
 
 
-def test_a_restart_of_the_witness_beside_both_members_leaves_no_doubt(night: Play) -> None:
-    seen = night("dag2/witness/-/ex1.end_maintenance")
+def test_a_restart_of_the_witness_between_two_members_is_waited_for(night: Play) -> None:
+    seen = night("dag2/witness/-/ex2.end_maintenance")
 
     assert outcomes(seen) == ["done"]
     assert "unknown" not in seen["runs"][0]["last_lines"]

@@ -223,26 +223,27 @@ class Membership:
         except WaitTimeout:
             return False
 
-    def check_others_are_in_cluster(self, dead: Sequence[str], seconds: float) -> None:
-        """Raise Refused if ``check`` objects to another member, unless that rejoins within ``seconds``."""
+    def wait_for_cluster(self, dead: Sequence[str], seconds: float) -> None:
+        """Raise Refused if ``check`` objects to another member or to the quorum, unless that ends in ``seconds``."""
+
+        def has_recovered() -> bool | None:
+            if cluster_can_do_without(self.session, self.name, [*self.at_once, *dead]):
+                return True
+            return False if self.failovers.are_overdue() else None
+
         try:
             self.check(None, dead)
         except Refused as refusal:
-            if refusal.details.get("rule") == "one-away" and not self._wait_for_nodes(dead, seconds):
-                raise
-
-    def _wait_for_nodes(self, dead: Sequence[str], seconds: float) -> bool:
-        def are_back() -> bool | None:
-            states = absent_nodes(self.session, [self.name, *self.at_once, *dead]).values()
-            if not states:
-                return True
+            if refusal.details.get("rule") not in ("one-away", "quorum"):
+                return
             # A paused node does not return by itself.
-            return False if PAUSED in states or self.failovers.are_overdue() else None
-
-        with suppress(WaitTimeout):
-            what = f"the other members of {self.dag_name}"
-            return self.session.wait(are_back, what=what, timeout=seconds, interval=15)
-        return False
+            others = [facts for name, facts in self._members_at_check.items() if name not in (self.name, *self.at_once)]
+            is_held = any(facts["node"] == PAUSED for facts in others)
+            with suppress(WaitTimeout):
+                what = f"the cluster of {self.dag_name} to be complete"
+                if not is_held and self.session.wait(has_recovered, what=what, timeout=seconds, interval=15):
+                    return
+            raise
 
     def members_in_maintenance(self) -> list[str]:
         """Return the other members that are in maintenance mode, or entering it, although the check has passed.
@@ -370,7 +371,7 @@ class Membership:
 
     def _check_has_no_stranded_copy(self, needs_repair: Callable[[], bool]) -> None:
         """Raise Refused if an installer would stop a copy that users need. A broken installation may be repaired."""
-        stranded = self.failovers.find(self.failovers.read_copies())
+        stranded = self.failovers.find_lasting()
         if not stranded or needs_repair():
             return
         down_members = ", ".join(sorted({short(row["ActiveDatabaseCopy"]) for row in stranded.values()}))
@@ -625,11 +626,12 @@ class Membership:
         return temporary, permanent
 
 
-def absent_nodes(session: Session, ignored: Collection[str]) -> dict[str, str]:
-    """Return the nodes of a member's cluster that are not up, with their states. Raises Unreadable."""
-    ignored_names = set(map(short, ignored))
-    nodes = FailoverCluster(session).nodes()
-    return {name: state for name, state in nodes.items() if state != UP and short(name) not in ignored_names}
+def cluster_can_do_without(session: Session, member: str, ignored: Collection[str]) -> bool:
+    """Return whether the other nodes, but for the ``ignored`` ones, are up and keep quorum. Raises Unreadable."""
+    cluster = FailoverCluster(session)
+    ignored_names = {member, *map(short, ignored)}
+    are_up = all(state == UP or short(name) in ignored_names for name, state in cluster.nodes().items())
+    return are_up and cluster.can_spare(member, complete=True)
 
 
 def _has_passed(check: Answer) -> bool:

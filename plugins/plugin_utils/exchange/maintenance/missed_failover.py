@@ -32,6 +32,9 @@ _DISCONNECTED_STATES = ("DisconnectedAndHealthy", "DisconnectedAndResynchronizin
 """States of a copy that has lost its active copy, and can be activated [V, Microsoft's "Active Manager"]."""
 _STRANDED_SECONDS = 600.0
 """Seconds for which users wait for a member that may be restarting. Its return loses no log, and needs no move."""
+_FAILOVER_SECONDS = 45.0
+"""Seconds for a failover that nothing blocks. Microsoft's "Switchovers and failovers" expects 30 for a move [V]."""
+_PAUSE = 10.0
 _OWN_FAILOVER_SECONDS = 120.0
 """Seconds to wait for Exchange's own failover after it has refused a lossless move."""
 
@@ -67,13 +70,25 @@ class MissedFailovers:
 
     def are_overdue(self) -> bool:
         """Return whether each call has found a stranded database for longer than a restart takes."""
-        if not self.find(self.read_copies()):
+        return bool(self._read_stranded()) and self._stranded_seconds >= _STRANDED_SECONDS
+
+    def find_lasting(self) -> dict[str, Answer]:
+        """Return the stranded databases like ``find``, without those that fail over to a third member meanwhile."""
+        while (stranded := self._read_stranded()) and self._stranded_seconds < _FAILOVER_SECONDS:
+            self.session.clock.sleep(_PAUSE)
+        return stranded
+
+    @property
+    def _stranded_seconds(self) -> float:
+        return 0.0 if self._stranded_since is None else self.session.clock.now() - self._stranded_since
+
+    def _read_stranded(self) -> dict[str, Answer]:
+        stranded = self.find(self.read_copies())
+        if not stranded:
             self._stranded_since = None
-            return False
-        now = self.session.clock.now()
-        if self._stranded_since is None:
-            self._stranded_since = now
-        return now - self._stranded_since >= _STRANDED_SECONDS
+        elif self._stranded_since is None:
+            self._stranded_since = self.session.clock.now()
+        return stranded
 
     def make(self, copies: Sequence[Answer]) -> list[StrandedDatabase]:
         """Try once to activate each stranded database among the ``copies``. Return those that are still stranded."""
@@ -113,7 +128,7 @@ class MissedFailovers:
 
         with suppress(WaitTimeout):
             what = f"Exchange's own failover of {', '.join(self.refused)}"
-            self.session.wait(have_failed_over, what=what, timeout=_OWN_FAILOVER_SECONDS, interval=10)
+            self.session.wait(have_failed_over, what=what, timeout=_OWN_FAILOVER_SECONDS, interval=_PAUSE)
         return stranded
 
 
