@@ -11,4 +11,5 @@ breaking_changes:
   - update_install - a service pack is not begun on a back-end while Active Directory shows an older front-end. Update the front-ends first, or use the new option ``force``.
   - A site's copy of a topology's role is refused, where the original ran in its place without a word. Import the collection's role, and add tasks with ``mailops_exchange_step_tasks``.
 bugfixes:
+  - A front-end whose Setup is reported as failed after it has rejoined its pool leaves the pool again, if a confirmed member serves.
   - The service of a cluster resource is not stopped as an interfering one, which made its group fail over.

@@ -23,7 +23,7 @@ class Limit(StrEnum):
     STALE_FILE = "a stale file that no run heeds"
     FOREIGN_OUTAGE = "somebody else's outage between two readings"
     FOREIGN_STOP = "a service that the run did not stop"
-    HOLD = "the documented hold of a pool"
+    FAILED_MEMBER = "a front-end whose last steps have failed stays out of its pool"
     STOPPED_BY_SETUP = "Exchange stays stopped after a failed Setup"
     HANGING_OWNER = "an installer hangs on the owner of a group of 5.5"
     NO_SECOND_COMMAND = "the upgrade command is not repeated"
@@ -125,11 +125,10 @@ _AFTER_MISHAPS = (
     Known(Limit.FOREIGN_STOP, _SHORT, ("2003-pool",), ("store*/fe?",), ("*.stage_package",), 2),
     # IIS stops between the start of a front-end's services and their check.
     Known(Limit.FOREIGN_STOP, _LOST_MAIL, ("2003-pool",), ("store/fe2",), ("fe1.verify_host",), 45),
-    # A front-end is out of reach for longer than the run waits, or cannot save its state files. The other one waits for
-    # it outside the pool.
+    # A front-end is out of reach for longer than the run waits, or cannot save its state files. The other one serves.
     Known(
-        Limit.HOLD,
-        (Clause.ENDS_OFFLINE, Clause.NOT_RETURNED),
+        Limit.FAILED_MEMBER,
+        (Clause.NOT_RETURNED,),
         ("2003-pool",),
         ("net20/fe?", "disk/fe?"),
         ("fe?.install_update*", "fe?.restart_host", "fe?.start_services*", "fe?.verify_host", "fe?.note_backup_due*"),
@@ -137,8 +136,8 @@ _AFTER_MISHAPS = (
     ),
     # A full disk also loses the exit code of Setup, which the operator then has to repeat.
     Known(
-        Limit.HOLD,
-        (Clause.ENDS_OFFLINE, Clause.NOT_RETURNED),
+        Limit.FAILED_MEMBER,
+        (Clause.NOT_RETURNED,),
         ("2003-pool",),
         ("disk/fe?",),
         ("fe?.install_update+*",),

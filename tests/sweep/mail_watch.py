@@ -53,7 +53,7 @@ class MailWatch:
         return found
 
     def could_pool_serve(self) -> bool:
-        """Return whether all front-ends are fit, and have one version. Otherwise a run holds them out of service."""
+        """Return whether all front-ends are fit, and have one version. Otherwise not all of them may serve."""
         pool = [host for host in self._world.hosts.values() if host.load_balanced]
         return len({host.file_version for host in pool}) == 1 and all(map(self.is_fit, pool))
 
