@@ -70,10 +70,10 @@ quiet-2003-single:
   avoidable: {}
 quiet-2000-single:
   lost: {s1: 14.2}
-  avoidable: {}
+  avoidable: {s1: 0.6}
 quiet-55-single:
   lost: {s1: 8.7}
-  avoidable: {s1: 3.3}
+  avoidable: {s1: 2.7}
 quiet-2003-pool:
   lost: {be: 9.3, web: 26.8}
-  avoidable: {be: 0.6, web: 6.2}
+  avoidable: {be: 0.6, web: 7.2}

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import copy
+import json
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
@@ -23,6 +24,7 @@ from ansible_collections.mailops.exchange.tests.lab.operator.window import Windo
 from ansible_collections.mailops.exchange.tests.support.faults.administrator import after, kill, unavailable
 from ansible_collections.mailops.exchange.tests.support.faults.unwatched_setup import at_first_setup, files_of_attempts
 from ansible_collections.mailops.exchange.tests.support.playbooks.manual_playbooks import KB_328839
+from ansible_collections.mailops.exchange.tests.support.playbooks.rehearsal import serving
 from ansible_collections.mailops.exchange.tests.support.playbooks.user_tasks import CLUSTER, site, task
 
 SCANNER = "SMSMSE"
@@ -184,6 +186,21 @@ def test_a_repetition_without_proof_keeps_no_mail_waiting(tmp_path: Path, habit:
 
         played.follow_the_advice()
         assert_finished(played)
+
+
+def test_the_articles_cluster_with_ansible_playbook(tmp_path: Path) -> None:
+    estate = CLUSTER | {"speed": 0, "operator": {"habits": ["reports_nothing"]}}
+    with serving(tmp_path, estate, [{**DIES, "host": "n2"}]) as lab:
+        stopped = lab.play("apply", "-e", "mailops_exchange_setup_method=operator")
+        assert stopped.status == 2, stopped.output[-4000:]
+        steps = [(step["host"], step["step"]) for step in stopped.record["steps"]]
+        assert not {("n2", "take_offline"), ("n2", "upgrade_virtual_server"), ("n1", "install_update")} & set(steps)
+
+        done = lab.play("apply", "-e", "mailops_exchange_setup_method=operator")
+        assert done.status == 0, done.output[-4000:]
+    referee = json.loads((lab.out / "referee.json").read_text(encoding="utf-8"))
+    assert referee["installations"] == {"n1": 1, "n2": 2}
+    assert referee["violations"] == []
 
 
 def test_a_failure_that_is_reported_after_the_end_of_setup_counts(tmp_path: Path) -> None:

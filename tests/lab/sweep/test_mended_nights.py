@@ -94,14 +94,6 @@ def test_an_overlooked_confirmation_costs_no_more_mail_than_a_calm_night(tmp_pat
     assert max(more_minutes(seen["lost_minutes"], calm_minutes()[topology]["lost"]).values()) <= CALM_SPARE_MINUTES
 
 
-def test_with_ansibles_executor_a_setup_that_dies_unreported_is_repeated_before_any_upgrade(tmp_path: Path) -> None:
-    seen, findings = play_night("2003-operator/dies-unreported/n2/once", tmp_path, imitated=False)
-
-    assert findings == []
-    assert [event for event in first_run_of(seen) if "is upgraded" in event or "n1 installer" in event] == []
-    assert [run["outcome"] for run in seen["runs"]] == RERUN
-
-
 def test_ansibles_executor_lets_a_task_ask_another_node(tmp_path: Path) -> None:
     seen, findings = play_night("2003-sp/down/n2/n2.take_offline", tmp_path, imitated=False)
 

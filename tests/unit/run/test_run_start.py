@@ -36,6 +36,7 @@ OWN_PLAYBOOK = {"run": {"in_apply": False}}
 RETURNS = {"results": {"ex1": {"exchange_roll_gates": [{"returns": ["ex1"]}]}}}
 HELD = {"ex2": {**READY, "holds": ["ex1"]}}
 FAILED_SETUP = {"installations": {"su": {"attempt": "failed"}}}
+UNCONFIRMED = {"exchange": {"unconfirmed_setups": [{"key": "sp", "title": "SP", "file": "confirm-sp.txt"}]}}
 #: Key -> case -> the arguments of ``due``, and the value of that key.
 CASES: dict[str, dict[str, tuple[dict[str, Any], Any]]] = {
     "locks": {
@@ -76,6 +77,12 @@ CASES: dict[str, dict[str, tuple[dict[str, Any], Any]]] = {
         "a Setup has ended unwatched": ({"facts": {"ex1": FAILED_SETUP}}, ["su"]),
         "check mode": ({"facts": {"ex1": FAILED_SETUP}, **CHECK_MODE}, []),
         "the first step evaluates it": ({"facts": {"ex1": FAILED_SETUP}, "ex1": {**READY, "in_progress": True}}, []),
+    },
+    "confirms": {
+        "every Setup is proved": ({}, False),
+        "one is not": ({"facts": {"ex1": UNCONFIRMED}}, True),
+        "check mode": ({"facts": {"ex1": UNCONFIRMED}, **CHECK_MODE}, False),
+        "the server returns to service first": ({"facts": {"ex1": UNCONFIRMED | {"under_way": True}}}, False),
     },
     "returns": {
         "another server has not recovered": (RETURNS | HELD, True),

@@ -27,13 +27,10 @@ def path(session: Session, key: str) -> str:
     return session.run_path(f"confirm-{key}.txt")
 
 
-def save(session: Session, key: str) -> None:
-    """Write the file of an update."""
-    session.write_text(path(session, key), [_ADVICE])
-
-
-def save_for_component(session: Session, key: str, program: str | None, version: str | None) -> None:
-    """Write the file of a component, with the version that its program has before Setup."""
+def save(session: Session, key: str, program: str | None = None, version: str | None = None) -> None:
+    """Write the file. That of a component has its program, and the version of that program before Setup."""
+    # Creating a folder below the working folder creates that, too, and restricts it to administrators.
+    session.make_dir(session.run_path(key))
     session.write_text(path(session, key), [_ADVICE, *filter(None, (program, version))])
 
 

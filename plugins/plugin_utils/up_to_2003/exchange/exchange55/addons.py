@@ -269,7 +269,7 @@ class _AddonUpgrade:
 
         if operator_options is None or operator_options.call:
             program = addon_programs(session, [self.name])[self.name]
-            confirmation.save_for_component(session, key, program, session.file_version(program) if program else None)
+            confirmation.save(session, key, program, session.file_version(program) if program else None)
         wait_for_operator(
             session,
             call,

@@ -314,7 +314,7 @@ def _run_by_operator(
         return True if program and has_version(session.file_version(program), update) else None
 
     if operator_options is None or operator_options.call:
-        confirmation.save_for_component(session, FOLDER, before["program"], before["version"])
+        confirmation.save(session, FOLDER, before["program"], before["version"])
     wait_for_operator(
         session,
         call,
