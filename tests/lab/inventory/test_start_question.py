@@ -183,6 +183,14 @@ def test_a_plan_that_cannot_be_made_yet_does_not_refuse_the_wait(tmp_path, opera
     assert "User impact: not known yet. No plan can be made" in question
 
 
+def test_the_provisional_plan_knows_a_front_end_that_the_limit_leaves_out(tmp_path, operator):
+    hosts = {"fe1": {"role": "front_end", "service_pack": 2, "hotfixes": ["KB912442"]}, "mbx1": {"service_pack": 2}}
+    with site(tmp_path, {"update": "exchange2003-kb912442", "hosts": hosts}) as lab:
+        lab.run(limit=["mbx1"], extra={**ASK, **TOMORROW})
+    assert "KB912442" in operator.questions[0]
+    assert "User impact (clock time" in operator.questions[0]
+
+
 def test_a_run_asks_before_its_wait_although_nothing_is_missing_yet(tmp_path, operator):
     with site(tmp_path, {**SINGLE, "hosts": {"ex2": {**SERVER, "build": "15.2.2562.56"}}}) as lab:
         assert lab.run(extra={**ASK, **TOMORROW}).outcome == "refused"
