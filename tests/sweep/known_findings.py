@@ -32,6 +32,7 @@ class Limit(StrEnum):
     OUT_OF_REACH = "an offline group waits for a node that is out of reach"
     LATE_RETURN = "a node returns just after the rescue has given it up"
     RESTART_GRACE = "a member that may be restarting gets ten minutes"
+    LAST_RESTART = "a member that dies after the last step gets two hours"
     NO_QUORUM = "a member cannot rejoin a cluster without quorum"
 
 
@@ -179,6 +180,8 @@ _AFTER_MISHAPS = (
         ("ex1.begin_maintenance*", "ex1.stop_services"),
         14,
     ),
+    # Nothing has failed yet, and its databases have failed over.
+    Known(Limit.LAST_RESTART, (Clause.LATE_ALARM,), _DAGS, ("down/*", "dead/*"), ("*.remove_databases_note",), 0),
     # The other member has left the cluster by then. Its node stays paused until the rerun, as the last lines say.
     Known(
         Limit.NO_QUORUM,
