@@ -148,6 +148,19 @@ def test_a_rerun_returns_the_interrupted_member_before_it_tests_the_other(
     assert "Check manually" not in capsys.readouterr().out
 
 
+def test_a_rerun_takes_the_baseline_of_a_virtual_server_that_is_on_another_node(tmp_path: Path) -> None:
+    estate = {**CLUSTER, "hosts": {"fe1": {"role": "front_end"}, **CLUSTER["hosts"]}}
+    stays = breaking_mail(CLUSTER, after="install")[-1]
+    with lab_of(tmp_path, estate, stays) as (lab, installed):
+        kill_at(lab, "installer_started")
+        assert lab.run().killed
+
+        rerun = lab.run()
+
+    assert results(rerun) == {"fe1": "through", "mail/EVS1": "stuck"}
+    assert installed == ["fe1", "n2"]
+
+
 def test_the_site_may_go_on_without_mail(tmp_path: Path) -> None:
     stays = breaking_mail(SERVERS, after="install")[0]
     with lab_of(tmp_path, SERVERS, stays, settings={"mailops_exchange_mail_failure": "continue"}) as (lab, _installed):
