@@ -25,6 +25,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.written_
         ("\tKEY : 'at four' # late", ["at four"]),
         ('{"a": 1, "KEY": "at four"}', ["at four"]),
         ("- KEY: true", [True]),
+        ("KEY\N{FULLWIDTH COLON}4", [4]),
+        ("ex1 KEY\N{FULLWIDTH EQUALS SIGN}4", [4]),
         ("ex1 KEY=4 a=b", [4]),
         ("KEY:\n\n  # late\n  at four\nnext: 1", ["at four"]),
         ("KEY:\n- a\n- b\nnext: 1", [["a", "b"]]),
