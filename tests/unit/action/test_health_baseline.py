@@ -129,6 +129,12 @@ def test_a_rerun_does_not_take_refused_mail_as_usual(saved: Any, checks: Any, da
     assert baseline.checks_to_pass(saved, checks, REFUSES, SATURDAY + days * DAY) == expected
 
 
+@pytest.mark.parametrize(("days", "expected"), [(0, []), (28, None)])
+def test_a_rerun_keeps_what_release_1_14_0_has_saved_for_the_mail_test(days: int, expected: list[str] | None) -> None:
+    saved: Any = {"at": SATURDAY, "unchecked": ["mail"], "refusing_mail": []}
+    assert baseline.checks_to_pass(saved, ["mail"], {}, SATURDAY + days * DAY).get("refusing_mail") == expected
+
+
 @pytest.mark.parametrize(
     ("rescued", "steps", "repeats"),
     [(True, [OCTOBER], True), (False, [OCTOBER], False), (True, [OCTOBER, NOVEMBER], False), (True, [], False)],
