@@ -31,6 +31,8 @@ ansible.windows#274]."""
 ATTEMPTS = 2
 """How often one update is tried. A cumulative update may need a second pass [V, ansible.windows#180]."""
 MAX_CALLS = 40
+MAX_FAILURES = 100
+"""Each call is an include, also one that fails, and Ansible ends after some 240 nested ones."""
 WINDOWS_UPDATE_RESTART_REASON = "Windows Update has asked for it"
 """The reason for a pending restart during which win_updates neither downloads nor installs [V, its source]."""
 _MATCHES_NOTHING = "^$"
@@ -69,6 +71,7 @@ class Calls:
     """Calls that have had a result."""
     failures: int = 0
     """Calls that have failed in a row."""
+    all_failures: int = 0
     attempts: dict[str, int] = field(default_factory=dict)
     """Title -> how often the update was installed or has failed."""
     errors: dict[str, str] = field(default_factory=dict)
@@ -135,16 +138,18 @@ class Calls:
     def count_failure(self, reason: str) -> str:
         """Count a call that has failed, and return what follows."""
         self.failures += 1
+        self.all_failures += 1
         if self.state == INSTALLED:
             self.unconfirmed = read_articles([*self.unconfirmed, *self.asked])
             self.changed = True
-        if self.failures <= len(PAUSES):
+        if self.failures <= len(PAUSES) and self.all_failures <= MAX_FAILURES:
             return RETRY
         remedy = remedy_for_start(reason) or (
             "Check the connection: mailops.exchange.doctor also finds a proxy on the control node that is in the way."
             " Check the server's update source and its Windows Update service."
         )
-        return self.fail(f"Windows Update has failed {self.failures} times in a row: {reason}", remedy)
+        how_often = f"{self.failures} times in a row" if self.failures > len(PAUSES) else f"{self.all_failures} times"
+        return self.fail(f"Windows Update has failed {how_often}: {reason}", remedy)
 
     def evaluate_result(self, result: Mapping[str, Any], selection: Selection, marks: Sequence[str] = ()) -> str:
         """Evaluate a result, and return what follows. ``marks``: the registry's reasons for a pending restart."""

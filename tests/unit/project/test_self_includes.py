@@ -12,7 +12,7 @@ ROLES = Path(__file__).resolve().parents[3] / "roles"
 LIMITED_BY = {
     "exchange_roll/tasks/wave_wait.yml": "its own count of 150 rounds",
     "update_tasks/tasks/round.yml": "ROUNDS of the action update_tasks",
-    "update_tasks/tasks/windows_call.yml": "MAX_CALLS of windows_calls.py",
+    "update_tasks/tasks/windows_call.yml": "MAX_CALLS and MAX_FAILURES of windows_calls.py",
 }
 
 

@@ -252,3 +252,12 @@ def test_ever_new_updates_have_an_end() -> None:
         END,
     ]
     assert f"after {MAX_CALLS} calls" in calls.problem
+
+
+def test_failures_between_the_results_end_long_before_ansible_runs_out_of_includes() -> None:
+    calls = Calls(INSTALLED)
+    actions: list[str] = []
+    for number in range(MAX_CALLS):
+        actions += [calls.count_failure("it is busy") for _pause in PAUSES]
+        actions.append(calls.evaluate_result(answer(installed=[update(f"No. {number}", number)]), SELECTION))
+    assert 100 < actions.index(END) < 150
