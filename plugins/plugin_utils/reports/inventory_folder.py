@@ -24,16 +24,21 @@ def folder_of_inventory(default: Path, sources: Sequence[Path]) -> Path:
     if not sources:
         return default
     sources = [source.resolve() for source in sources]
-    for folder in (default, *(file.parent for file in sorted(default.glob(f"inventory-*/{INVENTORY}")))):
+    folders = [default, *(file.parent for file in sorted(default.glob(f"inventory-*/{INVENTORY}")))]
+    for folder in folders:
         if _belongs_to(folder, sources):
             return folder
+
+    # A source that no longer exists may have been renamed, or a scheduler may write it anew for each run.
+    remaining = {folder: list(filter(os.path.exists, _read_sources(folder))) for folder in folders}
+    if possible_folders := [folder for folder in folders if _covers(sources, remaining[folder])]:
+        return max(possible_folders, key=lambda folder: len(remaining[folder]))
 
     # Many sites call each inventory hosts.yml, and keep it in a folder such as inventories/test.
     path = Path(os.path.relpath(sources[-1].with_suffix(""), default.resolve().parent))
     name = "-".join(["inventory", *(part for part in path.parts[-2:] if part != os.pardir)])
-    candidates = chain((default, default / name), (default / f"{name}-{number}" for number in count(2)))
-    # An inventory that no longer exists may only have been renamed.
-    return next(folder for folder in candidates if not any(map(os.path.exists, _read_sources(folder))))
+    candidates = chain([default / name], (default / f"{name}-{number}" for number in count(2)))
+    return next(folder for folder in candidates if folder not in folders)
 
 
 def inventory_file(folder: Path, sources: Sequence[Path]) -> dict[str, str]:

@@ -62,6 +62,21 @@ def test_a_renamed_inventory_keeps_the_folder(tmp_path: Path) -> None:
     assert run(tmp_path, "test.yml") == "inventory-test"
 
 
+def test_a_second_inventory_that_is_moved_keeps_its_folder(tmp_path: Path) -> None:
+    run(tmp_path, "prod.yml")
+    run(tmp_path, "test.yml")
+    (tmp_path / "test.yml").unlink()
+    assert [run(tmp_path, name) for name in ("stages/test.yml", "prod.yml")] == ["inventory-test", "."]
+
+
+def test_a_source_that_a_scheduler_writes_for_each_run_makes_no_other_inventory(tmp_path: Path) -> None:
+    folders = []
+    for job, inventory in enumerate(["prod.yml", "test.yml", "prod.yml", "test.yml"]):
+        folders.append(run(tmp_path, f"secrets-{job}.yml", inventory))
+        (tmp_path / f"secrets-{job}.yml").unlink()
+    assert folders == [".", "inventory-test"] * 2
+
+
 def test_a_site_that_is_moved_keeps_its_folders(tmp_path: Path) -> None:
     run(tmp_path / "old", "prod.yml")
     run(tmp_path / "old", "test.yml")
