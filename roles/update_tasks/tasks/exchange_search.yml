@@ -5,6 +5,7 @@
 # Asks Windows Update whether it offers updates of Exchange, and installs nothing. The playbooks ready, apply and
 # verify run this file unless the built-in update windows-updates is specified, whose check makes the same search.
 # If the search fails, the run knows only the updates in the collection's catalogue.
+# Parameters: update_tasks_seconds, optional, the time limit in place of mailops_exchange_install_timeout.
 
 # check_one.yml looks up its task files in exchange_roll_facts.update_tasks. `exchange_search` has their paths, from
 # when the server was read.

@@ -10,6 +10,7 @@
     goal: "{{ update_tasks_windows_goal }}"
     articles: "{{ update_tasks_windows_step.step.articles | default([]) }}" # The KB numbers in the plan
     calls: "{{ update_tasks_windows_step.calls | default(omit) }}" # The progress of earlier rounds
+    timeout: "{{ update_tasks_seconds | default(omit, true) }}" # For a search that is not repeated
   register: update_tasks_windows_calls
 
 - name: Call Windows Update

@@ -110,6 +110,15 @@ def test_without_a_search_the_catalogue_counts_at_once(tmp_path, monkeypatch, ob
         assert [each.left for each in lab.world.faults.faults] == [obstacle == "no connection"]
 
 
+def test_a_search_that_hangs_does_not_use_up_the_window_of_apply(tmp_path, monkeypatch):
+    catalogue_is(monkeypatch, old=False)
+    faults = [{"host": "ex1", "on": "windows_update searched", "do": "hang"}]
+    with bench(estate(), tmp_path, faults=faults, extra={"mailops_exchange_update": NEWEST}) as lab:
+        began = lab.world.clock.time
+        assert lab.run().status == 0
+        assert 30 <= (lab.world.clock.time - began) / 60 < 40
+
+
 def test_french_categories_that_are_not_selected_do_not_fail(tmp_path):
     offers = [{"kb": f"KB990020{at}", "category": name} for at, name in enumerate(("Outil", "Feature Pack", "Pilote"))]
     with bench(estate(windows_updates=offers), tmp_path) as lab:
