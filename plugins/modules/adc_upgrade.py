@@ -133,6 +133,8 @@ extends_documentation_fragment:
   - mailops.exchange.update.CATALOGUE
 notes:
   - Setup may replace the schema maps in Active Directory. Export them first, with M(mailops.exchange.adc_schema_maps).
+  - An operator confirms the success, by deleting the file that the prompt names. The task does not wait for that, but
+    M(mailops.exchange.exchange_info) with C(expect) fails until then.
   - After an interruption, a rerun picks up the Setup that was already started.
 seealso:
   - module: mailops.exchange.adc_info

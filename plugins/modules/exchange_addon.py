@@ -93,7 +93,9 @@ extends_documentation_fragment:
   - mailops.exchange.update.CATALOGUE
 notes:
   - Mailbox Manager Setup has no known unattended mode, so an operator runs it unless you specify a command line. The
-    upgrade is verified by the program's file version.
+    program's file version shows only that Setup has run.
+  - An operator confirms the success, by deleting the file that the prompt names. The task does not wait for that, but
+    M(mailops.exchange.exchange_info) with C(expect) fails until then.
   - For InterOrg Replication, the module stops the service, copies its two files, and starts it again.
   - After an interruption, a rerun picks up the Setup that was already started.
 seealso:

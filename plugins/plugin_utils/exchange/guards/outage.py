@@ -3,7 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Decide whether a server with Exchange 2013 or later may go down now, for a restart or an installer.
 
-Exchange's cmdlets may be down after an update. What only they could tell is then no reason to refuse.
+Exchange's cmdlets may be down after an update. What only they could tell is then no reason to refuse, except for a
+user's task on a member that is not drained.
 """
 
 from __future__ import annotations
