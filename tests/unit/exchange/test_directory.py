@@ -27,6 +27,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.director
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.directory.entries import (
     describe_databases,
+    describe_mail,
     describe_organizations,
     describe_servers,
     has_service_pack,
@@ -315,6 +316,20 @@ def test_arguments(change: dict[str, Any], message: str) -> None:
     with pytest.raises(DirectoryError, match=message) as caught:
         Directory(**{"uri": "ldaps://dc1", "user": USER, "password": "x", **change})
     assert caught.value.remedy
+
+
+@pytest.mark.parametrize(
+    ("folder", "mail"),
+    [(r"E:\Mail", {"EX1": {"queues": [r"E:\Mail"], "pickup": r"E:\Mail"}}), (r"\\other\share", {})],
+    ids=["local", "on another computer"],
+)
+def test_only_local_folders_of_the_smtp_service_are_believed(folder: str, mail: dict[str, Any]) -> None:
+    entry = {
+        "dn": ["CN=1,CN=SMTP,CN=Protocols,CN=EX1,CN=Servers"],
+        "msexchsmtpqueuedirectory": [folder],
+        "msexchsmtppickupdirectory": [folder],
+    }
+    assert describe_mail([entry]) == mail
 
 
 def test_entries() -> None:

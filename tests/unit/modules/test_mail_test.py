@@ -23,6 +23,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.mail_serv
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.directory.controller import Directory
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance import incomplete_recovery
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import SteppedClock
+from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import CommandFailed
 from ansible_collections.mailops.exchange.tests.support.estates.modern import shell_options
 from ansible_collections.mailops.exchange.tests.support.sessions.mail_runner import RECIPIENT, on
 from ansible_collections.mailops.exchange.tests.support.sessions.preflight_on_lab import running, session_to, written
@@ -295,6 +296,18 @@ def test_a_file_that_is_not_picked_up_is_deleted(lab: Lab, monkeypatch: pytest.M
         assert session.file_names(pickup.rpartition("\\")[0]) == []
     assert not by_default(lab, "mbx1", before=before)["failed"]
     assert by_default(lab, "mbx1", before={"mbx1": BOTH_WAYS}, timeout=30)["failed"]
+
+
+def test_a_file_that_cannot_be_moved_into_the_pickup_folder_is_deleted(
+    lab: Lab, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def refuse(session: Any, path: str, to: str) -> None:
+        raise CommandFailed("Access is denied.")
+
+    with session_to(lab, "mbx1") as session:
+        monkeypatch.setattr(type(session), "move_file", refuse)
+        assert by_default(lab, "mbx1", state="baseline")["baseline"]["mbx1"]["pickup"] == "untested"
+        assert session.file_names(directory_servers(lab)["MBX1"]["pickup"].rpartition("\\")[0]) == []
 
 
 def test_one_way_does_not_make_up_for_the_other(lab: Lab) -> None:
