@@ -241,9 +241,19 @@ def _has_exchange_update(keys: Sequence[str], updates: Updates) -> bool:
 def _check_read_front_end(
     name: str, exchange: Exchange, updated_products: Collection[str], updates: Updates, problems: Problems
 ) -> None:
-    """Refuse a front-end outside of the run that lacks updates, by what was read from it."""
+    """Refuse a front-end outside of the run that lacks updates or their proof, by what was read from it."""
     if exchange["product"] not in updated_products:
         return
+    for setup in exchange.get("unconfirmed_setups", ()):
+        if setup["key"] in updates.by_id:
+            problems.add(
+                name,
+                f"Nothing proves that Setup for {setup['title']} has succeeded on the front-end server {name}, which "
+                f"is not part of this run; {_ORDER_RULE}.",
+                f"If it has ended without an error, delete {setup['file']} on {name}. Otherwise add {name} to the run "
+                "(--limit may be excluding it), and report the failure at the prompt.",
+                "front-ends",
+            )
     missing_updates = _missing_exchange_updates(exchange, updates)
     if missing_updates:
         problems.add(
