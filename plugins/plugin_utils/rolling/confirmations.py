@@ -51,7 +51,14 @@ def list_returning_servers(plan: Order, facts_of: Callable[[str], HostFacts]) ->
 
 def _is_interrupted(turn: Turn, facts: HostFacts) -> bool:
     is_left_by_run = facts.get("under_way") or saved_progress(facts).stopped_services or is_drained_by_run(facts)
-    return bool(turn.get("down") or is_left_by_run)
+    return bool(is_left_by_run) or do_users_wait(turn)
+
+
+def do_users_wait(turn: Turn) -> bool:
+    """Return whether a turn brings back mail that is offline when the run begins. Its server may show no sign of it."""
+    # The last node of such a hotfix always brings the group online, which the first one has taken offline.
+    servers = () if is_cluster_hotfix_of_55(turn) else turn.get("virtual_servers", ())
+    return bool(turn.get("down")) or any(map(is_offline, servers))
 
 
 def is_offline(server: VirtualServerSteps) -> bool:

@@ -138,6 +138,39 @@ def test_an_overlooked_confirmation_keeps_no_mail_waiting_and_repeats_no_setup(t
         assert_finished(played)
 
 
+def test_a_rerun_brings_a_virtual_server_online_before_it_asks_for_another_server(tmp_path: Path) -> None:
+    estate = without_events(ESTATES["2003_cluster"])
+    estate["hosts"]["ex2"]["setup"]["events"] = True
+    estate["hosts"]["ex3"] = without_events(ESTATES["2003"])["hosts"]["ex1"]
+    with night(tmp_path, estate, **SILENT) as played:
+        assert played.type("apply --limit ex3").run.outcome == "stopped"
+        after(played.lab, "upgraded", 0)
+        assert played.type("apply --limit ex1,ex2").run.killed
+        assert [each.name for each in played.world.referee.witness.without_mail()] == ["EVS1"]
+
+        questions = Questions(played)
+        assert played.type("apply").run.outcome == "stopped"
+        assert questions.servers == ["ex3"]
+        assert questions.without_mail == set()
+        assert setups(played) == {"ex2": 1, "ex3": 1}
+
+
+def test_a_back_end_waits_for_the_proof_of_a_front_end_that_the_limit_excludes(tmp_path: Path) -> None:
+    estate = without_events(ESTATES["2003_two_servers"])
+    estate["hosts"]["ex1"]["role"] = "front_end"
+    estate["hosts"]["ex2"]["setup"]["events"] = True
+    file = rf"C:\WINDOWS\mailops\confirm-{SP2}.txt"
+    with night(tmp_path, estate, **SILENT) as played:
+        assert played.type("apply").run.outcome == "stopped"
+        refused = played.type("apply --limit ex2")
+        assert refused.run.outcome == "refused"
+        assert file in refused.last_lines
+        assert setups(played) == {"ex1": 1}
+
+        played.world.hosts["ex1"].files.delete(file)
+        assert played.type("apply --limit ex2").run.outcome == "done"
+
+
 def test_the_question_pages_the_operator(tmp_path: Path) -> None:
     pages = tmp_path / "pages.txt"
     hook = tmp_path / "page.yml"

@@ -12,6 +12,7 @@ import pytest
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import no_exchange, no_facts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.confirmations import (
     add_to_turns,
+    do_users_wait,
     keeps_mail_offline,
     list_returning_servers,
 )
@@ -20,6 +21,7 @@ UNCONFIRMED = {"exchange": no_exchange() | {"unconfirmed_setups": [{"key": "sp",
 INTERRUPTED = {"under_way": True}
 FIRST_NODE = {"goes_on": True, "beside": ["b"]}
 LAST_NODE = {"goes_on": False, "beside": ["a"]}
+BRINGS_ONLINE = {"virtual_servers": [{"group": "EVS1", "steps": [{"step": "bring_online"}]}]}
 MODERN = {"shells": []}
 
 
@@ -34,6 +36,7 @@ PLANS = {
     "one outage for both nodes": ("a b", {"a": FIRST_NODE, "b": LAST_NODE}, {}, {"b": "ab"}, True),
     "an earlier run has left one": ("a", {}, {"x": UNCONFIRMED}, {"a": "a"}, True),
     "a server returns first": ("a b", {}, {"a": INTERRUPTED, "x": UNCONFIRMED}, {"a": "ax", "b": "b"}, False),
+    "a virtual server is offline": ("a b", {"a": BRINGS_ONLINE}, {"x": UNCONFIRMED}, {"a": "ax", "b": "b"}, False),
     "two return": ("ab", {}, {"a": INTERRUPTED, "b": INTERRUPTED, "x": UNCONFIRMED}, {"a": "a", "b": "bx"}, False),
     "a DAG member returns": ("a", {"a": MODERN}, {"a": INTERRUPTED, "x": UNCONFIRMED}, {"a": "x"}, False),
     "a new update would come first": ("a b", {}, {"b": INTERRUPTED | UNCONFIRMED}, {"a": "a", "b": "b"}, True),
@@ -78,3 +81,16 @@ def moves(*names: str) -> dict[str, Any]:
 )
 def test_whether_users_wait_between_two_installers(keys, is_offline):
     assert keeps_mail_offline(turn("a", **keys)) is is_offline
+
+
+@pytest.mark.parametrize(
+    ("keys", "users_wait"),
+    [
+        (moves("take_offline", "move_group", "bring_online"), False),
+        (BRINGS_ONLINE, True),
+        (LAST_NODE | BRINGS_ONLINE, False),
+        (LAST_NODE | BRINGS_ONLINE | {"down": True}, True),
+    ],
+)
+def test_whether_users_wait_when_the_run_begins(keys, users_wait):
+    assert do_users_wait(turn("a", **keys)) is users_wait

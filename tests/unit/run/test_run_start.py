@@ -37,6 +37,7 @@ RETURNS = {"results": {"ex1": {"exchange_roll_gates": [{"returns": ["ex1"]}]}}}
 HELD = {"ex2": {**READY, "holds": ["ex1"]}}
 FAILED_SETUP = {"installations": {"su": {"attempt": "failed"}}}
 UNCONFIRMED = {"exchange": {"unconfirmed_setups": [{"key": "sp", "title": "SP", "file": "confirm-sp.txt"}]}}
+OFFLINE_SERVER = {"group": "EVS1", "steps": [step("bring_online", "ex2")]}
 #: Key -> case -> the arguments of ``due``, and the value of that key.
 CASES: dict[str, dict[str, tuple[dict[str, Any], Any]]] = {
     "locks": {
@@ -62,6 +63,10 @@ CASES: dict[str, dict[str, tuple[dict[str, Any], Any]]] = {
         "a lock is refused": ({"results": {"ex1": {"exchange_roll_lock": {"results": [{"refusal": "No."}]}}}}, False),
         "another server is interrupted": ({"facts": {"ex2": {"under_way": True}}}, False),
         "another server is out of its pool": ({"facts": {"ex2": {"rotation": {"state": "out"}}}}, False),
+        "another node has to bring a virtual server online": (
+            {"plan": {"turns": {"ex1": turn("ex1", 1), "ex2": turn("ex2", 0, virtual_servers=[OFFLINE_SERVER])}}},
+            False,
+        ),
         "another server's database is down": ({"facts": {"ex2": {"unwell": {"databases": ["DB1"]}}}}, False),
         "another server has only checks due": ({"facts": {"ex2": {"unwell": {"unchecked": ["mail"]}}}}, True),
     },
