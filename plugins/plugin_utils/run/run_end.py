@@ -255,7 +255,7 @@ def _why_no_failback(
 ) -> str:
     """Return why the failback is postponed, or an empty text if it is not."""
     if not_done:
-        return f"The failback is postponed. Not done: {', '.join(not_done)}. The rerun that finishes them fails back."
+        return f"The failback is postponed. Not done: {', '.join(not_done)}. It follows once they are done."
     if window_has_ended:
         return f"The failback is postponed: the maintenance window ended at {hosts.run.stop_after}."
     for unit, failback in hosts.plan["finish"].items():

@@ -74,8 +74,8 @@ def describe_unconfirmed_setup(setup: UnconfirmedSetup) -> tuple[str, str]:
     """Return the problem of one of ``unconfirmed_setups``, and what to do."""
     return (
         f"Nothing proves that Setup for {setup['title']} has succeeded.",
-        f"If it has ended without an error, delete {setup['file']} on the server. Otherwise rerun, and report the "
-        "failure at the prompt.",
+        f"If it has ended without an error, delete {setup['file']} on the server. Otherwise report the "
+        "failure when the next update asks for it.",
     )
 
 

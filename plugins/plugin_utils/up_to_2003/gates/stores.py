@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
+from ...formats.states import CheckVerdict
 from ...gates.model import FAILED, WARNING, Finding, View
 from ...updates.backup_exemptions import is_front_end_without_store
 from ...updates.kinds import kind_of
@@ -53,7 +54,7 @@ def check_full_logs(view: View) -> Iterator[Finding]:
             )
             chain = view.chain(host)
             stops_stores = any(kind_of(update).is_for_exchange or update["restart"] == "always" for update in chain)
-            result = FAILED if stops_stores and not view.was_begun_earlier(host) else WARNING
+            result: CheckVerdict = FAILED if stops_stores and not view.was_begun_earlier(host) else WARNING
             yield Finding(host, result, observed, f"{ENLARGE_LOG} Do not clear the log, because it proves the backups.")
 
 

@@ -3,8 +3,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Internal task file.
-# Waits for the answer to the prompt of confirm_setup.yml, and has its parameters. The wait can take hours, so a server
-# whose update is not complete first gets back its virus scanner and its services.
+# Waits for the answer to the prompt of confirm_setup.yml. The wait can take hours, so a server whose update is not
+# complete first gets back its virus scanner and its services.
+# Parameters, as there: exchange_roll_setup_host, exchange_roll_hotfix_follows, exchange_roll_is_left_open.
 
 - name: Start antivirus and backup agents for the wait
   mailops.exchange.interfering_services:
