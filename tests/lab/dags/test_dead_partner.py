@@ -16,6 +16,9 @@ from ansible_collections.mailops.exchange.tests.support.playbooks.bench import B
 from ansible_collections.mailops.exchange.tests.support.playbooks.operator_terminal import type_command
 
 TRIO = dag(3, A=["ex1", "ex2"], B=["ex1", "ex2"], C=["ex3", "ex1"])
+# While the installer has stopped the Cluster service of ex2, only one of the others has a vote. In the lab that is the
+# first member, so in this order the DAG keeps quorum when ex1 dies.
+TRIO["dags"]["DAG1"] |= {"members": ["ex3", "ex2", "ex1"], "core": "ex1"}
 
 
 def update_while_the_partner_dies(lab: Bench) -> str:
