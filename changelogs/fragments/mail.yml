@@ -7,6 +7,9 @@ breaking_changes:
     Removing the address no longer does that.
   - apply - an address in ``mailops_exchange_mail_test`` that a server rejects or bounces refuses the run, and ``ready`` fails for a
     rejected one. Correct the address, or remove it. A valid one gets two messages for each server.
+  - The script for ``mailops_exchange_cmdlets=local`` also runs ``Get-Mailbox``, so it has another SHA-256. If AppLocker or Windows
+    Defender Application Control allows it by hash, add the new one from ``docs/security.md``.
+  - server_check - the option ``refusing_mail``, which only the collection's roles needed, is gone. Delete it from your own task.
 minor_changes:
   - mail_test - ``recipient`` is optional. ``state=baseline`` and ``before`` compare mail flow before and after an update.
   - directory_info - returns the System Attendant's address and the Pickup folder of Exchange 2000 and 2003.

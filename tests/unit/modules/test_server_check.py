@@ -145,6 +145,7 @@ def test_the_server_keeps_how_it_was_until_it_is_so_again(lab: Lab) -> None:
     assert kept.pop("idle") == {}, "nothing of an earlier update counts until an installer begins"
     found = {name: before["found"][name] for name in kept["found"]}
     change = {"updates": [], "excused": {}, "reinstallable": False}
+    assert kept.pop("booted") == pytest.approx(lab.world.hosts["ex1"].boot_time, abs=1)
     assert kept == {"at": before["at"], "found": found, "ran": before["ran"], **change}
     assert {*kept["found"]} == {*before["found"]} - {"events"}
     assert not on(lab, before=kept, remember=True)["failed"]

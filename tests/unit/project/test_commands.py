@@ -30,6 +30,10 @@ def test_property(number):
 @pytest.mark.explore(ci=["a"], release=["b"], rows=lambda: "abcd")
 def test_table(row):
     print(f"<{row}>")
+
+@pytest.fixture(scope="session")
+def only_loopback():
+    "That of conftest.py needs the lab, which this folder lacks."
 """
 
 

@@ -43,8 +43,8 @@ def test_the_schema_describes_a_record() -> None:
     )
     made, described = record.to_dict(), schema("record")
     parts = described["$defs"]
-    # Only the playbook ready adds this key.
-    assert {*made, "readiness"} == set(described["properties"])
+    # Only the playbook ready and a rehearsal add these keys.
+    assert {*made, "readiness", "simulated"} == set(described["properties"])
     assert set(made["steps"][0]) <= set(parts["step"]["properties"])
     assert set(GATE_KEYS) == set(parts["gate"]["properties"])
     assert set(PLAN_KEYS) == set(described["properties"]["plan"]["properties"])
@@ -67,6 +67,7 @@ def test_the_schema_describes_a_plan() -> None:
         "content",
         "steps_digest",
         "refusal",
+        "simulated",
     }
     Draft202012Validator(described).validate(made)
 

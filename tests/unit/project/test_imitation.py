@@ -178,7 +178,7 @@ def test_it_refuses_such_plays(monkeypatch: pytest.MonkeyPatch, more: dict[str, 
         Conductor(INVENTORY, Echo(), Mock()).run("apply")
 
 
-def test_only_sweeps_use_it() -> None:
+def test_only_sweeps_and_large_tables_use_it() -> None:
     files = (path for folder in ("lab", "support", "unit") for path in (ROOT / "tests" / folder).rglob("*.py"))
     assert {path.stem for path in files if re.search(r"imitated=True|Conductor\(", path.read_text("utf-8"))} == {
         # Every call, weather and field
@@ -206,6 +206,13 @@ def test_only_sweeps_use_it() -> None:
         "test_growth",
         "test_run_summary",
         "test_server_files",
+        # Tables in which each row is a whole run, or takes hours on the lab's clock
+        "test_clustered_agent",
+        "test_exit_code",
+        "test_loopback",
+        "test_pool_exit",
+        "test_signing",
+        "test_waits",
         # The imitation itself
         "bench",
         "test_imitation",
