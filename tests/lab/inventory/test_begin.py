@@ -17,6 +17,7 @@ import yaml
 
 from ansible_collections.mailops.exchange.lab.protocols.connections import LDAP_PORT, LDAPS_PORT
 from ansible_collections.mailops.exchange.lab.rehearsal.inventory import AUTHORITY
+from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.kerberos_packages import missing_library
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.first_inventory import (
     CONFIGURATION_WITH_INVENTORY,
     CONFIGURATION_WITHOUT_INVENTORY,
@@ -110,7 +111,8 @@ def test_from_an_empty_folder_to_the_inventory(tmp_path: Path, directory: dict[s
     (folder / "ansible.cfg").write_text(CONFIGURATION_WITHOUT_INVENTORY, encoding="utf-8")
     status, said = begin(folder, directory)
     assert status == 0, said
-    assert "WARNING" not in said
+    warnings = re.findall(r"WARNING\W*([^.]*)", said)
+    assert warnings == (["The Kerberos libraries are missing"] if missing_library() else [])
     assert (folder / "ansible.cfg").read_text(encoding="utf-8") == CONFIGURATION_WITH_INVENTORY
     assert f"ansible-playbook mailops.exchange.doctor --connection-password-file {tmp_path / 'typed'}\n" in said
     assert sorted(each.name for each in folder.iterdir()) == ["ansible.cfg", "inventory.yml", "packages"]
