@@ -58,6 +58,8 @@ def test_the_few_lines_of_the_guide_update_an_availability_group(tmp_path: Path)
         for name, own in listed["_meta"]["hostvars"].items():
             here = {**usual["vars"], **usual["hosts"][name]}
             hosts[name] = own | {key: value for key, value in here.items() if ONLY_HERE.fullmatch(key)}
+            # The guide's user, name@REALM, means Kerberos.
+            hosts[name]["mailops_exchange_transport"] = "ntlm"
         groups = {"exchange_servers": {"hosts": hosts}, "exchange_controllers": {"hosts": {}}}
         lab._inventory = {"all": {"children": groups}}
         run = lab.run()
