@@ -13,14 +13,15 @@ from collections.abc import Callable, Mapping
 from contextlib import suppress
 from dataclasses import replace
 
-from ...formats.host import CLUSTER_SERVICE, Exchange
+from ...formats.host import Exchange
 from ...hosts import logs
 from ...hosts.boot_times import has_restarted_since, read_boot_stamp
 from ...hosts.errors import CommandFailed
 from ...hosts.process_names import running_on
 from ...hosts.session import Session
+from ...legacy_loader import legacy_for_host
 from ..maintenance.running_installers import has_open_installation
-from ..servers.exchange_info import read_version_facts
+from ..servers.exchange_info import read_exchange, read_version_facts
 from ..servers.hotfix_keys import hotfixes_showing
 from ..state_files import attempts
 from ..state_files.attempts import Attempt
@@ -120,7 +121,8 @@ class SetupWatch:
     def _has_repetition_left_mail_offline(self, positions: Mapping[str, int]) -> bool:
         """Return whether a repeated Setup up to Exchange 2003 has ended without a proof, and users wait for the run."""
         session = self._session
-        if not (session.is_legacy and self._attempt.was_shown):
+        legacy = legacy_for_host(session)
+        if not (legacy and self._attempt.was_shown):
             return False
         now = session.clock.now()
         if positions != self._last_positions:
@@ -130,9 +132,10 @@ class SetupWatch:
             return False
 
         self._written_at = now
-        states = {name: service.state for name, service in session.services([_STORE, CLUSTER_SERVICE]).items()}
-        is_offline = states.get(_STORE) == "stopped" and states.get(CLUSTER_SERVICE) != "stopped"
-        return is_offline and not installer_processes.running_programs(session, self._installer)
+        store = session.services([_STORE]).get(_STORE)
+        if store is None or store.state != "stopped" or installer_processes.running_programs(session, self._installer):
+            return False
+        return not legacy.is_node_without_mail(session, read_exchange(session))
 
     def _read_version(self) -> Exchange:
         """Return as much of the server's version as can show the update."""
