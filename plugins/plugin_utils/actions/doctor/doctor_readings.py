@@ -205,12 +205,15 @@ def check_web_pages(exchange: Exchange, address: str, port: int) -> Finding | No
     return Finding("web_pages", title, "warning", detail, remedy)
 
 
-def check_mail_test(sender: Sender, address: str, directory: Mapping[str, DirectoryServer]) -> Finding | None:
-    """Ask the servers on a host whether they would get their test messages. Return None if it has no server."""
+def check_mail_test(sender: Sender, address: str, directory: Mapping[str, DirectoryServer] | None) -> Finding | None:
+    """Ask the servers on a host whether they would get their test messages. Return None if it has no server.
+
+    ``directory``: None if it cannot be read, which another finding says.
+    """
     finding = partial(Finding, "mail_test", TITLES["mail_test"])
     session = sender.session
     try:
-        servers = read_mail_servers(session, address, directory)
+        servers = read_mail_servers(session, address, directory or {})
         tests = [sender.ask(with_health_mailbox(session, server, sender.shell)) for server in servers]
     except HostError as error:
         return finding("warning", f"this could not be checked: {error.message}", error.remedy)
@@ -221,7 +224,8 @@ def check_mail_test(sender: Sender, address: str, directory: Mapping[str, Direct
     if any(test["result"] == "rejected" for test in tests):
         return finding("warning", obstacles, mail_verdict.ADDRESS_REMEDY)
     # An Edge Transport server has no shell here, but gets that of a Mailbox server in a run.
-    lacks_shell = servers[0].has_tracking_logs and not (sender.shell or sender.named_recipient)
-    if lacks_shell or sender.named_recipient == TURNED_OFF or all(server.why_no_mail for server in servers):
+    lacks_shell = servers[0].has_tracking_logs and not sender.shell
+    lacks_recipient = (lacks_shell or directory is None) and not sender.named_recipient
+    if lacks_recipient or sender.named_recipient == TURNED_OFF or all(server.why_no_mail for server in servers):
         return finding("skipped", obstacles)
     return finding("warning", obstacles, mail_verdict.OBSTACLE_REMEDY)
