@@ -354,6 +354,8 @@ def _ask_ahead(session: Session, facts: HostFacts, request: HostRequest) -> None
         of_preflight = registry_keys_of_facts()
         keys += of_preflight["values"]
         trees += of_preflight["trees"]
+        if legacy:
+            keys.append(setup_prerequisites.EVENT_LOG_KEY)
         if setup_prerequisites.are_needed(list(request.updates.values()), exchange):
             of_setup = setup_prerequisites.queries_to_prefetch()
             commands += of_setup["lines"]
