@@ -9,7 +9,10 @@ from typing import Any
 
 import pytest
 
+from ansible.parsing.dataloader import DataLoader
+from ansible.template import Templar
 from ansible_collections.mailops.exchange.lab.protocols import wmi
+from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.lab.windows.wmi import CLUSTER
 from ansible_collections.mailops.exchange.plugins.action import exchange_info
 from ansible_collections.mailops.exchange.plugins.action.host_restart import ActionModule
@@ -18,7 +21,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintena
 )
 from ansible_collections.mailops.exchange.tests.support.estates.exchange2003 import in_our_role, machine, run_task
 from ansible_collections.mailops.exchange.tests.support.estates.modern import dag, modern_lab, session_to, unchanged
-from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import run
+from ansible_collections.mailops.exchange.tests.support.sessions.action_runner import make, run
 from ansible_collections.mailops.exchange.tests.support.sessions.lab_session import LabSession
 from ansible_collections.mailops.exchange.tests.unit.modules.mishaps import (
     LATE,
@@ -141,11 +144,22 @@ STOPPED = "its Cluster service is stopped"
 SILENT = "its cluster lists nothing"
 
 
+def restart_member(lab: Lab, **options: Any) -> dict[str, Any]:
+    """Run the module on ex1 without cmdlets. The site accepts unread copies, so only the quorum counts."""
+    action = make(ActionModule, {"reason": "test", "cluster_node": "EX1", **options}, session_to(lab))
+    action._templar = Templar(loader=DataLoader())
+    result: dict[str, Any] = action.run(task_vars={"inventory_hostname": "ex1", "mailops_exchange_copies_left": 0})
+    return result
+
+
 @pytest.mark.parametrize(
     ("members", "circumstances", "restarts"),
     [
         (3, (), True),
-        (3, (LOST,), True),
+        (3, (LOST,), False),  # An odd number of members has no witness.
+        (4, (LOST,), True),
+        (2, (), True),
+        (2, (NO_WITNESS,), False),
         (3, (LOST, NO_WITNESS), False),
         (3, (OLD,), True),
         (3, (OLD, LOST, NO_WITNESS), False),
@@ -176,8 +190,7 @@ def test_the_restart_never_costs_other_members_their_quorum(
             cluster.members["ex1"].joined = False
 
         started = here.boot_time
-        session = session_to(lab)
-        result = run(ActionModule, {"reason": "test", "cluster_node": "EX1", "web_port": 0}, session)
+        result = restart_member(lab, web_port=0)
         assert (here.boot_time != started) == restarts, result
         assert result.get("rule") == (None if restarts else "quorum"), result
 
@@ -241,7 +254,7 @@ def test_a_vote_that_returns_late_is_waited_for() -> None:
             lab.world.clock.sleep(30)
         take_short_steps(lab.world)
 
-        result = run(ActionModule, {"reason": "test", "only_check": True, "cluster_node": "EX1"}, session_to(lab))
+        result = restart_member(lab, only_check=True)
 
         assert result["failed"] is False
         assert cluster.state(lab.world.hosts["ex3"]) == "up"

@@ -12,9 +12,11 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.backup impo
 from ansible_collections.mailops.exchange.tests.year import on_call, rules
 from ansible_collections.mailops.exchange.tests.year.control_node import Mail
 from ansible_collections.mailops.exchange.tests.year.months import WORDS, draw
-from ansible_collections.mailops.exchange.tests.year.servers import Truth
+from ansible_collections.mailops.exchange.tests.year.servers import SECURITY_UPDATES, Truth
 
-LACKS = Truth({"ex1": ["KB5999901"]}, {}, [], set())
+LACKS = Truth({"ex1": ["KB4000001"]}, {}, [], set())
+"""An update that is no security update of Exchange, for which a warning is enough."""
+INSECURE = Truth({"ex1": [next(iter(SECURITY_UPDATES))]}, {}, [], set())
 OUT = Truth({}, {"ex2": ["its node is paused"]}, ["ex2"], set())
 DOWN = Truth({}, {"ex2": ["it is down"]}, [], {"ex2"})
 PENDING = Truth({}, {}, ["post"], set())
@@ -47,6 +49,10 @@ def test_a_year_has_many_kinds_of_mishaps_and_ends_calmly(night):
         (mail_with("verify", "success", "WARNING: see the reasons"), PATCHED, LACKS, "the metrics call ex1 patched"),
         (mail_with("verify", "success", "WARNING: see the reasons"), "", LACKS, ""),
         (mail_with("verify", "exit-code", ""), "", LACKS, ""),
+        (mail_with("verify", "success", "WARNING: see the reasons"), "", INSECURE, "security update is missing on ex1"),
+        (mail_with("apply", "success", "WARNING: see the reasons"), "", INSECURE, "security update is missing on ex1"),
+        (mail_with("ready", "success", ""), "", INSECURE, ""),
+        (mail_with("verify", "exit-code", ""), "", INSECURE, ""),
         (mail_with("plan", "success", "OUT OF SERVICE: ex1 since 23:01, ex2 since 23:02."), "", OUT, ""),
         (mail_with("plan", "success", "OUT OF SERVICE: ex1. Wave 1: ex2"), "", OUT, "ex2 is out of service"),
         (mail_with("plan", "success", "\n" * rules.TOP + "OUT OF SERVICE: ex2."), "", OUT, "ex2 is out of service"),

@@ -44,7 +44,7 @@ def take(
     """Run one task file in a run that has claimed all hosts. ``variables`` override those of the role."""
     inventory = {"all": {"children": {"exchange_servers": {"hosts": {name: {} for name in hosts}}}}}
     state = {"exchange_roll_run": RunState(locked=hosts).plain(), "exchange_roll_state": HostState("planned").plain()}
-    facts = {name: {**state, "exchange_roll_facts": {}} for name in hosts}
+    facts = {name: {**state, "exchange_roll_facts": {}, "exchange_roll_wave_rounds": 0} for name in hosts}
     known = {"exchange_roll_check_mode": False, "exchange_roll_hooks": {}}
     task = {"name": file, "ansible.builtin.import_role": {"name": "mailops.exchange.exchange_roll", "tasks_from": file}}
     play = {"hosts": "exchange_servers", "tasks": [task]}
@@ -65,7 +65,8 @@ def test_the_locks_of_all_servers_may_stay_silent_during_a_run_wide_hook(
 
 def test_the_lock_of_a_host_waiting_for_its_wave_may_stay_silent() -> None:
     doer = Doer(lambda *unused: {"other": None})
-    first = {"exchange_roll_progress": {"first_of_wave": "n1", "wave_pending": False, "wave_begun": True}}
+    progress = {"first_of_wave": "n1", "wave_pending": False, "wave_begun": True, "without_mail_baseline": []}
+    first = {"exchange_roll_progress": progress}
     hooks = {"after_wave": "unused.yml"}
     take("before_server", doer, exchange_roll_turn={"wave": 0, "steps": []}, exchange_roll_hooks=hooks, **first)
     assert [options["silent"] for unused, host, options in doer.asked if host == "n2"] == [True, False]

@@ -256,7 +256,7 @@ def test_a_restart_before_setup_changes_only_the_boot_time_for_the_next_one() ->
     server = Server(HOTFIX, attended=False, service_pack=2)
     server.update = {**server.update, "restart": "always"}
     first_boot = server.session.boot_time()
-    after(server, 30, server.host.shutdown)
+    after(server, 120, server.host.shutdown)  # The operator has been called by then.
     after(server, 1200, lambda: server.host.hotfixes.append("KB912442"))
     result = server.by_operator()
     assert result["restart_required"]
