@@ -223,6 +223,13 @@ SITUATIONS = {
         stops=1,
         setups=2,
     ),
+    "dies_unreported": Situation(
+        watched="2003",
+        habits="reports_nothing",
+        fault={"on": "install", "do": "die", "at": "files"},
+        stops=1,
+        setups=2,
+    ),
     # -- a repeated service pack
     # The check pending_restart refuses the second run.
     "a_step_fails": Situation(watched="2003", killed="2003", fault=STEP_FAILS, stops=2, setups=2),

@@ -57,6 +57,7 @@ RELEASE = [
     "half_installs-se-watched",
     "crashes_behind_the_version-2000-watched",
     "crashes_behind_the_version-2003-killed",
+    "dies_unreported-2003-watched",
     "repeats-5.5-watched",
     "logs_off-cumulative-watched",
     "other_member_first-2003_two_servers-killed",
