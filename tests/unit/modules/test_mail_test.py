@@ -435,3 +435,10 @@ def test_the_local_account_of_an_edge_server_is_not_tried_on_a_mailbox_server(da
 
     assert result["mail"][0]["why"] == "no Mailbox server can be asked for a health mailbox"
     assert {call["host"] for call in dag.world.journal.entries[calls_before:]} == {"edge1"}
+
+
+def test_an_edge_server_is_untested_if_the_password_for_the_mailbox_servers_was_typed(dag: Lab) -> None:
+    result = with_shell(dag, "edge1", shell={**shell_options(dag), "password": None}, before={})
+
+    assert not result.get("failed"), result
+    assert result["mail"][0]["result"] == "untested"
