@@ -57,7 +57,7 @@ def _is_interrupted(turn: Turn, facts: HostFacts) -> bool:
 def do_users_wait(turn: Turn) -> bool:
     """Return whether a turn brings back mail that is offline when the run begins. Its server may show no sign of it."""
     # The last node of such a hotfix always brings the group online, which the first one has taken offline.
-    servers = () if is_cluster_hotfix_of_55(turn) else turn.get("virtual_servers", ())
+    servers = () if is_cluster_hotfix_of_55(turn) else turn["virtual_servers"]
     return bool(turn.get("down")) or any(map(is_offline, servers))
 
 
