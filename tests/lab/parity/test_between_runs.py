@@ -131,7 +131,10 @@ def test_a_held_server_returns_without_its_update(tmp_path: Path, topology: Topo
     with Stage(topology, tmp_path) as stage:
         stage.build(imitated=not topology.is_cluster, mail_test="mailtest@contoso.example")
         first, second = reversed(HOSTS) if topology.is_cluster else HOSTS
-        stage.fault(stage.hosts[first], fault, "stay" if fault == "mail" else "fail")
+        if fault == "mail":
+            stage.fault(stage.hosts[first], fault, "stay", after="install")
+        else:
+            stage.fault(stage.hosts[first], fault)
         assert stage.run().outcome == "stopped"
         assert stage.installations == [first]
 

@@ -14,7 +14,7 @@ from ansible_collections.mailops.exchange.tests.support.faults.administrator imp
 from ansible_collections.mailops.exchange.tests.support.playbooks.parity_stage import Stage, last_lines
 
 FAULTS = {
-    "mail": {"cluster": "mail", "on": "mail EVS1", "do": "stay", "times": 99},
+    "mail": {"cluster": "mail", "on": "mail EVS1", "do": "stay", "times": 99, "after": "install"},
     "store": {"host": "ex2", "on": "mount Mailbox Store", "do": "fail", "times": 99},
 }
 
