@@ -32,6 +32,7 @@ class Limit(StrEnum):
     OUT_OF_REACH = "an offline group waits for a node that is out of reach"
     LATE_RETURN = "a node returns just after the rescue has given it up"
     RESTART_GRACE = "a member that may be restarting gets ten minutes"
+    UNSEEN_SESSION = "a Setup whose session no run has seen gets a restart"
     LAST_RESTART = "a member that dies after the last step gets two hours"
     NO_QUORUM = "a member cannot rejoin a cluster without quorum"
 
@@ -196,7 +197,9 @@ _AFTER_MISHAPS = (
 _AFTER_FAILURES = (
     # The same two files stay as after a crash or a kill.
     Known(Limit.STALE_FILE, _STALE, ("2003-[hsp2]*",), ("crashes-late/*",), _UNWATCHED, 0),
-    Known(Limit.STALE_FILE, _STALE, ("2003-pool",), ("*/be",), _UNWATCHED, 0),
+    Known(Limit.STALE_FILE, _STALE, ("*2003-pool",), ("*/be",), _UNWATCHED, 0),
+    # The referee knows that the operator has used the console.
+    Known(Limit.UNSEEN_SESSION, (Clause.BROKEN_RULE,), ("quiet-2003-single",), ("overlooks/s1",), _UNWATCHED, 0),
     # An hour after the night has begun, the DAG fails a database back by itself.
     Known(Limit.FOREIGN_OUTAGE, _SHORT, ("dag",), ("hangs*/ex[13]",), (Form.ONCE, Form.LASTING), 0.5),
     Known(Limit.FOREIGN_OUTAGE, _SHORT, _DAGS, ("fails/ex1", "fails-stopped/ex1", "refuses/ex3"), (Form.LASTING,), 0.5),
