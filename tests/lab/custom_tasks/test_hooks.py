@@ -123,7 +123,7 @@ def test_maintenance_uses_hooks_and_load_balancer_and_can_be_entered_twice(tmp_p
     with bench(estate("ex1"), tmp_path, extra=hooks(tmp_path, *AROUND)) as lab:
         entered = maintain(lab, "ex1", "entered", **balancer(tmp_path, "in"))
         assert entered.outcome == "done"
-        assert printed(entered) == [*AROUND[:3], "leave owa owa"]
+        assert printed(entered) == [*AROUND[:3], "leave owa"]
         assert any("is the only Mailbox server of the site" in line for line in entered.said)
         again = maintain(lab, "ex1", "entered", **balancer(tmp_path, "out"))
         assert again.record["problems"] == []
@@ -131,7 +131,7 @@ def test_maintenance_uses_hooks_and_load_balancer_and_can_be_entered_twice(tmp_p
         assert [call["call"] for call in again.calls if call["changes"]] == []
         left = maintain(lab, "ex1", "left", **balancer(tmp_path, "out"))
         assert left.outcome == "done"
-        assert printed(left) == ["join owa owa", *AROUND[3:]]
+        assert printed(left) == ["join owa", *AROUND[3:]]
 
 
 def shape(seen: dict[str, Any]) -> dict[str, Any]:
@@ -172,7 +172,7 @@ def test_maintenance_returns_the_server_to_its_pool_after_a_failure(tmp_path: Pa
     write(tmp_path, "leave.yml", [{"ansible.builtin.set_fact": {"switched": "draining"}}])
     with bench(estate("ex1"), tmp_path, extra=extra) as lab:
         run = maintain(lab, "ex1", "restarted")
-    assert printed(run) == ["join owa owa", "always"]
+    assert printed(run) == ["join owa", "always"]
     assert printed(run, "outcome")[0].startswith("stopped ex1 should be out of")
 
 

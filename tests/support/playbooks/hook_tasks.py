@@ -37,7 +37,7 @@ def balancer(folder: Path, state: str) -> dict[str, Any]:
     fact = "ansible.builtin.set_fact"
     files = {"state": [{fact: {"mailops_exchange_rotation_state": "{{ switched | default(at_first) }}"}}]}
     for name, result in (("leave", "out"), ("join", "in")):
-        told = f"ended {name} {{{{ load_balancing_pool }}}} {{{{ exchange2003_frontend_set }}}}"
+        told = f"ended {name} {{{{ load_balancing_pool }}}}"
         files[name] = [{fact: {"switched": result}}, {"ansible.builtin.debug": {"msg": told}}]
     found = {"mailops_exchange_load_balanced": "owa", "mailops_exchange_rotation": "hook", "at_first": state}
     for name, tasks in files.items():
