@@ -13,6 +13,8 @@ class ModuleDocFragment:
 options: {}
 notes:
   - Every result also has the start and end time of the task in C(started) and C(ended), in ISO 8601 and UTC.
+    Against the lab, it has C(simulated), too.
+  - A result with follow-up tasks in C(due) has the servers and the text of each one in C(follow_ups).
   - A failed result has the remedy in C(remedy), and further data in C(details).
   - An option that is null or an empty text counts as omitted, unless the module refuses it. An empty text in place of a
     free text also switches off the setting that is its default.

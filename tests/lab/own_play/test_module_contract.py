@@ -52,7 +52,10 @@ CHANGE_AGAIN = {"host_restart-0-0", "host_restart-1-1"}
 """A restart without a condition. An installation also reports a change while its restart is pending."""
 NEVER_UNREACHABLE = {"connection_doctor", "database_move", "web_test"}
 """The first reports on the connection. The others ask another member, or the web server."""
-COMMON_RESULTS = {"changed", "failed", "diff", "warnings", "started", "ended", "remedy", "details", "expects"}
+COMMON_RESULTS = {
+    *("changed", "failed", "diff", "warnings"),
+    *("started", "ended", "remedy", "details", "expects", "simulated", "follow_ups"),
+}
 """Ansible's own, and those in the notes and attributes that all pages have."""
 TYPES = {"str": str, "int": int, "float": int | float, "bool": bool, "list": list, "dict": dict, "raw": object}
 PYTHON_ERROR = re.compile(
