@@ -5,11 +5,10 @@
 
 from __future__ import annotations
 
+import re
 import sys
 from dataclasses import dataclass
 from importlib import metadata
-
-from packaging.version import Version
 
 from ..wording.advice import is_in_awx
 
@@ -78,8 +77,7 @@ def version_of(name: str) -> str | None:
 def is_older_than_recommended(name: str) -> bool:
     """Return whether the installed release is known to fail at some sites."""
     version = version_of(name)
-    recommended = LIBRARIES[name].recommended_version
-    return bool(version and recommended and _version_numbers(version) < _version_numbers(recommended))
+    return version is not None and _version_numbers(version) < _version_numbers(LIBRARIES[name].recommended_version)
 
 
 def problem(name: str, error: ImportError | None = None) -> str:
@@ -104,5 +102,4 @@ def install_remedy(*names: str) -> str:
 
 
 def _version_numbers(version: str) -> tuple[int, ...]:
-    """Return the release, so that a distribution's build of it, such as 0.13.0.dev0, counts as that release."""
-    return Version(version).release
+    return tuple(int(part) for part in re.findall(r"\d+", version)[:3])
