@@ -199,7 +199,7 @@ _AFTER_FAILURES = (
     Known(Limit.STALE_FILE, _STALE, ("2003-[hsp2]*",), ("crashes-late/*",), _UNWATCHED, 0),
     Known(Limit.STALE_FILE, _STALE, ("*2003-pool",), ("*/be",), _UNWATCHED, 0),
     # The referee knows that the operator has used the console.
-    Known(Limit.UNSEEN_SESSION, (Clause.BROKEN_RULE,), ("quiet-2003-single",), ("overlooks/s1",), _UNWATCHED, 0),
+    Known(Limit.UNSEEN_SESSION, (Clause.BROKEN_RULE,), ("quiet-2003-single",), ("overlooks/s1",), _UNWATCHED, 3),
     # An hour after the night has begun, the DAG fails a database back by itself.
     Known(Limit.FOREIGN_OUTAGE, _SHORT, ("dag",), ("hangs*/ex[13]",), (Form.ONCE, Form.LASTING), 0.5),
     Known(Limit.FOREIGN_OUTAGE, _SHORT, _DAGS, ("fails/ex1", "fails-stopped/ex1", "refuses/ex3"), (Form.LASTING,), 0.5),
