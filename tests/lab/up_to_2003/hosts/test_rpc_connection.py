@@ -42,6 +42,7 @@ def options(lab: Lab, **changes: Any) -> dict[str, Any]:
         "mailops_exchange_domain": lab.world.prefix,
         "ansible_password": lab.password("exadmin"),
         "ansible_connection": PLUGIN,
+        "mailops_exchange_signing": "when_possible",  # Windows 2000 does not sign by default.
         "mailops_exchange_time_scale": SPEED,
         **changes,
     }
@@ -76,6 +77,7 @@ def test_raw(lab: Lab, tmp_path: Path) -> None:
         ({"ansible_port": 1}, "does not answer"),
         ({"ansible_password": ""}, "set ansible_password in the inventory (or use -k"),
         ({"mailops_exchange_signing": "always"}, "signing"),
+        ({"mailops_exchange_signing": "required"}, "does not sign"),
     ],
 )
 def test_connection_errors_are_reported_in_one_sentence(
