@@ -74,7 +74,8 @@ def due_at_start(hosts: Hosts, hooks: Collection[str], *, closed: bool, rehearsa
     saves_hooks = name in saving_host(plan) and not rehearsal
     return {
         "locks": [] if rehearsal else _locks(hosts, window_has_ended=closed),
-        "takes_mail_baseline": not closed and _takes_mail_baseline(hosts),
+        # It reads all servers, and many later tasks evaluate this function.
+        "takes_mail_baseline": not (rehearsal or closed or hosts.run.started) and _takes_mail_baseline(hosts),
         "leftovers": bool(facts["leftovers"]) and may_delete_leftovers,
         "attempts": _attempts_to_evaluate(hosts, facts) if may_delete_leftovers else [],
         "confirms": not rehearsal and is_unconfirmed(facts) and not list_returning_servers(plan, hosts.host_facts),

@@ -54,6 +54,8 @@ CASES: dict[str, dict[str, tuple[dict[str, Any], Any]]] = {
     "takes_mail_baseline": {
         "a server that is updated": ({}, True),
         "a server without work": ({"name": "idle"}, False),
+        "check mode": (CHECK_MODE, False),
+        "the run has started": ({"run": {"started": True}}, False),
         "it may have the virtual server of a node that is updated": (
             {"name": "idle", "plan": {"clusters": {"idle": "mail", "ex1": "mail"}}},
             True,
@@ -140,6 +142,8 @@ def due(hooks: Any = (), *, closed: bool = False, rehearsal: bool = False, **run
 @pytest.mark.parametrize(("key", "case"), [(key, case) for key, cases in CASES.items() for case in cases])
 def test_what_is_due_at_the_start(key: str, case: str) -> None:
     arguments, expected = CASES[key][case]
+    if key == "takes_mail_baseline":
+        arguments = {"run": {"started": False}, **arguments}
     assert due(**arguments)[key] == expected
 
 
