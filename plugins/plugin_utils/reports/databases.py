@@ -9,7 +9,7 @@ A database is offline during a switchover. A database with a single copy is offl
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from typing import NamedTuple
 
 from ..formats.results import FollowUp
@@ -59,6 +59,16 @@ def with_lost_quorum(databases: Mapping[str, Availability], tasks: Iterable[Foll
         name: {**entry, "not_known": "the DAG lost quorum"} if name.partition("/")[0] in dags else entry
         for name, entry in databases.items()
     }
+
+
+def find_unread_databases(databases: Collection[str], read: Collection[str], no_mail: Collection[str]) -> list[str]:
+    """Return the ``databases`` ("DAG/DATABASE") that were not ``read`` after a stop, if their DAG has lost mail.
+
+    A member reports only those of which it has a copy. The cause, such as a lost quorum, may have hit the others too.
+    """
+    dags = dags_of(name for name in databases if name.partition("/")[2] in no_mail)
+    known = {*read, *no_mail}
+    return [name for name in databases if name.partition("/")[0] in dags and name.partition("/")[2] not in known]
 
 
 def dags_of(databases: Iterable[str]) -> set[str]:

@@ -15,7 +15,9 @@ from ansible_collections.mailops.exchange.tests.support.faults.administrator imp
 from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Bench
 from ansible_collections.mailops.exchange.tests.support.playbooks.operator_terminal import type_command
 
-TRIO = dag(3, A=["ex1", "ex2"], B=["ex1", "ex2"], C=["ex3", "ex1"])
+COPIES = {"A": ["ex1", "ex2"], "B": ["ex1", "ex2"], "C": ["ex3", "ex1"]}
+TRIO_THAT_LOSES_QUORUM = dag(3, **COPIES)
+TRIO = dag(3, **COPIES)
 # While the installer has stopped the Cluster service of ex2, only one of the others has a vote. In the lab that is the
 # first member, so in this order the DAG keeps quorum when ex1 dies.
 TRIO["dags"]["DAG1"] |= {"members": ["ex3", "ex2", "ex1"], "core": "ex1"}
@@ -69,10 +71,19 @@ def test_without_quorum_the_partner_comes_first_and_then_microsofts_procedure(tm
         assert "Move-ActiveMailboxDatabase" not in last_lines
 
 
+def test_a_database_without_a_copy_in_the_run_is_unknown_if_its_dag_has_lost_mail(tmp_path: Path) -> None:
+    with estate(TRIO_THAT_LOSES_QUORUM, tmp_path) as here:
+        last_lines = update_while_the_partner_dies(here.bench)
+        assert mounted_on(here.bench) == [None, None, None]
+        assert "NO MAIL: A, B. NOT MOUNTED: A, B. UNKNOWN: C." in last_lines
+        assert "DAG1/C: downtime unknown" in last_lines
+
+
 def test_if_only_the_partners_store_stops_the_advised_switchovers_bring_mail_back(tmp_path: Path) -> None:
-    with_witness = {**PAIR, "dags": {"DAG1": {**PAIR["dags"]["DAG1"], "witness": "fs1"}}}
+    # No source says how soon Exchange repeats a failover that a block has prevented. Here it takes a day.
+    slow_dag = {**PAIR["dags"]["DAG1"], "witness": "fs1", "failover_retry_seconds": 86400}
     stays_stopped = {"host": "ex1", "on": "start MSExchangeIS", "do": "fail", "times": 99}
-    with estate(with_witness, tmp_path, stays_stopped) as here:
+    with estate({**PAIR, "dags": {"DAG1": slow_dag}}, tmp_path, stays_stopped) as here:
         lab = here.bench
         services = lab.world.hosts["ex1"].service_manager
         after(lab, "installer_started", 120, lambda: services.set_at_once("MSExchangeIS", "stopped", "killed"))

@@ -93,7 +93,7 @@ class StatusCollector:
 
         unknown = [name for name, group in groups.items() if group["state"] == UNKNOWN]
         unknown += [name for name, server in standalone.items() if server["problem"] and name not in without_mail]
-        databases = self._mounted_by_database()
+        databases = self.mounted_by_database()
         dismounted = sorted(name for name, mounted in databases.items() if mounted is False)
         failed_stores = {name for status in self._statuses.values() for name in status.get("failed_stores", ())}
         return {
@@ -115,7 +115,7 @@ class StatusCollector:
                 groups[f"{cluster['name']}/{name}"] = {**group}
         return dict(sorted(groups.items()))
 
-    def _mounted_by_database(self) -> dict[str, bool | None]:
+    def mounted_by_database(self) -> dict[str, bool | None]:
         """Return whether each database is mounted, by the last server that has reported it."""
         mounted_by_name: dict[str, bool | None] = {}
         for status in self._statuses.values():

@@ -47,7 +47,7 @@ from ..data_format import (
     Schedule,
     WindowFit,
 )
-from ..databases import with_lost_quorum
+from ..databases import find_unread_databases, with_lost_quorum
 from ..expected_outages import planned_seconds
 from ..follow_up import backups_due, planned_follow_up_tasks, servers_to_back_up, without_repeated_backups
 from ..mail import mail_results, missing_mail_tests
@@ -592,6 +592,10 @@ class Record:
         if status:
             none_mounted = status["none_mounted"] or self.servers.mail.has_none_mounted
             status = {**status, "away": list(states["no_mail"]), "none_mounted": none_mounted}
+            databases = outages["databases"]
+            for name in find_unread_databases(databases, self._statuses.mounted_by_database(), states["no_mail"]):
+                databases[name] = {**databases[name], "not_known": "no server with a copy was read after the stop"}
+                status["unknown"].append(name.partition("/")[2])
 
         record: ChangeRecord = {
             "format": FORMAT,
