@@ -44,6 +44,8 @@ class Start(TypedDict):
     """The updates with a Setup that no run has evaluated. That comes before any change."""
     confirms: bool
     """An earlier run has left a Setup without proof here, and no server has to return to service first."""
+    delays_return: bool
+    """The host may repeat a mail test, for which another server's return to service has to wait."""
     returns: bool
     """An earlier run has left the server out of service, and a failed health check keeps it from its update."""
     to_save: list[str]
@@ -72,6 +74,7 @@ def due_at_start(hosts: Hosts, hooks: Collection[str], *, closed: bool, rehearsa
     servers_in_order = [host for wave in plan["waves"] for host in wave]
     may_delete_leftovers = not rehearsal and (bool(hosts.run.locked) or not closed)
     saves_hooks = name in saving_host(plan) and not rehearsal
+    repeats_checks = bool(facts["unwell"]) or any(row.get("tested_by") == name for row in hosts.fact(name, GATES))
     return {
         "locks": [] if rehearsal else _locks(hosts, window_has_ended=closed),
         # It reads all servers, and many later tasks evaluate this function.
@@ -79,6 +82,8 @@ def due_at_start(hosts: Hosts, hooks: Collection[str], *, closed: bool, rehearsa
         "leftovers": bool(facts["leftovers"]) and may_delete_leftovers,
         "attempts": _attempts_to_evaluate(hosts, facts) if may_delete_leftovers else [],
         "confirms": not rehearsal and is_unconfirmed(facts) and not list_returning_servers(plan, hosts.host_facts),
+        "delays_return": repeats_checks
+        and any(host != name for host in list_returning_servers(plan, hosts.host_facts)),
         "returns": not rehearsal and returns_if_held(name, hosts.fact(name, GATES)) and hosts.is_held,
         "to_save": [place for place in ("after_run", "always") if place in hooks and saves_hooks],
         "catch_up": {} if name in plan["turns"] else _hooks_to_catch_up(facts, hosts.unchecked_facts().values()),

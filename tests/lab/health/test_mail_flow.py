@@ -148,6 +148,21 @@ def test_a_rerun_returns_the_interrupted_member_before_it_tests_the_other(
     assert "Check manually" not in capsys.readouterr().out
 
 
+@pytest.mark.release
+def test_a_repeated_test_waits_only_a_minute_while_another_server_is_out_of_service(tmp_path: Path) -> None:
+    estate = {"update": SU, "hosts": {"ex1": SE, "ex2": SE}}
+    stays = breaking_mail(estate, after="install")[0]
+    with lab_of(tmp_path, estate, stays) as (lab, _installed):
+        assert results(lab.run(limit=["ex1"])) == {"ex1": "stuck"}
+        kill_at(lab, "installer_started")
+        assert lab.run(limit=["ex2"], extra={"mailops_exchange_mail_failure": "continue"}).killed
+
+        rerun = lab.run()
+
+    assert rerun.record["mail"]["ex1"]["why"].startswith("1 min after")
+    assert results(rerun) == {"ex1": "stuck", "ex2": "delivered"}
+
+
 def test_a_rerun_takes_the_baseline_of_a_virtual_server_that_is_on_another_node(tmp_path: Path) -> None:
     estate = {**CLUSTER, "hosts": {"fe1": {"role": "front_end"}, **CLUSTER["hosts"]}}
     stays = breaking_mail(CLUSTER, after="install")[-1]

@@ -37,6 +37,7 @@ RETURNS = {"results": {"ex1": {"exchange_roll_gates": [{"returns": ["ex1"]}]}}}
 HELD = {"ex2": {**READY, "holds": ["ex1"]}}
 FAILED_SETUP = {"installations": {"su": {"attempt": "failed"}}}
 UNCONFIRMED = {"exchange": {"unconfirmed_setups": [{"key": "sp", "title": "SP", "file": "confirm-sp.txt"}]}}
+MAIL_DUE = {"unwell": {"unchecked": ["mail"]}}
 OFFLINE_SERVER = {"group": "EVS1", "steps": [step("bring_online", "ex2")]}
 #: Key -> case -> the arguments of ``due``, and the value of that key.
 CASES: dict[str, dict[str, tuple[dict[str, Any], Any]]] = {
@@ -90,6 +91,19 @@ CASES: dict[str, dict[str, tuple[dict[str, Any], Any]]] = {
         "one is not": ({"facts": {"ex1": UNCONFIRMED}}, True),
         "check mode": ({"facts": {"ex1": UNCONFIRMED}, **CHECK_MODE}, False),
         "the server returns to service first": ({"facts": {"ex1": UNCONFIRMED | {"under_way": True}}}, False),
+    },
+    "delays_return": {
+        "no server is out of service": ({"facts": {"ex2": MAIL_DUE}, "name": "ex2"}, False),
+        "another one is": ({"facts": {"ex1": {"under_way": True}, "ex2": MAIL_DUE}, "name": "ex2"}, True),
+        "the host has nothing to repeat": ({"facts": {"ex1": {"under_way": True}}, "name": "ex2"}, False),
+        "it repeats the test of an excluded server": (
+            {
+                "facts": {"ex1": {"under_way": True}},
+                "name": "ex2",
+                "results": {"ex2": {"exchange_roll_gates": [{"tested_by": "ex2"}]}},
+            },
+            True,
+        ),
     },
     "returns": {
         "another server has not recovered": (RETURNS | HELD, True),
