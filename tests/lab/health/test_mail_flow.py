@@ -176,6 +176,18 @@ def test_a_rerun_takes_the_baseline_of_a_virtual_server_that_is_on_another_node(
     assert installed == ["fe1", "n2"]
 
 
+@pytest.mark.release
+def test_a_limit_leads_past_a_server_without_mail_only_after_the_cure(tmp_path: Path) -> None:
+    with lab_of(tmp_path, SERVERS, *breaking_mail(SERVERS, after="install")) as (lab, installed):
+        assert lab.run().outcome == "stopped"
+        assert lab.run(limit=["mbx2"]).outcome != "done"
+        assert installed == ["mbx1"]
+
+        lab.world.faults.faults.clear()
+        assert lab.run(limit=["mbx2"]).outcome == "done"
+        assert installed == ["mbx1", "mbx2"]
+
+
 def test_the_site_may_go_on_without_mail(tmp_path: Path) -> None:
     stays = breaking_mail(SERVERS, after="install")[0]
     with lab_of(tmp_path, SERVERS, stays, settings={"mailops_exchange_mail_failure": "continue"}) as (lab, _installed):
