@@ -20,6 +20,10 @@ from ..formats.host import InterferingService, ServiceFacts
 from ..formats.states import ACTIVE_STATES
 from ..formats.tables import read_table
 from ..hosts.errors import Refused
+from ..wording.names import is_among
+
+_EDGE_SERVICE = "ADAM_MSExchange"
+"""Service that only an Edge Transport server has."""
 
 
 class _Entry(TypedDict, total=False):
@@ -173,7 +177,12 @@ def running_monitors(processes: Iterable[str], keep: Iterable[str] = ()) -> dict
 def _running_interfering_services(
     services: Mapping[str, ServiceFacts], extra: list[str]
 ) -> Iterator[tuple[str, ServiceFacts, _Entry]]:
-    """Yield name, facts and table entry of each running service that the table or ``extra`` names."""
+    """Yield name, facts and table entry of each running service that the table or ``extra`` names.
+
+    The mail scanner of an Edge Transport server is left out: each start of its transport ends the pause, so that it
+    would accept mail from the internet unscanned.
+    """
+    is_edge = is_among(_EDGE_SERVICE, services)
     for name in sorted(services, key=str.casefold):
         service = services[name]
         display = str(service.get("display_name") or "")
@@ -182,6 +191,8 @@ def _running_interfering_services(
         entry = _service_entry(name, display)
         if is_listed(name, service, extra):
             entry = {"kind": "site"} if entry is None else {**entry, "control": True}
+        elif is_edge and is_mail_scanner(name):
+            continue
         if entry is not None:
             yield name, service, entry
 

@@ -13,7 +13,7 @@ import pytest
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.lab.exchange.edge import SERVICE
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
-from ansible_collections.mailops.exchange.plugins.action import server_maintenance
+from ansible_collections.mailops.exchange.plugins.action import interfering_services, server_maintenance
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.doctor.checks import check_setup_job
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance import incomplete_recovery
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers.exchange_info import read_exchange
@@ -66,6 +66,20 @@ def test_an_edge_server_enters_and_leaves_maintenance_mode(lab: Lab) -> None:
     assert back["before"] == {"serving": False}
     assert transport.state == "running"
     assert not perform(lab, "left")["changed"]
+
+
+@pytest.mark.parametrize(
+    ("role", "extra", "scanner"),
+    [("edge", [], "running"), ("edge", ["ScanMail*"], "stopped"), ("mailbox", [], "stopped")],
+)
+def test_its_mail_scanner_keeps_running_because_a_restart_ends_the_pause(
+    role: str, extra: list[str], scanner: str
+) -> None:
+    server = {"product": "se", "role": role, "services": {"ScanMail_Master": "running", "SNMP": "running"}}
+    with Lab(complete({"speed": 0, "hosts": {"ex1": server}})) as lab:
+        run(interfering_services.ActionModule, {"state": "stopped", "extra": extra}, session_to(lab, "ex1"))
+        services = lab.world.hosts["ex1"].services
+        assert (services["ScanMail_Master"].state, services["SNMP"].state) == (scanner, "stopped")
 
 
 def test_transport_started_from_an_older_state_file_is_paused_too(lab: Lab) -> None:

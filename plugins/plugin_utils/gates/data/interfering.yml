@@ -10,7 +10,8 @@
 # services   `name`: pattern of the short name; `display`: pattern of the long name, for vendors whose short names
 #            change from version to version; `control: false`: the service control manager cannot stop it;
 #            `product`: the product, if the name does not show it; `advice`: the vendor's recommendation;
-#            `mail: true`, only with `name`: it scans mail, so up to Exchange 2003 it runs while an operator is awaited
+#            `mail: true`, only with `name`: it scans mail, so up to Exchange 2003 it runs while an operator is awaited,
+#            and on an Edge Transport server throughout
 # programs   `image`: pattern of the image name; `services`: services to which the process belongs, and with which it ends.
 #            Without one of them, a user has started the process, and has to end it. `older: true`: it does not disturb
 #            updates since Exchange 2013
