@@ -98,8 +98,7 @@ class ActionModule(UpdateAction, ServerNameAction):
             "msg": describe_exchange(exchange),
         }
         search = known[task_updates.WINDOWS_UPDATES]
-        applies = request.wants_newest and is_modern(exchange) and search["id"] not in facts[task_updates.KEY]
-        if applies and not windows_update.find_obstacle(search, self._connection):
+        if request.wants_newest and is_modern(exchange) and not windows_update.find_obstacle(search, self._connection):
             result["exchange_search"] = {"check": search["check"], "client": search["client"], "saved": ""}
 
         result["lacking"] = not_recovered(facts)

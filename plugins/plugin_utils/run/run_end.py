@@ -13,6 +13,7 @@ from ..formats.checks import CheckResult
 from ..formats.health import StoresAtEnd
 from ..formats.states import StepName
 from ..rolling.data_format import Plan, Step
+from ..updates.lacking import why_still_lacking
 from ..updates.server_state import ServerState, describe_disabled, server_state
 from ..updates.serving import unchecked_services
 from ..updates.versions import is_modern
@@ -120,7 +121,7 @@ def due_at_end(
     is_refused = bool(hosts.run.refusal) or "refusal" in plan
     has_stopped = bool(run_progress["with_open_work"] or run_progress["dropped_out"] or all_problems or is_refused)
     # Such a server holds up nothing: it fails only a run that has done and cleaned up all the rest.
-    lacking = {} if has_stopped or rehearsal else _describe_lacking(plan)
+    lacking = {} if has_stopped or rehearsal else _describe_lacking(hosts)
     if name in lacking:
         own_problems.append(lacking[name])
     problems_for_hook = all_problems or list(lacking.values())
@@ -172,9 +173,10 @@ def due_at_end(
     }
 
 
-def _describe_lacking(plan: Plan) -> dict[str, str]:
+def _describe_lacking(hosts: Hosts) -> dict[str, str]:
     """Return a problem for each server that lacks what was specified, although all steps have succeeded."""
-    return {host: f"{host}: {why}" for host, why in plan.get("lacking", {}).items()}
+    after_search = {host: why_still_lacking(hosts.fact(host, FACTS)) for host in hosts.play}
+    return {host: f"{host}: {why}" for host, why in (after_search | hosts.plan.get("lacking", {})).items() if why}
 
 
 def _hosts_that_save(place: str, plan: Plan) -> list[str]:

@@ -17,13 +17,15 @@ from ..formats.update import FinalLevel, Update
 from ..wording.follow_up_tasks import task_for
 from . import security
 from .catalogue_age import REFRESH_CATALOGUE
+from .empty_offer import has_searched
 from .missing_releases import missing_updates, security_updates
-from .offered import exchange_offers
+from .offered import download_of, exchange_offers
 from .patch_baseline import PatchBaseline
-from .task_updates import KEY, WINDOWS_UPDATES, task_update_facts
+from .task_updates import KEY, WINDOWS_UPDATES, full_title, task_update_facts
 from .verdict import REASONS, beyond_plan_reasons
 from .versions import build_numbers, is_modern
 
+STILL_OFFERED = "After the last step, Windows Update still offers"
 _SPECIFY_MONTH = "specify one month's release in mailops_exchange_update"
 _KEEP_SERVER = (
     "To keep the server as it is, exclude it with --limit. For a timer or AWX, take it out of the inventory group in"
@@ -53,6 +55,14 @@ def why_lacking(facts: HostFacts, final: FinalLevel, baseline: PatchBaseline) ->
     reasons = beyond_plan_reasons(_facts_after(facts, final, baseline.catalogue), baseline)
     failing = [(code, text) for code, text in reasons if REASONS[code].fails]
     return " ".join([*(text for _code, text in failing), ways_past(code for code, _text in failing)]).strip()
+
+
+def why_still_lacking(facts: HostFacts) -> str:
+    """Return the same for a search that has followed the last step, or an empty text."""
+    if not (task_update_facts(facts, WINDOWS_UPDATES).get("after_updates") and has_searched(facts)):
+        return ""
+    texts = [f"{STILL_OFFERED} {full_title(offer)}: {download_of(offer, facts)}" for offer in exchange_offers(facts)]
+    return " ".join([*texts, _WAYS_PAST["offered"]]) if texts else ""
 
 
 def announce_lacking(lacking: Mapping[str, str]) -> list[FollowUp]:

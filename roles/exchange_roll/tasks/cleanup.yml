@@ -70,6 +70,24 @@
         - exchange_roll_cluster in exchange_roll_current.finish # The plan has a failback for its cluster.
         - exchange_roll_due_at_end.complete
 
+    # A rerun beside a server in maintenance mode has not searched before its plan. And an offer has no build, so only
+    # another search shows whether the installed update has contained it.
+    - name: Ask Windows Update whether the newest update of Exchange is still missing
+      ansible.builtin.include_role:
+        name: mailops.exchange.update_tasks
+        tasks_from: exchange_search
+        rolespec_validate: false
+      vars:
+        update_tasks_seconds: 1800
+        update_tasks_after_updates: true
+        exchange_roll_offers: "{{ exchange_roll_facts.update_tasks['windows-updates'].answer.left_out | default([]) }}"
+      when:
+        - exchange_roll_host_info.exchange_search is defined
+        - exchange_roll_asks_windows_update or 'exchange' in exchange_roll_offers | map(attribute='reason')
+        - exchange_roll_begun_by_start_run and not exchange_roll_check_mode
+        - "'reinstall' not in exchange_roll_facts"
+        - exchange_roll_due_at_end.outcome == 'done'
+
     # These two run once, on the first server.
     - name: Run the custom tasks after the last wave
       ansible.builtin.include_tasks: hook.yml

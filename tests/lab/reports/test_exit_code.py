@@ -13,8 +13,16 @@ import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete, load_estate
 from ansible_collections.mailops.exchange.lab.rehearsal import inventory
-from ansible_collections.mailops.exchange.tests.lab.reports.verdicts import NEWEST, OCTOBER, WINDOWS, codes, estate
+from ansible_collections.mailops.exchange.tests.lab.reports.verdicts import (
+    NEWEST,
+    OCTOBER,
+    WINDOWS,
+    codes,
+    estate,
+    problems,
+)
 from ansible_collections.mailops.exchange.tests.support.data import update_guide
+from ansible_collections.mailops.exchange.tests.support.estates.monthly_updates import kill_when
 from ansible_collections.mailops.exchange.tests.support.estates.topologies import QUICK
 from ansible_collections.mailops.exchange.tests.support.faults.administrator import left_behind
 from ansible_collections.mailops.exchange.tests.support.playbooks.bench import Ended, bench
@@ -27,6 +35,7 @@ WITH_OLD_SERVER = {
     "update": OCTOBER,
     "hosts": {"ex1": {"product": "se"}, "old": {"product": "2019", "build": "15.2.1258.12"}},
 }
+DECEMBER = "exchangese-rtm-2026-12-su"
 NEXT_YEAR = date(2028, 1, 20)
 
 
@@ -86,6 +95,30 @@ def test_apply_asks_microsoft_update_as_verify_does(
         run = lab.run()
         assert [run.status, lab.run("verify").status] == [status, status]
     assert "KB9900101" not in str(run.plan["notices"])
+
+
+@pytest.mark.parametrize(
+    ("update", "is_rerun", "is_newer"),
+    [(NEWEST, True, True), (NEWEST, False, True), ([NEWEST, WINDOWS], True, True), ([NEWEST, WINDOWS], False, False)],
+    ids=["a rerun", "one run", "a rerun with Windows updates", "the installed one"],
+)
+def test_an_offer_counts_if_it_outlasts_the_update(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, update: Any, is_rerun: bool, is_newer: bool
+) -> None:
+    update_guide.set_today(monkeypatch, date(2026, 12, 20))
+    title = "Security Update For Exchange Server Subscription Edition (KB5999901)"
+    offer = {"kb": "KB5999901", "title": title, "build": "15.2.2562.70" if is_newer else "15.2.2562.58"}
+    server = estate(DECEMBER, build="15.2.2562.17", update_source="microsoft_update", windows_updates=[offer])
+    with bench(server, tmp_path, extra={**QUICK, "mailops_exchange_update": update}) as lab:
+        host = lab.world.hosts["ex1"]
+        if is_rerun:
+            assert lab.run(between=kill_when(lambda: lab.world.referee.today.final(host)["components"])).killed
+
+        run = lab.run()
+        assert (run.status, run.record["lacking"]) == ((2, ["ex1"]) if is_newer else (0, [])), problems(run)
+        assert ("q=KB5999901" in problems(run)) == is_newer
+        assert lab.world.referee.report()["installations"] == {"ex1": 1}
+        assert left_behind(lab) == []
 
 
 def test_a_later_release_of_an_installed_hotfix_fails(tmp_path: Path) -> None:

@@ -10,6 +10,7 @@ from collections.abc import Mapping, Sequence
 
 from ...formats.states import RunOutcome, TaskStatus
 from ...rolling.data_format import Plan, Step
+from ...updates.lacking import STILL_OFFERED
 from ..data_format import RecordedStep
 
 CARRIED_OUT: tuple[TaskStatus, ...] = ("ok", "skipped")
@@ -53,7 +54,7 @@ def decide_outcome(
 
 def failed_as_lacking(plan: Plan, problems: Sequence[Mapping[str, str]]) -> list[str]:
     """Return the servers for which a run has failed after all its steps, because they lack what was specified."""
-    lacking = plan.get("lacking", {})
+    lacking = dict.fromkeys(plan["final"]["hosts"], STILL_OFFERED) | plan.get("lacking", {})
     return sorted(host for host, why in lacking.items() if any(f"{host}: {why}" in each["what"] for each in problems))
 
 
