@@ -109,6 +109,7 @@ def running_antivirus(host: Host) -> list[str]:
     """Return the running antivirus services that should be stopped for an update.
 
     A service may keep running if it refuses to stop, a running service needs it, or the estate's settings keep it.
+    So may the mail scanner of an Edge Transport server, which accepts mail after each start of its transport.
     """
     estate = host.world.estate
     own = (estate["hosts"].get(host.name) or {}).get("settings") or {}
@@ -119,6 +120,7 @@ def running_antivirus(host: Host) -> list[str]:
         for each in host.services.values()
         if each.state == "running"
         and is_scanner(each.name)
+        and not (host.role == "edge" and _matches(each.name, _MAIL_SCANNERS))
         and not (each.refuses or host.service_manager.running_dependents(each.name))
         and not (_matches(each.name, patterns) or _matches(each.display, patterns))
     ]

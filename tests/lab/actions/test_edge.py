@@ -12,6 +12,7 @@ import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.lab.exchange.edge import SERVICE
+from ansible_collections.mailops.exchange.lab.invariants.referee_services import running_antivirus
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.action import interfering_services, server_maintenance
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.doctor.checks import check_setup_job
@@ -80,6 +81,7 @@ def test_its_mail_scanner_keeps_running_because_a_restart_ends_the_pause(
         run(interfering_services.ActionModule, {"state": "stopped", "extra": extra}, session_to(lab, "ex1"))
         services = lab.world.hosts["ex1"].services
         assert (services["ScanMail_Master"].state, services["SNMP"].state) == (scanner, "stopped")
+        assert running_antivirus(lab.world.hosts["ex1"]) == []
 
 
 def test_transport_started_from_an_older_state_file_is_paused_too(lab: Lab) -> None:
