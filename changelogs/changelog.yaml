@@ -217,6 +217,8 @@ releases:
         - windows-updates - a server's update stops after 100 failed calls of Windows
           Update, also if others succeed between them. Ansible could otherwise reach
           its limit of nested includes, and end without the rescue.
+        - DAG - after a stop, a database that no server of the run could read is listed
+          as unknown if its DAG has lost mail.
       major_changes:
         - apply - mail flow is tested without any setting. Each server gets a message
           through its Pickup folder and one by SMTP, before the first change and after
@@ -256,6 +258,8 @@ releases:
           still read. Its announced end is withdrawn.
         - timer - proposes to read Microsoft's current builds if its runs ask for
           the newest update.
+        - apply - searches Windows Update again at its end if an update of Exchange
+          was offered, or if a rerun could not search first.
       release_summary: 'Exit code 0 means that every server has the update, and a
         Setup up to Exchange 2003 counts only with a proof of its success. Mail
 
@@ -280,6 +284,8 @@ releases:
       security_fixes:
         - settings - no template in the ``group_vars`` and ``host_vars`` next to an
           importing playbook is evaluated any more.
+        - Edge Transport - the mail scanner keeps running, because mail passed unscanned
+          after a restart.
     fragments:
       - dag.yml
       - digests-and-text-files.yml
