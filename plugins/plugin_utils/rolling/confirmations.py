@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 
+from ..formats.cluster_resources import resources_of
 from ..formats.host import HostFacts
 from ..updates.saved_progress import is_drained_by_run, saved_progress
 from .data_format import Order, Turn, VirtualServerSteps, is_cluster_hotfix_of_55, is_modern_turn
@@ -59,6 +60,22 @@ def do_users_wait(turn: Turn) -> bool:
     # The last node of such a hotfix always brings the group online, which the first one has taken offline.
     servers = () if is_cluster_hotfix_of_55(turn) else turn["virtual_servers"]
     return bool(turn.get("down")) or any(map(is_offline, servers))
+
+
+def ends_outage(turn: Turn, facts: HostFacts) -> bool:
+    """Return whether an updated node takes over a virtual server that a run has begun to take offline.
+
+    An operator's Setup leaves nothing on the node that marks it as under way, and the owner has not begun at all.
+    """
+    cluster, state_file = facts.get("cluster"), facts.get("note")
+    if turn["install"] or not cluster or not state_file:
+        return False
+    unused = state_file.get("offline", {})
+    return any(
+        resource["state"] == "offline" and name not in unused.get(server["group"], ())
+        for server in turn["virtual_servers"]
+        for name, resource in resources_of(cluster, server["group"]).items()
+    )
 
 
 def is_offline(server: VirtualServerSteps) -> bool:

@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from ..formats.host import HostFacts
+from ..rolling.confirmations import ends_outage
 from ..rolling.data_format import Plan, Refusal
 from ..updates.saved_progress import saved_progress
 from ..updates.server_state import server_state
@@ -23,7 +24,7 @@ def plan_restoration_only(plan: Plan, hosts: Mapping[str, HostFacts], refusal_te
     """
     progress = {host: saved_progress(facts) for host, facts in hosts.items() if host in plan["final"]["hosts"]}
     can_wait = _members_of_serving_pools(plan, hosts)
-    out_of_service = [host for host in progress if is_interrupted(host, hosts[host]) and host not in can_wait]
+    out_of_service = [host for host in progress if _has_begun(host, hosts, plan) and host not in can_wait]
     to_restore = [host for host in out_of_service if not _only_waits_for_its_cluster(host, hosts[host], plan)]
     if all(must_return(host, hosts[host]) for host in to_restore):
         return {}
@@ -38,6 +39,14 @@ def plan_restoration_only(plan: Plan, hosts: Mapping[str, HostFacts], refusal_te
         "puts_back": [host for host in out_of_service if host not in must_finish],
         "msg": f"{refusal_text} This run only brings {', '.join(to_restore)} back into service, and runs no hooks.",
     }
+
+
+def _has_begun(host: str, hosts: Mapping[str, HostFacts], plan: Plan) -> bool:
+    """Return whether a server is interrupted. An offline virtual server counts for the node that brings it online."""
+    receivers = [node for node, turn in plan["turns"].items() if ends_outage(turn, hosts[node])]
+    if any(plan["clusters"][node] == plan["clusters"].get(host) for node in receivers):
+        return host in receivers or bool(hosts[host].get("under_way"))
+    return is_interrupted(host, hosts[host])
 
 
 def _only_waits_for_its_cluster(host: str, facts: HostFacts, plan: Plan) -> bool:

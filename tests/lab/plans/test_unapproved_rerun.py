@@ -15,6 +15,10 @@ from ansible_collections.mailops.exchange.tests.support.faults.moments import ru
 from ansible_collections.mailops.exchange.tests.support.playbooks.bench import bench
 
 UNKNOWN_DIGEST = {"approved_plan": "0" * 64}
+ENDED_WINDOW = {
+    "mailops_exchange_start_after": "2026-01-01 01:00 UTC",
+    "mailops_exchange_stop_after": "2026-01-01 02:00 UTC",
+}
 
 
 def test_the_offline_virtual_server_is_upgraded_although_the_approved_plan_is_lost(
@@ -40,3 +44,42 @@ def test_the_offline_virtual_server_is_upgraded_although_the_approved_plan_is_lo
         again = lab.run(extra=UNKNOWN_DIGEST)
         assert again.outcome == "refused"
         assert "back into service" not in again.record["problems"][0]["what"]
+
+
+@pytest.mark.parametrize(
+    ("setup_method", "is_parked", "obstacle"),
+    [
+        pytest.param("operator", True, UNKNOWN_DIGEST, id="operator"),
+        pytest.param("operator", False, UNKNOWN_DIGEST, id="operator, one resource"),
+        pytest.param("operator", True, ENDED_WINDOW, id="operator, after the window"),
+        pytest.param("auto", True, UNKNOWN_DIGEST, id="command"),
+    ],
+)
+def test_a_virtual_server_that_is_offline_on_the_old_node_comes_online_without_that_nodes_update(
+    tmp_path: Path, setup_method: str, obstacle: dict[str, str], *, is_parked: bool
+) -> None:
+    settings = {**extra("2003 cluster"), "mailops_exchange_setup_method": setup_method}
+    with bench(complete({"speed": 0, **ESTATES["2003 cluster"]}), tmp_path, extra=settings) as lab:
+        group = lab.world.clusters["mail"].groups["EVS1"]
+        # The address, the name and the disk stay online.
+        left_online = 3 if is_parked else len(group.resources) - 1
+        assert run_until(lab, lambda: sum(each.state == "online" for each in group.resources) <= left_online).killed
+        assert group.owner == "N1"
+
+        assert lab.run(extra=obstacle).outcome == "stopped"
+        assert (group.owner, group.state) == ("N2", "online")
+        assert lab.world.referee.report()["installations"] == {"n2": 1}
+
+
+def test_an_unapproved_rerun_takes_no_virtual_server_offline_because_of_an_unused_resource(tmp_path: Path) -> None:
+    settings = {**extra("2003 cluster"), "mailops_exchange_setup_method": "operator"}
+    with bench(complete({"speed": 0, **ESTATES["2003 cluster"]}), tmp_path, extra=settings) as lab:
+        group = lab.world.clusters["mail"].groups["EVS1"]
+        next(each for each in group.resources if "HTTP" in each.name).state = "offline"
+        failing = tmp_path / "fail.yml"
+        failing.write_text("- ansible.builtin.fail:\n", encoding="utf-8")
+        assert lab.run(extra={"mailops_exchange_step_tasks": {"take_offline": str(failing)}}).outcome == "stopped"
+        assert lab.world.referee.report()["installations"] == {"n2": 1}
+
+        assert lab.run(extra=UNKNOWN_DIGEST).outcome == "refused"
+        assert group.owner == "N1"
