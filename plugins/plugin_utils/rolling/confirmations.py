@@ -67,8 +67,10 @@ def ends_outage(turn: Turn, facts: HostFacts) -> bool:
 
     An operator's Setup leaves nothing on the node that marks it as under way, and the owner has not begun at all.
     """
-    cluster, state_file = facts.get("cluster"), facts.get("note")
-    if turn["install"] or not cluster or not state_file:
+    if turn["install"] or not turn["virtual_servers"]:
+        return False
+    cluster, state_file = facts["cluster"], facts["note"]
+    if not cluster or not state_file:
         return False
     unused = state_file.get("offline", {})
     return any(
