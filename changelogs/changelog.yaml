@@ -219,6 +219,9 @@ releases:
           its limit of nested includes, and end without the rescue.
         - DAG - after a stop, a database that no server of the run could read is listed
           as unknown if its DAG has lost mail.
+        - apply - a rerun without a valid approval, or after the window, brings a
+          virtual server online that a killed run has left offline on the old node,
+          and does not update that node.
       major_changes:
         - apply - mail flow is tested without any setting. Each server gets a message
           through its Pickup folder and one by SMTP, before the first change and after

@@ -201,7 +201,8 @@ def _progress_lines(record: ChangeRecord) -> list[str]:
     taken = {step["index"] for step in numbered if step["status"] in ("ok", "ignored")}
     return [
         f"  {len(taken)} of {numbered[-1]['of']} steps of the plan were completed.",
-        *(f"  Stopped at step {step['index'] + 1}: {step['words']}" for step in failed),
+        # A failback is tried twice.
+        *dict.fromkeys(f"  Stopped at step {step['index'] + 1}: {step['words']}" for step in failed),
     ]
 
 

@@ -59,4 +59,4 @@ def describe_unplanned_switchovers(steps: Iterable[RecordedStep]) -> list[str]:
 
 
 def _describe_automatic_failback(member: str) -> str:
-    return f"switched over to {member} without the run, probably by automatic failback"
+    return f"switched over to {member} without the run, by automatic failback or a failover"
