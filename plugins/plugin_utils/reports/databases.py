@@ -126,7 +126,9 @@ def describe_failbacks(steps: Sequence[RecordedStep]) -> list[str]:
         if step["step"] == "move_database_home" and step["status"] == "ok" and active:
             databases_by_member.setdefault((str(step["cluster"]), str(active)), []).append(str(step["object"]))
     lines = []
-    for (dag, member), names in sorted(databases_by_member.items()):
+    for (dag, member), moved in sorted(databases_by_member.items()):
+        # A failback that has failed for another database is repeated as a whole.
+        names = list(dict.fromkeys(moved))
         verb = "is" if len(names) == 1 else "are"
         lines.append(f"{dag}: {list_or_count_databases(names)} {verb} active on {member} again")
     return lines

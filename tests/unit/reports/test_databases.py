@@ -100,6 +100,8 @@ def test_people_read_it_everywhere(plan: dict[str, Any]) -> None:
     lines = summary(record, "here")
     assert "  DAG1/DB01: offline for 30 s, 30 s" in lines
     assert "  DAG1: DB01, DB02 are active on EX1 again" in lines
+    repeated = {**record, "steps": record["steps"] * 2}
+    assert "  DAG1: DB01, DB02 are active on EX1 again" in summary(repeated, "here")
     page = render(record)
     assert "Finishing DAG1" in page
     assert "failover test" not in page
