@@ -28,13 +28,13 @@ class Limit(StrEnum):
     HANGING_OWNER = "an installer hangs on the owner of a group of 5.5"
     NO_SECOND_COMMAND = "the upgrade command is not repeated"
     NO_UPGRADE = "the rescue upgrades no virtual server"
-    NO_SWITCHOVER = "the run makes no switchover for another member's store"
     OUT_OF_REACH = "an offline group waits for a node that is out of reach"
     LATE_RETURN = "a node returns just after the rescue has given it up"
     RESTART_GRACE = "a member that may be restarting gets ten minutes"
     UNSEEN_SESSION = "a Setup whose session no run has seen gets a restart"
     LAST_RESTART = "a member that dies after the last step gets two hours"
     NO_QUORUM = "a member cannot rejoin a cluster without quorum"
+    SLOW_START = "a copy or a service that does not start gets ten minutes at each try"
 
 
 @dataclass(frozen=True)
@@ -79,6 +79,7 @@ _LOST_MAIL = (Clause.LONG_OUTAGE, Clause.ENDS_OFFLINE)
 _AFTER_SETUP = ("*.optimize*", "*.start_services*", "*.verify_host*", "*.note_backup_due*")
 _UPGRADE = ("n?.upgrade_virtual_server+*",)
 _SECOND_HOTFIX = ("n2.install_update*", "n2.verify_host", "n2.move_group~2")
+_LAST_MEMBER_RETURNS = ("ex3.start_services*", "ex3.verify_host*", "ex3.end_maintenance*")
 _OLD_STANDALONE = ("200?-single", "2003-pool")
 _ANY_FORM = tuple(Form)
 _UNWATCHED = (Form.UNWATCHED,)
@@ -99,6 +100,8 @@ _AFTER_MISHAPS = (
     # The store of the only serving member restarts by itself, while the run works on the other one.
     Known(Limit.FOREIGN_OUTAGE, _SHORT, ("dag2",), ("store/ex1",), ("ex2.*",), 2),
     Known(Limit.FOREIGN_OUTAGE, _SHORT, ("dag2",), ("store/ex2",), ("ex1.*",), 2),
+    # If that store stays down, its databases fail over as soon as the other member is back.
+    Known(Limit.FOREIGN_OUTAGE, _SHORT, ("dag2",), ("store-lasting/ex2",), ("ex1.*",), 14),
     # The DAG fails a database back by itself, while the run waits for a dead member.
     Known(Limit.FOREIGN_OUTAGE, _SHORT, ("dag",), ("down/*", "dead/*"), ("*",), 0.5),
     # The store crashes after its update, and the next step or check starts it again.
@@ -160,8 +163,6 @@ _AFTER_MISHAPS = (
     Known(Limit.OUT_OF_REACH, (Clause.LONG_OUTAGE,), ("2003-2+1",), ("net20/n3",), ("n3.take_offline*",), 19),
     Known(Limit.OUT_OF_REACH, (Clause.LONG_OUTAGE,), ("55-hotfix",), ("net20/n1",), ("n1.install_update+*",), 19),
     Known(Limit.OUT_OF_REACH, (Clause.LONG_OUTAGE,), ("55-hotfix",), ("net20/n2",), _SECOND_HOTFIX, 19),
-    Known(Limit.NO_SWITCHOVER, _LOST_MAIL, ("dag2",), ("store-lasting/ex1",), ("ex2.install_update*",), 41),
-    Known(Limit.NO_SWITCHOVER, _LOST_MAIL, ("dag2",), ("store-lasting/ex2",), ("ex1.install_update*",), 41),
     # The scanner of that node stays stopped until the rerun. The last lines name it.
     Known(
         Limit.LATE_RETURN,
@@ -184,14 +185,10 @@ _AFTER_MISHAPS = (
     # Nothing has failed yet, and its databases have failed over.
     Known(Limit.LAST_RESTART, (Clause.LATE_ALARM,), _DAGS, ("down/*", "dead/*"), ("*.remove_databases_note",), 0),
     # The other member has left the cluster by then. Its node stays paused until the rerun, as the last lines say.
-    Known(
-        Limit.NO_QUORUM,
-        (Clause.NOT_RETURNED,),
-        ("dag2",),
-        ("slow15/ex2",),
-        ("ex1.install_update*", "ex1.restart_host*"),
-        0,
-    ),
+    Known(Limit.NO_QUORUM, (Clause.NOT_RETURNED,), _DAGS, ("slow15/*",), ("*.install_update*", "*.restart_host*"), 0),
+    # The failback or the last check waits. No minutes are covered, so all databases are mounted.
+    Known(Limit.SLOW_START, (Clause.LATE_ALARM,), _DAGS, ("store-lasting/*",), ("*",), 0),
+    Known(Limit.SLOW_START, (Clause.LATE_ALARM,), ("dag",), ("down/*", "dead/*"), _LAST_MEMBER_RETURNS, 0),
 )
 
 _AFTER_FAILURES = (
@@ -204,7 +201,9 @@ _AFTER_FAILURES = (
     Known(Limit.FOREIGN_OUTAGE, _SHORT, ("dag",), ("hangs*/ex[13]",), (Form.ONCE, Form.LASTING), 0.5),
     Known(Limit.FOREIGN_OUTAGE, _SHORT, _DAGS, ("fails/ex1", "fails-stopped/ex1", "refuses/ex3"), (Form.LASTING,), 0.5),
     Known(Limit.FOREIGN_OUTAGE, _SHORT, ("dag",), ("no-*/ex1", "fails*/ex3", "[cd]*-late/ex3"), _UNWATCHED, 0.5),
-    Known(Limit.FOREIGN_OUTAGE, _SHORT, ("dag",), ("no-store/ex3",), _ANY_FORM, 0.5),
+    Known(Limit.FOREIGN_OUTAGE, _SHORT, ("dag",), ("no-store/ex[13]",), _ANY_FORM, 0.5),
+    # The rerun only tries to start what is missing, so all its time counts.
+    Known(Limit.SLOW_START, (Clause.LATE_ALARM,), _DAGS, ("no-store/*", "no-transport/*"), (Form.LASTING,), 0),
     # An installer that hangs first costs its timeout.
     Known(Limit.STOPPED_BY_SETUP, (Clause.ENDS_OFFLINE,), _OLD_STANDALONE, ("hangs/s1", "hangs/be"), _ANY_FORM, 175),
     Known(Limit.STOPPED_BY_SETUP, (Clause.ENDS_OFFLINE,), _OLD_STANDALONE, ("fails-stopped/[sb]?",), _ANY_FORM, 53),

@@ -128,7 +128,8 @@ def _find_late_alarm(label: str, run: Run, topology: str) -> Iterator[Finding]:
     if "dags" in TOPOLOGIES[topology].estate and run["outcome"] == "stopped":
         minutes = run["closing_minutes"]
         if minutes > CLOSING_MINUTES:
-            yield Finding(Clause.LATE_ALARM, f"{label}: the last lines come {minutes:g} minutes after its last step")
+            what = f"{label}: the last lines come {minutes:g} minutes after its last step"
+            yield Finding(Clause.LATE_ALARM, what, minutes if run["offline"] else 0)
 
 
 def _find_wrong_nodes(label: str, run: Run, topology: str) -> Iterator[Finding]:

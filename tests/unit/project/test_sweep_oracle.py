@@ -145,6 +145,12 @@ def test_what_the_oracle_finds(seen: Observations, clauses: list[Clause]) -> Non
     assert [finding.clause for finding in find_faults(seen)] == clauses
 
 
+def test_a_late_alarm_costs_minutes_only_if_users_have_no_mail() -> None:
+    no_mail = offline(is_avoidable=False, is_announced=True)
+    nights = [night(run("stopped", closing_minutes=22, offline=each), **IN_A_DAG) for each in ({}, no_mail)]
+    assert [finding.minutes for seen in nights for finding in find_faults(seen)] == [0, 22]
+
+
 LIMIT = Known(Limit.FOREIGN_OUTAGE, (Clause.SHORT_RECORD,), ("2003-*",), ("disk/n1",), ("*.take_offline*",), 2)
 OPEN_FAULT = replace(LIMIT, cause="a rule is broken", clauses=(Clause.BROKEN_RULE,))
 BOTH = broken_rule() | {"runs": SHORT_RECORD["runs"]}
