@@ -91,7 +91,8 @@ def test_an_operator_who_starts_just_after_the_timeout_is_not_forgotten(tmp_path
             lambda *_event: host.files.exists(note) and texts.append(host.files.entry(note).content)
         )
         assert lab.run(extra=SHORT_WAIT).outcome == "stopped"
-        assert files_of_attempts(host) == []
+        # The call is withdrawn, but a Setup that still comes needs its proof.
+        assert files_of_attempts(host) == [f"confirm-{lab.world.estate['updates'][0]}.txt"]
         with lab.world.clock.lock:
             # The operator has printed the prompt.
             host.files.write(note, texts[-1])
@@ -136,7 +137,15 @@ def test_only_the_mail_scanner_runs_until_the_operator_is_there(tmp_path: Path, 
         def read() -> None:
             readings.append((service(host, SCANNER), service(host, FILE_SCANNER)))
 
-        lab.world.clock.after(850, read)
+        prompt = rf"{host.system_root}\mailops\{lab.world.estate['updates'][0]}\WAITING-FOR-OPERATOR.txt"
+
+        def read_during_the_wait(*_event: Any) -> None:
+            if not is_called and host.files.exists(prompt):
+                is_called.append(True)
+                lab.world.clock.after(600, read)
+
+        is_called = []
+        lab.world.observers.append(read_during_the_wait)
         at_first_setup(lab, lambda _host: lab.world.clock.after(300, read))
         run = lab.run()
         read()
