@@ -24,7 +24,7 @@ from .model import FAILED, PASSED, WARNING, Finding, View
 
 EARLIER_HEALTH = "earlier_health"
 _CHECK_MANUALLY = "Check that server before the others get the same update."
-_MAIL_IS_TESTED = "Repair the mail flow. The playbook apply repeats the test before another server gets the update."
+_MAIL_IS_TESTED = "If it has failed, repair the mail flow. The playbook apply tests it before the next update."
 _CHECKS_FOLLOW = "The playbook apply makes these checks before another server gets the update."
 
 

@@ -27,6 +27,8 @@ DISMOUNTED = {"host": "ex1", "on": "mount DB01", "do": "fail", "times": 99}
 )
 def test_the_next_server_waits_unless_the_site_wants_it(tmp_path: Path, databases: str, health: str) -> None:
     extra = {"mailops_exchange_databases_failure": databases, "mailops_exchange_health_failure": health}
+    # The dismounted database has the only health mailbox of ex1, so the mail test fails, too.
+    extra["mailops_exchange_mail_failure"] = "continue"
     with bench(complete(ESTATE), tmp_path, faults=[DISMOUNTED], extra=extra) as lab:
         run = lab.run()
         builds = [each["build"] for each in lab.world.referee.report()["final"].values()]

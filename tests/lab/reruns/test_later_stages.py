@@ -77,7 +77,10 @@ def test_the_next_stage_advises_to_finish_the_pilot(
 def test_an_unfinished_node_that_holds_nobody_gets_a_warning(tmp_path: Path, generation: str, shape: str) -> None:
     with site_of(tmp_path, with_third_server(two_servers(generation, shape, LONG_SETUP))) as site:
         kill_during_setup(site, "ex1", "ex2")
-        assert findings_on_earlier_health(site.type("apply --check --limit ex3")) == [("warning", UNFINISHED)]
+        findings = findings_on_earlier_health(site.type("apply --check --limit ex3"))
+        # Its mail test is still to come. Exchange 5.5 has no system mailbox for one.
+        of_mail_test = [("warning", "since its update")] if generation == "2003" else []
+        assert findings == [("warning", UNFINISHED), *of_mail_test]
 
 
 @pytest.mark.explore(release=["5.5"])
