@@ -145,7 +145,7 @@ def test_the_inventory_works_with_ansible_windows_in_a_hook_of_apply(site: Site)
     write(site.folder, "hook.yml", TASKS)
     hooks = {"mailops_exchange_hooks": {"after_installation": str(site.folder / "hook.yml")}}
     # The wait for the window runs a module on the control node, where become of group_vars/all must not count.
-    wait = "{{ 0 if exchange_roll_pause_end is defined else 1 }}"
+    wait = "{{ 0 if exchange_roll_current.turns is defined else 1 }}"
     window = {"mailops_exchange_start_after": f"{datetime.now():%Y-%m-%d %H:%M}", "exchange_roll_wait": wait}
     status, said = site.play("mailops.exchange.apply", "-e", json.dumps(hooks | window))
     assert status == 0, said[-5000:]
