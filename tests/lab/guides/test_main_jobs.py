@@ -110,13 +110,16 @@ def test_an_own_inventory_from_a_folder_that_everybody_can_write_to(home: Path, 
 
     with serving(tmp_path, unaided(two_nodes(logon="typed", content_filter=False))) as lab:
         site = copy_example(home, tmp_path, lab, copy_commands("own-inventory"))
-        record_hash, _ready, update, _verify = printed_commands(EXAMPLES_PAGE, CLUSTER_EXAMPLE)
+        record_hash, confirm, _ready, update, _verify = printed_commands(EXAMPLES_PAGE, CLUSTER_EXAMPLE)
         site.run(record_hash)
+        site.run(confirm)
         variables = "ANSIBLE_CONFIG=$OLDPWD/ansible.cfg MAILOPS_EXCHANGE_RECORD_DIR=$OLDPWD/mailops-exchange-record"
-        output = site.run(f"cd {shared} && {variables} {update.replace('site.yml', '$OLDPWD/site.yml')}")
+        in_shared = f"cd {shared} && {variables} {update.replace('site.yml', '$OLDPWD/site.yml')}"
+        output = site.run(in_shared, status=2)
+        site.run(update)
     site.assert_updated("n1", "n2")
     assert not marker.exists()
-    assert "so it does not get mailops_exchange_mail_test" in " ".join(output.split())
+    assert "This run does not get mailops_exchange_mail_test" in " ".join(output.split())
     assert "lookup" not in output
 
 
