@@ -75,8 +75,9 @@ def test_smbclient_is_refused(lab: Lab) -> None:
 
 
 def to(name: str) -> list[str]:
-    """Return the options of Samba's programs for a host. NT 4.0 lacks extended security, and signs nothing."""
-    return ["--option=clientusespnego=no", "--option=clientipcsigning=if_required"] if name == "old" else []
+    """Return the options of Samba's programs for a host. NT 4.0 lacks extended security, and only Server 2003 signs."""
+    unsigned = "--option=clientipcsigning=if_required"
+    return {"old": [unsigned, "--option=clientusespnego=no"], "mbx1": [unsigned], "new": []}[name]
 
 
 def net(lab: Lab, *words: str, name: str = "mbx1") -> str:
@@ -157,7 +158,7 @@ def test_rpcclient(lab: Lab, command: str, expected: str) -> None:
     """The commands read shares, names and identifiers, groups, and event logs."""
     user = f"CONTOSO\\exadmin%{lab.password('exadmin')}"
     words = [samba("rpcclient"), "-p", str(lab.smb_port), NT1, "-m", "NT1", "-U", user, host(lab).address]
-    assert expected in run(*words, "-c", command)
+    assert expected in run(*words, *to("mbx1"), "-c", command)
 
 
 def program(lab: Lab, image: str, *words: str, name: str = "mbx1") -> str:

@@ -35,6 +35,7 @@ pytestmark = pytest.mark.skipif(program() is None, reason="no pwsh (make powersh
 NEEDED = {
     "Get-ServerComponentState": {"Identity": "EX1"},
     "Get-HealthReport": {"Identity": "EX1"},
+    "Get-Mailbox": {"Monitoring": True, "Database": "DB 01", "IgnoreDefaultScope": True},
     "Get-MailboxDatabase": {"Status": True},
     "Get-MessageTrackingLog": {"MessageId": "<1@contoso.example>", "Start": datetime(2026, 12, 22, 3, 0, tzinfo=UTC)},
 }

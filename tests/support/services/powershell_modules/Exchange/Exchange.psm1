@@ -167,6 +167,10 @@ function Get-TransportService {
     [CmdletBinding()] param([Parameter(Position = 0)][string]$Identity, [string]$DomainController)
     foreach ($name in Chosen $Identity) { [pscustomobject]@{ Name = $name; InternalTransportCertificateThumbprint = '8BFE' } }
 }
+function Get-Mailbox {
+    [CmdletBinding()] param([switch]$Monitoring, [string]$Database, [switch]$IgnoreDefaultScope)
+    [pscustomobject]@{ Name = 'HealthMailbox01'; PrimarySmtpAddress = [Entry]::new('HealthMailbox01@contoso.example') }
+}
 function Get-MessageTrackingLog {
     [CmdletBinding()] param([string]$Server, [string]$MessageId, [datetime]$Start, [datetime]$End, $ResultSize)
     [pscustomobject]@{ EventId = 'DELIVER'; ServerHostname = 'EX1'; RecipientStatus = [string[]]@('250 2.1.5'); SourceContext = 'x'; Timestamp = $Start }
