@@ -112,6 +112,13 @@ def test_a_server_that_cannot_be_asked_is_still_ready(
     assert "- ex1, ex2: The mail test could not be checked: access is denied" in ready
 
 
+def test_the_doctor_warns_of_tracking_logs_that_cannot_be_read(tmp_path: Path, capsys: Output) -> None:
+    fault = {"host": "ex1", "on": "answer Get-MessageTrackingLog", "do": "refused", "times": 99}
+    with bench(estate(MODERN), tmp_path, faults=[fault]) as lab:
+        doctor, _ready = reports(lab, capsys)
+    assert "warning Mail test (ex1): this could not be checked: Get-MessageTrackingLog" in doctor
+
+
 def test_ready_does_not_ask_a_server_that_it_could_not_read(tmp_path: Path) -> None:
     hosts = {"ex1": {"product": "se"}, "ex2": {"product": "se", "switched_off": True}}
     with bench(estate(MODERN, hosts=hosts), tmp_path) as lab:

@@ -25,6 +25,9 @@ def kinds_of(call: dict[str, Any]) -> set[str]:
     text = call["call"]
     if call["channel"] == "shell":
         return {text.split()[0] + (" -Status" if " -Status" in text else "")}
+    if call["channel"] == "smtp":
+        # The doctor sends no message. It only asks whether the server would accept one.
+        return set()
     if call["channel"] != "winrm":
         return {f"{call['channel']} {text}"}
     if text.startswith("WMI SELECT"):

@@ -23,11 +23,13 @@ from ...exchange.maintenance.draining import SERVICE as TRANSPORT_SERVICE
 from ...exchange.maintenance.running_installers import read_installer
 from ...exchange.servers import event_errors, health_pages, mail_verdict, organization
 from ...exchange.servers.cmdlet_rights import missing_cmdlets
+from ...exchange.servers.message_tracking import try_search
 from ...facts.host import HostRequest, read_host
 from ...formats.host import DirectoryServer, Exchange
 from ...formats.mail_tests import TURNED_OFF
 from ...formats.states import DoctorVerdict
 from ...formats.update import Update
+from ...hosts.computer import computer_name
 from ...hosts.diagnosis import Finding
 from ...hosts.errors import HostError, Unreachable, Unreadable
 from ...hosts.failover import FailoverCluster
@@ -215,6 +217,8 @@ def check_mail_test(sender: Sender, address: str, directory: Mapping[str, Direct
     try:
         servers = read_mail_servers(session, address, directory or {})
         tests = [sender.ask(with_health_mailbox(session, server, sender.shell)) for server in servers]
+        if sender.shell and any(server.has_tracking_logs for server in servers):
+            try_search(sender.shell, computer_name(session))
     except HostError as error:
         return finding("warning", f"this could not be checked: {error.message}", error.remedy)
 

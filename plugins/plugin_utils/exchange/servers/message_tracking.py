@@ -89,6 +89,11 @@ class Trail:
         return []
 
 
+def try_search(shell: ExchangeShell, server: str) -> None:
+    """Search the log of a server for a message that does not exist. Raises HostError if the log cannot be read."""
+    shell.read("Get-MessageTrackingLog", Server=server, MessageId="<none@mailops.invalid>")
+
+
 def _final_result(rows: Sequence[Answer]) -> tuple[str, str] | None:
     events = {row["EventId"].upper(): row for row in rows}
     if any(name in events for name in _DELIVERY_EVENTS):
