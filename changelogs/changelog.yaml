@@ -88,8 +88,6 @@ releases:
         - preflight - a failed test of the setup account or of the copy now always
           stops the run, also if a prerequisite has no package. If your replaced steps
           need neither, set ``mailops_exchange_setup_trial`` to ``false``.
-        - server_check - the option ``refusing_mail``, which only the collection's
-          roles needed, is gone. Delete it from your own task.
         - 'settings - any setting that is written but does not reach the run now fails
           ``ready``, and refuses a run that changes servers. That includes the settings
           of a retired host or an empty group, a key that one file has twice with

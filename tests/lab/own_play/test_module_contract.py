@@ -41,6 +41,7 @@ EXPLAINED = {
     ("dag_hold", "databases: empty mapping"): "With an empty mapping, no database is saved.",
     ("database_move", "moves: empty list"): "An empty list changes nothing.",
     ("exchange_info", "expect: empty mapping"): "The automatic services that mail needs must also be running.",
+    ("mail_test", "before: empty mapping"): "With an empty mapping, both ways are tried",
     ("patch_report", "hosts: empty mapping"): "A host without facts is reported only if",
     ("performance_optimizer", "settings.server_type: empty list"): "becomes a follow-up task",
     ("performance_optimizer", "settings.server_type.0: other case"): "functions in lowercase",

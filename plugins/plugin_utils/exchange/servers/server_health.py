@@ -23,7 +23,7 @@ from ...formats.components import (
 )
 from ...formats.health import VIRTUAL_SERVER, is_virtual_server
 from ...formats.state_files import SavedHealth
-from ...hosts.errors import HostError, Unreadable
+from ...hosts.errors import LOGON_REFUSED, HostError, Unreachable, Unreadable
 from ...hosts.session import Session
 from ...legacy_loader import legacy_for_host
 from ...updates.service_rules import ServerServices
@@ -87,6 +87,8 @@ class HealthCheck:
     """When Windows was started. Errors of that start count as well."""
     unknown: dict[str, str] = field(default_factory=dict)
     """Aspect -> why it is unknown."""
+    logon_refused: set[str] = field(default_factory=set)
+    """The aspects that are unknown for that reason. Further tries could lock the account."""
     baseline: SavedHealth = field(default_factory=SavedHealth)
     """The health before the update. It names the services to check. A reading adds the past of each failed store."""
     front_end: bool = False
@@ -126,6 +128,8 @@ class HealthCheck:
             return read()
         except HostError as error:
             self.unknown[aspect] = error.message
+            if isinstance(error, Unreachable) and error.why == LOGON_REFUSED:
+                self.logon_refused.add(aspect)
             return None
 
     def unread_since_update(self, aspects: Collection[str]) -> dict[str, str]:
