@@ -39,9 +39,22 @@
         settle_timeout: "{{ exchange_roll_group_timeout }}"
       when: exchange_roll_due_at_end.stores is mapping
 
-    - name: Check the groups of a cluster with Exchange 5.5
-      ansible.builtin.include_tasks: run/online_groups.yml
-      when: exchange_roll_due_at_end.online_groups | length > 0
+    # Ansible starts a process even for a task that it skips, so checks that few servers need share one include.
+    - name: Check the groups of Exchange 5.5, the backup after a service pack, and what Windows Update still offers
+      ansible.builtin.include_tasks: "{{ exchange_roll_file }}"
+      loop: >- # The files to include, usually none
+        {{ (['run/online_groups.yml'] if exchange_roll_due_at_end.online_groups else [])
+           + (['backups.yml'] if exchange_roll_checks_backup else [])
+           + (['run/search_again.yml'] if exchange_roll_searches_again else []) }}
+      loop_control:
+        loop_var: exchange_roll_file
+      vars:
+        exchange_roll_backup_state: seen # Removes the reminder, if the event log shows the backup.
+        # `backup_open`: the backup or the Performance Optimizer was still due. `complete`: the whole plan is done.
+        exchange_roll_checks_backup: >-
+          {{ exchange_roll_server.backup_open and exchange_roll_due_at_end.complete and not exchange_roll_check_mode }}
+        exchange_roll_searches_again: >-
+          {{ exchange_roll_host_info.exchange_search is defined and exchange_roll_due_at_end.outcome == 'done' }}
 
     - name: Check the version in the directory (KB 328839)
       mailops.exchange.directory_info:
@@ -55,13 +68,6 @@
         - exchange_roll_due_at_end.in_directory | length > 0
         - not exchange_roll_check_mode
 
-    - name: Check whether the backup after an earlier service pack has been made
-      ansible.builtin.include_tasks: backups.yml
-      vars:
-        exchange_roll_backup_state: seen # Removes the reminder, if the event log shows the backup.
-      # `backup_open`: the backup or the Performance Optimizer was still due. `complete`: the whole plan is done.
-      when: exchange_roll_server.backup_open and exchange_roll_due_at_end.complete and not exchange_roll_check_mode
-
     # The failover test and the failback have moved the virtual servers since the last test message.
     - name: Send a test message through the virtual servers on their current nodes
       ansible.builtin.import_tasks: mail.yml
@@ -69,24 +75,6 @@
         - exchange_roll_cluster | length > 0 # The server is a cluster node.
         - exchange_roll_cluster in exchange_roll_current.finish # The plan has a failback for its cluster.
         - exchange_roll_due_at_end.complete
-
-    # A rerun beside a server in maintenance mode has not searched before its plan. And an offer has no build, so only
-    # another search shows whether the installed update has contained it.
-    - name: Ask Windows Update whether the newest update of Exchange is still missing
-      ansible.builtin.include_role:
-        name: mailops.exchange.update_tasks
-        tasks_from: exchange_search
-        rolespec_validate: false
-      vars:
-        update_tasks_seconds: 1800
-        update_tasks_after_updates: true
-        exchange_roll_offers: "{{ exchange_roll_facts.update_tasks['windows-updates'].answer.left_out | default([]) }}"
-      when:
-        - exchange_roll_host_info.exchange_search is defined
-        - exchange_roll_asks_windows_update or 'exchange' in exchange_roll_offers | map(attribute='reason')
-        - exchange_roll_begun_by_start_run and not exchange_roll_check_mode
-        - "'reinstall' not in exchange_roll_facts"
-        - exchange_roll_due_at_end.outcome == 'done'
 
     # These two run once, on the first server.
     - name: Run the custom tasks after the last wave

@@ -4,7 +4,7 @@
 ---
 # Internal task file.
 # Fails before the maintenance window. The wait for it proves nothing: a clock can be set back at any time, and a user's
-# playbook may lack the wait. start.yml and update_server.yml import this.
+# playbook may lack the wait. start.yml and before_server.yml import this.
 
 - name: Check that the maintenance window has begun
   ansible.builtin.fail:
